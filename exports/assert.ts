@@ -31,3 +31,18 @@ export interface StartedOperation {
  * answered. The system's module names the model that the operations are checked against, as `linearizable(register)`.
  */
 export const operation: (input: unknown) => StartedOperation = () => ({ ok() {}, fail() {} });
+
+/** A job has had its effect: `done(job.id)`. The properties `doneAtLeastOnce` and `doneAtMostOnce` count these. */
+export const done: (job: string | number) => void = () => {};
+
+/** What a program owns for now. */
+export interface Ownership {
+  /** It is about to release it, or has learnt that it has lost it. */
+  end(this: void): void;
+}
+
+/**
+ * The program believes from now on that it alone owns something, such as a lock or the lead: `const owned = owning('lock')`, and
+ * `owned.end()` before it releases it. The property `oneOwner` checks that.
+ */
+export const owning: (name?: string) => Ownership = () => ({ end() {} });

@@ -63,6 +63,19 @@ export { sometimes } from '../programs/properties/assertions.ts';
 export { linearizable } from '../programs/properties/linearizable.ts';
 export { runSystem } from '../programs/run-system.ts';
 
+// Ready-made properties, which bring their own requests.
+export { answersInTheEnd } from '../programs/ready-made/answers-in-the-end.ts';
+export type { AnswersOptions } from '../programs/ready-made/answers-in-the-end.ts';
+export { confirmedIsKept } from '../programs/ready-made/confirmed-is-kept.ts';
+export type { ConfirmedIsKeptOptions } from '../programs/ready-made/confirmed-is-kept.ts';
+export { converges } from '../programs/ready-made/converges.ts';
+export type { ConvergesOptions } from '../programs/ready-made/converges.ts';
+export { doneAtLeastOnce, doneAtMostOnce } from '../programs/ready-made/jobs.ts';
+export type { JobOptions } from '../programs/ready-made/jobs.ts';
+export { oneOwner } from '../programs/ready-made/one-owner.ts';
+export type { OneOwnerOptions } from '../programs/ready-made/one-owner.ts';
+export type { Ask } from '../programs/ready-made/request-template.ts';
+
 // Tests as scripts.
 export { simulate } from '../programs/script/simulate.ts';
 export type { SimulateOptions } from '../programs/script/simulate.ts';

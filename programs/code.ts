@@ -122,6 +122,7 @@ export async function codeOf(file: string, written?: string): Promise<Code> {
       started.places = places;
       for (const path of started.invocation.envFiles ?? []) loadEnvFile(path);
       const whole = Reflect.apply(run, undefined, Object.values(values)) as Promise<void>;
+      started.loading = whole;
       const loaded = (): void => {
         started.hasLoaded = true;
       };

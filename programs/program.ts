@@ -56,7 +56,8 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     }
   };
   const invocation = { file: `/${basename(file)}`, args, env, envFiles: [envFile].flat(), files, restart };
-  return processOf((folderOf) => codeOf(pathOf(folderOf)), invocation, state === undefined ? null : seen);
+  const load = (folderOf?: FolderOf): Promise<Code> => codeOf(pathOf(folderOf));
+  return { ...processOf(load, invocation, state === undefined ? null : seen), takesCalls: true };
 }
 
 /**

@@ -2,6 +2,7 @@ import { program } from './current.ts';
 import type { EarlierAnswers } from './earlier-answers.ts';
 import { fetch } from './node/fetch.ts';
 import { setTimeout } from './node/timers.ts';
+import { withoutFields } from './ready-made/request-template.ts';
 
 /** What a plan can ask a program for, as JSON. */
 export type ProgramRequest = CallRequest | HttpRequest;
@@ -10,6 +11,8 @@ export type ProgramRequest = CallRequest | HttpRequest;
 export interface CallRequest {
   readonly call: string;
   readonly with?: readonly unknown[];
+  /** Whether it waits until the module has run to its end, with what that awaits at the top level. Absent: no. */
+  readonly whenLoaded?: boolean;
 }
 
 /** A call from a script, which is told itself what was wrong with it. */
@@ -84,7 +87,7 @@ export async function answered(planned: unknown, earlier: EarlierAnswers): Promi
 }
 
 /** What a call can say, */
-const CALL_PARTS: Readonly<Record<keyof CallRequest, true>> = { call: true, with: true };
+const CALL_PARTS: Readonly<Record<keyof CallRequest, true>> = { call: true, with: true, whenLoaded: true };
 
 /** and what a request over HTTP can. */
 const PARTS: Readonly<Record<keyof HttpRequest, true>> = {
@@ -129,7 +132,8 @@ function expectMeant(request: unknown): void {
   if (isCall(request) && program().hasLoaded) exported(request.call);
 }
 
-async function called({ call, with: values = [] }: CallRequest): Promise<unknown> {
+async function called({ call, with: values = [], whenLoaded = false }: CallRequest): Promise<unknown> {
+  if (whenLoaded && !program().hasLoaded) await program().loading;
   return await exported(call)(...values);
 }
 
@@ -179,7 +183,7 @@ export function requestInWords(request: unknown): string | undefined {
 /** What a request asks for, whatever it gives along: `POST http://server:8080/orders/{id}` or `work()`; undefined for anything else. */
 export function targetInWords(request: unknown): string | undefined {
   if (isCall(request)) return `${request.call}()`;
-  return isFetch(request) ? `${methodOf(request)} ${request.url}` : undefined;
+  return isFetch(request) ? `${methodOf(request)} ${withoutFields(request.url)}` : undefined;
 }
 
 /** `200 (GET http://shop:8080/orders/o1) {"id":"o1"}`; undefined for anything but an answer over HTTP. */

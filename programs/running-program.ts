@@ -47,6 +47,8 @@ export class RunningProgram {
   exports: unknown = {};
   /** Whether its module has run to the end. */
   hasLoaded = false;
+  /** Resolves then. */
+  loading: Promise<void> | null = null;
   /** What free names in its code mean, by name. */
   scope: Readonly<Record<string, unknown>> = {};
   places: Places | null = null;

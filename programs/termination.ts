@@ -40,6 +40,8 @@ export class Termination {
   capture: ((error: unknown) => void) | null = null;
   /** Takes an error for the domain in which it was thrown. Returns false if there is none. */
   takes: ((error: unknown) => boolean) | null = null;
+  /** Called when the process is gone, however it has ended. */
+  readonly atEnd = new Set<() => void>();
   /** Whether it is time to start the program anew. */
   startsAgain = false;
   private readonly kernel: Kernel;
@@ -184,6 +186,7 @@ export class Termination {
   private end(code: number): void {
     if (this.exitCode !== null) return;
     this.exitCode = code;
+    for (const action of this.atEnd) action();
     const { signalled: signal, lastError, thrown } = this;
     if (this.ended !== null) {
       this.kernel.end();

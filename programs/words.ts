@@ -97,6 +97,12 @@ export const programWords: SystemWords = {
         return `has the result ${shortContent(JSON.stringify(told.output ?? null))}`;
       case 'operation-failed':
         return 'has an operation that had no effect';
+      case 'done':
+        return `has done ${short(told.job)}`;
+      case 'owns':
+        return `owns ${short(told.name)}`;
+      case 'owns-no-more':
+        return `gives up ${short(told.name)}`;
       case undefined:
       default:
         return undefined;

@@ -129,6 +129,7 @@ export type {
 export { drawnFrom } from './system/settings.ts';
 export type { Setting, SettingValues, Settings, StatedSettings } from './system/settings.ts';
 export { REQUESTS_DELIVERED } from './system/delivery.ts';
+export type { PropertyWithWorkload, Workload, WorkloadRun } from './system/workload.ts';
 export type { InputParts } from './system/input-parts.ts';
 export type { SystemInput } from './system/system-input.ts';
 export type {

@@ -28,4 +28,17 @@ export const assertions = {
       fail: () => tell({ kind: 'operation-failed', id }),
     };
   },
+  done: (job: unknown): void => tell({ kind: 'done', job: String(job) }),
+  owning(given: unknown = 'the lock'): { end(): void } {
+    const { kernel, termination } = program();
+    // Threads and child processes of the node have claims, too.
+    const claim = { name: String(given), id: kernel.random.int(1, 2 ** 52) };
+    const end = (): void => {
+      if (termination.atEnd.delete(end))
+        kernel.note({ kind: 'owns-no-more', ...claim } satisfies AssertionNote);
+    };
+    termination.atEnd.add(end);
+    tell({ kind: 'owns', ...claim });
+    return { end };
+  },
 };

@@ -8,7 +8,9 @@ export type AssertionNote =
     }
   | { readonly kind: 'operation'; readonly id: number; readonly input: unknown }
   | { readonly kind: 'operation-ok'; readonly id: number; readonly output: unknown }
-  | { readonly kind: 'operation-failed'; readonly id: number };
+  | { readonly kind: 'operation-failed'; readonly id: number }
+  | { readonly kind: 'done'; readonly job: string }
+  | { readonly kind: 'owns' | 'owns-no-more'; readonly name: string; readonly id: number };
 
 /** What a note of a program is, if it is one of these. */
 export function assertionNote(note: unknown): AssertionNote | null {
@@ -23,4 +25,7 @@ const KINDS: ReadonlySet<unknown> = new Set<AssertionNote['kind']>([
   'operation',
   'operation-ok',
   'operation-failed',
+  'done',
+  'owns',
+  'owns-no-more',
 ]);

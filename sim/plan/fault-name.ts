@@ -9,6 +9,9 @@ import type { Fault } from './fault-plan.ts';
  */
 export type FaultName = Fault['kind'] | 'suspend';
 
+/** What a seed can draw: `kill` is a crash of a program's process alone, by SIGKILL, and any other crash where no program runs. */
+export type DrawnFault = FaultName | 'kill';
+
 /** The name of a fault. */
 export function faultName(fault: Fault): FaultName {
   return fault.kind === 'pause' && fault.clock === 'stopped' ? 'suspend' : fault.kind;

@@ -92,6 +92,8 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
   readonly clock: 'synchronised';
   /** Whether it does nothing but make the requests of the plan: reports count it among the clients. Absent: no. */
   readonly isClient?: boolean;
+  /** Whether it runs a module of the user's, whose functions a plan can call. Absent: no. */
+  readonly takesCalls?: boolean;
   /** What reports say of its messages and notes, and what is checked of every system that has such a process. */
   readonly words?: SystemWords;
   /** As {@link System.digestOf}, where it can be had quicker than from all fields. */

@@ -1,4 +1,4 @@
-import type { FaultName } from '../plan/fault-name.ts';
+import type { DrawnFault } from '../plan/fault-name.ts';
 import { BUILT_IN } from '../property/built-in.ts';
 import { objectiveProperties } from '../service/objectives.ts';
 import type { StatedObjectives } from '../service/objectives.ts';
@@ -12,12 +12,16 @@ import { complaintAboutFunction } from './pure-process.ts';
 import { complaintAboutSettings } from './settings.ts';
 import type { SystemWords } from './system-words.ts';
 
+/** A definition whose parts no longer depend on settings. */
+export type SettledDefinition = Omit<SystemDefinition, 'faults'> & Pick<SystemTemplate, 'faults'>;
+
 const FUNCTION_OR_ABSENT: readonly string[] = ['undefined', 'function'];
 
 const WORDS: readonly (keyof SystemWords)[] = ['message', 'note', 'state', 'label'];
 
-const FAULTS: Readonly<Record<FaultName, true>> = {
+const FAULTS: Readonly<Record<DrawnFault, true>> = {
   crash: true,
+  kill: true,
   isolate: true,
   partition: true,
   pause: true,
@@ -84,12 +88,12 @@ export function checkSettings(definition: SystemTemplate): void {
  *
  * @throws {TypeError} with one sentence that says what is wrong, and what to do
  */
-export function checkDefinition(definition: SystemDefinition): void {
+export function checkDefinition(definition: SettledDefinition): void {
   const complaint = complaintAbout(definition);
   if (complaint !== null) throw new TypeError(`defineSystem: ${complaint}`);
 }
 
-function complaintAbout(definition: SystemDefinition): string | null {
+function complaintAbout(definition: SettledDefinition): string | null {
   const { nodes, properties, requests = {}, words, faults = [], objectives = {} } = definition;
   // A misspelt part would be ignored, and the system tested otherwise than it says.
   const unknown = Object.keys(definition)

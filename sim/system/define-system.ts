@@ -1,7 +1,7 @@
 import { MINUTE, SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import { FAULT_KINDS } from '../plan/fault-name.ts';
-import type { FaultName } from '../plan/fault-name.ts';
+import type { DrawnFault, FaultName } from '../plan/fault-name.ts';
 import type { FaultPlan } from '../plan/fault-plan.ts';
 import { mapNodes } from '../plan/map-nodes.ts';
 import { isSettling } from '../process/process.ts';
@@ -23,6 +23,7 @@ import type { WorldView } from '../world/world-view.ts';
 import { entriesAsWritten } from './as-written.ts';
 import type { Finding } from './finding.ts';
 import { checkDefinition, checkSettings } from './check-definition.ts';
+import type { SettledDefinition } from './check-definition.ts';
 import { deliveryOfRequests } from './delivery.ts';
 import { generateInput } from './generate-input.ts';
 import { withKnownHooks } from './known-hooks.ts';
@@ -39,6 +40,7 @@ import type { AnyForm, CommonScenario, SystemWithForm } from './scenario-form.ts
 import type { KnownBugs } from './system-module.ts';
 import type { RunObserver, SystemRun } from './system-run.ts';
 import type { SystemWords } from './system-words.ts';
+import { recoveryNeededBy, withWorkloads } from './workload.ts';
 
 /**
  * A node that is more than its process.
@@ -84,10 +86,10 @@ export interface SystemTemplate<S extends Settings = Settings> {
    */
   readonly requests?: Given<S, Readonly<Record<string, readonly unknown[]>>>;
   /** The kinds of fault that a seed draws from. Absent: all that a protocol can be expected to bear, see `docs/systems.md`. */
-  readonly faults?: readonly FaultName[];
+  readonly faults?: readonly DrawnFault[];
   /** How long faults happen, in microseconds: a minute if nothing is said. */
   readonly chaos?: Micros;
-  /** How long the run goes on after all faults have ended: 10 s if nothing is said. */
+  /** How long the run goes on after all faults have ended: 10 s if nothing is said, or what its properties need. */
   readonly recovery?: Micros;
   /**
    * Generates parts of a run's input: those that it returns replace the generated ones of `input`. Everything random comes from
@@ -131,7 +133,12 @@ export interface SystemTemplate<S extends Settings = Settings> {
  * };
  * ```
  */
-export interface SystemDefinition extends Omit<SystemTemplate, 'nodes' | 'properties' | 'requests'> {
+export interface SystemDefinition extends Omit<
+  SystemTemplate,
+  'nodes' | 'properties' | 'requests' | 'faults'
+> {
+  /** See {@link SystemTemplate.faults}. */
+  readonly faults?: readonly FaultName[];
   /** The nodes by name. A process knows them by their position here, from 0. */
   readonly nodes: Nodes;
   /** What must hold: invariants made with `always`, and monitors. */
@@ -204,6 +211,7 @@ export type SystemParts<S extends Settings = Settings> = Omit<SystemTemplate<S>,
 
 /** The parts of a system with the settings of a run. */
 interface ConfiguredSystem {
+  readonly nodes: readonly { readonly name: string; readonly process: Process<ProcessTypes> }[];
   readonly names: readonly string[];
   readonly members: readonly string[];
   readonly programs: readonly SettlingProcess<ProcessTypes>[];
@@ -235,7 +243,7 @@ export function defineSystem(
 ): DefinedSystem {
   if ('form' in parts) return systemWithForm(parts);
   const definition = { ...parts, properties: parts.properties ?? [] } as SystemTemplate;
-  const { faults = FAULT_KINDS, chaos = MINUTE, recovery = 10 * SECOND, settings = {} } = definition;
+  const { faults = FAULT_KINDS, chaos = MINUTE, settings = {} } = definition;
   checkSettings(definition);
   const read = readObjectives(definition.objectives ?? {});
   if (typeof read === 'string') throw new TypeError(`defineSystem: ${read}`);
@@ -249,12 +257,17 @@ export function defineSystem(
   const generate = (seed: number | string, length = chaos, stated: StatedSettings = {}): SystemInput => {
     const random = streams(seed);
     const values = settingsOf(settings, stated, (name) => random.stream(`generate/settings/${name}`));
-    const { names: nodes, members, requests } = configured(values);
+    const system = configured(values);
+    const { names: nodes, members, requests, properties } = system;
+    const recovery = Math.max(definition.recovery ?? 10 * SECOND, recoveryNeededBy(properties));
     const span = { chaos: length, recovery };
     const habitsOrNone = programs.length > 0 ? habits : null;
     const choices = { nodes, members, faults, requests, span, programs: habitsOrNone };
     const input = {
-      ...generateInput(seed, choices),
+      ...withWorkloads(generateInput(seed, choices), properties, {
+        nodes: system.nodes,
+        delays: habits.delays,
+      }),
       ...(definition.settings !== undefined && { settings: values }),
       ...(objectives !== undefined && { objectives }),
     };
@@ -385,13 +398,17 @@ function configuring(definition: SystemTemplate): (values?: SettingValues) => Co
   };
 }
 
-function configuredSystem(definition: SystemDefinition): ConfiguredSystem {
+function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
   checkDefinition(definition);
   const { requests = {}, properties, messageKinds = [] } = definition;
   const nodes = nodesOf(definition);
   const programs = nodes.map(({ process }) => process).filter((process) => isSettling(process));
   const digestOf = programs[0]?.digestOf ?? digestOfPayload;
   return {
+    nodes: entriesAsWritten(definition.nodes).map(([name, given]) => ({
+      name,
+      process: 'process' in given ? given.process : given,
+    })),
     names: nodes.map(({ name }) => name),
     members: nodes.filter(({ group }) => group === 'member').map(({ name }) => name),
     programs,
@@ -445,7 +462,7 @@ function kindsAwaited({ faults }: FaultPlan): readonly string[] {
 }
 
 /** The code of the programs; of other processes, that of their functions. */
-function sourcesOf({ nodes }: SystemDefinition): readonly string[] {
+function sourcesOf({ nodes }: SettledDefinition): readonly string[] {
   const found = entriesAsWritten(nodes).flatMap(([, given]) => {
     const process = 'process' in given ? given.process : given;
     return isSettling(process)
@@ -455,7 +472,7 @@ function sourcesOf({ nodes }: SystemDefinition): readonly string[] {
   return [...new Set(found)];
 }
 
-function nodesOf({ nodes }: SystemDefinition): readonly NodeSpec<ProcessTypes>[] {
+function nodesOf({ nodes }: SettledDefinition): readonly NodeSpec<ProcessTypes>[] {
   return entriesAsWritten(nodes).map(([name, given]) => {
     const {
       process,

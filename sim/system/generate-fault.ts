@@ -1,6 +1,6 @@
 import { MILLISECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
-import type { FaultName } from '../plan/fault-name.ts';
+import type { DrawnFault } from '../plan/fault-name.ts';
 import type { Fault, LinkRef, NodeRef, StrikePoint } from '../plan/fault-plan.ts';
 import type { Stream } from '../random/stream.ts';
 import { durationForPrograms, momentForPrograms, signalForPrograms } from './program-faults.ts';
@@ -20,7 +20,7 @@ const MOST_DRIFT = 500;
 
 /** A fault of a kind, drawn from a stream; null if it makes no sense among so few nodes. */
 export function generateFault(
-  kind: FaultName,
+  kind: DrawnFault,
   { nodes, members, programs }: FaultTargets,
   stream: Stream,
 ): Fault | null {
@@ -33,6 +33,10 @@ export function generateFault(
       return programs === null
         ? { kind, node, ...momentFrom(stream), for: lasts }
         : crashOfProgram(stream, node, programs, lasts);
+    case 'kill':
+      return programs === null
+        ? { kind: 'crash', node, ...momentFrom(stream), for: lasts }
+        : { kind: 'crash', node, signal: 'SIGKILL', ...momentForPrograms(stream, node, programs) };
     case 'isolate':
       if (members.length < 1 || nodes.length < 2) return null;
       return {

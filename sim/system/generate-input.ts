@@ -1,6 +1,6 @@
 import { MILLISECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
-import type { FaultName } from '../plan/fault-name.ts';
+import type { DrawnFault } from '../plan/fault-name.ts';
 import type { Fault, TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import type { Stream } from '../random/stream.ts';
 import { streams } from '../random/streams.ts';
@@ -13,7 +13,7 @@ import type { SystemInput } from './system-input.ts';
 /** What a generated run may consist of. */
 interface InputChoices extends FaultTargets {
   /** The kinds of fault to choose from. */
-  readonly faults: readonly FaultName[];
+  readonly faults: readonly DrawnFault[];
   /** What each node may be asked for, by its name. */
   readonly requests: Readonly<Record<string, readonly unknown[]>>;
   readonly span: RunSpan;
@@ -28,15 +28,23 @@ const MOST_REQUESTS = 40;
 const STEADY_INTERVALS = [100, 300, 1000];
 
 /** How often a kind is drawn, where it is not once: most bugs of protocols need a restart, or a node that is cut off. */
-const WEIGHTS: Readonly<Partial<Record<FaultName, number>>> = {
+const WEIGHTS: Readonly<Partial<Record<DrawnFault, number>>> = {
   crash: 4,
+  kill: 4,
   isolate: 2,
   partition: 2,
   pause: 2,
 };
 
 /** The same for programs: what they get wrong shows when a service that they wait for is cut off. */
-const WEIGHTS_FOR_PROGRAMS: typeof WEIGHTS = { crash: 6, isolate: 5, partition: 4, cut: 4, pause: 2 };
+const WEIGHTS_FOR_PROGRAMS: typeof WEIGHTS = {
+  crash: 6,
+  kill: 6,
+  isolate: 5,
+  partition: 4,
+  cut: 4,
+  pause: 2,
+};
 
 /**
  * What a seed decides of a run: the network, the disks, the clocks, faults for the nodes that there are, and requests. It

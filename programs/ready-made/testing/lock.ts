@@ -1,0 +1,32 @@
+import { mkdirSync, rmdirSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
+import { owning } from 'lockstep/assert';
+
+/** Work under a lock. Its argument names the lock's bug, if it has one. */
+const [, , bug] = process.argv;
+const waiting: (() => void)[] = [];
+let isHeld = false;
+
+async function acquire(): Promise<void> {
+  // Nobody removes that of a process that was killed.
+  if (bug === 'stale') mkdirSync('lock');
+  else if (isHeld) await new Promise<void>((resolve) => waiting.push(resolve));
+  if (bug === 'late-claim') await setTimeout(1);
+  isHeld = true;
+}
+
+function release(): void {
+  if (bug === 'stale') rmdirSync('lock');
+  const next = waiting.shift();
+  if (bug === 'lost-wakeup') waiting.length = 0;
+  isHeld = next !== undefined;
+  next?.();
+}
+
+export async function work(): Promise<void> {
+  await acquire();
+  const owned = owning();
+  await setTimeout(200);
+  owned.end();
+  release();
+}
