@@ -11,7 +11,7 @@ const SEED = 'habits';
 /** Shorter delays are no timeouts, and faults that outlast longer ones leave no time for anything else. */
 const DELAYS_MS = { least: 50, most: 20_000 };
 
-/** Runs the programs of a system once, without faults, to see how they work: what they wait for, and whether they sync files. */
+/** Runs the programs of a system once, without faults, to see how they work: what they wait for, and whether they change and sync files. */
 export async function habitsOf(system: DefinedSystem): Promise<ProgramHabits> {
   const { plan, ...input } = system.generate(SEED, OBSERVED_MICROS);
   const span = { chaos: OBSERVED_MICROS, recovery: 0 };
@@ -24,13 +24,15 @@ export async function habitsOf(system: DefinedSystem): Promise<ProgramHabits> {
   }
   const delays = new Set<number>();
   const syncing: string[] = [];
+  const changing: string[] = [];
   for (const [node, { name, process }] of spec.system.nodes.entries()) {
     const state = world.view.state(node);
     if (state === undefined || !isProgram(process)) continue;
     const habits = process.habits(state);
     for (const delay of habits.delays) delays.add(delay);
     if (habits.syncsFiles) syncing.push(name);
+    if (habits.changesFiles) changing.push(name);
   }
   const usual = [...delays].filter((ms) => ms >= DELAYS_MS.least && ms <= DELAYS_MS.most);
-  return { delays: usual.sort((a, b) => a - b).map((ms) => ms * MILLISECOND), syncing };
+  return { delays: usual.sort((a, b) => a - b).map((ms) => ms * MILLISECOND), syncing, changing };
 }

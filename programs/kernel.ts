@@ -27,7 +27,16 @@ export class Kernel {
   readonly nodes: readonly string[];
   readonly startedAt: Micros;
   timers = new TimerQueue();
-  private out: HostOutbox<ProcessTypes>;
+  /** Takes the effects of the step. */
+  out: HostOutbox<ProcessTypes>;
+  /** Whether its code runs for a property, which wants to see its state. */
+  isObserved = false;
+  /** Whether the program has had a file synced, and whether it has changed one. */
+  hasSynced = false;
+  hasChanged = false;
+  /** Whether a crash has ended the program in the middle of a step, and whether that was a loss of power in this one. */
+  isStruck = false;
+  losesPower = false;
   private time: Micros;
   /** How long the program has been busy in this step, and how often it has looked at the clock. */
   private spent: Micros = 0;
@@ -35,8 +44,10 @@ export class Kernel {
   private busyUntil: Micros = 0;
   /** How long the program has been busy since its start. */
   busy: Micros = 0;
-  /** What has come while it was busy. */
-  private readonly postponed: ProgramInput[] = [];
+  /** What has come while it was busy, and when. */
+  private readonly postponed: { readonly input: ProgramInput; readonly at: Micros }[] = [];
+  /** What leaves the program once it is no longer busy, and the timer for that. */
+  private held: { readonly outputs: (() => void)[]; readonly timer: Timer } | null = null;
   /** When the world wakes the program; null: it does not. */
   private wakeAt: Micros | null = null;
   /** The other programs of the machine, which the world wakes by the same timer; null: this is one of them. */
@@ -80,6 +91,7 @@ export class Kernel {
 
   /** The program does nothing else for so long. */
   spend(time: Micros): void {
+    if (time === 0) return;
     this.spent += Math.ceil(time);
     this.busy += Math.ceil(time);
     this.busyUntil = this.now;
@@ -113,7 +125,21 @@ export class Kernel {
 
   send(to: NodeIndex, segment: Segment): void {
     if (this.spent === 0) this.out.send(to, segment);
-    else this.after(0, () => this.out.send(to, segment));
+    else this.whenFree(() => this.out.send(to, segment));
+  }
+
+  /** Lets others know of something, but not before the time that the program has spent is over. */
+  whenFree(output: () => void): void {
+    if (this.spent === 0) output();
+    else (this.held ??= { outputs: [], timer: this.after(0, () => undefined) }).outputs.push(output);
+  }
+
+  private release(): void {
+    const { held } = this;
+    if (held === null) return;
+    this.held = null;
+    held.timer.callback = null;
+    for (const output of held.outputs) output();
   }
 
   note(observation: unknown): void {
@@ -121,29 +147,42 @@ export class Kernel {
   }
 
   respond(request: number, body: unknown): void {
-    this.out.respond(request, body);
+    if (!this.isStruck) this.whenFree(() => this.out.respond(request, body));
   }
 
   begin(now: Micros, out: HostOutbox<ProcessTypes>): void {
     this.time = now;
     this.spent = 0;
     this.reads = 0;
+    this.losesPower = false;
     this.out = out;
   }
 
   /** What the program handles now that this has come: nothing while it is busy, and then one after the other. */
   admit(input: ProgramInput): ProgramInput | null {
-    if (this.time >= this.busyUntil && this.postponed.length === 0) return input;
+    const { postponed, time, held } = this;
+    if (time >= this.busyUntil && postponed.length === 0 && held === null) return input;
     // The world wakes the program for a timer of its own, or because it is no longer busy.
     const isWake = input.kind === 'timer' && !isSignal(input.name);
     if (isWake) this.wakeAt = null;
-    else this.postponed.push(input);
-    if (this.time < this.busyUntil) return null;
-    return this.postponed.shift() ?? input;
+    else if (input.kind === 'timer') postponed.unshift({ input, at: 0 });
+    else postponed.push({ input, at: time });
+    if (time < this.busyUntil) return null;
+    if (held !== null) {
+      // A step of its own, so that reports can tell what it follows from.
+      if (isWake) this.out.tell?.(() => ({ since: held.timer.since }));
+      this.release();
+      if (isWake) return null;
+    }
+    const [first] = postponed;
+    if (first === undefined || (isWake && this.timers.due(first.at) !== null)) return input;
+    postponed.shift();
+    return first.input;
   }
 
   /** The program has ended: what it waited for does not happen, and what it had open is closed. */
   end(): void {
+    this.release();
     this.timers = new TimerQueue();
     this.ports.closeAll();
   }

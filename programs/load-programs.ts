@@ -7,6 +7,7 @@ export interface Habits {
   /** The delays of its timers, in milliseconds. */
   readonly delays: readonly number[];
   readonly syncsFiles: boolean;
+  readonly changesFiles: boolean;
 }
 
 /** A process that runs a program. */

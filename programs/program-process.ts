@@ -91,9 +91,13 @@ export function processOf(
       return code.digest;
     },
     habits(state) {
-      const { timerLists, files } = runningOf(state);
+      const { timerLists, files, kernel } = runningOf(state);
       code?.project?.leaveOut(files.written);
-      return { delays: [...timerLists.delays], syncsFiles: files.disk.hasSynced };
+      return {
+        delays: [...timerLists.delays],
+        syncsFiles: kernel.hasSynced,
+        changesFiles: kernel.hasChanged,
+      };
     },
     hasLoaded(state) {
       const { hasLoaded, termination } = runningOf(state);
@@ -103,7 +107,7 @@ export function processOf(
       if (code === null) throw new Error(`${invocation.file} is not loaded`);
       const { start } = code;
       const kernel = new Kernel(self, incarnation, now, out);
-      const disk = new Disk(found, () => newVolume(invocation.files, kernel.milliseconds), kernel, out);
+      const disk = new Disk(found, () => newVolume(invocation.files, kernel.milliseconds), kernel);
       disk.project = code.project ?? null;
       return stateFor(launched(start, kernel, disk), seen === null ? new HiddenState() : {});
     },
@@ -114,7 +118,7 @@ export function processOf(
       for (const each of companions.all) each.program.kernel.begin(now, out);
       const active = companions.programFor(program, input);
       if (active !== program) kernel.hasWoken();
-      files.disk.begin(active.kernel, out);
+      files.disk.begin(active.kernel);
       const handled = active.kernel.admit(input);
       program.takesPart = handled !== null;
       begin(active, () => {
@@ -127,7 +131,9 @@ export function processOf(
         // The machine has been running meanwhile: the disk is as it was.
         const next = new Kernel(kernel.self, kernel.random.int(1, 2 ** 52), now, out);
         next.ports.inherit(kernel.ports);
-        files.disk.begin(next, out);
+        next.hasSynced = kernel.hasSynced;
+        next.hasChanged = kernel.hasChanged;
+        files.disk.begin(next);
         next.note({ kind: 'start' } satisfies StartNote);
         running.set(state as object, launched(code.start, next, files.disk));
       }
@@ -141,12 +147,25 @@ export function processOf(
         program.companions.settle(exitCode !== null || hasFinished);
         program.settle();
         // What properties see may come from the program's files, its database or its clock.
-        return program.files.disk.untold(() => stateOf(program, state));
+        return program.kernel.losesPower ? state : observed(program, () => stateOf(program, state));
       } finally {
         setProgram(null);
       }
     },
   };
+}
+
+/** Runs code of a program for somebody who looks at it: that takes no time, and the trace is not told of it. */
+function observed<R>(program: RunningProgram, look: () => R): R {
+  const { kernel, files } = program;
+  setProgram(program);
+  files.disk.begin(kernel);
+  kernel.isObserved = true;
+  try {
+    return look();
+  } finally {
+    kernel.isObserved = false;
+  }
 }
 
 function isObject(value: unknown): value is object {

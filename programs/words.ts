@@ -6,10 +6,10 @@ import { conversationInWords, isStatementAction, statementInWords } from './data
 import type { StatementAction } from './databases/statement-action.ts';
 import { fileActionInWords } from './disk/file-action.ts';
 import type { FileAction } from './disk/file-action.ts';
+import type { SyncNote } from './disk/files.ts';
 import type { LostNote } from './disk/lost-files.ts';
 import type { AssertionNote } from './properties/notes.ts';
 import type { LogNote } from './node/console.ts';
-import type { SyncNote } from './node/fs/later.ts';
 import { framesInWords } from './http2/frames-in-words.ts';
 import { answerInWords, requestInWords } from './requests.ts';
 import { short, shortContent } from './short-text.ts';
@@ -42,7 +42,7 @@ export const programWords: SystemWords = {
   },
   isRoutine(payload: unknown) {
     if (isSegment(payload)) return payload.kind !== 'rst' && (payload.kind !== 'data' || payload.data === '');
-    return isHeld(payload);
+    return isHeld(payload) || (payload as Partial<SyncNote> | null)?.isRoutine === true;
   },
   isAnswer: (payload: unknown) =>
     isSegment(payload) && payload.kind === 'data' && payload.data.startsWith('HTTP/1.'),

@@ -14,6 +14,7 @@ export {
 export { HiddenState, UnseenState, isSettling } from './process/process.ts';
 export type {
   Disk,
+  DiskMoment,
   HostOutbox,
   Input,
   NamedOutbox,

@@ -27,6 +27,11 @@ const momentsOf = (message: Shape<string>) =>
       'Strikes when the n-th save from here has become durable, and nothing that follows it has left.',
     ),
     optional(
+      'afterChange',
+      count(1, 1_000_000),
+      'Strikes right after a program has made its n-th change to a file from here.',
+    ),
+    optional(
       'afterSend',
       afterSendOf(message),
       'Strikes right after the n-th message from here of a kind, which an isolation loses, for it is in flight.',
@@ -96,12 +101,14 @@ export function armableVariants({ member, message }: FaultNames): readonly Varia
 interface StruckMoment {
   readonly onSave?: number;
   readonly afterSave?: number;
+  readonly afterChange?: number;
   readonly afterSend?: { readonly message?: string; readonly n?: number };
 }
 
 function pointOf(written: StruckMoment): StrikePoint | undefined {
   if (written.onSave !== undefined) return { on: 'save', n: written.onSave };
   if (written.afterSave !== undefined) return { on: 'saved', n: written.afterSave };
+  if (written.afterChange !== undefined) return { on: 'change', n: written.afterChange };
   const send = written.afterSend;
   return send === undefined ? undefined : { on: 'send', n: send.n ?? 1, ...given('message', send.message) };
 }
@@ -114,6 +121,8 @@ function unpoint(point: StrikePoint | undefined): StruckMoment {
       return { onSave: point.n };
     case 'saved':
       return { afterSave: point.n };
+    case 'change':
+      return { afterChange: point.n };
     case 'send':
       return { afterSend: { ...given('message', point.message), n: point.n } };
   }
@@ -126,11 +135,13 @@ function onePoint<R extends StruckMoment>(shape: Shape<R>): Shape<R> {
     read(found, place) {
       const value = shape.read(found, place);
       if (value === UNREADABLE) return value;
-      const points = [value.onSave, value.afterSave, value.afterSend].filter((point) => point !== undefined);
+      const points = [value.onSave, value.afterSave, value.afterChange, value.afterSend].filter(
+        (point) => point !== undefined,
+      );
       if (points.length <= 1) return value;
       place.complain(found, {
         found: 'several moments to strike at',
-        expected: 'one of onSave, afterSave, afterSend',
+        expected: 'one of onSave, afterSave, afterChange, afterSend',
       });
       return UNREADABLE;
     },

@@ -71,6 +71,8 @@ function whenInWords(when: StrikePoint | undefined): string {
       return ` as it begins its ${nth(when.n, 'save')}`;
     case 'saved':
       return ` as its ${nth(when.n, 'save')} becomes durable`;
+    case 'change':
+      return ` right after its ${nth(when.n, 'change to a file')}`;
     case 'send':
       return ` right after its ${nth(when.n, when.message === undefined ? 'send' : `send of ${when.message}`)}`;
   }

@@ -1,5 +1,5 @@
 import { streams } from '../../sim/index.ts';
-import type { Disk as StoredDisk, HostOutbox, ProcessTypes, Stream, ToldAction } from '../../sim/index.ts';
+import type { Disk as StoredDisk, MicrosRange, ProcessTypes, Stream, ToldAction } from '../../sim/index.ts';
 import type { Kernel } from '../kernel.ts';
 import { CALL } from '../timer-queue.ts';
 import type { FileAction } from './file-action.ts';
@@ -25,27 +25,19 @@ export class Disk {
   readonly used = new Set<number>();
   /** Those who want to know what is done with the files: by path, and by the other path if there are two. */
   readonly watchers = new Set<(kind: FileAction['kind'], path: string, to?: string) => void>();
-  /** Whether the program has had anything made durable. */
-  hasSynced = false;
-  private readonly random: Stream;
-  private out: HostOutbox<ProcessTypes>;
+  readonly random: Stream;
+  /** That of the program whose step it is. */
   private kernel: Kernel;
   /** What the world keeps as the node's durable image. */
   private kept: Image;
   private last: Entry | null = null;
   private position = 0;
   private writesBack = false;
-  private isTold = true;
 
   /** `fresh`: what is on a disk that has never been used. */
-  constructor(
-    found: StoredDisk<ProcessTypes>,
-    fresh: () => Volume,
-    kernel: Kernel,
-    out: HostOutbox<ProcessTypes>,
-  ) {
+  constructor(found: StoredDisk<ProcessTypes>, fresh: () => Volume, kernel: Kernel) {
     this.kernel = kernel;
-    this.out = out;
+    const { out } = kernel;
     this.random = streams(kernel.incarnation).stream('disk');
     const image = imageOn(found);
     this.isNew = image === null;
@@ -59,7 +51,12 @@ export class Disk {
 
   /** Whether a fault has filled it. */
   get isFull(): boolean {
-    return this.out.disk.isFull;
+    return this.kernel.out.disk.isFull;
+  }
+
+  /** How long a sync takes at present. */
+  get latency(): MicrosRange {
+    return this.kernel.out.disk.latency;
   }
 
   /** Milliseconds since 1970. */
@@ -68,24 +65,13 @@ export class Disk {
   }
 
   /** A step begins. */
-  begin(kernel: Kernel, out: HostOutbox<ProcessTypes>): void {
+  begin(kernel: Kernel): void {
     this.kernel = kernel;
-    this.out = out;
   }
 
-  /** See {@link HostOutbox.tell}. */
+  /** Tells the trace what the program does. */
   tell(action: () => ToldAction): void {
-    if (this.isTold) this.out.tell?.(action);
-  }
-
-  /** Does something that the trace is not told of, since the program does not do it. */
-  untold<T>(action: () => T): T {
-    this.isTold = false;
-    try {
-      return action();
-    } finally {
-      this.isTold = true;
-    }
+    if (!this.kernel.isObserved) this.kernel.out.tell?.(action);
   }
 
   /**
@@ -121,7 +107,7 @@ export class Disk {
 
   /** Makes a node durable as it is now, while the program goes on. */
   sync(node: number, done: () => void): void {
-    this.hasSynced = true;
+    this.kernel.hasSynced = true;
     const upTo = this.position;
     this.keep('save');
     const finish = (): void => {
@@ -134,17 +120,16 @@ export class Disk {
 
   /** How long the next sync takes, in microseconds. */
   syncMicros(): number {
-    const [min, max] = this.out.disk.latency;
-    return Math.max(SYNC_MICROS, this.random.int(min, max));
+    return Math.max(SYNC_MICROS, this.random.int(...this.latency));
   }
 
   /** Makes a node durable before anything else leaves the machine: the program waits for it. */
   syncNow(node: number): void {
-    this.hasSynced = true;
+    this.kernel.hasSynced = true;
     this.keep();
     this.record({ kind: 'synced', node, upTo: this.position });
     this.kept = { ...this.kept, last: this.last };
-    this.out.save(this.kept);
+    this.kernel.out.save(this.kept);
   }
 
   /** The step is over. */
@@ -167,7 +152,7 @@ export class Disk {
 
   private keep(moment?: 'save' | 'saved'): void {
     this.kept = { ...this.kept, last: this.last };
-    this.out.keep(this.kept, moment);
+    this.kernel.out.keep(this.kept, moment);
   }
 
   private writeBackLater(): void {
@@ -177,7 +162,7 @@ export class Disk {
       this.writesBack = false;
       this.last = null;
       this.kept = { durable: this.volume.copy(this.used), last: null };
-      this.out.keep(this.kept);
+      this.kernel.out.keep(this.kept);
     });
   }
 }

@@ -11,6 +11,7 @@ export interface FileAction {
     | 'read'
     | 'write'
     | 'resize'
+    | 'touch'
     | 'look'
     | 'folder'
     | 'remove'
@@ -34,6 +35,11 @@ export interface FileAction {
 const KEPT_BYTES = 2000;
 
 const READING: ReadonlySet<FileAction['kind']> = new Set(['read', 'look', 'fail']);
+
+/** Whether an action changes something. */
+export function isChange(kind: FileAction['kind']): boolean {
+  return !READING.has(kind);
+}
 
 /** An action as the trace has it, with what it depends on and what depends on it. */
 export function toldFileAction(did: FileAction): ToldAction {
@@ -59,6 +65,7 @@ const WORDS: Readonly<Record<Exclude<FileAction['kind'], 'fail'>, string>> = {
   read: 'reads',
   write: 'writes',
   resize: 'changes the size of',
+  touch: 'touches',
   look: 'looks at',
   folder: 'creates the folder',
   remove: 'removes',

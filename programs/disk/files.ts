@@ -1,11 +1,13 @@
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
+import { program } from '../current.ts';
 import type { Disk } from './disk.ts';
-import { contentOf, toldFileAction } from './file-action.ts';
+import { contentOf, isChange, toldFileAction } from './file-action.ts';
 import type { FileAction } from './file-action.ts';
+import { crashAt } from './sudden-crash.ts';
 import { systemError } from './system-error.ts';
 import type { ErrorCode } from './system-error.ts';
-import type { FileNode, FolderNode, Node } from './volume.ts';
+import type { Change, FileNode, FolderNode, Node } from './volume.ts';
 
 const { O_APPEND, O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDONLY, O_RDWR, O_SYNC, O_TRUNC, O_WRONLY } =
   constants;
@@ -43,6 +45,15 @@ interface OpenFile {
   position: number;
 }
 
+/** A program has a file made durable; the file is durable. */
+export interface SyncNote {
+  readonly kind: 'fsync' | 'fsync-done';
+  /** As the program has named it. */
+  readonly file: string;
+  /** There if a database has done it, and reports need not tell of it. */
+  readonly isRoutine?: true;
+}
+
 /** What the system does with files for one start of a program. */
 export class Files {
   readonly disk: Disk;
@@ -54,11 +65,32 @@ export class Files {
   withheld = 0o022;
   private readonly open = new Map<number, OpenFile>();
   private readonly isTold: boolean;
+  /** Whether the program has asked for what is done: a crash can come after each change then. */
+  private isCalled = false;
+  private transferred = 0;
 
   /** `isTold`: whether the trace has what is done. */
   constructor(disk: Disk, { isTold = true } = {}) {
     this.disk = disk;
     this.isTold = isTold;
+  }
+
+  /** Does what the program asks of the system. */
+  inCall<R>(call: () => R): R {
+    const before = this.isCalled;
+    this.isCalled = true;
+    try {
+      return call();
+    } finally {
+      this.isCalled = before;
+    }
+  }
+
+  /** How many bytes its calls have read or written since this was last asked. */
+  takeTransferred(): number {
+    const { transferred } = this;
+    this.transferred = 0;
+    return transferred;
   }
 
   openFile(path: string, flags: number, mode: number): number {
@@ -104,6 +136,7 @@ export class Files {
     const from = position ?? file.position;
     const found = data.subarray(Math.min(from, size), Math.min(from + into.length, size));
     into.set(found);
+    if (this.isCalled) this.transferred += found.length;
     if (position === null) file.position += found.length;
     // Programs read on until there is nothing more.
     if (found.length > 0 || size === 0) this.tell('read', file.path, () => contentOf(found));
@@ -123,6 +156,7 @@ export class Files {
     if (data.length > 0)
       this.disk.change({ kind: 'write', node: node.id, position: at, data: Buffer.from(data) });
     if (position === null) file.position = at + data.length;
+    if (this.isCalled) this.transferred += data.length;
     this.tell('write', file.path, () => contentOf(data));
     return data.length;
   }
@@ -132,6 +166,22 @@ export class Files {
     if ((flags & ACCESS) === O_RDONLY || size < 0) throw systemError('EINVAL', 'ftruncate');
     this.disk.change({ kind: 'truncate', node: fileOf('ftruncate', node).id, size });
     this.tell('resize', path);
+  }
+
+  /** Changes the permissions or the times of what is at a path. */
+  touch(path: string, { id }: Node, to: Omit<Change & { kind: 'attributes' }, 'kind' | 'node'>): void {
+    this.disk.change({ kind: 'attributes', node: id, ...to });
+    this.tell('touch', path);
+  }
+
+  /** Makes what is at a path durable, while the program waits. */
+  syncNow(file: string, { id }: Node): void {
+    const { kernel } = program();
+    if (this.isTold) kernel.note({ kind: 'fsync', file } satisfies SyncNote);
+    this.disk.syncNow(id);
+    crashAt('save');
+    kernel.note({ kind: 'fsync-done', file, ...(!this.isTold && { isRoutine: true }) } satisfies SyncNote);
+    crashAt('saved');
   }
 
   /** Whether what is written must be durable at once. */
@@ -249,12 +299,17 @@ export class Files {
     return posix.resolve(this.directory, path);
   }
 
-  /** Tells the trace what was done. */
+  /** Tells the trace what was done, and those who wait for it. */
   private tell(kind: FileAction['kind'], path: string, more: () => Partial<FileAction> = () => ({})): void {
     const { watchers } = this.disk;
     if (watchers.size > 0) for (const each of watchers) each(kind, this.resolved(path), more().to);
-    if (!this.isTold) return;
-    this.disk.tell(() => toldFileAction({ kind, file: this.resolved(path), ...more() }));
+    if (this.isTold) this.disk.tell(() => toldFileAction({ kind, file: this.resolved(path), ...more() }));
+    if (!this.isCalled || !isChange(kind)) return;
+    const { kernel } = program();
+    kernel.hasChanged = true;
+    this.disk.settle();
+    kernel.out.changed?.();
+    crashAt('change');
   }
 
   /** The error of a call that finds something else than it needs. */

@@ -5,7 +5,7 @@ import { refusingAll } from '../unsupported/unsupported.ts';
 import { coded, expectFunction, expectInteger, expectObject, invalidType } from './argument-errors.ts';
 import { pathOf, secondsOf } from './fs/arguments.ts';
 import { called, calledAfter } from './fs/called.ts';
-import { calls } from './fs/calls.ts';
+import { calls, exists as isThere } from './fs/calls.ts';
 import { copy, expectCopy } from './fs/copy.ts';
 import { Dir, openFolder, openFolderNow } from './fs/folder-reader.ts';
 import { promised, synced } from './fs/later.ts';
@@ -39,12 +39,12 @@ function exists(path: unknown, done: unknown): void {
     done(false);
     return;
   }
-  const look = called(() => () => sync.existsSync(path), { after: 0 });
+  const look = called(() => isThere(path), { after: 0 });
   look((_error: unknown, found: boolean) => done(found));
 }
 
 Object.defineProperty(exists, promisify.custom, {
-  value: promised((path: unknown) => () => sync.existsSync(path)),
+  value: promised(isThere),
 });
 
 /** `read` can be told all in one object, which may have the buffer, too, or leave that to Node. */

@@ -39,7 +39,7 @@ export class Backup {
     const { O_CREAT, O_TRUNC, O_WRONLY } = constants;
     const file = files.openFile(this.path, O_CREAT | O_TRUNC | O_WRONLY, 0o644);
     files.write(file, this.source.content(this.schema), 0);
-    disk.syncNow(files.nodeOf('fsync', file).id);
+    files.syncNow(this.path, files.nodeOf('fsync', file));
     files.close(file);
   }
 }

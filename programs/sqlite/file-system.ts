@@ -78,6 +78,8 @@ const FILE = {
 } as const;
 const SIGNATURES: Readonly<Record<string, string>> = { ...SYSTEM, ...FILE };
 
+type Functions = Readonly<Record<string, (...values: never[]) => number | undefined>>;
+
 /** A file that SQLite has open. */
 interface Opened {
   readonly descriptor: number;
@@ -106,7 +108,7 @@ export class FileSystem {
 
   constructor(library: Library) {
     this.library = library;
-    const pointers = library.pointersTo(this.functions(), SIGNATURES);
+    const pointers = library.pointersTo(this.asCalls(this.functions()), SIGNATURES);
     const pointerTo = (name: string): number => pointers.get(name) ?? 0;
     // `sqlite3_io_methods`, version 2.
     this.methods = structOf(library, [2, ...Object.keys(FILE).map(pointerTo)]);
@@ -131,8 +133,20 @@ export class FileSystem {
     library.calls.sqlite3_vfs_register(vfs, 1);
   }
 
+  /** A crash can come after each change that one of the functions makes. Once the program has ended, none does anything. */
+  private asCalls(functions: Functions): Functions {
+    const entries = Object.entries(functions).map(([name, call]) => [
+      name,
+      (...values: never[]) => {
+        const { kernel } = program();
+        return kernel.isObserved ? call(...values) : this.files.inCall(() => call(...values));
+      },
+    ]);
+    return Object.fromEntries(entries) as Functions;
+  }
+
   /** What SQLite calls, by the names above. The first argument is the structure that holds the function, or a file. */
-  private functions(): Readonly<Record<string, (...values: never[]) => number | undefined>> {
+  private functions(): Functions {
     const { library } = this;
     return {
       open: (_vfs: number, name: number, file: number, flags: number, chosen: number) =>
@@ -278,14 +292,15 @@ export class FileSystem {
   }
 
   private sync(file: Opened): number {
-    this.files.disk.syncNow(this.files.nodeOf('fsync', file.descriptor).id);
+    this.files.syncNow(file.path, this.files.nodeOf('fsync', file.descriptor));
     if (file.isNewInFolder) this.syncFolderOf(file.path);
     file.isNewInFolder = false;
     return OK;
   }
 
   private syncFolderOf(path: string): void {
-    this.files.disk.syncNow(this.files.find('fsync', posix.dirname(path)).id);
+    const folder = posix.dirname(path);
+    this.files.syncNow(folder, this.files.find('fsync', folder));
   }
 
   private fileAt(file: number): Opened {

@@ -153,6 +153,9 @@ export interface DiskCondition {
   readonly latency: MicrosRange;
 }
 
+/** What a process does with its disk, and a fault can wait for. */
+export type DiskMoment = 'save' | 'saved' | 'change';
+
 /** An outbox that knows the nodes, and the disk of its own. */
 export interface HostOutbox<T extends ProcessTypes> extends NamedOutbox<T> {
   /** The names of all nodes, by their position. */
@@ -163,6 +166,13 @@ export interface HostOutbox<T extends ProcessTypes> extends NamedOutbox<T> {
    * lose, and wait for their disk by a timer. `moment`: faults that wait for a save take this for its begin, or its end.
    */
   keep(durable: T['Durable'], moment?: 'save' | 'saved'): void;
+  /** The process has changed a file: faults can wait for that. */
+  changed?(): void;
+  /**
+   * The crash that has waited for the moment which the process has just reached; null if none has. The process has to end itself
+   * then, in the middle of its step. `handled`: signals that do not end it, and arrive after the step.
+   */
+  takeCrash?(moment: DiskMoment, handled: readonly string[]): { readonly signal?: string } | null;
   /** The number of the event that the process handles. Absent: events have none. */
   readonly event?: number;
   /**

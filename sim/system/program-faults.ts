@@ -9,6 +9,8 @@ export interface ProgramHabits {
   readonly delays: readonly Micros[];
   /** The nodes whose programs have files synced to the disk. */
   readonly syncing: readonly string[];
+  /** The nodes whose programs change files. Absent: none. */
+  readonly changing?: readonly string[];
 }
 
 const LONGEST = 30 * SECOND;
@@ -24,16 +26,17 @@ export function durationForPrograms(stream: Stream, { delays }: ProgramHabits): 
 }
 
 /**
- * When a fault strikes a program: at once, right after it has told others something, or between a write to a file and its sync.
- * Programs are most likely wrong about what they have already told others.
+ * When a fault strikes a program: at once, right after it has told others something or has changed a file, or between a write
+ * and its sync. Programs are most likely wrong about what they have already told others.
  */
 export function momentForPrograms(
   stream: Stream,
   node: string,
-  { syncing }: ProgramHabits,
+  { syncing, changing = [] }: ProgramHabits,
 ): { readonly when?: StrikePoint } {
   if (syncing.includes(node) && stream.chance(0.3))
     return { when: { on: stream.pick(['save', 'save', 'saved'] as const), n: stream.int(1, 5) } };
+  if (changing.includes(node) && stream.chance(0.4)) return { when: { on: 'change', n: stream.int(1, 8) } };
   if (stream.chance(0.4)) return {};
   // Acknowledgements are sent, too, but tell nobody anything.
   return { when: { on: 'send', n: stream.int(1, 10), message: 'data' } };

@@ -1,6 +1,7 @@
 import type { ArmableFault, StrikePoint } from '../plan/fault-plan.ts';
 import type { Input, NodeIndex, ProcessTypes, ToldAction } from '../process/process.ts';
 import {
+  CHANGED,
   CLEAR_TIMER,
   HALT,
   KEEP,
@@ -177,6 +178,9 @@ export class EffectExecutor<T extends ProcessTypes> {
         case KEEP:
           this.keep(machine, target, body);
           break;
+        case CHANGED:
+          if (machine.armed.length > 0) this.strikeArmed(machine, 'change', -1);
+          break;
         case TELL:
           recorder?.effect(body as ToldAction & Readonly<Record<string, unknown>>);
           break;
@@ -275,13 +279,13 @@ export class EffectExecutor<T extends ProcessTypes> {
     if (struck.length === 0) return false;
     machine.armed = machine.armed.filter((armed) => !struck.includes(armed));
     const { world } = this;
-    for (const { fault } of struck) {
+    for (const { fault, isTaken = false } of struck) {
       if (fault.kind === 'isolate') {
         this.isolate(fault);
         continue;
       }
       world.counts.faults.set('crash', (world.counts.faults.get('crash') ?? 0) + 1);
-      if (sendSignal(world, machine, fault.signal)) {
+      if ((isTaken && fault.signal !== undefined) || sendSignal(world, machine, fault.signal)) {
         world.hooks.fault(fault, false);
         continue;
       }

@@ -1,5 +1,13 @@
 import type { Micros } from '../clock/micros.ts';
-import type { DiskCondition, HostOutbox, NodeIndex, ProcessTypes, ToldAction } from '../process/process.ts';
+import type {
+  DiskCondition,
+  DiskMoment,
+  HostOutbox,
+  NodeIndex,
+  ProcessTypes,
+  ToldAction,
+} from '../process/process.ts';
+import type { ArmedFault } from './machine.ts';
 
 /** What an effect is: small integers, for the switch that performs them. */
 export const SEND = 1;
@@ -11,6 +19,7 @@ export const NOTE = 6;
 export const HALT = 7;
 export const KEEP = 8;
 export const TELL = 9;
+export const CHANGED = 10;
 
 /** What a {@link KEEP} stands for, as its target. */
 export const SAVE_BEGINS = 1;
@@ -48,6 +57,17 @@ export class EffectList<T extends ProcessTypes> {
     this.length = at + 1;
   }
 
+  /** How often the step has reached a moment. */
+  count(moment: DiskMoment): number {
+    const kept = moment === 'save' ? SAVE_BEGINS : SAVE_ENDS;
+    let count = moment === 'change' ? 0 : this.saves;
+    for (let at = 0; at < this.length; at += 1) {
+      const op = this.op[at];
+      if (moment === 'change' ? op === CHANGED : op === KEEP && this.target[at] === kept) count += 1;
+    }
+    return count;
+  }
+
   clear(): void {
     this.length = 0;
     this.saves = 0;
@@ -76,6 +96,8 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   timers: readonly string[] = [];
   /** The disk of its node; kept up to date for programs alone. */
   disk: DiskCondition = { isFull: false, latency: [0, 0] };
+  /** The faults that wait for its node; likewise. */
+  armed: readonly ArmedFault[] = [];
   event = 0;
   private readonly isTraced: boolean;
 
@@ -101,6 +123,21 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
 
   keep(durable: T['Durable'], moment?: 'save' | 'saved'): void {
     this.list.add(KEEP, moment === undefined ? 0 : moment === 'save' ? SAVE_BEGINS : SAVE_ENDS, durable);
+  }
+
+  changed(): void {
+    this.list.add(CHANGED, 0, undefined);
+  }
+
+  takeCrash(moment: DiskMoment, handled: readonly string[]): { readonly signal?: string } | null {
+    for (const armed of this.armed) {
+      const { fault, on, left } = armed;
+      if (fault.kind !== 'crash' || on !== moment || left !== this.list.count(moment)) continue;
+      if (fault.signal !== undefined && handled.includes(fault.signal)) continue;
+      armed.isTaken = true;
+      return fault;
+    }
+    return null;
   }
 
   setTimer(timer: number | string, min: Micros, max: Micros): void {

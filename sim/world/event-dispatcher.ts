@@ -232,6 +232,7 @@ export class EventDispatcher<T extends ProcessTypes> {
     outbox.timers = machine.process.timers;
     if (machine.program !== null) {
       outbox.disk = this.diskOf(machine);
+      outbox.armed = machine.armed;
       outbox.event = this.world.events;
     }
     return outbox;

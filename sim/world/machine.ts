@@ -34,6 +34,8 @@ export interface ArmedFault {
   /** Position of the kind of message, or -1 for any. */
   readonly messageKind: number;
   left: number;
+  /** Whether the process has ended itself for it, and needs no signal. */
+  isTaken?: boolean;
 }
 
 /** What a node is doing besides waiting for input. */

@@ -1,8 +1,7 @@
-import { program } from '../../current.ts';
 import { CALL } from '../../timer-queue.ts';
 import { expectFunction } from '../argument-errors.ts';
 import { inContext } from '../timers.ts';
-import { CALL_MICROS } from './later.ts';
+import { callLater } from './system-call.ts';
 
 /** Where a function of Node looks for its callback, and when. */
 export interface CallbackForm {
@@ -50,17 +49,10 @@ export function called<A extends unknown[], R>(
   return (...given) => {
     const { done, rest, action } = checked(given, call, form);
     const answer = inContext(done);
-    const { kernel } = program();
-    const act = (): void => {
-      let outcome: readonly unknown[];
-      try {
-        outcome = [null, ...resultsOf(action(), rest)];
-      } catch (error) {
-        outcome = [error, ...resultsOf(undefined, rest)];
-      }
-      answer(...outcome);
-    };
-    kernel.after(kernel.random.int(...CALL_MICROS), act, CALL);
+    callLater(action, CALL, (outcome) => {
+      if ('result' in outcome) answer(null, ...resultsOf(outcome.result, rest));
+      else answer(outcome.error, ...resultsOf(undefined, rest));
+    });
   };
 }
 

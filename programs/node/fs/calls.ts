@@ -31,9 +31,10 @@ import {
 } from './arguments.ts';
 import type { FileOptions } from './arguments.ts';
 import { compoundError } from './compound-error.ts';
-import type { SyncNote } from './later.ts';
 import { Dirent, fileSystemStats, statsOf } from './stats.ts';
 import type { AnyStats } from './stats.ts';
+import { callNow, piecesOf } from './system-call.ts';
+import { withUses } from './disk-uses.ts';
 
 const files = (): Files => program().files;
 
@@ -76,9 +77,7 @@ function written(descriptor: number, data: Uint8Array, position: number | null):
 }
 
 function synced(descriptor: number): void {
-  const { id } = files().nodeOf('fsync', descriptor);
-  program().kernel.note({ kind: 'fsync', file: files().pathOf('fsync', descriptor) } satisfies SyncNote);
-  files().disk.syncNow(id);
+  files().syncNow(files().pathOf('fsync', descriptor), files().nodeOf('fsync', descriptor));
 }
 
 function wholeOf(descriptor: number): Buffer {
@@ -152,18 +151,13 @@ export interface Times {
 }
 
 /** Says when a file was read and changed last. */
-export function changeTimes({ id }: Node, { accessed, modified }: Times): void {
-  files().disk.change({
-    kind: 'attributes',
-    node: id,
-    accessed: accessed * 1000,
-    modified: modified * 1000,
-  });
+export function changeTimes(path: string, node: Node, { accessed, modified }: Times): void {
+  files().touch(path, node, { accessed: accessed * 1000, modified: modified * 1000 });
 }
 
 /** Gives a file or folder other permissions. */
-export function changeMode({ id }: Node, mode: number): void {
-  files().disk.change({ kind: 'attributes', node: id, mode });
+export function changeMode(path: string, node: Node, mode: number): void {
+  files().touch(path, node, { mode });
 }
 
 const LINK_TYPES: readonly unknown[] = ['dir', 'file', 'junction', null, undefined];
@@ -210,7 +204,7 @@ function asCall<R>(call: string, paths: readonly [string, string?], action: () =
  * The functions of `fs`. Each checks its arguments, and returns what is to be done: at once, or later by a thread of Node. So all forms
  * of a function throw the same errors, and do so when they are called.
  */
-export const calls = {
+export const calls = withUses({
   access: (path: unknown, mode?: unknown): Action<void> => {
     const at = pathOf(path);
     const mustRun = (accessOf(mode) & constants.X_OK) !== 0;
@@ -223,7 +217,7 @@ export const calls = {
   },
   chmod: (path: unknown, mode: unknown): Action<void> => {
     const [at, bits] = [pathOf(path), bitsOf(mode)];
-    return () => changeMode(files().find('chmod', at), bits);
+    return () => changeMode(at, files().find('chmod', at), bits);
   },
   chown: (path: unknown, user: unknown, group: unknown): Action<void> => {
     const at = pathOf(path);
@@ -241,12 +235,12 @@ export const calls = {
       asCall('copyfile', [from, to], () => {
         const data = whileOpen(from, flagsOf('r'), wholeOf);
         whileOpen(to, flags, (descriptor) => void written(descriptor, data, null));
-        changeMode(files().find('copyfile', to), files().find('copyfile', from).mode);
+        changeMode(to, files().find('copyfile', to), files().find('copyfile', from).mode);
       });
   },
   fchmod: (descriptor: unknown, mode: unknown): Action<void> => {
     const [bits, open] = [bitsOf(mode), descriptorOf(descriptor)];
-    return () => changeMode(files().nodeOf('fchmod', open), bits);
+    return () => changeMode(files().pathOf('fchmod', open), files().nodeOf('fchmod', open), bits);
   },
   fchown: (descriptor: unknown, user: unknown, group: unknown): Action<void> => {
     expectOwner(user, group);
@@ -270,7 +264,7 @@ export const calls = {
   futimes: (descriptor: unknown, accessed: unknown, modified: unknown): Action<void> => {
     const times = { accessed: secondsOf(accessed, 'atime'), modified: secondsOf(modified, 'mtime') };
     const open = descriptorOf(descriptor);
-    return () => changeTimes(files().nodeOf('futime', open), times);
+    return () => changeTimes(files().pathOf('futime', open), files().nodeOf('futime', open), times);
   },
   lchown: (path: unknown, user: unknown, group: unknown): Action<void> => {
     const at = pathOf(path);
@@ -286,7 +280,7 @@ export const calls = {
   lutimes: (path: unknown, accessed: unknown, modified: unknown): Action<void> => {
     const at = pathOf(path);
     const times = { accessed: secondsOf(accessed), modified: secondsOf(modified) };
-    return () => changeTimes(files().find('lutime', at, 'link'), times);
+    return () => changeTimes(at, files().find('lutime', at, 'link'), times);
   },
   mkdir: (path: unknown, given?: unknown): Action<string | undefined> => {
     const target = pathOf(path);
@@ -445,7 +439,7 @@ export const calls = {
   utimes: (path: unknown, accessed: unknown, modified: unknown): Action<void> => {
     const at = pathOf(path);
     const times = { accessed: secondsOf(accessed), modified: secondsOf(modified) };
-    return () => changeTimes(files().find('utime', at), times);
+    return () => changeTimes(at, files().find('utime', at), times);
   },
   /** `given`: for bytes as in `read`, for a text its position and encoding. */
   write: (descriptor: unknown, data: unknown, ...given: unknown[]): Action<number> => {
@@ -463,7 +457,7 @@ export const calls = {
     if (flush !== null) expectBoolean('options.flush', flush);
     const bytes = bytesOf(data, encoding);
     const write = (descriptor: number): void => {
-      written(descriptor, bytes, null);
+      for (const piece of piecesOf(bytes)) callNow(calls.write(descriptor, piece));
       if (flush) synced(descriptor);
     };
     if (isDescriptor(path)) return () => write(path);
@@ -475,7 +469,20 @@ export const calls = {
     const buffers = listOf(parts);
     return () => written(open, Buffer.concat(buffers), positionOf(position));
   },
-};
+});
+
+/** Whether something is at a path. What is no path leads to nothing. */
+export function exists(path?: unknown): Action<boolean> {
+  const look = (): boolean => {
+    try {
+      calls.access(path)();
+      return true;
+    } catch {
+      return false;
+    }
+  };
+  return Object.assign(look, { target: path });
+}
 
 /** Whether there is more below. Links are followed unless the kinds of entries are asked for, which say that it is one. */
 function leadsOn(path: string, { kind }: Node, withKinds: boolean): boolean {

@@ -6,7 +6,9 @@ import { coded, expectBoolean, expectFunction, expectObject } from '../argument-
 import { accessOf, pathOf } from './arguments.ts';
 import { calls, changeMode, changeTimes, foundAt } from './calls.ts';
 import { compoundError } from './compound-error.ts';
+import { changing } from './disk-uses.ts';
 import { later } from './later.ts';
+import { callNow } from './system-call.ts';
 
 const USUAL = {
   dereference: false,
@@ -99,7 +101,7 @@ function* copying(from: string, to: string, options: Options): Generator<[string
       throw failure('ERR_FS_EISDIR', 'EISDIR', from, `${from} is a directory (not copied)`);
     if (there === null) files.makeFolder(to, 0o777);
     for (const [name] of files.entriesOf(from)) yield* copying(join(from, name), join(to, name), options);
-    if (there === null) changeMode(files.find('chmod', to), source.mode);
+    if (there === null) changeMode(to, files.find('chmod', to), source.mode);
   }
 }
 
@@ -113,7 +115,7 @@ function copyFile(from: string, source: Node, to: string, there: Node | null, op
   calls.copyFile(from, to, options.mode)();
   const { accessed, modified } = source;
   if (options.preserveTimestamps)
-    changeTimes(files.find('utime', to), { accessed: accessed / 1000, modified: modified / 1000 });
+    changeTimes(to, files.find('utime', to), { accessed: accessed / 1000, modified: modified / 1000 });
 }
 
 function copyLink(from: string, to: string, there: Node | null, { verbatimSymlinks }: Options): void {
@@ -169,7 +171,7 @@ export function copySync(...given: Given): void {
         ),
         'ERR_INVALID_RETURN_VALUE',
       );
-    step = copy.next(Boolean(isWanted));
+    step = callNow(changing(given[1], () => copy.next(Boolean(isWanted))));
   }
 }
 
@@ -178,6 +180,6 @@ export async function copy(...given: Given): Promise<void> {
   const [steps, filter] = begun(...given);
   for (let step = steps.next(); step.done !== true;) {
     const isWanted = Boolean(await filter(...step.value));
-    step = await later(() => steps.next(isWanted));
+    step = await later(changing(given[1], () => steps.next(isWanted)));
   }
 }

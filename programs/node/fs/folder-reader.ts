@@ -5,6 +5,7 @@ import { called } from './called.ts';
 import { optionsOf, pathOf } from './arguments.ts';
 import { calls } from './calls.ts';
 import { later } from './later.ts';
+import { callNow } from './system-call.ts';
 import type { Dirent } from './stats.ts';
 
 type Done = (error: Error | null, entry?: Dirent | null) => void;
@@ -106,7 +107,7 @@ export function openFolder(path: unknown, given?: unknown): () => Dir {
   expectInteger('options.bufferSize', bufferSize, 1, MOST_ENTRIES);
   const { recursive = false, encoding = null } = options;
   const read = calls.readdir(at, { recursive, encoding, withFileTypes: true });
-  return () => {
+  const open = (): Dir => {
     try {
       return new Dir(at, read() as Dirent[]);
     } catch (error) {
@@ -114,13 +115,14 @@ export function openFolder(path: unknown, given?: unknown): () => Dir {
       throw openingError(error, at);
     }
   };
+  return Object.assign(open, { target: at });
 }
 
 /** `fs.opendirSync`, whose errors do not name the folder. */
 export function openFolderNow(...given: Parameters<typeof openFolder>): Dir {
   const open = openFolder(...given);
   try {
-    return open();
+    return callNow(open);
   } catch (error) {
     throw openingError(error);
   }

@@ -1,30 +1,19 @@
 import { program } from '../../current.ts';
+import type { SyncNote } from '../../disk/files.ts';
 import { PROMISED_CALL } from '../../timer-queue.ts';
 import { inContext } from '../timers.ts';
+import { callLater } from './system-call.ts';
+import type { Outcome, SystemCall } from './system-call.ts';
 
-/** A program has a file made durable; the file is durable. */
-export interface SyncNote {
-  readonly kind: 'fsync' | 'fsync-done';
-  /** As the program has named it. */
-  readonly file: string;
-}
-
-/** How long a thread of Node takes for a call of the system. */
-export const CALL_MICROS = [20, 200] as const;
-
-/** Has a thread of Node do something: it is done after a while, and what was asked for later may be done sooner. */
-export async function later<R>(action: () => R): Promise<R> {
-  const { kernel } = program();
+/** Has a thread of Node make a call of the system. */
+export async function later<R>(action: SystemCall<R>): Promise<R> {
   try {
     return await new Promise<R>((resolve, reject) => {
-      const act = (): void => {
-        try {
-          resolve(action());
-        } catch (error) {
-          reject(error instanceof Error ? error : new Error(String(error)));
-        }
+      const done = (outcome: Outcome<R>): void => {
+        if ('result' in outcome) resolve(outcome.result);
+        else reject(outcome.error instanceof Error ? outcome.error : new Error(String(outcome.error)));
       };
-      kernel.after(kernel.random.int(...CALL_MICROS), inContext(act, 'FSREQPROMISE'), PROMISED_CALL);
+      callLater(action, PROMISED_CALL, inContext(done as (outcome: unknown) => void, 'FSREQPROMISE'));
     });
   } catch (error) {
     // Here, and not where it was thrown, the stack has the functions that wait for this.

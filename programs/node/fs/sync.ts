@@ -1,32 +1,24 @@
-import { calls } from './calls.ts';
+import { calls, exists } from './calls.ts';
 import { copySync } from './copy.ts';
+import { callNow } from './system-call.ts';
 import { appending } from './whole-files.ts';
 
 /** The form of a function that is done when it returns. */
 function now<A extends unknown[], R>(call: (...given: A) => () => R): (...given: A) => R {
-  return (...given) => call(...given)();
-}
-
-function existsSync(path?: unknown): boolean {
-  try {
-    calls.access(path)();
-    return true;
-  } catch {
-    return false;
-  }
+  return (...given) => callNow(call(...given));
 }
 
 /** The functions of `fs` that are done when they return. The others do the same later. */
 export const sync = {
   accessSync: now(calls.access),
   appendFileSync: (path: unknown, data: unknown, options?: unknown): void =>
-    calls.writeFile(path, data, appending(options))(),
+    callNow(calls.writeFile(path, data, appending(options))),
   chmodSync: now(calls.chmod),
   chownSync: now(calls.chown),
   closeSync: now(calls.close),
   copyFileSync: now(calls.copyFile),
   cpSync: copySync,
-  existsSync,
+  existsSync: now(exists),
   fchmodSync: now(calls.fchmod),
   fchownSync: now(calls.fchown),
   fdatasyncSync: now(calls.fsync),

@@ -8,9 +8,9 @@ import { clearInterval, inContextOf, setInterval } from '../timers.ts';
 import type { Timeout } from '../timers.ts';
 import { namedAs, optionsOf, pathOf } from './arguments.ts';
 import type { FileOptions } from './arguments.ts';
+import { calls, exists } from './calls.ts';
 import { BigIntStats, Stats } from './stats.ts';
 import type { AnyStats } from './stats.ts';
-import { sync } from './sync.ts';
 
 /** What each action is called by those who watch; others change nothing. */
 const EVENTS: Partial<Readonly<Record<FileAction['kind'], 'change' | 'rename'>>> = {
@@ -21,6 +21,7 @@ const EVENTS: Partial<Readonly<Record<FileAction['kind'], 'change' | 'rename'>>>
   rename: 'rename',
   empty: 'change',
   resize: 'change',
+  touch: 'change',
   write: 'change',
 };
 
@@ -145,7 +146,7 @@ export class StatWatcher extends EventEmitter {
     const inOwnContext = inContextOf('STATWATCHER');
     const none = new Stats(...NOTHING);
     const look = (): AnyStats =>
-      (sync.existsSync(path) ? sync.statSync(path, { bigint }) : undefined) ??
+      (exists(path)() ? calls.stat(path, { bigint })() : undefined) ??
       (bigint ? new BigIntStats(none) : none);
     let before = look();
     if (Number(Reflect.get(before, 'ino')) === 0) process.nextTick(() => this.emit('change', before, before));

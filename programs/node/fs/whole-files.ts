@@ -1,9 +1,10 @@
 import { program } from '../../current.ts';
 import { abortError } from '../abort-error.ts';
-import { isDescriptor, optionsOf } from './arguments.ts';
+import { bytesOf, isDescriptor, optionsOf } from './arguments.ts';
 import type { FileOptions } from './arguments.ts';
 import { calls } from './calls.ts';
 import { later, synced } from './later.ts';
+import { piecesOf } from './system-call.ts';
 
 /** @throws if the signal says that the result is not wanted any more */
 function expectWanted({ signal }: FileOptions): void {
@@ -49,12 +50,10 @@ async function writeParts(
   options: FileOptions,
 ): Promise<void> {
   for await (const part of parts) {
-    expectWanted(options);
-    await later(
-      typeof part === 'string'
-        ? calls.write(descriptor, part, null, options.encoding)
-        : calls.write(descriptor, part),
-    );
+    for (const piece of piecesOf(bytesOf(part, options.encoding, 'buffer'))) {
+      expectWanted(options);
+      await later(calls.write(descriptor, piece));
+    }
   }
 }
 

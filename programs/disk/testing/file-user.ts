@@ -1,0 +1,45 @@
+import * as fs from 'node:fs';
+import { readFile, writeFile } from 'node:fs/promises';
+import { hostname } from 'node:os';
+
+/** How many milliseconds it takes to write so many bytes. */
+export async function timeOfWrite(path: string, bytes: number, how: 'sync' | 'async'): Promise<number> {
+  const from = performance.now();
+  if (how === 'sync') fs.writeFileSync(path, Buffer.alloc(bytes));
+  else await writeFile(path, Buffer.alloc(bytes));
+  return performance.now() - from;
+}
+
+/** Writes a file under a lock, which it gives back whatever happens. */
+export function writeLocked(path: string, bytes: number): void {
+  fs.mkdirSync(`${path}.lock`);
+  try {
+    fs.writeFileSync(path, 'x'.repeat(bytes), { flush: true });
+  } finally {
+    fs.rmdirSync(`${path}.lock`);
+  }
+}
+
+/** What is left of that. */
+export function look(path: string): { size: number; isLocked: boolean } {
+  return { size: fs.statSync(path).size, isLocked: fs.existsSync(`${path}.lock`) };
+}
+
+/** Calls a synchronous function of `fs`. Returns the code of its error, if it fails. */
+export function call(name: string, ...given: unknown[]): unknown {
+  try {
+    return (Reflect.get(fs, `${name}Sync`) as (...values: unknown[]) => unknown)(...given) ?? null;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code;
+  }
+}
+
+/** The content of a file. */
+export function read(path: string): Promise<string> {
+  return readFile(path, 'utf8');
+}
+
+/** Who this program is. */
+export function identity(): { host: string; pid: number; now: number } {
+  return { host: hostname(), pid: process.pid, now: Date.now() };
+}

@@ -1,0 +1,34 @@
+import { constants } from 'node:fs';
+import type { DiskUse } from '../../disk/call-time.ts';
+import { flagsOf } from './arguments.ts';
+import type { SystemCall } from './system-call.ts';
+
+const CHANGING = new Set(
+  `chmod chown copyFile fchmod fchown ftruncate futimes lchown link lutimes mkdir mkdtemp rename rm rmdir symlink truncate unlink
+  utimes write writeFile writev`.split(/\s+/),
+);
+/** They change what their second argument names. */
+const TO_SECOND = new Set(['copyFile', 'symlink']);
+/** A sync takes its own time. */
+const WITHOUT_DISK = new Set(['close', 'fsync']);
+
+function useOf(name: string, [, flags]: readonly unknown[]): DiskUse {
+  if (WITHOUT_DISK.has(name)) return 'none';
+  const creates = name === 'open' && (flagsOf(flags) & (constants.O_CREAT | constants.O_TRUNC)) !== 0;
+  return creates || CHANGING.has(name) ? 'change' : 'look';
+}
+
+/** A call that changes what is at a path. */
+export function changing<R>(target: unknown, call: () => R): SystemCall<R> {
+  return Object.assign(call, { use: 'change', target } as const);
+}
+
+/** The same functions of `fs`, whose calls say what they need the disk for. */
+export function withUses<C extends Record<string, (...given: never[]) => SystemCall<unknown>>>(calls: C): C {
+  const entries = Object.entries(calls).map(([name, call]) => [
+    name,
+    (...given: never[]) =>
+      Object.assign(call(...given), { use: useOf(name, given), target: given[TO_SECOND.has(name) ? 1 : 0] }),
+  ]);
+  return Object.fromEntries(entries) as C;
+}
