@@ -89,9 +89,9 @@ describe('a loss of power', () => {
 });
 
 describe('faults of disks', () => {
-  const seenAfter = async (fault: Fault): Promise<unknown> => {
+  const seenAfter = async (fault: Fault, file = './testing/disk-user.ts'): Promise<unknown> => {
     const state = ({ seen }: { seen: object }): object => seen;
-    const user = program('./testing/disk-user.ts', { files: { config: 'x' }, state });
+    const user = program(file, { files: { config: 'x' }, state });
     const system = defineSystem({ nodes: { user }, properties: [nothing], recovery: SECOND });
     const { result, view } = await runProgram(system, 1, [{ at: SECOND, fault }], 3 * SECOND);
     expect(result.violation).toBeNull();
@@ -101,6 +101,18 @@ describe('faults of disks', () => {
   it('fail writes while there is no room', async () => {
     const seen = await seenAfter({ kind: 'diskFull', node: 'user', for: SECOND });
     expect(seen).toEqual({ found: 'x', ENOSPC: 'seen', last: 'written' });
+  });
+
+  it('cut a large write short when the room ends, which only fs.write does not report as an error', async () => {
+    const seen = await seenAfter(
+      { kind: 'diskFull', node: 'user', for: SECOND },
+      './testing/large-writer.ts',
+    );
+    expect(seen).toEqual({
+      writeSync: [8192, 8192],
+      writeFileSync: ['ENOSPC', 8192],
+      writeFile: ['ENOSPC', 8192],
+    });
   });
 
   it('bring back the first files, or damage what is there', async () => {

@@ -31,6 +31,7 @@ type Last = 'link' | 'target';
 /** More links are not followed. */
 const MOST_LINKS = 40;
 const MOST_NAME_BYTES = 255;
+const BLOCK_BYTES = 4096;
 const NAME_AND_PARENT = /^((?:.*?\/)??(?!\.\.?\/)[^/]+)\/+\.\.(?=\/|$)(.*)$/;
 
 /** The paths of a call, as the program has given them: errors name them all. */
@@ -143,12 +144,25 @@ export class Files {
     return found.length;
   }
 
-  write(descriptor: number, data: Uint8Array, position: number | null): number {
+  /** As `write`, but on a full disk the room ends with a block: what lies before the last one is written, without an error. */
+  writePart(descriptor: number, data: Uint8Array, position: number | null): number {
+    if (!this.disk.isFull) return this.write(descriptor, data, position);
+    const { node, flags, position: next } = this.opened('write', descriptor);
+    const size = node.kind === 'file' ? node.size : 0;
+    const at = (flags & O_APPEND) !== 0 ? size : (position ?? next);
+    const end = at + data.length;
+    const room = (Math.ceil(end / BLOCK_BYTES) - 1) * BLOCK_BYTES;
+    if (end <= size || room <= at) return this.write(descriptor, data, position);
+    return this.write(descriptor, data.subarray(0, room - at), position, { fits: true });
+  }
+
+  /** Writes all or nothing. `fits`: whether even a full disk has room for it. */
+  write(descriptor: number, data: Uint8Array, position: number | null, { fits = false } = {}): number {
     const file = this.opened('write', descriptor);
     if ((file.flags & ACCESS) === O_RDONLY) throw systemError('EBADF', 'write');
     const node = fileOf('write', file.node);
     const at = (file.flags & O_APPEND) !== 0 ? node.size : (position ?? file.position);
-    if (at + data.length > node.size && this.disk.isFull) {
+    if (at + data.length > node.size && this.disk.isFull && !fits) {
       this.tell('fail', file.path, () => ({ code: 'ENOSPC' }));
       throw systemError('ENOSPC', 'write');
     }

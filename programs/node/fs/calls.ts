@@ -33,7 +33,7 @@ import type { FileOptions } from './arguments.ts';
 import { compoundError } from './compound-error.ts';
 import { Dirent, fileSystemStats, statsOf } from './stats.ts';
 import type { AnyStats } from './stats.ts';
-import { callNow, piecesOf } from './system-call.ts';
+import { callNow, pieceOf } from './system-call.ts';
 import { withUses } from './disk-uses.ts';
 
 const files = (): Files => program().files;
@@ -71,7 +71,7 @@ function written(descriptor: number, data: Uint8Array, position: number | null):
     log(descriptor === 1 ? 'info' : 'error', Buffer.from(data).toString().replace(/\n$/, ''));
     return data.length;
   }
-  const count = files().write(descriptor, data, position);
+  const count = files().writePart(descriptor, data, position);
   if (files().isSynchronous(descriptor)) synced(descriptor);
   return count;
 }
@@ -234,7 +234,7 @@ export const calls = withUses({
     return () =>
       asCall('copyfile', [from, to], () => {
         const data = whileOpen(from, flagsOf('r'), wholeOf);
-        whileOpen(to, flags, (descriptor) => void written(descriptor, data, null));
+        whileOpen(to, flags, (descriptor) => void files().write(descriptor, data, null));
         changeMode(to, files().find('copyfile', to), files().find('copyfile', from).mode);
       });
   },
@@ -457,7 +457,9 @@ export const calls = withUses({
     if (flush !== null) expectBoolean('options.flush', flush);
     const bytes = bytesOf(data, encoding);
     const write = (descriptor: number): void => {
-      for (const piece of piecesOf(bytes)) callNow(calls.write(descriptor, piece));
+      let count = 0;
+      do count += callNow(calls.write(descriptor, pieceOf(bytes, count)));
+      while (count < bytes.length);
       if (flush) synced(descriptor);
     };
     if (isDescriptor(path)) return () => write(path);

@@ -18,10 +18,9 @@ export type Outcome<R> = { readonly result: R } | { readonly error: unknown };
 /** Node writes a whole file in pieces of this size. */
 const PIECE_BYTES = 512 * 1024;
 
-/** The pieces in which data is written: at least one. */
-export function piecesOf(data: Uint8Array): readonly Uint8Array[] {
-  const length = Math.max(1, Math.ceil(data.length / PIECE_BYTES));
-  return Array.from({ length }, (_, at) => data.subarray(at * PIECE_BYTES, (at + 1) * PIECE_BYTES));
+/** The piece that is written next, when so many bytes have been. */
+export function pieceOf(data: Uint8Array, written: number): Uint8Array {
+  return data.subarray(written, written + PIECE_BYTES);
 }
 
 /** Makes a call while the program does nothing else. */

@@ -4,7 +4,7 @@ import { bytesOf, isDescriptor, optionsOf } from './arguments.ts';
 import type { FileOptions } from './arguments.ts';
 import { calls } from './calls.ts';
 import { later, synced } from './later.ts';
-import { piecesOf } from './system-call.ts';
+import { pieceOf } from './system-call.ts';
 
 /** @throws if the signal says that the result is not wanted any more */
 function expectWanted({ signal }: FileOptions): void {
@@ -50,10 +50,12 @@ async function writeParts(
   options: FileOptions,
 ): Promise<void> {
   for await (const part of parts) {
-    for (const piece of piecesOf(bytesOf(part, options.encoding, 'buffer'))) {
+    const bytes = bytesOf(part, options.encoding, 'buffer');
+    let count = 0;
+    do {
       expectWanted(options);
-      await later(calls.write(descriptor, piece));
-    }
+      count += await later(calls.write(descriptor, pieceOf(bytes, count)));
+    } while (count < bytes.length);
   }
 }
 
