@@ -217,8 +217,11 @@ describe('a module that is wrong gets one sentence with the place', () => {
   ])('%s', async (code, sentence) => {
     writeFileSync(join(sandbox.directory, 'my.ts'), HEAD + code);
     expect(await run('--system', 'my.ts', '--seed', '1')).toBe(2);
-    expect(sandbox.stderr.trimEnd().split('\n')).toHaveLength(1);
-    expect(sandbox.stderr).toContain(`error: ${sentence}`);
+    const [first, ...notes] = sandbox.stderr.trimEnd().split('\n');
+    expect(first).toContain(`error: ${sentence}`);
+    // What defines no system may be the program that was to be tested.
+    const mayBeProgram = /default export|at once/.test(sentence);
+    expect(notes).toEqual(mayBeProgram ? [expect.stringContaining("program('./my.ts')")] : []);
     expect(sandbox.stdout).toBe('');
   });
 
