@@ -30,12 +30,15 @@ export interface ChainStep {
   readonly words: string;
   /** The violation is known to need it: a short account leaves others out first. */
   readonly isNeeded?: true;
+  /** The property names it as what shows the violation: it is left out last. */
+  readonly isEvidence?: true;
   /** A node has noted something, or it is about what several steps change, such as a file: others are left out first. */
   readonly isAction?: true;
 }
 
 /** The greater, the longer a step is kept where there is little room. */
-export function weightOf({ node, isNeeded, isAction }: ChainStep): number {
+export function weightOf({ node, isNeeded, isEvidence, isAction }: ChainStep): number {
+  if (isEvidence === true) return 3;
   if (node === null || isNeeded === true) return 2;
   return isAction === true ? 1 : 0;
 }

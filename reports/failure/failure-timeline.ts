@@ -113,7 +113,9 @@ export class FailureTimeline {
         changeOf: steps?.changeOf,
         isShrunk: isShrunk || steps !== null,
         servedBy,
-      }),
+      }).map((step): ChainStep =>
+        violation.evidence?.includes(step.n) === true ? { ...step, isEvidence: true } : step,
+      ),
       ...leftSteps(left, { events, chain, nodes }, this.vocabulary),
       ...lostSteps(losses, events, this.vocabulary),
     ].sort((a, b) => a.n - b.n);
