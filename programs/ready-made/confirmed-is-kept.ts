@@ -99,7 +99,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           node: reading.node,
           others: lost.operation.node === reading.node ? [] : [lost.operation.node],
           message: isRead ? 'A confirmed write is lost.' : 'A confirmed write cannot be read.',
-          expected: `${lost.value}, since ${askedInWords(lost.operation)} was confirmed`,
+          expected: `${lost.value.replace(/-+$/, '')}, since ${askedInWords(lost.operation)} was confirmed`,
           seen: inWords(reading),
           evidence: eventsOf(...found.slice(0, 1).map(({ operation }) => operation), lost.operation, reading),
           ...(hasLostPower && {

@@ -26,13 +26,19 @@ export function storeWorkload({ write, read, at, quiet }: StoreUse): Workload {
       if (write !== null) {
         const writers = write.nodesAmong(run, at);
         const staying = random.pick([0.2, 0.5, 0.9]);
+        // Writes that overlap damage a file only if their lengths differ, and some bugs need more than a block of the disk.
+        const longest = random.pick([0, 30, 30, 6000]);
+        const padding = (): string => '-'.repeat(random.int(0, longest));
         for (const burst of bursts(random, run)) {
           let key = keys > 0 && random.chance(0.25) ? random.int(1, keys) : (keys += 1);
           for (const [position, time] of burst.entries()) {
             const isRead = position > 0 && random.chance(0.2);
             if (position > 0 && !isRead && !random.chance(staying)) key = keys += 1;
             // Those of other workloads have other values.
-            const fields = { key: `key${key}`, value: `value${run.planned.length + requests.length + 1}` };
+            const fields = {
+              key: `key${key}`,
+              value: `value${run.planned.length + requests.length + 1}${padding()}`,
+            };
             const node = random.pick(isRead ? readers : writers);
             requests.push({ at: time, node, body: (isRead ? read : write).with(fields) });
           }

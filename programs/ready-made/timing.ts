@@ -94,7 +94,8 @@ export function bursts(random: Stream, { chaos, delays }: WorkloadRun): readonly
     const short = random.int(0, random.pick([0, 300, 3000, 30_000, 300_000]));
     return delays.length > 0 && random.chance(0.25) ? random.pick(delays) + Math.floor(short / 10) : short;
   };
-  const count = Math.ceil(chaos / (random.pick([500, 1500, 5000]) * MILLISECOND));
+  // In some runs there are very few: what comes later can repair what has gone wrong.
+  const count = Math.ceil(chaos / (random.pick([1, 3, 10, 30]) * SECOND));
   return Array.from({ length: count }, () => random.int(0, Math.ceil(chaos / MILLISECOND) - 1) * MILLISECOND)
     .toSorted((a, b) => a - b)
     .map((first) => {
