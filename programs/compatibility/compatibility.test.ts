@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import * as prettier from 'prettier';
@@ -20,6 +21,7 @@ A call of something that is not simulated ends the run. The message names it, th
 
 const listed = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
 
+/** The last section is written by hand. */
 const TAIL = `
 ## Node's modules
 
@@ -33,21 +35,7 @@ ${remedies()
 
 A module that is only imported does no harm. New keys, and the random parts of signatures and encryption, follow from the seed.
 
-## What differs from Node
-
-- Permissions of files are not checked, and there are no devices such as \`/proc\`.
-- \`node:dns\` knows the nodes. It asks no other server.
-- TLS encrypts nothing, so the keys of a connection are only names for it. Servers keep no sessions themselves, and emit neither \`newSession\` nor \`resumeSession\`: clients continue them with tickets.
-- \`node:http2\` does the same in each version of Node. Servers push nothing, and headers travel without compression.
-- \`performance\` measures what a program marks, and how busy it is, but no requests.
-- \`Atomics.wait\` never hears of another thread.
-- Functions that replace those of \`Module\` are asked for modules of Node, and for others whose names are computed.
-- What \`vm.runInThisContext\` declares is not global.
-- Of several addresses of a name, only the first is tried.
-- \`process.getActiveResourcesInfo\` does not name all that waits, and there is no \`process.binding\`.
-- Hooks for asynchronous resources do not hear when promises are collected, and \`Buffer()\` gives no warning of its deprecation.
-- Node's own classes and objects, such as \`Object\` and \`EventEmitter\`, are those of the simulator: a program that changes one changes it for all.
-`;
+${/^## What differs from Node\n[^]*/m.exec(readFileSync(DOCUMENT, 'utf8'))?.[0] ?? ''}`;
 
 const INSTALLED = resolve('build/compatibility');
 beforeAll(() => {
