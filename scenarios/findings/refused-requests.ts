@@ -5,6 +5,7 @@ import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 import { asMember } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
+import { actionInWords, joining } from '../words/action-words.ts';
 import type { MembershipChange } from '../../core/raft/index.ts';
 
 type Outcome = Extract<ClientOutcome, { readonly status: 'failed' | 'unknown' }>;
@@ -215,22 +216,6 @@ function requestInWords(
   }
 }
 
-/** A request of a plan that was never asked, in words. */
-function actionInWords(action: OperatorAction): string {
-  switch (action.kind) {
-    case 'join':
-      return joining(action.node, action.as ?? 'voter');
-    case 'init':
-      return `found a cluster with ${action.node}`;
-    case 'transfer':
-      return `transfer leadership to ${action.to ?? 'any voter'}`;
-    case 'remove':
-    case 'promote':
-    case 'demote':
-      return `${action.kind} ${action.node}`;
-  }
-}
-
 function changeInWords(change: MembershipChange, name: (node: number) => string): RequestWords {
   const node = name(change.id);
   if (change.kind !== 'add') return { verb: change.kind, request: `${change.kind} ${node}` };
@@ -258,8 +243,4 @@ function transferTo(target: number | null, name: (node: number) => string): Requ
     request: `transfer leadership to ${target === null ? 'any voter' : name(target)}`,
     ...(target === null ? {} : { target }),
   };
-}
-
-function joining(node: string, suffrage: 'voter' | 'learner'): string {
-  return `join ${node} as ${suffrage}`;
 }

@@ -77,6 +77,8 @@ describe('what members and clients send, in words', () => {
     [{ kind: 'change', tag: 1, change: { kind: 'remove', id: 8 } }, 'remove node 8'],
     [{ kind: 'transfer', tag: 1, target: null }, 'transfer of leadership to anyone'],
     [{ kind: 'transfer', tag: 1, target: 0 }, 'transfer of leadership to ctrl1'],
+    [{ kind: 'transfer' }, 'transfer leadership to any voter'],
+    [{ kind: 'remove', node: '@leader' }, 'remove @leader'],
     [{ kind: 'session', tag: 1, session: 9 }, 'session 9'],
     [{ kind: 'result', tag: 1, index: 9, result: {} }, 'done at index 9'],
     [{ kind: 'answer', tag: 1, index: 9, answer: null }, 'answer null as of index 9'],
