@@ -7,6 +7,7 @@ import { heldClients } from '../balancer/connections.ts';
 import { SHUTDOWN_SESSIONS } from '../balancer/haproxy-configuration.ts';
 import type { Facts, Watcher } from '../facts/facts.ts';
 import { balancerOf } from '../properties/balancer-of.ts';
+import { RotationLags } from './rotation.ts';
 
 /** How often a load balancer is looked at. */
 const LOOKS_EVERY = SECOND;
@@ -20,19 +21,23 @@ interface Stay {
 
 /**
  * Tells of settings of a load balancer that cannot work: health checks that time out before an answer can arrive, those that say
- * nothing of the leader, and connections that stay at a server after it was marked down.
+ * nothing of the leader, and connections that stay at a server after it was marked down; and how long its rotation
+ * lagged behind the servers.
  */
 export function watchBalancer(facts: Facts, report: Pick<Reporter, 'wakeAt'>): Watcher {
   const { balancer } = facts.context;
   if (balancer === undefined) return { findings: () => [] };
   const stays = new Map<string, Stay>();
+  const lags = new RotationLags(facts);
   const lookLater = (): void => {
     report.wakeAt(facts.view.now + LOOKS_EVERY);
   };
   lookLater();
   return {
+    onStop: (node) => lags.stopped(node),
     onWake() {
       const state = balancerOf(facts.view);
+      if (state !== undefined && facts.generated.through === 'balancer') lags.look(state);
       for (const { client, server } of state === undefined ? [] : heldClients(state)) {
         const stay = stays.get(`${client} ${server}`) ?? { client, server, length: 0 };
         stay.length += LOOKS_EVERY;
@@ -46,7 +51,11 @@ export function watchBalancer(facts: Facts, report: Pick<Reporter, 'wakeAt'>): W
         byLength.filter((stay) => stay.server === server);
       const sumOf = (stays: readonly Stay[]): Micros => stays.reduce((sum, { length }) => sum + length, 0);
       const [worst] = byLength.map(({ server }) => keptBy(server)).sort((a, b) => sumOf(b) - sumOf(a));
-      return [...healthChecks(facts), ...(worst === undefined ? [] : [connectedToDown(worst, facts)])];
+      return [
+        ...healthChecks(facts),
+        ...(worst === undefined ? [] : [connectedToDown(worst, facts)]),
+        ...lags.findings(),
+      ];
     },
   };
 }

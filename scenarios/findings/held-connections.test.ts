@@ -29,3 +29,21 @@ it('the server is named that kept its clients longest, and not one that a client
     expect.stringMatching(/^client\d and 3 others stayed connected to ctrl3 for up to /),
   ]);
 });
+
+it('tells how long a dead server stayed in rotation, and its successor out of it', () => {
+  const cluster = '{ nodes: 3 }\nbalancer: { inter: 2s, fall: 5, rise: 2 }';
+  const lagsAfter = (faults: readonly string[]): readonly string[] =>
+    (
+      attentionAfter('controllers', cluster, faults, '50s', '{ clients: 1, through: balancer }')?.remarks ??
+      []
+    )
+      .filter(({ kind }) => kind === 'rotation-lag')
+      .map(({ text }) => text);
+  // Five checks take 8 s to fail, and up to 2 s each to time out.
+  expect(lagsAfter(["{ at: 20s, crash: '@leader', for: 25s }"])).toEqual([
+    expect.stringMatching(
+      /^ctrl\d, down from 0:20, was in rotation until 0:3\d \(`fall`: 5\); ctrl\d, leader from 0:2\d, was out of it until 0:[23]\d \(`rise`: 2\)$/,
+    ),
+  ]);
+  expect(lagsAfter([])).toEqual([]);
+});
