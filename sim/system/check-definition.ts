@@ -119,7 +119,7 @@ function complaintAbout(definition: SettledDefinition): string | null {
     if (Array.isArray(process['invariants'])) stated += process['invariants'].length;
   }
   if (!Array.isArray(properties) || properties.length + stated === 0)
-    return 'properties must hold at least one property: a run that checks nothing shows nothing';
+    return 'properties must hold at least one property, or objectives one objective: a run that checks nothing shows nothing';
   if (!Array.isArray(faults)) return 'faults must be a list of kinds of fault';
   const strange = (faults as readonly string[]).find((kind) => !Object.hasOwn(FAULTS, kind));
   if (strange !== undefined)
