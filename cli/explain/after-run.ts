@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { explainCommand, waitsOfPage, withWaits } from '../../reports/index.ts';
 import type { Explanation, RunReport } from '../../reports/index.ts';
+import { objectiveProperties } from '../../sim/index.ts';
 import type { Host } from '../host.ts';
 import type { Interrupt } from '../interrupt.ts';
 import type { RunRequest } from '../options/command-request.ts';
@@ -26,7 +27,7 @@ export function showOnPage(
 
 /**
  * What the report of a run says of its waits: their causes, if these are asked for; otherwise, for people, the command that finds
- * them, if clients waited longer than without faults.
+ * them, if clients waited longer than without faults in a run that passes or misses an objective.
  */
 export async function waitsAfterRun(
   { prepared, report }: Pick<ExecutedRun, 'prepared' | 'report'>,
@@ -44,7 +45,9 @@ export async function waitsAfterRun(
     return { explanation };
   }
   const { violation, events } = report.result;
-  if (violation !== null || events > MOST_EVENTS || json || quiet) return {};
+  const isOtherFailure =
+    violation !== null && !objectiveProperties().some(({ id }) => id === violation.property);
+  if (isOtherFailure || events > MOST_EVENTS || json || quiet) return {};
   const isBad = await isDisturbed(prepared, { host, interrupt, yieldNow: () => host.yieldNow() });
   return isBad
     ? { explain: explainCommand(prepared.seed, rerunOptions({ ...request, properties: null })) }

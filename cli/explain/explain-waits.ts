@@ -68,8 +68,15 @@ async function searched(
     (reach) => yieldNow({ ...reach, share: passed() / forMs }),
   );
   const isComplete = await inTime(async () => {
-    for (let round = search.next(); round.done !== true; runs += 1)
+    let longestMs = 0;
+    for (let round = search.next(); round.done !== true; runs += 1) {
+      // A short run gives nobody a turn. One that could not end in time is not begun.
+      await turn({ now: 0, events: 0 });
+      const begun = passed();
+      if (begun + longestMs > forMs) return false;
       round = search.next(await experiments.make(round.value, turn));
+      longestMs = Math.max(longestMs, passed() - begun);
+    }
     return true;
   }, false);
   const ending = isComplete ? 'complete' : interrupt.pressed() ? 'interrupted' : 'time';
@@ -77,12 +84,15 @@ async function searched(
 }
 
 function explainedWait(
-  { parts, remedies, ...cause }: Omit<Cause, 'clients'> & OpenWait,
+  { parts, roles, remedies, ...cause }: Omit<Cause, 'clients'> & OpenWait,
   prepared: PreparedRun,
 ): ExplainedWait {
   return {
     ...cause,
-    parts: parts.map((part) => explainedPart(part, prepared)),
+    parts: parts.map((part, n) => ({
+      ...explainedPart(part, prepared),
+      ...(Object.keys(roles[n] ?? {}).length > 0 && { roles: roles[n] ?? {} }),
+    })),
     remedies: remedies.map(({ input: _input, ...setting }) => setting),
   };
 }

@@ -36,7 +36,28 @@ function scenario(text: string): string {
   return './mine.yaml';
 }
 
+/** Its runs have a few hundred events. */
+const SHORT = `
+cluster: { nodes: 1 }
+workload: { clients: 1, rate: 1/s }
+duration: 30s
+recovery: 20s
+faults: [{ at: 10s, crash: ctrl1, for: 8s }]`;
+
 describe('explain', () => {
+  it('names what was over long before, if it has left something behind that the wait needs', async () => {
+    const file = scenario(`
+cluster: { nodes: 3 }
+workload: { clients: 2, rate: 2/s }
+duration: 1m
+faults:
+  - { at: 10s, pause: { node: ctrl1, for: 100ms } }
+  - { at: 15s, remove: ctrl3 }
+  - { at: 30s, crash: ctrl2, for: 20s }`);
+    const [longest] = await causes(file, '--seed', '1');
+    expect(longest).toEqual(['remove ctrl3', 'crash ctrl2, back after 20 s']);
+  });
+
   it('names those servers whose return ends an outage, and not the one that stays away', async () => {
     const file = scenario(`
 cluster: { nodes: 3 }
@@ -89,7 +110,7 @@ faults:
   it('keeps what is known when time is up, and on Ctrl-C', async () => {
     sandbox.tickMs = 10;
     expect(await run('explain', '--seed', '1', '--for', '2s')).toBe(0);
-    expect(sandbox.stdout).toMatch(/EXPLAINED[^]*no answer for [^]*: not looked at[^]*time was up/);
+    expect(sandbox.stdout).toMatch(/client1 not served for [^]*: the search has not come[^]*time was up/);
     sandbox.tickMs = 0;
     let turns = 0;
     sandbox.onYield = () => {
@@ -97,7 +118,26 @@ faults:
       if (turns === 120) sandbox.pressCtrlC();
     };
     expect(await run('explain', '--seed', '1')).toBe(130);
-    expect(sandbox.stdout).toMatch(/EXPLAINED[^]*; interrupted\n$/);
+    expect(sandbox.stdout).toMatch(/not served for [^]*; interrupted\n$/);
+    turns = 0;
+    expect(await run('--seed', '1', '--explain')).toBe(130);
+    expect(sandbox.stdout).toMatch(/^PASSED[^]*; interrupted\n$/);
+  });
+
+  it('keeps to its time where every run is short', async () => {
+    const file = scenario(SHORT);
+    sandbox.tickMs = 10;
+    expect(await run('explain', file, '--seed', '1', '--explain-for', '300ms', '--json')).toBe(0);
+    const { ending, realMs } = JSON.parse(sandbox.stdout) as { ending: string; realMs: number };
+    expect(ending).toBe('time');
+    // The clock goes on whenever it is read.
+    expect(realMs).toBeLessThanOrEqual(300 + 2 * sandbox.tickMs);
+  });
+
+  it('is named by the report of a missed objective', async () => {
+    const file = scenario(`${SHORT}\nobjectives: { outage: 6s }`);
+    expect(await run('--scenario', file, '--seed', '1', '--no-shrink')).toBe(1);
+    expect(sandbox.stdout).toMatch(/\n {2}explain {4}.* explain --seed 1 --scenario .\/mine.yaml\n$/);
   });
 
   it('is a part of the report of a run that asks for it', async () => {

@@ -116,11 +116,13 @@ export const EXPLAIN: Subcommand<ExplainRequest> = {
     'config',
     'mutant',
     'for',
+    'explainFor',
+    'out',
     'report',
   ],
   help: asCalled(`Also accepted: --seed, --scenario, --system, --nodes, --duration, --config and --mutant, as for a run;
---for (the time that it may take; default: 30s), --report (write the page of the run, with what it waited for),
---json, --quiet.
+--for or --explain-for (the time that it may take; default: 30s), --report (write the page of the run, with
+what it waited for), --out, --json, --quiet.
 
 Examples:
   npm run sim -- explain --seed 42
@@ -136,14 +138,16 @@ for: with these alone they wait again, and without them they do not.
       throw new CommandError('usage', `explain takes one run: ${word}, or what --scenario or --system names`);
     if (isTrace && raw.seed !== undefined)
       throw new CommandError('usage', '--seed does not go with a trace: it holds its seed');
-    const { for: given, report, ...options } = raw;
+    if (isTrace && raw.out !== undefined)
+      throw new CommandError('usage', '--out does not go with a trace: its page is written beside it');
+    const { for: given, explainFor, report, ...options } = raw;
     const run = runOrCampaign(word === undefined || isTrace ? options : { ...options, scenario: word });
     if (run.command !== 'run') throw new Error('the options describe a campaign');
     return {
       trace: isTrace ? pathValue('explain', word) : null,
       run,
       mutant: run.mutant,
-      forMs: explainTimeOf(given, '--for'),
+      forMs: given === undefined ? explainTimeOf(explainFor) : explainTimeOf(given, '--for'),
       page: report === true,
     };
   },

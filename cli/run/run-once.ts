@@ -101,7 +101,8 @@ export async function runOnce(
         alreadyShrunk,
       };
       showRun({ ...executed, report }, show);
-      if (executed.context === null) return EXIT.passed;
+      if (executed.context === null)
+        return waits.explanation?.ending === 'interrupted' ? EXIT.interrupted : EXIT.passed;
       addStepSummary(failureSummary(report, executed.context, plainPaint), host, inputsOfRun(request));
       return EXIT.violated;
     }

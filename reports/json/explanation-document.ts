@@ -18,11 +18,12 @@ function spanOf({ kind, clients, from, until }: OpenWait): object {
   return { kind, clients, fromMs: from / 1000, untilMs: until / 1000 };
 }
 
-function explained({ because, parts, again, left, remedies, ...time }: ExplainedWait): object {
+function explained({ because, parts, since, again, left, remedies, ...time }: ExplainedWait): object {
   return {
     ...spanOf(time),
     because,
     parts: parts.map(({ at, ...part }) => ({ atMs: at / 1000, ...part })),
+    sinceMs: since === null ? null : since / 1000,
     again,
     left,
     remedies,

@@ -25,7 +25,7 @@ export interface OpenWait extends Omit<Disturbance, 'clients'> {
 }
 
 /** Why clients waited. */
-export interface ExplainedWait extends OpenWait, Pick<Cause, 'because' | 'again' | 'left'> {
+export interface ExplainedWait extends OpenWait, Pick<Cause, 'because' | 'since' | 'again' | 'left'> {
   readonly parts: readonly ExplainedPart[];
   readonly remedies: readonly Pick<Cause['remedies'][number], 'setting' | 'value' | 'isTime' | 'isDefault'>[];
 }
@@ -37,6 +37,8 @@ export interface ExplainedPart {
   readonly position: number;
   readonly fault?: Fault;
   readonly request?: unknown;
+  /** By name of a node that it strikes: the role that this had then, where the role matters and not the name. */
+  readonly roles?: Readonly<Record<string, string>>;
   /** What it was, in words. */
   readonly words: string;
 }

@@ -2,7 +2,7 @@ import { enumerated } from '../../format/words/enumeration.ts';
 import { MOST_PARTS, lengthOf } from '../../sim/index.ts';
 import { counted, duration, durationOfMicros, minuteAndSecond } from '../../format/words/number-format.ts';
 import type { PageWait } from '../page/page-data.ts';
-import type { ExplainedWait, Explanation, OpenWait } from '../run/explanation.ts';
+import type { ExplainedPart, ExplainedWait, Explanation, OpenWait } from '../run/explanation.ts';
 import { seedText } from '../seed.ts';
 import { hanging, headed } from './columns.ts';
 import type { Paint } from './paint.ts';
@@ -30,12 +30,12 @@ function explanationFacts({
   ending,
 }: Explanation): (readonly [string, readonly string[]])[] {
   const tried = `${counted(runs, 'run')} in ${duration(realMs)}`;
-  const left = ending === 'interrupted' ? 'interrupted' : 'time was up: --for 1m tells more';
+  const left = ending === 'interrupted' ? 'interrupted' : 'time was up: explain --for gives it more';
   return [
     ...byCause(waits).map(
       ([wait, ...others]) => [minuteAndSecond(wait.from), linesOf(wait, others)] as const,
     ),
-    ...open.map((time) => [minuteAndSecond(time.from), [`${waitInWords(time)}: not looked at`]] as const),
+    ...open.map((time) => [minuteAndSecond(time.from), hanging(openInWords(time), SUMMARY_WIDTH)] as const),
     ['usual', usual === null ? [] : hanging(usualInWords(usual), SUMMARY_WIDTH)],
     ['tried', [ending === 'complete' ? tried : `${tried}; ${left}`]],
   ];
@@ -53,10 +53,14 @@ export function waitsOfPage({ waits, open }: Explanation): readonly PageWait[] {
     ...open.map((time) => ({
       from: time.from,
       until: time.until,
-      words: `${waitInWords(time)}: not looked at`,
+      words: openInWords(time),
       causes: [],
     })),
   ];
+}
+
+function openInWords(time: OpenWait): string {
+  return `${waitInWords(time)}: the search has not come to an end`;
 }
 
 function usualInWords({ outage, answer }: NonNullable<Explanation['usual']>): string {
@@ -67,8 +71,8 @@ function verdictOf({ usual, waits, open, ending }: Explanation, paint: Paint): s
   const found = waits.filter(({ because }) => because === 'parts').length;
   const all = waits.length + open.length;
   if (all > 0) {
-    const head = found > 0 ? paint.bold('EXPLAINED') : paint.bold('NOT EXPLAINED');
-    return `${head}  ${paint.bold(`${found} of ${counted(all, 'wait')}`)}`;
+    const none = open.length > 0 ? 'UNDECIDED' : 'NOT EXPLAINED';
+    return `${paint.bold(found > 0 ? 'EXPLAINED' : none)}  ${paint.bold(`${found} of ${counted(all, 'wait')}`)}`;
   }
   if (usual === null && ending !== 'complete') return `${paint.bold('UNDECIDED')}  nothing is known yet`;
   return `${paint.bold('NO WAIT')}  no client waited longer than without faults`;
@@ -96,7 +100,7 @@ function linesOf(wait: ExplainedWait, others: readonly ExplainedWait[]): string[
       causes.length === 0 || wait.because === 'unknown' ? what : `${what}, because of`,
       SUMMARY_WIDTH,
     ),
-    ...causes.flatMap(({ at, words }) => hanging(`${minuteAndSecond(at)}  ${words}`, SUMMARY_WIDTH)),
+    ...causes.flatMap((part) => hanging(partInWords(part), SUMMARY_WIDTH)),
     ...proof.flatMap((sentence) => hanging(sentence, SUMMARY_WIDTH)),
     ...(others.length === 0
       ? []
@@ -107,24 +111,33 @@ function linesOf(wait: ExplainedWait, others: readonly ExplainedWait[]): string[
   ];
 }
 
+function partInWords({ at, words, roles = {} }: ExplainedPart): string {
+  const those = Object.entries(roles).map(([node, role]) => `${node} is ${role}`);
+  return `${minuteAndSecond(at)}  ${words}${those.length === 0 ? '' : ` (${those.join(', ')})`}`;
+}
+
 /** What happened, and what shows that its causes are the ones. */
 function sentencesOf(wait: ExplainedWait): string[] {
-  const { because, again, left, remedies } = wait;
+  const { because, parts, since, again, left, remedies } = wait;
   const what = waitInWords(wait);
   if (because === 'chance')
     return [`${what}: by chance, for with other delays the same faults do not lead to it`];
+  if (because === 'no-fault') return [`${what}: no fault is needed, the same seed has it without any`];
   const isOpen = because === 'unknown';
   const open = `${what}: not explained by ${MOST_PARTS} faults or fewer`;
-  if (isOpen && (wait.parts.length === 0 || wait.parts.length > MOST_PARTS)) return [open];
+  if (isOpen && (parts.length === 0 || parts.length > MOST_PARTS)) return [open];
   const percent = Math.round(100 * left);
-  const rest = percent === 0 ? 'none of it' : `${percent} % of it`;
+  const rest = percent === 0 ? 'nothing' : `${percent} %`;
+  const [these, them] = parts.length === 1 ? ['this', 'it'] : ['these', 'them'];
+  const from = since === null ? '' : ` from ${minuteAndSecond(since)} on`;
   const helps = remedies.map(({ setting, value, isTime, isDefault }) => {
     const shown = isTime ? durationOfMicros(Number(value)) : String(value);
     return `\`${setting}\` at ${shown}${isDefault ? ', its default' : ''}`;
   });
   return [
     isOpen ? `${open}, of which these matter most` : what,
-    `alone, these lead to it in ${again.times} of ${again.of} draws; without them, ${rest} is left`,
+    `with only ${these}${from}, the wait returns in ${again.times} of ${again.of} draws`,
+    `without ${them}, ${rest} is left`,
     ...(helps.length === 0 ? [] : [`prevented by ${helps.join('; or ')}`]),
   ];
 }
@@ -133,7 +146,7 @@ function waitInWords({ kind, clients, ...time }: OpenWait): string {
   const long = durationOfMicros(lengthOf(time));
   const others = clients.length > MOST_NAMES ? [`${clients.length - MOST_NAMES} more`] : [];
   const whom = enumerated([...clients.slice(0, MOST_NAMES), ...others]);
-  const what = kind === 'outage' ? 'no answer' : 'late answers';
+  if (kind === 'late') return `late answers for ${long} to ${whom}`;
   // Many short waits can add up to a time in which nobody was served.
-  return clients.length === 0 ? `${what} for ${long}` : `${what} for ${long} to ${whom}`;
+  return clients.length === 0 ? `nobody served for ${long}` : `${whom} not served for ${long}`;
 }

@@ -35,6 +35,7 @@ export function failureSummary(report: RunReport, { chain }: FailureContext, pai
         ['run', some(rerun)],
         ['page', some(files.page)],
         ['replay', some(report.replay ?? replayOf(files.trace, report.mutant))],
+        ['explain', some(report.explain)],
       ],
       paint.dim,
     ),

@@ -58,21 +58,27 @@ export function disturbancesIn({ waits, end }: TrialOutcome, usual: Baseline): r
   const isTold = (span: Span): boolean =>
     2 * outages.reduce((sum, outage) => sum + overlapOf(span, outage), 0) > lengthOf(span);
   // Who was served at once meanwhile did not wait.
-  const bad = waits.filter((wait) => !wait.isServed || lengthOf(wait) > CLEARLY * usual.answer);
-  const clientsIn = (span: Span): readonly NodeIndex[] => {
-    const waited = bad.filter((wait) => overlapOf(wait, span) > 0);
+  const clientsIn = (span: Span, bound: Micros): readonly NodeIndex[] => {
+    const waited = waits.filter(
+      (wait) => overlapOf(wait, span) > 0 && (!wait.isServed || lengthOf(wait) > CLEARLY * bound),
+    );
     return [...new Set(waited.map(({ client }) => client))].sort((a, b) => a - b);
   };
   const disturbances: Disturbance[] = [
     ...outages.map((span) => ({
       kind: 'outage' as const,
       isStart: span.from < start,
-      clients: clientsIn(span),
+      clients: clientsIn(span, Math.min(usual.outage, usual.answer)),
       ...span,
     })),
     ...joined(late)
       .filter((span) => !isTold(span))
-      .map((span) => ({ kind: 'late' as const, isStart: false, clients: clientsIn(span), ...span })),
+      .map((span) => ({
+        kind: 'late' as const,
+        isStart: false,
+        clients: clientsIn(span, usual.answer),
+        ...span,
+      })),
   ];
   return disturbances.sort((a, b) => lengthOf(b) - lengthOf(a));
 }

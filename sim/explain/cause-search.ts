@@ -3,7 +3,7 @@ import { lengthOf } from '../service/client-waits.ts';
 import { fewestNeeded } from '../witness/fewest-needed.ts';
 import type { Disturbance } from './baseline.ts';
 import { ENOUGH, HALF } from './experiments.ts';
-import type { Experiments, Part, Search, Start } from './experiments.ts';
+import type { Experiments, Part, Roles, Search, Start } from './experiments.ts';
 import type { Variation } from './variation.ts';
 
 /** More faults than this explain nothing to a reader. */
@@ -12,15 +12,20 @@ export const MOST_PARTS = 4;
 /** Draws by which parts are chosen, and others that show whether they were the right ones. */
 const SOUGHT = [1, 2];
 const SHOWN = [21, 22, 23, 24];
+const CHECKED_AFTER = 10;
 
 /** Why clients waited, as far as experiments tell. */
 export interface Cause extends Disturbance {
   /**
    * `parts`: with these, the wait comes back, and without them it does not. `chance`: with other delays, the same faults do not have
-   * this effect. `unknown`: more is needed than can be told, or something else.
+   * this effect. `no-fault`: the same seed has it without any fault. `unknown`: more is needed than can be told, or something else.
    */
-  readonly because: 'parts' | 'chance' | 'unknown';
+  readonly because: 'parts' | 'chance' | 'no-fault' | 'unknown';
   readonly parts: readonly Part[];
+  /** For each part: the nodes that it had to strike by their roles, since others have these with other delays. */
+  readonly roles: readonly Roles[];
+  /** They bring it back from the state that the run had at this moment, after other faults. Null: no others have to strike. */
+  readonly since: Micros | null;
   /** In how many of so many fresh draws it came back with these parts alone. */
   readonly again: { readonly times: number; readonly of: number };
   /** How much of it was left without them, from 0 to 1. */
@@ -28,6 +33,9 @@ export interface Cause extends Disturbance {
   /** With each of these settings alone, the same parts do not have this effect. */
   readonly remedies: readonly Variation[];
 }
+
+/** Parts with which a wait comes back. */
+type Enough = Pick<Cause, 'parts' | 'again'>;
 
 /** Finds the fewest parts of a plan without which a disturbance would not have been. */
 export class CauseSearch {
@@ -42,48 +50,92 @@ export class CauseSearch {
     this.before = parts.filter(({ at }) => at < time.until);
   }
 
-  /** `known`: what has explained others. */
-  *cause(known: readonly (readonly Part[])[]): Search<Cause> {
+  /** `known`: what has explained others. `tell` is called whenever more is known, for the search may be ended at any time. */
+  *cause(known: readonly (readonly Part[])[], tell: (cause: Cause) => void): Search<void> {
     const { experiments, time, before } = this;
-    const found = yield* this.causeOf(known);
-    if (found.because !== 'chance') return found;
-    // Faults that last may lead to such a wait again and again, and only chance decides when.
-    const orUntil = Math.max(
-      ...before.filter(({ at }) => at <= time.from).map((part) => experiments.endOf(part)),
-    );
-    if (orUntil <= time.until) return found;
-    const other = yield* new CauseSearch(experiments, { ...time, orUntil }, before).causeOf(known);
-    return other.because === 'parts' ? other : found;
+    const found = yield* this.causeOf(known, tell);
+    if (found.because === 'parts') return;
+    if ((yield* experiments.leftOfRun(time, before)) > HALF) return tell(this.without('no-fault'));
+    if (found.because === 'chance') {
+      // Faults that last may lead to such a wait again and again, and only chance decides when.
+      const orUntil = Math.max(
+        ...before.filter(({ at }) => at <= time.from).map((part) => experiments.endOf(part)),
+      );
+      const anyTime = new CauseSearch(experiments, { ...time, orUntil }, before);
+      if (orUntil > time.until && (yield* anyTime.causeOf(known, tell)).because === 'parts') return;
+    }
+    tell(found);
   }
 
-  private *causeOf(known: readonly (readonly Part[])[]): Search<Cause> {
+  /** Tells only of parts that are its cause. */
+  private *causeOf(known: readonly (readonly Part[])[], tell: (cause: Cause) => void): Search<Cause> {
     const { experiments, time, before } = this;
-    const unknown: Cause = {
-      ...time,
-      because: 'unknown',
-      parts: [],
-      again: { times: 0, of: 0 },
-      left: 1,
-      remedies: [],
-    };
     const since = yield* this.lastRemedy();
-    if (since === null) return unknown;
-    let best: Cause = { ...unknown, because: 'chance' };
+    if (since === null) return this.without('unknown');
+    let best = this.without('chance');
     for (const start of this.startsFrom(since)) {
       const acting = before.filter((part) => experiments.endOf(part) > start.since);
       const whole = yield* experiments.again(time, acting, start);
       if (whole.draws.length < ENOUGH) continue;
-      for (const parts of known) {
-        const found = yield* this.checked(parts, acting, start);
-        if (found !== null)
-          return { ...found, remedies: yield* experiments.remedies(time, found.parts, start) };
+      let found: Cause | null = null;
+      for (const parts of known) found ??= yield* this.checked(parts, acting, start);
+      found ??= yield* this.partsOf(acting, start, whole.draws);
+      if (found.because === 'parts') {
+        tell(found);
+        const cause = yield* this.withEarlier(found, start);
+        tell(cause);
+        if (cause.since === null)
+          tell({ ...cause, remedies: yield* experiments.remedies(time, cause.parts, start) });
+        return cause;
       }
-      const found = yield* this.partsOf(acting, start, whole.draws);
-      if (found.because === 'parts')
-        return { ...found, remedies: yield* experiments.remedies(time, found.parts, start) };
       if (best.because === 'chance' || found.left < best.left) best = found;
     }
     return best;
+  }
+
+  /** An answer that names no parts. */
+  private without(because: Cause['because']): Cause {
+    const again = { times: 0, of: 0 };
+    return { ...this.time, because, parts: [], roles: [], since: null, again, left: 1, remedies: [] };
+  }
+
+  /** What has struck before a start, and is none of these parts. */
+  private earlier(parts: readonly Part[], { since }: Start): readonly Part[] {
+    return this.before.filter((part) => part.at < since && !parts.includes(part));
+  }
+
+  /** That these parts bring it back from a start on. */
+  private causeIn({ parts, again }: Enough, start: Start, left: number): Cause {
+    const because = left <= HALF && parts.length <= MOST_PARTS ? 'parts' : 'unknown';
+    const since = this.earlier(parts, start).length === 0 ? null : start.since;
+    const roles = parts.map((part) => this.experiments.rolesOf(part, start));
+    return { ...this.time, because, parts, roles, since, again, left, remedies: [] };
+  }
+
+  /**
+   * The cause in a run that has no other faults from its beginning. What is over may have left something behind that the wait needs,
+   * such as a blank disk or a member fewer: then it is a part, too.
+   */
+  private *withEarlier(found: Cause, start: Start): Search<Cause> {
+    const { experiments, time, before } = this;
+    const earlier = this.earlier(found.parts, start);
+    const since = before[0]?.at;
+    if (earlier.length === 0 || since === undefined) return found;
+    const starts = experiments.startsAt(since).toSorted((each) => (each.byRole === start.byRole ? -1 : 1));
+    for (const first of starts) {
+      const { draws, of } = yield* experiments.again(time, found.parts, first, CHECKED_AFTER);
+      const again = { times: draws.length, of };
+      if (draws.length >= ENOUGH) return this.causeIn({ parts: found.parts, again }, first, found.left);
+    }
+    for (const first of found.parts.length < MOST_PARTS ? starts : []) {
+      const { draws } = yield* experiments.again(time, [...earlier, ...found.parts], first);
+      if (draws.length < ENOUGH) continue;
+      const more = yield* this.enough(earlier, first, draws, found.parts);
+      if (more === null || more.parts.length > MOST_PARTS) break;
+      const cause = this.causeIn(more, first, yield* this.leftAfterAll(more.parts));
+      return cause.because === 'parts' ? cause : found;
+    }
+    return found;
   }
 
   /** Where the run may go another way: the later, the less is left to chance; and with faults that name nodes, or their roles. */
@@ -92,10 +144,7 @@ export class CauseSearch {
     const latest = time.from + (HALF / 2) * lengthOf(time);
     const later = before.reduce((last, { at }) => (at <= latest ? Math.max(last, at) : last), time.from);
     const moments = time.orUntil === undefined ? [since, time.from, later] : [since];
-    return [...new Set(moments)].flatMap((at) => {
-      const after = this.experiments.eventBefore(at);
-      return [false, true].map((byRole) => ({ since: at, after, byRole }));
-    });
+    return [...new Set(moments)].flatMap((at) => this.experiments.startsAt(at));
   }
 
   /** The last moment at which it would have helped to put everything right. Null: there is none. */
@@ -131,9 +180,7 @@ export class CauseSearch {
     const { draws, of } = yield* experiments.again(time, parts, start);
     if (draws.length < ENOUGH) return null;
     const left = yield* this.leftAfterAll(parts);
-    return left > HALF
-      ? null
-      : { ...time, because: 'parts', parts, again: { times: draws.length, of }, left, remedies: [] };
+    return left > HALF ? null : this.causeIn({ parts, again: { times: draws.length, of } }, start, left);
   }
 
   /** How much of it there is in the whole run without these parts, as if they had never struck. */
@@ -151,10 +198,8 @@ export class CauseSearch {
   }
 
   private *partsOf(acting: readonly Part[], start: Start, draws: readonly number[]): Search<Cause> {
-    const { time } = this;
     const found = yield* this.enough(acting, start, draws);
-    if (found === null)
-      return { ...time, because: 'unknown', parts: [], again: { times: 0, of: 0 }, left: 1, remedies: [] };
+    if (found === null) return this.without('unknown');
     const { again } = found;
     let { parts } = found;
     let left = yield* this.leftAfterAll(parts);
@@ -165,8 +210,7 @@ export class CauseSearch {
       parts = [...parts, next];
       left = yield* this.leftAfterAll(parts);
     }
-    const isCause = left <= HALF && parts.length <= MOST_PARTS;
-    return { ...time, because: isCause ? 'parts' : 'unknown', parts, again, left, remedies: [] };
+    return this.causeIn({ parts: parts.toSorted((a, b) => a.at - b.at), again }, start, left);
   }
 
   /** The part without which, beside these, the least is left. Null: none makes a difference. */
@@ -180,23 +224,34 @@ export class CauseSearch {
     return best;
   }
 
-  /** The fewest of these parts with which it comes back in most draws. Null: there are none. `known`: draws in which it does with all. */
+  /**
+   * The fewest of these parts with which, beside the `fixed` ones, it comes back in most draws. Null: there are none. `known`: draws in
+   * which it does with all.
+   */
   private *enough(
     acting: readonly Part[],
     start: Start,
     known: readonly number[],
-  ): Search<Pick<Cause, 'parts' | 'again'> | null> {
+    fixed: readonly Part[] = [],
+  ): Search<Enough | null> {
     const { experiments, time } = this;
     // A draw in which too few parts do not bring it back is one more that counts.
     for (let draws = 1; draws <= 3; draws += 1) {
       const search = fewestNeeded(acting);
       let round = search.next();
       while (round.done !== true)
-        round = search.next(yield* experiments.comesBack(time, round.value, start, known.slice(0, draws)));
-      const parts = round.value;
-      if (parts.length === 0) return null;
+        round = search.next(
+          yield* experiments.comesBack(time, [...round.value, ...fixed], start, known.slice(0, draws)),
+        );
+      if (round.value.length === 0) return null;
+      const parts = [...round.value, ...fixed].sort((a, b) => a.at - b.at);
       // These were found with the first draws, which says little of others; unless nothing was left out.
-      const check = yield* experiments.again(time, parts, start, parts.length === acting.length ? 0 : 10);
+      const check = yield* experiments.again(
+        time,
+        parts,
+        start,
+        round.value.length === acting.length ? 0 : CHECKED_AFTER,
+      );
       if (check.draws.length >= ENOUGH) return { parts, again: { times: check.draws.length, of: check.of } };
     }
     return null;

@@ -1,5 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
-import { mapNodes } from '../plan/map-nodes.ts';
+import { mapNodes, nodesOfFault } from '../plan/map-nodes.ts';
 import type { SystemInput } from '../system/system-input.ts';
 import type { KeptPlan } from '../world/agenda.ts';
 import { harmIn } from './baseline.ts';
@@ -17,6 +17,9 @@ export interface Part {
   readonly position: number;
   readonly at: Micros;
 }
+
+/** By name of a node: a symbol that stands for it, such as `@leader`. */
+export type Roles = Readonly<Record<string, string>>;
 
 /** From where on a run goes another way. */
 export interface Start {
@@ -157,6 +160,13 @@ export class Experiments {
     return found;
   }
 
+  /** The ways to go on from a moment: with faults that name nodes, and, if the system has roles, with faults that name these. */
+  startsAt(since: Micros): readonly Start[] {
+    const hasRoles = [...this.actual.strikes.values()].some(({ roles }) => roles.size > 0);
+    const after = this.eventBefore(since);
+    return (hasRoles ? [false, true] : [false]).map((byRole) => ({ since, after, byRole }));
+  }
+
   /** The last event before a moment at which something of the plan happens, or a client asks. */
   eventBefore(at: Micros): number {
     const { strikes, waits } = this.actual;
@@ -171,6 +181,15 @@ export class Experiments {
     if ('when' in planned && planned.when !== undefined) return span.chaos;
     const lasts = 'for' in planned && planned.for !== undefined ? Math.max(1, planned.for) : Infinity;
     return Math.min(span.chaos, at + lasts);
+  }
+
+  /** By name of a node: the role by which a part strikes it after this start. */
+  rolesOf({ kind, position, at }: Part, { since, byRole }: Start): Roles {
+    const fault =
+      kind === 'fault' && byRole && at >= since ? this.input.plan.faults[position]?.fault : undefined;
+    const named = fault === undefined ? [] : nodesOfFault(fault);
+    const roles = [...(this.actual.strikes.get(at)?.roles ?? [])];
+    return Object.fromEntries(roles.filter(([node]) => named.includes(node)));
   }
 
   /** The input with the roles of nodes in place of their names, in faults from a moment on: with other delays, others have them. */

@@ -64,11 +64,13 @@ function inputWith(faults: readonly TimedFault[], node = 'server'): SystemInput 
   };
 }
 
-function explain(input: SystemInput): Explainer {
+/** The search is left before a run that `isLast` picks. */
+function explain(input: SystemInput, isLast: (tried: SystemInput) => boolean = () => false): Explainer {
   const explainer = new Explainer({ input, variations: system.variations?.(input) ?? [] }, ANY_CLIENT);
   const search = explainer.search();
   for (let next = search.next(); next.done !== true;) {
     const { input: tried, branch } = next.value;
+    if (isLast(tried)) break;
     const spec = system.build(tried, true);
     const watch = new TrialWatch(tried, ANY_CLIENT, spec.system, branch === null);
     const world = createWorld({ ...spec, families: [], watch: watch.watches });
@@ -112,6 +114,28 @@ it('explains nothing of a run whose clients did not wait', () => {
 it('does not name more faults than anybody can read', () => {
   const faults = Array.from({ length: 6 }, (_, n) => pause('server', 10 + n / 10, 5));
   expect(causesOf(inputWith(faults))).toMatchObject([{ because: 'unknown' }]);
+});
+
+it('blames no fault for a wait that the same seed has without any', () => {
+  const input = inputWith([pause('other', 4, 1)], 'careful');
+  const explainer = new Explainer({ input, variations: [] }, ANY_CLIENT);
+  const search = explainer.search();
+  // Only the draws of the seed itself have one long wait.
+  for (let next = search.next(); next.done !== true;) {
+    const long = next.value.branch === null ? 9 * SECOND : 1;
+    const waits = [1, 1, long].map((length, n) => {
+      const from = 3 * n * SECOND;
+      return { client: 0, what: '', from, after: n, until: from + length, isServed: true };
+    });
+    next = search.next({ waits, end: 30 * SECOND, strikes: new Map() });
+  }
+  expect([...explainer.causes.values()]).toMatchObject([{ because: 'no-fault', parts: [] }]);
+});
+
+it('knows the cause before it has tried what would have prevented it', () => {
+  const input = { ...inputWith([pause('server', 10, 3)]), settings: { rests: true } };
+  const [cause] = explain(input, (tried) => tried.settings?.['rests'] === false).causes.values();
+  expect(cause).toMatchObject({ because: 'parts', parts: [{ position: 0 }], remedies: [] });
 });
 
 it('names the setting whose default would have prevented it', () => {

@@ -47,17 +47,15 @@ export class Explainer {
     const experiments = new Experiments(this.explained, parts, actual, usual);
     const known: (readonly Part[])[] = [];
     const open = disturbances.map((time): OpenSearch => {
-      return { time, search: new CauseSearch(experiments, time, parts).cause(known), next: null };
+      const tell = (cause: Cause): void => {
+        if (cause.because === 'parts' && !causes.has(time)) known.push(cause.parts);
+        causes.set(time, cause);
+      };
+      return { search: new CauseSearch(experiments, time, parts).cause(known, tell), next: null };
     });
-    for (let next = open.shift(); next !== undefined; next = open.shift()) {
-      const cause = yield* inTurn(next);
-      // One that takes long must not keep the others waiting.
-      if (cause === null) open.push(next);
-      else {
-        causes.set(next.time, cause);
-        if (cause.because === 'parts') known.push(cause.parts);
-      }
-    }
+    // One that takes long must not keep the others waiting.
+    for (let next = open.shift(); next !== undefined; next = open.shift())
+      if (!(yield* inTurn(next))) open.push(next);
   }
 
   /** Finds only these times. Returns how the run itself came out. */
@@ -94,21 +92,20 @@ export class Explainer {
 
 /** A search that others take turns with. */
 interface OpenSearch {
-  readonly time: Disturbance;
-  readonly search: Search<Cause>;
+  readonly search: Search<void>;
   /** The run that it waits for. Null: it has not begun. */
-  next: IteratorResult<Trial, Cause> | null;
+  next: IteratorResult<Trial, void> | null;
 }
 
-/** Goes on with a search for some runs. Null: it has not come to its end. */
-function* inTurn(open: OpenSearch): Search<Cause | null> {
+/** Goes on with a search for some runs. Returns whether it has come to its end. */
+function* inTurn(open: OpenSearch): Search<boolean> {
   let next = open.next ?? open.search.next();
   for (let runs = 0; next.done !== true; runs += 1) {
     if (runs === RUNS_IN_TURN) {
       open.next = next;
-      return null;
+      return false;
     }
     next = open.search.next(yield next.value);
   }
-  return next.value;
+  return true;
 }
