@@ -54,6 +54,8 @@ export type {
 
 // Ordinary Node programs as nodes.
 export { httpClient, program } from '../programs/program.ts';
+export { sharedDisk } from '../programs/machines/shared-disk.ts';
+export type { SharedDiskOptions } from '../programs/machines/shared-disk.ts';
 export { postgres } from '../programs/databases/postgres.ts';
 export type { PostgresOptions } from '../programs/databases/postgres.ts';
 export { redis } from '../programs/databases/redis/redis.ts';

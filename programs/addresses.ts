@@ -4,14 +4,15 @@ import type { Kernel } from './kernel.ts';
 const LOOPBACK: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '0.0.0.0', '::1', '::']);
 
 /** The node that a host name or an address stands for on a machine; null if there is none. */
-export function nodeOf({ self, nodes }: Kernel, host: string): NodeIndex | null {
-  if (LOOPBACK.has(host)) return self;
+export function nodeOf({ self, nodes, host: own }: Kernel, host: string): NodeIndex | null {
+  if (LOOPBACK.has(host) || host === own.sharedAs) return self;
   const [, byAddress] = /^(?:::ffff:)?10\.0\.0\.(\d+)$/.exec(host) ?? [];
   const node = byAddress === undefined ? nodes.indexOf(host) : Number(byAddress) - 1;
-  return node >= 0 && node < nodes.length ? node : null;
+  if (node >= 0 && node < nodes.length) return own.has(node) ? self : node;
+  return [...own.all.values()].find(({ sharedAs }) => sharedAs === host)?.first ?? null;
 }
 
 /** The address of a node, as a machine sees it. */
-export function addressOf({ self }: Kernel, node: NodeIndex): string {
-  return node === self ? '127.0.0.1' : `10.0.0.${node + 1}`;
+export function addressOf({ host }: Kernel, node: NodeIndex): string {
+  return host.has(node) ? '127.0.0.1' : `10.0.0.${node + 1}`;
 }

@@ -31,7 +31,7 @@ export async function habitsOf(system: DefinedSystem): Promise<ProgramHabits> {
     const habits = process.habits(state);
     for (const delay of habits.delays) delays.add(delay);
     if (habits.syncsFiles) syncing.push(name);
-    if (habits.changesFiles) changing.push(name);
+    if (habits.changesFiles === true) changing.push(name);
   }
   const usual = [...delays].filter((ms) => ms >= DELAYS_MS.least && ms <= DELAYS_MS.most);
   return { delays: usual.sort((a, b) => a - b).map((ms) => ms * MILLISECOND), syncing, changing };

@@ -1,6 +1,7 @@
 import { streams } from '../sim/index.ts';
 import type { HostOutbox, Input, Micros, NodeIndex, ProcessTypes, Stream } from '../sim/index.ts';
 import type { Companions } from './companions/companions.ts';
+import type { Host } from './machines/host.ts';
 import { Ports } from './tcp/ports.ts';
 import type { Segment } from './tcp/segment.ts';
 import { START_OF_RUN } from '../format/words/run-times.ts';
@@ -17,10 +18,14 @@ const MOST_READS = 5000;
 const LOOK_MICROS = 10;
 const LOOK_SHARE = 0.001;
 
+/** After so long a program tries again to reach the server of a disk. */
+export const RETRY_MICROS = 100_000;
+
 /** The machine of a program: its clock, its timers, its random numbers and its network, for one start. */
 export class Kernel {
   readonly self: NodeIndex;
   readonly incarnation: number;
+  readonly host: Host;
   readonly random: Stream;
   readonly ports: Ports;
   /** The names of all nodes, by their position. */
@@ -39,8 +44,15 @@ export class Kernel {
   losesPower = false;
   private time: Micros;
   /** How long the program has been busy in this step, and how often it has looked at the clock. */
-  private spent: Micros = 0;
+  spent: Micros = 0;
   private reads = 0;
+  /** How many synchronous calls with files it has made in this step. */
+  calls = 0;
+  /** Whether programs of other nodes can see what it does with files. */
+  sharesFiles = false;
+  /** What must be so before it goes on; null: nothing. */
+  private awaited: (() => boolean) | null = null;
+  private ownDiskRandom: Stream | null = null;
   private busyUntil: Micros = 0;
   /** How long the program has been busy since its start. */
   busy: Micros = 0;
@@ -53,7 +65,8 @@ export class Kernel {
   /** The other programs of the machine, which the world wakes by the same timer; null: this is one of them. */
   companions: Companions | null = null;
 
-  constructor(self: NodeIndex, incarnation: number, now: Micros, out: HostOutbox<ProcessTypes>) {
+  constructor(host: Host, self: NodeIndex, incarnation: number, now: Micros, out: HostOutbox<ProcessTypes>) {
+    this.host = host;
     this.self = self;
     this.incarnation = incarnation;
     this.random = streams(incarnation).stream('program');
@@ -66,9 +79,20 @@ export class Kernel {
 
   /** The same machine, for another program on it. */
   companion(incarnation: number): Kernel {
-    const made = new Kernel(this.self, incarnation, this.now, this.out);
+    const made = new Kernel(this.host, this.self, incarnation, this.now, this.out);
+    made.sharesFiles = this.sharesFiles;
     made.ports.join(this.ports);
     return made;
+  }
+
+  /** The name of its node. */
+  get name(): string {
+    return this.nodes[this.self] ?? '';
+  }
+
+  /** Decides how long its calls with files take, and changes no other number by that. */
+  get diskRandom(): Stream {
+    return (this.ownDiskRandom ??= streams(this.incarnation).stream('calls'));
   }
 
   /** The node's own clock. It stands still during a step, unless the program waits for it to go on. */
@@ -95,6 +119,11 @@ export class Kernel {
     this.spent += Math.ceil(time);
     this.busy += Math.ceil(time);
     this.busyUntil = this.now;
+  }
+
+  /** After this step, the program does nothing else until a condition holds. */
+  waitUntil(condition: () => boolean): void {
+    this.awaited = condition;
   }
 
   /** The number of the event that is handled. */
@@ -143,7 +172,10 @@ export class Kernel {
   }
 
   note(observation: unknown): void {
-    this.out.note(observation);
+    // Others may not see yet what an operation has done, so it is not over before its time.
+    const isEnd = this.sharesFiles && (observation as { readonly kind?: unknown }).kind === 'operation-ok';
+    if (isEnd) this.whenFree(() => this.out.note(observation));
+    else this.out.note(observation);
   }
 
   respond(request: number, body: unknown): void {
@@ -154,6 +186,7 @@ export class Kernel {
     this.time = now;
     this.spent = 0;
     this.reads = 0;
+    this.calls = 0;
     this.losesPower = false;
     this.out = out;
   }
@@ -161,6 +194,11 @@ export class Kernel {
   /** What the program handles now that this has come: nothing while it is busy, and then one after the other. */
   admit(input: ProgramInput): ProgramInput | null {
     const { postponed, time, held } = this;
+    if (this.awaited !== null && time >= this.busyUntil) {
+      const isKilled = input.kind === 'timer' && input.name === 'SIGKILL';
+      if (isKilled || this.awaited()) this.awaited = null;
+      else this.busyUntil = time + RETRY_MICROS;
+    }
     if (time >= this.busyUntil && postponed.length === 0 && held === null) return input;
     // The world wakes the program for a timer of its own, or because it is no longer busy.
     const isWake = input.kind === 'timer' && !isSignal(input.name);

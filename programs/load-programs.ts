@@ -1,5 +1,6 @@
 import { isSettling } from '../sim/index.ts';
 import type { DefinedSystem, Process, ProcessTypes, SettlingProcess } from '../sim/index.ts';
+import type { InitialFiles } from './disk/initial-files.ts';
 import { habitsOf } from './habits.ts';
 
 /** What a program has done since it was started. */
@@ -7,11 +8,13 @@ export interface Habits {
   /** The delays of its timers, in milliseconds. */
   readonly delays: readonly number[];
   readonly syncsFiles: boolean;
-  readonly changesFiles: boolean;
+  readonly changesFiles?: boolean;
 }
 
 /** A process that runs a program. */
 export interface ProgramProcess extends SettlingProcess<ProcessTypes> {
+  /** There if it is a shared disk: what is on that at first. */
+  readonly sharedFiles?: InitialFiles;
   /** Loads the code. Returns a digest of it. Called before any run. */
   load(folderOf?: FolderOf): Promise<string>;
   /** What the program with this state does, as far as it matters to faults. */

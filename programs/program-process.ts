@@ -1,11 +1,13 @@
 import { HiddenState, UnseenState } from '../sim/index.ts';
 import type { Code } from './code.ts';
 import { hasStarted, setProgram } from './current.ts';
-import { Disk } from './disk/disk.ts';
+import type { Disk } from './disk/disk.ts';
 import { Files } from './disk/files.ts';
-import { newVolume } from './disk/new-volume.ts';
 import { Kernel } from './kernel.ts';
 import type { FolderOf, ProgramProcess } from './load-programs.ts';
+import { hostFor } from './machines/host.ts';
+import { mounted } from './machines/mounts.ts';
+import type { Mounts } from './machines/mounts.ts';
 import type { Invocation } from './node/process.ts';
 import { answersTo, isServed } from './properties/answers.ts';
 import { SIGNALS } from './signals.ts';
@@ -19,19 +21,29 @@ import { programWords } from './words.ts';
 /** In the place of the state of a program that has nothing left to do. */
 const FINISHED = 'finished';
 
+/** Where a program runs, and which disks of others it uses. */
+export interface Placement {
+  /** Absent: it has a machine of its own. */
+  readonly machine?: string;
+  readonly mounts?: Mounts;
+  /** Made where the system says so. */
+  readonly statedAt?: Error;
+}
+
 /**
  * A program as a process of the simulated world. `seen`: what properties see of it, as JSON; null: nothing is to be seen. `seenAtEnd`:
  * what they see while it has ended.
  */
 export function processOf(
   load: (folderOf?: FolderOf) => Promise<Code>,
-  invocation: Invocation,
+  invocation: Invocation & Placement,
   seen: ((program: RunningProgram) => unknown) | null,
   seenAtEnd: (exitCode: number) => unknown = (exitCode) => ({ exitCode }),
 ): ProgramProcess {
   /** The states that properties see are plain data: what runs is found by them. */
   const running = new WeakMap<object, RunningProgram>();
   let code: Code | null = null;
+  const { machine, mounts = {}, statedAt } = invocation;
 
   /** The state that follows: the same object while nothing that properties see has changed. */
   const stateOf = (program: RunningProgram, before: unknown): unknown => {
@@ -68,7 +80,12 @@ export function processOf(
   };
 
   const launched = (start: () => unknown, kernel: Kernel, disk: Disk): RunningProgram => {
-    const program = new RunningProgram(kernel, new Files(disk), invocation);
+    const files = new Files(disk, mounted(mounts, kernel, statedAt));
+    kernel.sharesFiles = machine !== undefined || files.mounts.size > 0;
+    const program = new RunningProgram(kernel, files, {
+      ...invocation,
+      pid: kernel.host.nextPid(kernel.self),
+    });
     hasStarted(program);
     begin(program, () => {
       program.exports = start();
@@ -79,6 +96,7 @@ export function processOf(
   return {
     timers: ['wake', ...SIGNALS],
     clock: 'synchronised',
+    ...(machine !== undefined && { machine }),
     words: programWords,
     digestOf: digestOfSegment,
     sources: () => code?.sources ?? [],
@@ -106,8 +124,8 @@ export function processOf(
     start(self, found, incarnation, now, out) {
       if (code === null) throw new Error(`${invocation.file} is not loaded`);
       const { start } = code;
-      const kernel = new Kernel(self, incarnation, now, out);
-      const disk = new Disk(found, () => newVolume(invocation.files, kernel.milliseconds), kernel);
+      const kernel = new Kernel(hostFor(self, machine ?? null, out), self, incarnation, now, out);
+      const disk = kernel.host.start(kernel, found, Object.keys(mounts), invocation.files);
       disk.project = code.project ?? null;
       return stateFor(launched(start, kernel, disk), seen === null ? new HiddenState() : {});
     },
@@ -119,6 +137,7 @@ export function processOf(
       const active = companions.programFor(program, input);
       if (active !== program) kernel.hasWoken();
       files.disk.begin(active.kernel);
+      files.disk.project = code?.project ?? null;
       const handled = active.kernel.admit(input);
       program.takesPart = handled !== null;
       begin(active, () => {
@@ -129,11 +148,12 @@ export function processOf(
       });
       if (program.termination.startsAgain && code !== null) {
         // The machine has been running meanwhile: the disk is as it was.
-        const next = new Kernel(kernel.self, kernel.random.int(1, 2 ** 52), now, out);
+        const next = new Kernel(kernel.host, kernel.self, kernel.random.int(1, 2 ** 52), now, out);
         next.ports.inherit(kernel.ports);
         next.hasSynced = kernel.hasSynced;
         next.hasChanged = kernel.hasChanged;
         files.disk.begin(next);
+        files.disk.handOver(kernel, next);
         next.note({ kind: 'start' } satisfies StartNote);
         running.set(state as object, launched(code.start, next, files.disk));
       }

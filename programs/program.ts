@@ -4,6 +4,7 @@ import { codeOf } from './code.ts';
 import type { Code } from './code.ts';
 import type { InitialFiles } from './disk/initial-files.ts';
 import type { FolderOf, ProgramProcess } from './load-programs.ts';
+import { checkedMounts } from './machines/mounts.ts';
 import { processOf } from './program-process.ts';
 import { restartDelay } from './restart.ts';
 import type { Duration } from './duration.ts';
@@ -26,6 +27,13 @@ export interface ProgramOptions {
    * error that nothing catches violates _no-crash_, unless a time is given here: then the program may end by it.
    */
   readonly restart?: Duration | false;
+  /**
+   * Programs that name the same machine share its disk, loopback, process ids, clock and power. Each stays a node with its own requests,
+   * state and faults. Absent: it has a machine of its own.
+   */
+  readonly machine?: string;
+  /** The shared disks that it uses, as names of nodes by the folders at which it finds them: `{ '/shared': 'nas' }`. */
+  readonly mounts?: Readonly<Record<string, string>>;
 }
 
 /**
@@ -40,12 +48,28 @@ export interface ProgramOptions {
  * ```
  */
 export function program(file: string, options: ProgramOptions = {}): ProgramProcess {
-  expectKnown('program', options, ['args', 'env', 'envFile', 'state', 'files', 'restart']);
+  expectKnown('program', options, [
+    'args',
+    'env',
+    'envFile',
+    'state',
+    'files',
+    'restart',
+    'machine',
+    'mounts',
+  ]);
   const calledHere = new Error('called here');
   const pathOf = (folderOf: FolderOf = folderInStack): string =>
     file.startsWith('file:') ? fileURLToPath(file) : resolve(folderOf(calledHere) ?? '', file);
-  const { args = [], env = {}, envFile = [], files = {}, restart, state } = options;
+  const { args = [], env = {}, envFile = [], files = {}, restart, state, machine, mounts = {} } = options;
   restartDelay(restart);
+  if (machine !== undefined && (typeof machine !== 'string' || machine === ''))
+    throw new TypeError("program: machine must be a name, such as 'host'");
+  const placement = {
+    ...(machine !== undefined && { machine }),
+    mounts: checkedMounts(mounts),
+    statedAt: calledHere,
+  };
   const seen = ({ exports, hasLoaded }: RunningProgram): unknown => {
     try {
       return state?.(exports as never);
@@ -55,7 +79,15 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
       return undefined;
     }
   };
-  const invocation = { file: `/${basename(file)}`, args, env, envFiles: [envFile].flat(), files, restart };
+  const invocation = {
+    file: `/${basename(file)}`,
+    args,
+    env,
+    envFiles: [envFile].flat(),
+    files,
+    restart,
+    ...placement,
+  };
   const load = (folderOf?: FolderOf): Promise<Code> => codeOf(pathOf(folderOf));
   return { ...processOf(load, invocation, state === undefined ? null : seen), takesCalls: true };
 }

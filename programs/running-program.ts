@@ -71,6 +71,8 @@ export class RunningProgram {
   private told: { readonly error: unknown } | null = null;
   private ownConsole: object | null = null;
   private operations = 0;
+  /** How often its machine had lost power when it was started. */
+  private readonly boot: number;
   /** Whether the program is about to be told that nothing is left to do. */
   private isEnding = false;
   /** Whether a plan can call what its module exports; null: that has not mattered yet. */
@@ -95,6 +97,8 @@ export class RunningProgram {
     if (parent === null) kernel.companions = this.companions;
     else this.canBeCalled = false;
     this.kernel = kernel;
+    this.boot = kernel.host.losses;
+    if (parent === null) kernel.host.programs.set(kernel.self, this);
     this.files = files;
     this.invocation = invocation;
     this.agents = new Agents(kernel);
@@ -116,7 +120,13 @@ export class RunningProgram {
 
   /** The name of its node. */
   get name(): string {
-    return this.kernel.nodes[this.kernel.self] ?? '';
+    return this.kernel.name;
+  }
+
+  /** Whether its process has ended, or its machine has been started again since. */
+  get isGone(): boolean {
+    const { termination, kernel } = this;
+    return termination.exitCode !== null || termination.hasFinished || kernel.host.losses !== this.boot;
   }
 
   /** The run is over: Node's parsers of HTTP are given back, which it would keep for as long as their connections are open. */

@@ -190,12 +190,16 @@ export class Termination {
     const { signalled: signal, lastError, thrown } = this;
     if (this.ended !== null) {
       this.kernel.end();
+      this.files.disk.handOver(
+        this.kernel,
+        this.kernel.host.programs.get(this.kernel.self)?.kernel ?? this.kernel,
+      );
       this.ended({ exitCode: code, signal, thrown });
       return;
     }
     this.kernel.note({ kind: 'end', exitCode: code, signal, error: lastError } satisfies EndNote);
     this.kernel.end();
-    this.files.disk.programEnded();
+    this.files.disk.handOver(this.kernel, this.kernel);
     const delay = code === 0 && signal === null ? null : restartDelay(this.restart);
     if (delay === null) return;
     this.kernel.after(delay, () => {

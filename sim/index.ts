@@ -16,6 +16,7 @@ export type {
   Disk,
   DiskMoment,
   HostOutbox,
+  PeerCondition,
   Input,
   NamedOutbox,
   NamedProcess,

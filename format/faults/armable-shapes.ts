@@ -108,7 +108,7 @@ interface StruckMoment {
 function pointOf(written: StruckMoment): StrikePoint | undefined {
   if (written.onSave !== undefined) return { on: 'save', n: written.onSave };
   if (written.afterSave !== undefined) return { on: 'saved', n: written.afterSave };
-  if (written.afterChange !== undefined) return { on: 'change', n: written.afterChange };
+  if (written.afterChange !== undefined) return { on: 'save', of: 'change', n: written.afterChange };
   const send = written.afterSend;
   return send === undefined ? undefined : { on: 'send', n: send.n ?? 1, ...given('message', send.message) };
 }
@@ -118,11 +118,9 @@ function unpoint(point: StrikePoint | undefined): StruckMoment {
     case undefined:
       return {};
     case 'save':
-      return { onSave: point.n };
+      return point.of === 'change' ? { afterChange: point.n } : { onSave: point.n };
     case 'saved':
       return { afterSave: point.n };
-    case 'change':
-      return { afterChange: point.n };
     case 'send':
       return { afterSend: { ...given('message', point.message), n: point.n } };
   }

@@ -68,11 +68,10 @@ function whenInWords(when: StrikePoint | undefined): string {
     case undefined:
       return '';
     case 'save':
+      if (when.of === 'change') return ` right after its ${nth(when.n, 'change to a file')}`;
       return ` as it begins its ${nth(when.n, 'save')}`;
     case 'saved':
       return ` as its ${nth(when.n, 'save')} becomes durable`;
-    case 'change':
-      return ` right after its ${nth(when.n, 'change to a file')}`;
     case 'send':
       return ` right after its ${nth(when.n, when.message === undefined ? 'send' : `send of ${when.message}`)}`;
   }

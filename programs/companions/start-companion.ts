@@ -1,23 +1,11 @@
 import { compileFunction } from 'node:vm';
-import { hasStarted, program, running } from '../current.ts';
-import { Files } from '../disk/files.ts';
+import { hasStarted, program } from '../current.ts';
+import { Timeline } from '../disk/timeline.ts';
 import type { Invocation } from '../node/process.ts';
 import { waitedFor } from '../real-work.ts';
 import { RunningProgram } from '../running-program.ts';
 import type { Ending } from './companions.ts';
-
-/** How long one program takes to tell another of the same machine something. */
-const TELL_MICROS = 20;
-
-/** Does something in another program of the same machine, in a step of its own. */
-export function tell(to: RunningProgram, action: () => void, delay = TELL_MICROS): void {
-  // The program whose step it is may have just ended.
-  const now = running()?.kernel.now ?? 0;
-  const late = Math.max(0, now - to.kernel.now);
-  to.kernel.after(late + delay, () => {
-    if (to.termination.exitCode === null) action();
-  });
-}
+import { tell } from './tell.ts';
 
 /** What runs in a companion. */
 export interface Source {
@@ -60,7 +48,8 @@ function failureOf(error: unknown, { place, text }: Source): unknown {
 export function startCompanion(start: CompanionStart): RunningProgram {
   const parent = program();
   const { kernel, files, companions } = parent;
-  const own = new Files(files.disk);
+  const own = files.another();
+  files.disk.timeline ??= new Timeline();
   own.directory = files.directory;
   const ended = (ending: Ending): void => tell(parent, () => start.ended(ending));
   const started = new RunningProgram(kernel.companion(kernel.random.int(1, 2 ** 52)), own, start.invocation, {

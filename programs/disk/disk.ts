@@ -1,13 +1,17 @@
 import { streams } from '../../sim/index.ts';
-import type { Disk as StoredDisk, MicrosRange, ProcessTypes, Stream, ToldAction } from '../../sim/index.ts';
+import type { Disk as StoredDisk, Micros, MicrosRange, ProcessTypes, Stream } from '../../sim/index.ts';
 import type { Kernel } from '../kernel.ts';
+import type { Host } from '../machines/host.ts';
 import { CALL } from '../timer-queue.ts';
-import type { FileAction } from './file-action.ts';
+import { FileStore } from './file-store.ts';
+import type { InitialFiles } from './initial-files.ts';
+import { install } from './install.ts';
 import type { Entry, Image } from './journal.ts';
 import { lostNote } from './lost-files.ts';
 import { afterPowerLoss, damage } from './power-loss.ts';
 import type { ProjectFiles } from '../project-files.ts';
-import type { Change, FolderNode, Node, Volume } from './volume.ts';
+import { Volume } from './volume.ts';
+import type { Change, FolderNode, Node } from './volume.ts';
 
 /** The system writes back what is older than this, whether a program asks for it or not. */
 const WRITE_BACK_MICROS = [5_000_000, 30_000_000] as const;
@@ -15,33 +19,30 @@ const WRITE_BACK_MICROS = [5_000_000, 30_000_000] as const;
 const SYNC_MICROS = 20;
 
 /** The disk of a running machine. What is written is visible at once, and durable once it has been synced. */
-export class Disk {
+export class Disk extends FileStore {
   readonly volume: Volume;
   /** What else is there, since it belongs to the program. */
   project: ProjectFiles | null = null;
   /** Whether the machine has found nothing on it. */
   readonly isNew: boolean;
-  /** The nodes that programs have open: they are there even without a name. */
-  readonly used = new Set<number>();
-  /** Those who want to know what is done with the files: by path, and by the other path if there are two. */
-  readonly watchers = new Set<(kind: FileAction['kind'], path: string, to?: string) => void>();
-  readonly random: Stream;
-  /** That of the program whose step it is. */
-  private kernel: Kernel;
+  private readonly random: Stream;
+  protected kernel: Kernel;
   /** What the world keeps as the node's durable image. */
   private kept: Image;
   private last: Entry | null = null;
   private position = 0;
-  private writesBack = false;
+  /** When the system writes back, and the program whose timer waits for that; null: everything is durable. */
+  private writeBack: { readonly due: Micros; readonly kernel: Kernel } | null = null;
 
-  /** `fresh`: what is on a disk that has never been used. */
-  constructor(found: StoredDisk<ProcessTypes>, fresh: () => Volume, kernel: Kernel) {
+  /** `machine`: its name, if several nodes can be on it. */
+  constructor(found: StoredDisk<ProcessTypes>, kernel: Kernel, machine: string | null) {
+    super(machine);
     this.kernel = kernel;
     const { out } = kernel;
     this.random = streams(kernel.incarnation).stream('disk');
     const image = imageOn(found);
     this.isNew = image === null;
-    this.volume = image === null ? fresh() : afterPowerLoss(image, this.random);
+    this.volume = image === null ? new Volume(kernel.milliseconds) : afterPowerLoss(image, this.random);
     const lost = image === null ? null : lostNote(image, this.volume);
     if (lost !== null) out.note(lost);
     if (found.kind === 'corrupt') damage(this.volume, this.random);
@@ -49,19 +50,25 @@ export class Disk {
     out.keep(this.kept);
   }
 
-  /** Whether a fault has filled it. */
   get isFull(): boolean {
     return this.kernel.out.disk.isFull;
   }
 
-  /** How long a sync takes at present. */
   get latency(): MicrosRange {
     return this.kernel.out.disk.latency;
   }
 
-  /** Milliseconds since 1970. */
+  get clock(): Micros {
+    return this.kernel.now;
+  }
+
   get now(): number {
     return this.kernel.milliseconds;
+  }
+
+  /** Its machine. */
+  get host(): Host {
+    return this.kernel.host;
   }
 
   /** A step begins. */
@@ -69,9 +76,10 @@ export class Disk {
     this.kernel = kernel;
   }
 
-  /** Tells the trace what the program does. */
-  tell(action: () => ToldAction): void {
-    if (!this.kernel.isObserved) this.kernel.out.tell?.(action);
+  /** Puts the first files of a program on it. */
+  install(folders: readonly string[], files: InitialFiles): void {
+    install(this.volume, folders, files, this.now);
+    this.keepAll();
   }
 
   /**
@@ -83,9 +91,9 @@ export class Disk {
     const { volume } = this;
     const whole = path();
     if (volume.sought.has(whole)) return undefined;
-    volume.sought.add(whole);
     const found = this.project.at(whole);
     if (found === null) return undefined;
+    volume.sought.add(whole);
     const node = volume.nextNode();
     for (const each of [volume, this.kept.durable]) {
       if (!each.nodes.has(folder.id)) continue;
@@ -99,13 +107,13 @@ export class Disk {
     return volume.nodes.get(node);
   }
 
-  change(change: Change): void {
-    this.volume.apply(change, this.now);
+  override change(change: Change): void {
+    super.change(change);
     this.record(change);
-    this.writeBackLater();
+    if (this.writeBack === null)
+      this.writeBackAt(this.clock + this.random.int(...WRITE_BACK_MICROS), this.kernel);
   }
 
-  /** Makes a node durable as it is now, while the program goes on. */
   sync(node: number, done: () => void): void {
     this.kernel.hasSynced = true;
     const upTo = this.position;
@@ -123,13 +131,19 @@ export class Disk {
     return Math.max(SYNC_MICROS, this.random.int(...this.latency));
   }
 
-  /** Makes a node durable before anything else leaves the machine: the program waits for it. */
   syncNow(node: number): void {
-    this.kernel.hasSynced = true;
-    this.keep();
+    const { kernel } = this;
+    kernel.hasSynced = true;
+    this.keep(kernel.sharesFiles ? 'save' : undefined);
     this.record({ kind: 'synced', node, upTo: this.position });
+    // The world holds back the state of a node that saves. Others would see its files before that, and seem to contradict it.
+    if (kernel.sharesFiles) {
+      kernel.spend(this.syncMicros());
+      this.keep('saved');
+      return;
+    }
     this.kept = { ...this.kept, last: this.last };
-    this.kernel.out.save(this.kept);
+    kernel.out.save(this.kept);
   }
 
   /** The step is over. */
@@ -137,12 +151,9 @@ export class Disk {
     if (this.last !== this.kept.last) this.keep();
   }
 
-  /** The program has ended, and what it was waiting for does not happen. The system goes on. */
-  programEnded(): void {
-    this.used.clear();
-    this.watchers.clear();
-    this.writesBack = false;
-    if (this.last !== null) this.writeBackLater();
+  /** A program has ended, and its timers with it. The system goes on with those of `next`. */
+  handOver(ended: Kernel, next: Kernel): void {
+    if (this.writeBack?.kernel === ended) this.writeBackAt(this.writeBack.due, next);
   }
 
   private record(change: Entry['change']): void {
@@ -155,14 +166,19 @@ export class Disk {
     this.kernel.out.keep(this.kept, moment);
   }
 
-  private writeBackLater(): void {
-    if (this.writesBack) return;
-    this.writesBack = true;
-    this.kernel.after(this.random.int(...WRITE_BACK_MICROS), () => {
-      this.writesBack = false;
-      this.last = null;
-      this.kept = { durable: this.volume.copy(this.used), last: null };
-      this.kernel.out.keep(this.kept);
+  private keepAll(): void {
+    this.last = null;
+    this.kept = { durable: this.volume.copy(), last: null };
+    this.kernel.out.keep(this.kept);
+  }
+
+  private writeBackAt(due: Micros, kernel: Kernel): void {
+    const writeBack = { due, kernel };
+    this.writeBack = writeBack;
+    kernel.after(due - kernel.now, () => {
+      if (this.writeBack !== writeBack) return;
+      this.writeBack = null;
+      this.keepAll();
     });
   }
 }

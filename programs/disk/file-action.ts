@@ -27,6 +27,8 @@ export interface FileAction {
   readonly size?: number;
   /** For how long it has not been changed, in milliseconds. */
   readonly age?: number;
+  /** The node whose change comes a moment later, though the trace has it already. */
+  readonly before?: string;
   /** Why it was not done. */
   readonly code?: string;
 }
@@ -41,9 +43,11 @@ export function isChange(kind: FileAction['kind']): boolean {
   return !READING.has(kind);
 }
 
-/** An action as the trace has it, with what it depends on and what depends on it. */
-export function toldFileAction(did: FileAction): ToldAction {
-  const { kind, file, to } = did;
+/** An action as the trace has it, with what it depends on and what depends on it. `mount`: the folder at which its disk begins. */
+export function toldFileAction(did: FileAction, mount = ''): ToldAction {
+  const { kind } = did;
+  const file = did.file.slice(mount.length);
+  const to = did.to?.slice(mount.length);
   if (READING.has(kind)) return { did, reads: [file] };
   return {
     did,
@@ -79,7 +83,12 @@ const FAILURES: Readonly<Record<string, string>> = {
 };
 
 /** What a program did with a file, following the name of its node. */
-export function fileActionInWords({ kind, file, to, text, size = 0, age, code = '' }: FileAction): string {
+export function fileActionInWords(action: FileAction): string {
+  const { before } = action;
+  return before === undefined ? inWords(action) : `${inWords(action)} (just before the change by ${before})`;
+}
+
+function inWords({ kind, file, to, text, size = 0, age, code = '' }: FileAction): string {
   const name = shortPath(file);
   if (kind === 'fail') {
     const known = FAILURES[code];

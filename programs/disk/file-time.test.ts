@@ -46,7 +46,8 @@ describe('a crash that waits for a change', () => {
 
   it.each(['SIGKILL', 'SIGTERM'] as const)('ends a program between synchronous calls: %s', async (signal) => {
     const left = [];
-    for (const n of [1, 2, 3, 4, 5]) left.push(await leftBy({ signal, when: { on: 'change', n } }));
+    for (const n of [1, 2, 3, 4, 5])
+      left.push(await leftBy({ signal, when: { on: 'save', of: 'change', n } }));
     expect(left).toEqual([
       { size: 3, isLocked: true },
       { size: 0, isLocked: true },
@@ -64,7 +65,9 @@ describe('a crash that waits for a change', () => {
   it('takes the power before anything later is written', async () => {
     const sizes = new Set();
     for (let seed = 1; seed <= 8; seed += 1)
-      sizes.add(((await leftBy({ when: { on: 'change', n: 2 } }, seed)) as { size: number }).size);
+      sizes.add(
+        ((await leftBy({ when: { on: 'save', of: 'change', n: 2 } }, seed)) as { size: number }).size,
+      );
     expect(sizes).toEqual(new Set([0, 3]));
   });
 
@@ -81,7 +84,9 @@ describe('a crash that waits for a change', () => {
     await loadPrograms(system);
     const aimed = [1, 2, 3, 4, 5, 6]
       .flatMap((seed) => system.generate(seed).plan.faults)
-      .flatMap(({ fault }) => (fault.kind === 'crash' && fault.when?.on === 'change' ? [fault.node] : []));
+      .flatMap(({ fault }) =>
+        fault.kind === 'crash' && fault.when !== undefined && 'of' in fault.when ? [fault.node] : [],
+      );
     expect(new Set(aimed)).toEqual(new Set(['writer']));
   });
 });

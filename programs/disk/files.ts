@@ -4,6 +4,7 @@ import { program } from '../current.ts';
 import type { Disk } from './disk.ts';
 import { contentOf, isChange, toldFileAction } from './file-action.ts';
 import type { FileAction } from './file-action.ts';
+import type { FileStore } from './file-store.ts';
 import { crashAt } from './sudden-crash.ts';
 import { systemError } from './system-error.ts';
 import type { ErrorCode } from './system-error.ts';
@@ -18,6 +19,7 @@ const FIRST_DESCRIPTOR = 3;
 
 /** What a path leads to: a name in a folder, and the node that has it; null if there is none. */
 interface Place {
+  readonly store: FileStore;
   readonly folder: FolderNode;
   readonly name: string;
   readonly node: Node | null;
@@ -41,6 +43,7 @@ type Said = readonly [path: string, dest?: string];
 interface OpenFile {
   /** As the program has named it when it was opened. */
   readonly path: string;
+  readonly store: FileStore;
   readonly node: Node;
   readonly flags: number;
   position: number;
@@ -58,6 +61,8 @@ export interface SyncNote {
 /** What the system does with files for one start of a program. */
 export class Files {
   readonly disk: Disk;
+  /** The disks of servers, by the folders at which they begin. */
+  readonly mounts: ReadonlyMap<string, FileStore>;
   /** The paths of what the program has made or changed itself. */
   readonly written = new Set<string>();
   /** Relative paths begin here. */
@@ -71,17 +76,41 @@ export class Files {
   private transferred = 0;
 
   /** `isTold`: whether the trace has what is done. */
-  constructor(disk: Disk, { isTold = true } = {}) {
+  constructor(disk: Disk, mounts: ReadonlyMap<string, FileStore>, { isTold = true } = {}) {
     this.disk = disk;
+    this.mounts = mounts;
     this.isTold = isTold;
   }
 
-  /** Does what the program asks of the system. */
-  inCall<R>(call: () => R): R {
+  /** The same disks, with no file open. */
+  another(options: { readonly isTold?: boolean } = {}): Files {
+    return new Files(this.disk, this.mounts, options);
+  }
+
+  /** The disk that a descriptor or the beginning of a path stands for. */
+  storeAt(target: string | number): FileStore {
+    if (this.mounts.size === 0) return this.disk;
+    if (typeof target === 'number') return this.open.get(target)?.store ?? this.disk;
+    const whole = `${this.resolved(target)}/`;
+    for (const [path, store] of this.mounts) if (whole.startsWith(`${path}/`)) return store;
+    return this.disk;
+  }
+
+  /** The disk that a node is on. */
+  storeOf(node: Node): FileStore {
+    for (const store of this.mounts.values()) if (store.volume.nodes.get(node.id) === node) return store;
+    return this.disk;
+  }
+
+  /** Does what the program asks of the system, with the files of a disk as they are at the program's time. */
+  inCall<R>(store: FileStore, call: () => R): R {
     const before = this.isCalled;
     this.isCalled = true;
     try {
-      return call();
+      const { timeline, volume } = store;
+      if (timeline === null) return call();
+      const { clock } = store;
+      return timeline.callAt(volume, clock, clock - program().kernel.spent, call);
     } finally {
       this.isCalled = before;
     }
@@ -101,7 +130,8 @@ export class Files {
     const ofProject = (flags & O_CREAT) === 0;
     const isNew = (flags & O_CREAT) !== 0 && (flags & O_EXCL) !== 0;
     const last = isNew || (flags & O_NOFOLLOW) !== 0 ? 'link' : 'target';
-    const { folder, name, node } = this.place(call, path, { ofProject, last });
+    const place = this.place(call, path, { ofProject, last });
+    const { store, node } = place;
     if (isWritten) this.written.add(this.resolved(path));
     if (node !== null && isNew) throw this.failure('EEXIST', call, path);
     if (node?.kind === 'link') throw systemError('ELOOP', call, path);
@@ -110,23 +140,20 @@ export class Files {
     if (node?.kind === 'file' && (flags & O_DIRECTORY) !== 0) throw systemError('ENOTDIR', call, path);
     if (node === null && (flags & O_CREAT) === 0) throw this.failure('ENOENT', call, path);
     if (node === null && path.endsWith('/')) throw systemError('EISDIR', call, path);
-    const opened = node ?? this.create(folder, name, 'file', mode);
+    const opened = node ?? this.create(place, 'file', mode);
     if (node === null) this.tell('create', path);
     if (opened.kind === 'file' && (flags & O_TRUNC) !== 0 && opened.size > 0) {
-      this.disk.change({ kind: 'truncate', node: opened.id, size: 0 });
+      store.change({ kind: 'truncate', node: opened.id, size: 0 });
       this.tell('empty', path);
     }
     let descriptor = FIRST_DESCRIPTOR;
     while (this.open.has(descriptor)) descriptor += 1;
-    this.open.set(descriptor, { path, node: opened, flags, position: 0 });
-    this.disk.used.add(opened.id);
+    this.open.set(descriptor, { path, store, node: opened, flags, position: 0 });
     return descriptor;
   }
 
   close(descriptor: number): void {
-    const { node } = this.opened('close', descriptor);
-    this.open.delete(descriptor);
-    if (![...this.open.values()].some((other) => other.node === node)) this.disk.used.delete(node.id);
+    if (!this.open.delete(descriptor)) throw systemError('EBADF', 'close');
   }
 
   /** Reads into a buffer. A position of null stands for the one after what was read or written last. Returns the number of bytes. */
@@ -146,7 +173,7 @@ export class Files {
 
   /** As `write`, but on a full disk the room ends with a block: what lies before the last one is written, without an error. */
   writePart(descriptor: number, data: Uint8Array, position: number | null): number {
-    if (!this.disk.isFull) return this.write(descriptor, data, position);
+    if (!file.store.isFull) return this.write(descriptor, data, position);
     const { node, flags, position: next } = this.opened('write', descriptor);
     const size = node.kind === 'file' ? node.size : 0;
     const at = (flags & O_APPEND) !== 0 ? size : (position ?? next);
@@ -162,13 +189,13 @@ export class Files {
     if ((file.flags & ACCESS) === O_RDONLY) throw systemError('EBADF', 'write');
     const node = fileOf('write', file.node);
     const at = (file.flags & O_APPEND) !== 0 ? node.size : (position ?? file.position);
-    if (at + data.length > node.size && this.disk.isFull && !fits) {
+    if (at + data.length > node.size && file.store.isFull && !fits) {
       this.tell('fail', file.path, () => ({ code: 'ENOSPC' }));
       throw systemError('ENOSPC', 'write');
     }
     // The program may use its buffer again.
     if (data.length > 0)
-      this.disk.change({ kind: 'write', node: node.id, position: at, data: Buffer.from(data) });
+      file.store.change({ kind: 'write', node: node.id, position: at, data: Buffer.from(data) });
     if (position === null) file.position = at + data.length;
     if (this.isCalled) this.transferred += data.length;
     this.tell('write', file.path, () => contentOf(data));
@@ -176,23 +203,23 @@ export class Files {
   }
 
   truncate(descriptor: number, size: number): void {
-    const { node, flags, path } = this.opened('ftruncate', descriptor);
+    const { store, node, flags, path } = this.opened('ftruncate', descriptor);
     if ((flags & ACCESS) === O_RDONLY || size < 0) throw systemError('EINVAL', 'ftruncate');
-    this.disk.change({ kind: 'truncate', node: fileOf('ftruncate', node).id, size });
+    store.change({ kind: 'truncate', node: fileOf('ftruncate', node).id, size });
     this.tell('resize', path);
   }
 
   /** Changes the permissions or the times of what is at a path. */
-  touch(path: string, { id }: Node, to: Omit<Change & { kind: 'attributes' }, 'kind' | 'node'>): void {
-    this.disk.change({ kind: 'attributes', node: id, ...to });
+  touch(path: string, node: Node, to: Omit<Change & { kind: 'attributes' }, 'kind' | 'node'>): void {
+    this.storeOf(node).change({ kind: 'attributes', node: node.id, ...to });
     this.tell('touch', path);
   }
 
   /** Makes what is at a path durable, while the program waits. */
-  syncNow(file: string, { id }: Node): void {
+  syncNow(file: string, node: Node): void {
     const { kernel } = program();
     if (this.isTold) kernel.note({ kind: 'fsync', file } satisfies SyncNote);
-    this.disk.syncNow(id);
+    this.storeOf(node).syncNow(node.id);
     crashAt('save');
     kernel.note({ kind: 'fsync-done', file, ...(!this.isTold && { isRoutine: true }) } satisfies SyncNote);
     crashAt('saved');
@@ -215,11 +242,11 @@ export class Files {
 
   /** The node at a path. */
   find(call: string, path: string, last: Last = 'target'): Node {
-    const { node } = this.place(call, path, { last });
+    const { store, node } = this.place(call, path, { last });
     if (node === null) throw this.failure('ENOENT', call, path);
     this.tell('look', path, () => {
       // A program can set the time of a file to any other.
-      const age = this.disk.now - node.modified;
+      const age = store.now - node.modified;
       return age < 0 ? {} : { age };
     });
     return node;
@@ -228,10 +255,13 @@ export class Files {
   entriesOf(path: string): readonly (readonly [name: string, node: Node])[] {
     const folder = this.find('scandir', path);
     if (folder.kind !== 'folder') throw systemError('ENOTDIR', 'scandir', path);
-    const { nodes } = this.disk.volume;
+    const store = this.storeOf(folder);
+    const { nodes } = store.volume;
     // Programs list their working directory to find what they have written themselves.
     const isOwn = this.resolved(path) === '/' && !path.startsWith('/');
-    for (const name of isOwn ? [] : (this.disk.project?.namesIn(this.resolved(path)) ?? []))
+    for (const name of isOwn || store !== this.disk
+      ? []
+      : (this.disk.project?.namesIn(this.resolved(path)) ?? []))
       this.place('scandir', posix.join(this.resolved(path), name));
     return [...folder.entries]
       .map(([name, id]) => [name, nodes.get(id) as Node] as const)
@@ -248,16 +278,16 @@ export class Files {
   makeLink(target: string, path: string): void {
     const said = [target, path] as const;
     if (target === '') throw systemError('ENOENT', 'symlink', ...said);
-    const { folder, name, node } = this.place('symlink', path, { said, last: 'link' });
-    if (node !== null) throw this.failure('EEXIST', 'symlink', ...said);
-    this.create(folder, name, 'link', 0o777, target);
+    const place = this.place('symlink', path, { said, last: 'link' });
+    if (place.node !== null) throw this.failure('EEXIST', 'symlink', ...said);
+    this.create(place, 'link', 0o777, target);
     this.tell('link', target, () => ({ to: this.resolved(path) }));
   }
 
   makeFolder(path: string, mode: number): void {
-    const { folder, name, node } = this.place('mkdir', path, { last: 'link' });
-    if (node !== null) throw this.failure('EEXIST', 'mkdir', path);
-    this.create(folder, name, 'folder', mode);
+    const place = this.place('mkdir', path, { last: 'link' });
+    if (place.node !== null) throw this.failure('EEXIST', 'mkdir', path);
+    this.create(place, 'folder', mode);
     this.tell('folder', path);
   }
 
@@ -266,8 +296,9 @@ export class Files {
     const { node } = place;
     if (node === null) throw this.failure('ENOENT', 'rmdir', path);
     if (node.kind !== 'folder') throw systemError('ENOTDIR', 'rmdir', path);
+    if (this.mounts.has(place.path)) throw systemError('EBUSY', 'rmdir', path);
     if (node.entries.size > 0) throw systemError('ENOTEMPTY', 'rmdir', path);
-    this.disk.change({ kind: 'unlink', ...entryOf(place) });
+    place.store.change({ kind: 'unlink', ...entryOf(place) });
     this.tell('remove', path);
   }
 
@@ -275,7 +306,7 @@ export class Files {
     const place = this.place('unlink', path, { last: 'link' });
     if (place.node === null) throw this.failure('ENOENT', 'unlink', path);
     if (place.node.kind === 'folder') throw systemError('EISDIR', 'unlink', path);
-    this.disk.change({ kind: 'unlink', ...entryOf(place) });
+    place.store.change({ kind: 'unlink', ...entryOf(place) });
     this.tell('remove', path);
   }
 
@@ -286,6 +317,8 @@ export class Files {
     const how = { said: [path, dest], last: 'link' } as const;
     const [from, to] = [this.place('rename', path, how), this.place('rename', dest, how)];
     if (from.node === null) return fail('ENOENT');
+    if (this.mounts.has(from.path) || this.mounts.has(to.path)) fail('EBUSY');
+    if (from.store !== to.store) fail('EXDEV');
     if (from.node === to.node) return;
     if (from.node.kind === 'folder') {
       if (to.node !== null && to.node.kind !== 'folder') fail('ENOTDIR');
@@ -293,18 +326,19 @@ export class Files {
       if (this.resolved(dest).startsWith(`${this.resolved(path)}/`)) fail('EINVAL');
     } else if (to.node?.kind === 'folder') fail('EISDIR');
     else if (to.node === null && dest.endsWith('/')) fail('ENOTDIR');
-    this.disk.change({ kind: 'rename', from: entryOf(from), to: entryOf(to) });
+    to.store.change({ kind: 'rename', from: entryOf(from), to: entryOf(to) });
     this.written.add(this.resolved(dest));
     this.tell('rename', path, () => ({ to: this.resolved(dest) }));
   }
 
   link(path: string, dest: string): void {
     const how = { said: [path, dest], last: 'link' } as const;
-    const [{ node }, to] = [this.place('link', path, how), this.place('link', dest, how)];
+    const [{ store, node }, to] = [this.place('link', path, how), this.place('link', dest, how)];
     if (node === null) throw this.failure('ENOENT', 'link', path, dest);
     if (to.node !== null) throw this.failure('EEXIST', 'link', path, dest);
     if (node.kind === 'folder') throw systemError('EPERM', 'link', path, dest);
-    this.disk.change({ kind: 'link', ...entryOf(to), node: node.id });
+    if (store !== to.store) throw this.failure('EXDEV', 'link', path, dest);
+    store.change({ kind: 'link', ...entryOf(to), node: node.id });
     this.tell('link', path, () => ({ to: this.resolved(dest) }));
   }
 
@@ -315,9 +349,18 @@ export class Files {
 
   /** Tells the trace what was done, and those who wait for it. */
   private tell(kind: FileAction['kind'], path: string, more: () => Partial<FileAction> = () => ({})): void {
-    const { watchers } = this.disk;
+    const { watchers } = this.disk.host;
     if (watchers.size > 0) for (const each of watchers) each(kind, this.resolved(path), more().to);
-    if (this.isTold) this.disk.tell(() => toldFileAction({ kind, file: this.resolved(path), ...more() }));
+    const store = this.storeAt(path);
+    if (this.isTold)
+      store.tell(() => {
+        const before = store.timeline?.unseen ?? null;
+        const [mount] = [...this.mounts].find(([, each]) => each === store) ?? [];
+        return toldFileAction(
+          { kind, file: this.resolved(path), ...more(), ...(before !== null && { before }) },
+          mount,
+        );
+      });
     if (!this.isCalled || !isChange(kind)) return;
     const { kernel } = program();
     kernel.hasChanged = true;
@@ -332,10 +375,10 @@ export class Files {
     return systemError(code, call, path, dest);
   }
 
-  private create(folder: FolderNode, name: string, kind: Node['kind'], mode: number, target = ''): Node {
-    const { volume } = this.disk;
+  private create({ store, folder, name }: Place, kind: Node['kind'], mode: number, target = ''): Node {
+    const { volume } = store;
     const node = volume.nextNode();
-    this.disk.change({ kind: 'link', folder: folder.id, name, node, creates: { kind, mode, target } });
+    store.change({ kind: 'link', folder: folder.id, name, node, creates: { kind, mode, target } });
     return volume.nodes.get(node) as Node;
   }
 
@@ -345,7 +388,8 @@ export class Files {
     path: string,
     how: { readonly said?: Said; readonly ofProject?: boolean; readonly last?: Last } = {},
   ): Place {
-    const { root, nodes } = this.disk.volume;
+    const { disk } = this;
+    const { root } = disk.volume;
     const { said = [path], ofProject = true } = how;
     if (path === '') throw systemError('ENOENT', call, ...said);
     // What has a slash behind its name must be a folder, or lead to one.
@@ -355,15 +399,19 @@ export class Files {
     for (let links = 0; links < MOST_LINKS; links += 1) {
       const names = whole.split('/').filter((name) => name !== '');
       const name = names.at(-1);
-      if (name === undefined) return { folder: root, name: '.', node: root, path: whole };
+      if (name === undefined) return { store: disk, folder: root, name: '.', node: root, path: whole };
       let folder: FolderNode = root;
+      let store: FileStore = disk;
       let next: string | null = null;
       for (const [at, step] of names.entries()) {
         const isLast = at === names.length - 1;
         const here = `/${names.slice(0, at + 1).join('/')}`;
-        const found =
-          nodes.get(folder.entries.get(step) ?? 0) ??
-          (isLast && !ofProject ? undefined : this.disk.fromProject(folder, step, () => here));
+        const mount = this.mounts.get(here);
+        store = mount ?? store;
+        const found: Node | undefined =
+          mount?.volume.root ??
+          store.volume.nodes.get(folder.entries.get(step) ?? 0) ??
+          (store !== disk || (isLast && !ofProject) ? undefined : disk.fromProject(folder, step, () => here));
         if (found?.kind === 'link' && (!isLast || last === 'target')) {
           next = posix.resolve(posix.dirname(here), found.target, ...names.slice(at + 1));
           break;
@@ -371,7 +419,7 @@ export class Files {
         if (found === undefined && Buffer.byteLength(step) > MOST_NAME_BYTES)
           throw systemError('ENAMETOOLONG', call, ...said);
         if (isLast && !(isFolder && found?.kind === 'file'))
-          return { folder, name, node: found ?? null, path: whole };
+          return { store, folder, name, node: found ?? null, path: whole };
         if (found === undefined) throw systemError('ENOENT', call, ...said);
         if (found.kind !== 'folder') throw systemError('ENOTDIR', call, ...said);
         folder = found;
@@ -393,6 +441,7 @@ export class Files {
   private opened(call: string, descriptor: number): OpenFile {
     const found = this.open.get(descriptor);
     if (found === undefined) throw systemError('EBADF', call);
+    if (found.store.volume.nodes.get(found.node.id) !== found.node) throw systemError('ESTALE', call);
     return found;
   }
 }

@@ -1,12 +1,12 @@
 import { constants } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { streams } from '../../sim/index.ts';
-import type { HostOutbox, ProcessTypes } from '../../sim/index.ts';
+import type { Disk as StoredDisk, HostOutbox, ProcessTypes } from '../../sim/index.ts';
 import { Kernel } from '../kernel.ts';
+import { hostFor } from '../machines/host.ts';
 import { Disk } from './disk.ts';
 import { Files } from './files.ts';
 import type { Image } from './journal.ts';
-import { newVolume } from './new-volume.ts';
 
 const { O_APPEND, O_CREAT, O_RDONLY, O_TRUNC, O_WRONLY } = constants;
 
@@ -27,18 +27,27 @@ function outbox(keep: (durable: unknown) => void): HostOutbox<ProcessTypes> {
   };
 }
 
+/** The files of a machine that starts with this disk. */
+function started(
+  found: StoredDisk<ProcessTypes>,
+  incarnation: number,
+  out: HostOutbox<ProcessTypes>,
+): { files: Files; kernel: Kernel } {
+  const kernel = new Kernel(hostFor(0, null, out), 0, incarnation, 0, out);
+  return { files: new Files(new Disk(found, kernel, null), new Map()), kernel };
+}
+
 /** A machine with an empty disk, and what the world keeps of that. */
 function machine(): { files: Files; kept: () => Image; wait: () => void } {
   let image: unknown = null;
   const out = outbox((durable) => {
     image = durable;
   });
-  const kernel = new Kernel(0, 1, 0, out);
-  const disk = new Disk({ kind: 'blank' }, () => newVolume({}, 0), kernel, out);
+  const { files, kernel } = started({ kind: 'blank' }, 1, out);
   return {
-    files: new Files(disk),
+    files,
     kept: () => {
-      disk.settle();
+      files.disk.settle();
       return image as Image;
     },
     wait: () => {
@@ -60,9 +69,7 @@ function outcomes(image: Image, path: string): readonly string[] {
   for (let seed = 1; seed <= 200; seed += 1) {
     const incarnation = streams(seed).stream('incarnation').int(1, 1e9);
     const out = outbox(() => {});
-    const kernel = new Kernel(0, incarnation, 0, out);
-    const disk = new Disk({ kind: 'durable', durable: image }, () => newVolume({}, 0), kernel, out);
-    found.add(contentOf(new Files(disk), path));
+    found.add(contentOf(started({ kind: 'durable', durable: image }, incarnation, out).files, path));
   }
   return [...found].sort();
 }
@@ -142,12 +149,7 @@ describe('after a loss of power', () => {
     const notes = new Set<string>();
     for (let seed = 1; seed <= 50; seed += 1) {
       const out = { ...outbox(() => {}), note: (note: unknown) => notes.add(JSON.stringify(note)) };
-      new Disk(
-        { kind: 'durable', durable: kept() },
-        () => newVolume({}, 0),
-        new Kernel(0, seed, 0, out),
-        out,
-      );
+      started({ kind: 'durable', durable: kept() }, seed, out);
     }
     expect([...notes]).toEqual(['{"kind":"lost","files":["/log"],"more":0}']);
   });
@@ -157,10 +159,7 @@ describe('after a loss of power', () => {
     files.makeFolder('data', 0o755);
     syncFolder(files);
     const out = outbox(() => {});
-    const kernel = new Kernel(0, 1, 0, out);
-    const restarted = new Files(
-      new Disk({ kind: 'durable', durable: kept() }, () => newVolume({}, 0), kernel, out),
-    );
+    const restarted = started({ kind: 'durable', durable: kept() }, 1, out).files;
     write(restarted, 'data/log', 'one');
     expect(contentOf(restarted, 'data/log')).toBe('one');
     expect(restarted.entriesOf('data').map(([name, { kind }]) => [name, kind])).toEqual([['log', 'file']]);

@@ -5,6 +5,8 @@ const ERRORS = {
   EBADF: [-9, 'bad file descriptor'],
   EACCES: [-13, 'permission denied'],
   EEXIST: [-17, 'file already exists'],
+  EXDEV: [-18, 'cross-device link not permitted'],
+  EBUSY: [-16, 'resource busy or locked'],
   ENOTDIR: [-20, 'not a directory'],
   EISDIR: [-21, 'illegal operation on a directory'],
   EINVAL: [-22, 'invalid argument'],
@@ -12,6 +14,7 @@ const ERRORS = {
   ENAMETOOLONG: [-36, 'name too long'],
   ENOTEMPTY: [-39, 'directory not empty'],
   ELOOP: [-40, 'too many symbolic links encountered'],
+  ESTALE: [-116, 'stale file handle'],
 } as const;
 
 /** The name of such an error. */

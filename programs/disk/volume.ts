@@ -65,7 +65,7 @@ const ROOT = 1;
 /** Files and folders. */
 export class Volume {
   readonly nodes = new Map<number, Node>();
-  /** The paths at which the files of the program's project have been looked for: they are here since then, or there are none. */
+  /** The paths at which the files of the program's project have been found: they are here since then, unless a program has removed them. */
   readonly sought = new Set<string>();
   private created = ROOT;
 
@@ -141,12 +141,12 @@ export class Volume {
     }
   }
 
-  /** The same content, apart from nodes that have no name and are not among those `used`. */
-  copy(used: Iterable<number> = []): Volume {
+  /** The same content, apart from nodes that have no name. */
+  copy(): Volume {
     const copy = new Volume(0);
     copy.created = this.created;
     for (const path of this.sought) copy.sought.add(path);
-    for (const id of this.reachable(used)) {
+    for (const id of this.reachable()) {
       const node = this.nodes.get(id);
       if (node === undefined) continue;
       copy.nodes.set(
@@ -172,8 +172,8 @@ export class Volume {
     return names;
   }
 
-  private reachable(used: Iterable<number>): ReadonlySet<number> {
-    const found = new Set([ROOT, ...used]);
+  private reachable(): ReadonlySet<number> {
+    const found = new Set([ROOT]);
     // What is added meanwhile is visited, too.
     for (const id of found) {
       const node = this.nodes.get(id);

@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import type { InspectOptions } from 'node:util';
 import { BroadcastChannel as RealChannel } from 'node:worker_threads';
-import { tell } from '../companions/start-companion.ts';
+import { tell } from '../companions/tell.ts';
 import { program } from '../current.ts';
 import type { Timer } from '../timer-queue.ts';
 import { coded } from './argument-errors.ts';

@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import { tell } from '../companions/start-companion.ts';
+import { tell } from '../companions/tell.ts';
 import { program } from '../current.ts';
 import type { SimulatedProcess } from './process.ts';
 import type { ChildOptions, ChildProcess } from './child-process.ts';

@@ -1,5 +1,5 @@
 import { Readable, Writable } from 'node:stream';
-import { tell } from '../companions/start-companion.ts';
+import { tell } from '../companions/tell.ts';
 import type { RunningProgram } from '../running-program.ts';
 import type { Timer } from '../timer-queue.ts';
 

@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 import { MessagePort as RealPort } from 'node:worker_threads';
-import { tell } from '../companions/start-companion.ts';
+import { tell } from '../companions/tell.ts';
 import { program } from '../current.ts';
 import type { RunningProgram } from '../running-program.ts';
 import type { Timer } from '../timer-queue.ts';

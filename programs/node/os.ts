@@ -48,7 +48,7 @@ export const os = {
   freemem: (): number => GIB,
   getPriority,
   homedir: (): string => USER.homedir,
-  hostname: (): string => program().name,
+  hostname: (): string => program().kernel.host.sharedAs ?? program().name,
   loadavg: (): number[] => [0, 0, 0],
   machine: (): string => 'x86_64',
   networkInterfaces: (): object => ({

@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream';
 import { format, parseEnv } from 'node:util';
+import { tell } from '../companions/tell.ts';
 import { ExitError, program } from '../current.ts';
 import { HARMLESS, SIGNAL_NUMBERS, STOPPING, signalNamed } from '../signals.ts';
 import { refusing, unsupported } from '../unsupported/unsupported.ts';
@@ -31,10 +32,9 @@ function sendSignal(pid: number, number: number): number {
   const signal = number === 0 ? null : signalNamed(number);
   if (signal === undefined) return INVALID;
   const own = program();
-  const all = [own, ...own.companions.all.map((each) => each.program)];
   // 0 is the group of processes that this one is in.
-  const found = pid === 0 ? own : all.find((each) => each.process.pid === pid);
-  if (found === undefined || found.termination.exitCode !== null) return NO_SUCH_PROCESS;
+  const found = pid === 0 || pid === own.process.pid ? own : own.kernel.host.processWith(pid);
+  if (found === undefined) return NO_SUCH_PROCESS;
   if (signal === null) return 0;
   if (STOPPING.includes(signal))
     return unsupported(`process.kill with ${signal}`, 'Use SIGTERM or SIGKILL.', kill);
@@ -43,7 +43,7 @@ function sendSignal(pid: number, number: number): number {
     end();
     throw new ExitError();
   }
-  found.kernel.after(0, end);
+  tell(found, end, 0);
   return 0;
 }
 

@@ -22,7 +22,7 @@ export const NOWHERE: End = {};
 export function endsOf(kernel: Kernel, { side, peer, port, sender }: Connection): Ends {
   if (typeof port === 'string') return { own: NOWHERE, peer: NOWHERE };
   const [ownPort, peerPort] = side === 'client' ? [sender, port] : [port, sender];
-  const ownAddress = peer === kernel.self ? '127.0.0.1' : `10.0.0.${kernel.self + 1}`;
+  const ownAddress = kernel.host.has(peer) ? '127.0.0.1' : `10.0.0.${kernel.self + 1}`;
   return {
     own: { address: ownAddress, family: 'IPv4', port: ownPort },
     peer: { address: addressOf(kernel, peer), family: 'IPv4', port: peerPort },

@@ -1,6 +1,5 @@
 import { constants } from 'node:fs';
 import { program } from '../current.ts';
-import { Files } from '../disk/files.ts';
 import type { Connection } from './connection.ts';
 
 /**
@@ -34,8 +33,7 @@ export class Backup {
   }
 
   private write(): void {
-    const { disk } = program().files;
-    const files = new Files(disk, { isTold: false });
+    const files = program().files.another({ isTold: false });
     const { O_CREAT, O_TRUNC, O_WRONLY } = constants;
     const file = files.openFile(this.path, O_CREAT | O_TRUNC | O_WRONLY, 0o644);
     files.write(file, this.source.content(this.schema), 0);

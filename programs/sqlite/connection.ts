@@ -1,5 +1,6 @@
 import { program } from '../current.ts';
 import type { RunningProgram } from '../running-program.ts';
+import type { FileStore } from '../disk/file-store.ts';
 import { FileSystem } from './file-system.ts';
 import { Functions } from './functions.ts';
 import { Library } from './library.ts';
@@ -78,6 +79,8 @@ export type ErrorFor = (failure: Failure) => Error;
 export class Connection {
   readonly sqlite: Sqlite;
   readonly handle: number;
+  /** The disk that its file is on. */
+  readonly store: FileStore;
   isOpen = true;
   /** What {@link FileSystem} knows the file of the database by. */
   private readonly file: number;
@@ -88,6 +91,7 @@ export class Connection {
   constructor(path: string, flags: number, errorFor: ErrorFor) {
     this.sqlite = sqlite();
     this.errorFor = errorFor;
+    this.store = this.sqlite.files.storeAt(path);
     const { library } = this.sqlite;
     const { calls } = library;
     const [status, handle] = library.withResult((result) =>

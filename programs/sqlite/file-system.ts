@@ -1,8 +1,10 @@
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
 import { program } from '../current.ts';
-import { Files } from '../disk/files.ts';
-import { FileLocks, LOCK, SharedIndex } from './file-locks.ts';
+import type { FileStore } from '../disk/file-store.ts';
+import { unsupported } from '../unsupported/unsupported.ts';
+import { LOCK, commonOf } from './file-locks.ts';
+import type { Common, Holder } from './file-locks.ts';
 import type { Library } from './library.ts';
 
 /** What the functions answer, as SQLite numbers it. */
@@ -78,10 +80,13 @@ const FILE = {
 } as const;
 const SIGNATURES: Readonly<Record<string, string>> = { ...SYSTEM, ...FILE };
 
+/** On a shared disk, these take the time of the network. */
+const SERVER_CALLS = ['lock', 'sync'];
+
 type Functions = Readonly<Record<string, (...values: never[]) => number | undefined>>;
 
 /** A file that SQLite has open. */
-interface Opened {
+interface Opened extends Holder, Common {
   readonly descriptor: number;
   readonly path: string;
   /** The folder has to be synced with the file, or a loss of power takes its name. */
@@ -90,19 +95,12 @@ interface Opened {
   isSyncChosen: boolean;
 }
 
-/** What all connections to a file have in common. */
-interface Common {
-  readonly locks: FileLocks;
-  readonly index: SharedIndex;
-}
-
 /** Connects SQLite with the disk, the clock and the random numbers of a program's machine. */
 export class FileSystem {
   private readonly library: Library;
   /** The trace has what statements do, and not each page that SQLite writes for it. */
-  private readonly files = new Files(program().files.disk, { isTold: false });
+  private readonly files = program().files.another({ isTold: false });
   private readonly opened = new Map<number, Opened>();
-  private readonly common = new Map<string, Common>();
   private readonly methods: number;
   private temporary = 0;
 
@@ -138,11 +136,27 @@ export class FileSystem {
     const entries = Object.entries(functions).map(([name, call]) => [
       name,
       (...values: never[]) => {
-        const { kernel } = program();
-        return kernel.isObserved ? call(...values) : this.files.inCall(() => call(...values));
+        for (const { index } of this.opened.values()) index.update(this.library);
+        return program().kernel.isObserved
+          ? call(...values)
+          : this.called(name, values[0], () => call(...values));
       },
     ]);
     return Object.fromEntries(entries) as Functions;
+  }
+
+  /** `file`: the first argument of the function. */
+  private called<R>(name: string, file: number | undefined, call: () => R): R {
+    const { kernel } = program();
+    const store = this.files.storeAt(this.opened.get(file ?? 0)?.descriptor ?? '/');
+    const isAsked = SERVER_CALLS.includes(name);
+    if (isAsked) kernel.spend(store.wayMicros());
+    // Its locks know no earlier times, so it waits for all that other programs have done already.
+    kernel.spend(store.timeline?.waitAt(store.clock) ?? 0);
+    if (!store.isReachedBy(kernel)) kernel.waitUntil(() => store.isReachedBy(kernel));
+    const result = this.files.inCall(store, call);
+    if (isAsked) kernel.spend(store.wayMicros());
+    return result;
   }
 
   /** What SQLite calls, by the names above. The first argument is the structure that holds the function, or a file. */
@@ -184,7 +198,7 @@ export class FileSystem {
       },
 
       close: (file: number) => {
-        this.release(file);
+        this.fileAt(file).locks.unlock(this.fileAt(file), LOCK.none);
         this.files.close(this.fileAt(file).descriptor);
         this.opened.delete(file);
         return OK;
@@ -215,13 +229,14 @@ export class FileSystem {
         library.writeLong(result, node.kind === 'file' ? node.size : 0);
         return OK;
       },
-      lock: (file: number, level: number) => (this.commonOf(file).locks.lock(file, level) ? OK : BUSY),
+      lock: (file: number, level: number) =>
+        this.fileAt(file).locks.lock(this.fileAt(file), level) ? OK : BUSY,
       unlock: (file: number, level: number) => {
-        this.commonOf(file).locks.unlock(file, level);
+        this.fileAt(file).locks.unlock(this.fileAt(file), level);
         return OK;
       },
       isReserved: (file: number, result: number) => {
-        library.writeInt(result, this.commonOf(file).locks.isReserved ? 1 : 0);
+        library.writeInt(result, this.fileAt(file).locks.isReserved ? 1 : 0);
         return OK;
       },
       control: (file: number, operation: number, about: number) => {
@@ -235,32 +250,30 @@ export class FileSystem {
       sectorSize: () => SECTOR,
       characteristics: () => CHARACTERISTICS,
       mapIndex: (file: number, region: number, size: number, extends_: number, result: number) => {
-        const { regions, users } = this.commonOf(file).index;
-        users.add(file);
-        if (extends_ !== 0) while (regions.length <= region) regions.push(library.allocate(size));
-        library.writeInt(result, regions[region] ?? 0);
+        const opened = this.fileAt(file);
+        expectOneMachine(opened);
+        library.writeInt(result, opened.index.map(opened, region, size, extends_ !== 0));
         return OK;
       },
       lockIndex: (file: number, first: number, count: number, flags: number) =>
-        this.commonOf(file).index.lock(file, first, count, flags) ? OK : BUSY,
+        this.fileAt(file).index.lock(this.fileAt(file), first, count, flags) ? OK : BUSY,
       barrier: () => undefined,
       unmapIndex: (file: number) => {
-        const { regions, users } = this.commonOf(file).index;
-        users.delete(file);
-        if (users.size === 0) for (const region of regions.splice(0)) library.calls.free(region);
+        this.fileAt(file).index.unmap(this.fileAt(file));
         return OK;
       },
     };
   }
 
+  /** The disk of a database. */
+  storeAt(path: string): FileStore {
+    return this.files.storeAt(path);
+  }
+
   /** Whether a database has a write-ahead log, and the program has not said how often it is synced. */
   isLogUnsettled(file: number): boolean {
     const opened = this.opened.get(file);
-    return (
-      opened !== undefined &&
-      !opened.isSyncChosen &&
-      this.common.get(opened.path)?.index.users.has(file) === true
-    );
+    return opened !== undefined && !opened.isSyncChosen && opened.index.users.has(opened);
   }
 
   private open(name: string | null, file: number, flags: number, chosen: number): number {
@@ -277,7 +290,16 @@ export class FileSystem {
     // As on Unix, where a file goes on without a name for as long as it is open.
     if (name === null || (flags & OPEN.temporary) !== 0) files.unlink(path);
     const isNewInFolder = isNew && (flags & (OPEN.journal | OPEN.superJournal | OPEN.log)) !== 0;
-    this.opened.set(file, { descriptor, path, isNewInFolder, isSyncChosen: false });
+    const common = commonOf(files.nodeOf('open', descriptor));
+    this.opened.set(file, {
+      ...common,
+      program: program(),
+      library,
+      descriptor,
+      path,
+      isNewInFolder,
+      isSyncChosen: false,
+    });
     library.writeInt(file, this.methods);
     if (chosen !== 0) library.writeInt(chosen, flags);
     return OK;
@@ -309,23 +331,18 @@ export class FileSystem {
     return found;
   }
 
-  private commonOf(file: number): Common {
-    const { path } = this.fileAt(file);
-    const known = this.common.get(path);
-    if (known !== undefined) return known;
-    const made = { locks: new FileLocks(), index: new SharedIndex() };
-    this.common.set(path, made);
-    return made;
-  }
-
-  private release(file: number): void {
-    this.commonOf(file).locks.unlock(file, LOCK.none);
-  }
-
   private nextTemporary(): string {
     this.temporary += 1;
     return `/etilqs_${this.temporary}`;
   }
+}
+
+/** Ends the run if a write-ahead log is used from two machines, which have no memory in common for its index. */
+function expectOneMachine({ index, program: { kernel } }: Opened): void {
+  if ([...index.users].every(({ program: other }) => other.isGone || other.kernel.host === kernel.host))
+    return;
+  const remedy = 'SQLite does not support that either. Use journal_mode = delete on a shared disk.';
+  unsupported('a write-ahead log of SQLite together with another machine', remedy, expectOneMachine);
 }
 
 /** A structure of 32-bit fields, which stays in the memory. */

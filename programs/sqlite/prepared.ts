@@ -1,4 +1,3 @@
-import { program } from '../current.ts';
 import { toldStatement } from '../databases/statement-action.ts';
 import type { Connection } from './connection.ts';
 import type { Library } from './library.ts';
@@ -125,7 +124,7 @@ export class Prepared {
     const status = this.library.calls.sqlite3_reset(this.handle);
     this.abandon();
     const failure = status === OK ? null : this.connection.failure();
-    program().files.disk.tell(() => {
+    this.connection.store.tell(() => {
       const text = this.expanded;
       if (failure !== null) return toldStatement(text, `the error "${failure.message}"`);
       if (rows > 0) return toldStatement(text, resultInWords(rows, told));

@@ -51,8 +51,10 @@ export class Ports implements Link {
     return this.kernel.random.int(0, most);
   }
 
-  send(to: NodeIndex, segment: Segment): void {
+  send(node: NodeIndex, segment: Segment): void {
     const { kernel, family } = this;
+    const isDirect = segment.kind !== 'datagram' || segment.group !== undefined;
+    const to = isDirect ? node : this.listenerAt(node, segment.port, 'udp');
     if (to !== kernel.self) {
       kernel.send(to, segment);
       return;
@@ -111,6 +113,7 @@ export class Ports implements Link {
     const isOthers = isShared && !this.listeners.has(chosen);
     if (this.family.some((each) => each.listeners.has(chosen) && !(isOthers && each.shared.has(chosen))))
       return null;
+    if ((this.kernel.host.listenerOn(chosen, 'tcp') ?? this.kernel.self) !== this.kernel.self) return null;
     if (isShared) this.shared.add(chosen);
     this.listeners.set(chosen, accept);
     return chosen;
@@ -124,7 +127,7 @@ export class Ports implements Link {
 
   /** Has messages to a port handed over that travel alone; 0 stands for any that is free. Null if the port is taken. */
   listenForDatagrams(port: number, receive: (from: NodeIndex, message: Datagram) => void): number | null {
-    const isTaken = (each: number): boolean => this.family.some(({ datagrams }) => datagrams.has(each));
+    const isTaken = (each: number): boolean => this.isTaken(each, 'udp');
     let chosen = port;
     while (chosen === 0 || (port === 0 && isTaken(chosen)))
       chosen = this.kernel.random.int(FIRST_PORT, LAST_PORT);
@@ -138,8 +141,20 @@ export class Ports implements Link {
   }
 
   /** Whether a port is listened on. */
-  isTaken(port: number | string): boolean {
-    return this.family.some(({ listeners }) => listeners.has(port));
+  isTaken(port: number | string, protocol: 'tcp' | 'udp' = 'tcp'): boolean {
+    return this.listensOn(port, protocol) || this.kernel.host.listenerOn(port, protocol) !== undefined;
+  }
+
+  /** Whether a program of this node listens on it. */
+  listensOn(port: number | string, protocol: 'tcp' | 'udp'): boolean {
+    return this.family.some(({ listeners, datagrams }) =>
+      protocol === 'tcp' ? listeners.has(port) : datagrams.has(Number(port)),
+    );
+  }
+
+  /** The node that gets what is sent to a port of another node's machine. */
+  private listenerAt(node: NodeIndex, port: number | string, protocol: 'tcp' | 'udp'): NodeIndex {
+    return this.kernel.host.all.get(node)?.listenerOn(port, protocol) ?? node;
   }
 
   /** So many ports are listened on, and keep the program running. */
@@ -178,7 +193,8 @@ export class Ports implements Link {
   }
 
   /** `own`: the port that the client asks for. Absent: it gets the next one. */
-  connect(peer: NodeIndex, port: number | string, own?: number): Connection {
+  connect(node: NodeIndex, port: number | string, own?: number): Connection {
+    const peer = this.listenerAt(node, port, 'tcp');
     const { incarnation } = this.kernel;
     this.opened += 1;
     const id = `${incarnation}-${this.opened}`;

@@ -2,9 +2,9 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Micros, TraceEvent } from '../../sim/index.ts';
 import type { StruckFault } from './struck-faults.ts';
 import { delays, silences, stops, struckFaults } from './struck-faults.ts';
-import { canBeSame } from './same-thing.ts';
+import { isSame } from './same-thing.ts';
 import type { Effect } from './trace-fields.ts';
-import { effectsOf, isLost, isNoted, lostBy, nodeOf, senderOf, sinceOf, usedBy } from './trace-fields.ts';
+import { effectsOf, isLost, isNoted, lostBy, nodeOf, senderOf, sinceOf, usesOf } from './trace-fields.ts';
 
 /** An earlier event without which a later one would not have been what it was. */
 export interface Cause {
@@ -89,9 +89,9 @@ export class Causes {
 
   /** The latest changes before an event to what it reads. */
   lastChanges(event: TraceEvent, node: string, at: number): readonly number[] {
-    return usedBy(event, 'reads').flatMap((what) => {
-      for (const [earlier, change] of this.backwards(node, at))
-        if (usedBy(change, 'changes').some((changed) => canBeSame(changed, what))) return [earlier];
+    return usesOf(event, 'reads').flatMap((use) => {
+      for (const [earlier, change] of use.isShared ? this.allBackwards(at) : this.backwards(node, at))
+        if (usesOf(change, 'changes').some((changed) => isSame(changed, use))) return [earlier];
       return [];
     });
   }
@@ -205,15 +205,25 @@ export class Causes {
     }
   }
 
+  /** The same for the events of all nodes. */
+  private *allBackwards(before: number): Generator<[at: number, event: TraceEvent]> {
+    for (let at = before - 1; at >= 0; at--) {
+      const event = this.events[at];
+      if (event !== undefined) yield [at, event];
+    }
+  }
+
   /** The latest fault that made it happen, or happen so late. */
   private fault(event: TraceEvent, node: string, before: number): StruckFault | undefined {
     const struck = this.faults.filter(({ at }) => at < before);
     switch (event.e) {
-      case 'start':
+      case 'start': {
+        const first = this.firstDownWith(node, before);
         return struck.findLast(({ fault }) => {
           if (fault.kind === 'start' || fault.kind === 'restart') return fault.node === node;
-          return stops(fault, node);
+          return stops(fault, first);
         });
+      }
       case 'resume':
         return struck.findLast(({ fault }) => fault.kind === 'pause' && fault.node === node);
       case 'deliver': {
@@ -229,6 +239,17 @@ export class Causes {
       default:
         return undefined;
     }
+  }
+
+  /** The node that a fault has struck when this one last went down: itself, or another one of its machine. */
+  private firstDownWith(node: string, before: number): string {
+    for (const [, event] of this.allBackwards(before)) {
+      const down = effectsOf(event).flatMap((effect) =>
+        typeof effect['down'] === 'string' ? [effect['down']] : [],
+      );
+      if (down.includes(node)) return down[0] ?? node;
+    }
+    return node;
   }
 
   /** Why something is sent again: the fault that has lost it before. */

@@ -1,18 +1,13 @@
 import type { TraceEvent } from '../../sim/index.ts';
-import { canBeSame } from './same-thing.ts';
-import { nodeOf, usedBy, wholesOf } from './trace-fields.ts';
+import { isSame } from './same-thing.ts';
+import { nodeOf, usesOf, wholesOf } from './trace-fields.ts';
+import type { Use } from './trace-fields.ts';
 
 /** Most steps that are told beside a chain, without the other parts of what they belong to. */
 const MOST = 16;
 
 /** Most of them that read the same thing before it is changed again: two are enough for a race. */
 const MOST_READERS = 2;
-
-/** Something that a node has read or changed, such as a file. */
-interface Use {
-  readonly node: string | null;
-  readonly what: string;
-}
 
 /**
  * The steps over which a chain is in conflict with others: the last ones that have changed what it has read or changed, or have read
@@ -74,14 +69,6 @@ function wholesIn(event: TraceEvent | undefined): readonly string[] {
   return event === undefined ? [] : wholesOf(event).map((whole) => JSON.stringify([nodeOf(event), whole]));
 }
 
-function usesOf(event: TraceEvent | undefined, how: 'reads' | 'changes'): readonly Use[] {
-  return event === undefined ? [] : usedBy(event, how).map((what) => ({ node: nodeOf(event), what }));
-}
-
 function has(uses: readonly Use[], use: Use): boolean {
   return uses.some((each) => isSame(each, use));
-}
-
-function isSame(one: Use, other: Use): boolean {
-  return one.node === other.node && canBeSame(one.what, other.what);
 }

@@ -1,3 +1,10 @@
+import type { Use } from './trace-fields.ts';
+
+/** Whether two uses can be of the same thing. */
+export function isSame(one: Use, other: Use): boolean {
+  return one.owner === other.owner && canBeSame(one.what, other.what);
+}
+
 /**
  * Whether two names of what steps read and change can mean the same thing: files by their paths, say, or rows of a table by what is
  * known of them. `items where id = 'lamp'` can be among `items`, or `items where stock = 1`, but not `items where id = 'chair'`.

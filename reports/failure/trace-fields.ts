@@ -32,6 +32,29 @@ export function usedBy(event: TraceEvent, how: 'reads' | 'changes'): readonly st
   );
 }
 
+/** Something that a step has read or changed, such as a file. */
+export interface Use {
+  /** Who has it: the node itself, or a machine or server that several nodes use. */
+  readonly owner: string | null;
+  readonly isShared: boolean;
+  readonly what: string;
+}
+
+/** The same as {@link usedBy}, with who has each thing. */
+export function usesOf(event: TraceEvent | undefined, how: 'reads' | 'changes'): readonly Use[] {
+  if (event === undefined) return [];
+  return effectsOf(event).flatMap((effect) => {
+    const { on, [how]: used } = effect;
+    if (!Array.isArray(used)) return [];
+    const isShared = typeof on === 'string';
+    return (used as readonly string[]).map((what) => ({
+      owner: isShared ? on : nodeOf(event),
+      isShared,
+      what,
+    }));
+  });
+}
+
 /** What the steps of an event are parts of, such as transactions. */
 export function wholesOf(event: TraceEvent): readonly string[] {
   return effectsOf(event).flatMap(({ of }) => (typeof of === 'string' ? [of] : []));

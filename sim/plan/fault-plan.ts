@@ -17,16 +17,15 @@ export type MicrosRange = readonly [min: Micros, max: Micros];
 
 /**
  * When an armed crash or isolation strikes, instead of at once.
- * - `save`: as the node begins its n-th save from here; a crash loses that save and all that follows it.
+ * - `save`: as the node begins its n-th save from here; a crash loses that save and all that follows it. With `of`, right after
+ *   its program has made the n-th change to a file instead, also between two synchronous calls.
  * - `saved`: as the node's n-th save from here becomes durable, before anything that follows it is released.
- * - `change`: right after the node's program has made its n-th change to a file from here, also between two synchronous calls.
  * - `send`: right after the node's n-th send of a message of that kind (any kind when absent) from here. An isolation
  *   loses that message too, for it is in flight.
  */
 export type StrikePoint =
-  | { readonly on: 'save'; readonly n: number }
+  | { readonly on: 'save'; readonly n: number; readonly of?: 'change' }
   | { readonly on: 'saved'; readonly n: number }
-  | { readonly on: 'change'; readonly n: number }
   | { readonly on: 'send'; readonly n: number; readonly message?: string };
 
 /**

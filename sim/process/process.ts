@@ -90,6 +90,11 @@ export interface Process<T extends ProcessTypes> {
 export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
   /** Its first clock reading is within 20 ms of those of its kind, as on machines that synchronise their clocks. */
   readonly clock: 'synchronised';
+  /**
+   * Nodes whose processes name the same machine share its power, its clock and its disk, and reach each other without the network.
+   * Absent: it has a machine of its own.
+   */
+  readonly machine?: string;
   /** Whether it does nothing but make the requests of the plan: reports count it among the clients. Absent: no. */
   readonly isClient?: boolean;
   /** Whether it runs a module of the user's, whose functions a plan can call. Absent: no. */
@@ -153,6 +158,19 @@ export interface DiskCondition {
   readonly latency: MicrosRange;
 }
 
+/** Another node, and the way to it and back, at present. */
+export interface PeerCondition<T extends ProcessTypes> {
+  readonly process: Process<T>;
+  /** Whether it runs, and messages get through in both directions. */
+  readonly isReached: boolean;
+  /** Of the worse direction. */
+  readonly latency: MicrosRange;
+  readonly loss: number;
+  /** What its clock shows. */
+  readonly clock: Micros;
+  readonly disk: DiskCondition;
+}
+
 /** What a process does with its disk, and a fault can wait for. */
 export type DiskMoment = 'save' | 'saved' | 'change';
 
@@ -166,6 +184,12 @@ export interface HostOutbox<T extends ProcessTypes> extends NamedOutbox<T> {
    * lose, and wait for their disk by a timer. `moment`: faults that wait for a save take this for its begin, or its end.
    */
   keep(durable: T['Durable'], moment?: 'save' | 'saved'): void;
+  /** How often its machine has lost power. */
+  readonly powerLosses?: number;
+  /** Has the first timer of another node on its machine fire at once. */
+  wake?(node: NodeIndex): void;
+  /** For a process that uses the disk of another node without messages. */
+  peer?(node: NodeIndex): PeerCondition<T>;
   /** The process has changed a file: faults can wait for that. */
   changed?(): void;
   /**
@@ -189,6 +213,8 @@ export interface ToldAction {
   /** What it has read, and what it has changed, such as files by their paths: an answer follows from the last change. */
   readonly reads?: readonly string[];
   readonly changes?: readonly string[];
+  /** The machine or server that has these things, where several nodes use them. Absent: they are the node's own. */
+  readonly on?: string;
   /** What it is a part of, such as a transaction: who tells of one part tells of all. */
   readonly of?: string;
   /** The number of the event that has set the timer which has fired. */

@@ -36,7 +36,8 @@ export function momentForPrograms(
 ): { readonly when?: StrikePoint } {
   if (syncing.includes(node) && stream.chance(0.3))
     return { when: { on: stream.pick(['save', 'save', 'saved'] as const), n: stream.int(1, 5) } };
-  if (changing.includes(node) && stream.chance(0.4)) return { when: { on: 'change', n: stream.int(1, 8) } };
+  if (changing.includes(node) && stream.chance(0.4))
+    return { when: { on: 'save', of: 'change', n: stream.int(1, 8) } };
   if (stream.chance(0.4)) return {};
   // Acknowledgements are sent, too, but tell nobody anything.
   return { when: { on: 'send', n: stream.int(1, 10), message: 'data' } };

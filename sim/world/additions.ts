@@ -37,7 +37,7 @@ export class Additions<T extends ProcessTypes> {
   /** Powers on a node that has not been there. Faults that act on all links of another node act on those to this one, too. */
   node(spec: NodeSpec<T>): NodeIndex {
     const { world, machines, names, network, links, power } = this.parts;
-    const machine = machineOf(spec, machines.length, world.profile, world.streams);
+    const machine = machineOf(spec, machines, world.profile, world.streams);
     machines.push(machine);
     names.push(spec.name);
     network.grow();

@@ -26,8 +26,10 @@ export class DiskFaults<T extends ProcessTypes> {
   }
 
   impose(serial: number, fault: DiskFault, machine: Machine<T>): void {
-    if (fault.kind === 'diskFull') machine.diskFull += 1;
-    else machine.diskSlow.push(fault.latency);
+    for (const each of machine.host.nodes) {
+      if (fault.kind === 'diskFull') each.diskFull += 1;
+      else each.diskSlow.push(fault.latency);
+    }
     this.active.push({ serial, fault, machine });
   }
 
@@ -50,11 +52,11 @@ export class DiskFaults<T extends ProcessTypes> {
     const { fault, machine } = lifted;
     this.active = this.active.filter((other) => other !== lifted);
     if (fault.kind === 'diskSlow') {
-      machine.diskSlow.splice(machine.diskSlow.indexOf(fault.latency), 1);
+      for (const { diskSlow } of machine.host.nodes) diskSlow.splice(diskSlow.indexOf(fault.latency), 1);
       hastenSave(this.world, machine);
       return;
     }
-    machine.diskFull -= 1;
+    for (const each of machine.host.nodes) each.diskFull -= 1;
     // A node that a full disk brought down restarts when there is space again.
     if (machine.diskFull === 0 && machine.downForRoom && !machine.up) {
       this.power.scheduleStart(machine, this.world.now);

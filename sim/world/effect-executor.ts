@@ -1,4 +1,4 @@
-import type { ArmableFault, StrikePoint } from '../plan/fault-plan.ts';
+import type { ArmableFault } from '../plan/fault-plan.ts';
 import type { Input, NodeIndex, ProcessTypes, ToldAction } from '../process/process.ts';
 import {
   CHANGED,
@@ -13,6 +13,7 @@ import {
   SEND,
   SET_TIMER,
   TELL,
+  WAKE,
 } from './effects.ts';
 import type { EffectList, EffectListPool, RecordingOutbox } from './effects.ts';
 import { diskLatency, durableOf } from './machine.ts';
@@ -181,6 +182,9 @@ export class EffectExecutor<T extends ProcessTypes> {
         case CHANGED:
           if (machine.armed.length > 0) this.strikeArmed(machine, 'change', -1);
           break;
+        case WAKE:
+          if (world.machine(target).up) armTimer(world, world.machine(target), 0, 0, 0);
+          break;
         case TELL:
           recorder?.effect(body as ToldAction & Readonly<Record<string, unknown>>);
           break;
@@ -230,7 +234,7 @@ export class EffectExecutor<T extends ProcessTypes> {
 
   /** The process has changed its durable image itself. */
   private keep(machine: Machine<T>, moment: number, image: T['Durable']): void {
-    machine.disk = { kind: 'durable', durable: image };
+    for (const each of machine.host.nodes) each.disk = { kind: 'durable', durable: image };
     if (moment === SAVE_BEGINS) this.world.counts.saves += 1;
     if (machine.armed.length === 0) return;
     if (moment === SAVE_BEGINS) this.strikeArmed(machine, 'save', -1);
@@ -274,7 +278,7 @@ export class EffectExecutor<T extends ProcessTypes> {
   }
 
   /** Lets armed faults see what the node does. Returns whether one of them brought it down. */
-  private strikeArmed(machine: Machine<T>, on: StrikePoint['on'], kind: number): boolean {
+  private strikeArmed(machine: Machine<T>, on: ArmedFault['on'], kind: number): boolean {
     const struck = machine.armed.filter((armed) => hits(armed, on, kind));
     if (struck.length === 0) return false;
     machine.armed = machine.armed.filter((armed) => !struck.includes(armed));
@@ -299,7 +303,7 @@ export class EffectExecutor<T extends ProcessTypes> {
 }
 
 /** Counts what an armed fault waits for; true when it is time. */
-function hits(armed: ArmedFault, on: StrikePoint['on'], kind: number): boolean {
+function hits(armed: ArmedFault, on: ArmedFault['on'], kind: number): boolean {
   if (armed.on !== on || (armed.messageKind >= 0 && armed.messageKind !== kind)) return false;
   armed.left -= 1;
   return armed.left <= 0;

@@ -4,6 +4,7 @@ import type {
   DiskMoment,
   HostOutbox,
   NodeIndex,
+  PeerCondition,
   ProcessTypes,
   ToldAction,
 } from '../process/process.ts';
@@ -20,6 +21,7 @@ export const HALT = 7;
 export const KEEP = 8;
 export const TELL = 9;
 export const CHANGED = 10;
+export const WAKE = 11;
 
 /** What a {@link KEEP} stands for, as its target. */
 export const SAVE_BEGINS = 1;
@@ -98,7 +100,12 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   disk: DiskCondition = { isFull: false, latency: [0, 0] };
   /** The faults that wait for its node; likewise. */
   armed: readonly ArmedFault[] = [];
+  powerLosses = 0;
   event = 0;
+  /** The node that takes the step. */
+  node: NodeIndex = 0;
+  /** What one node finds at another; null: nothing is known of that. */
+  peers: ((node: NodeIndex, other: NodeIndex) => PeerCondition<T>) | null = null;
   private readonly isTraced: boolean;
 
   constructor(list: EffectList<T>, nodes: readonly string[], isTraced = false) {
@@ -123,6 +130,15 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
 
   keep(durable: T['Durable'], moment?: 'save' | 'saved'): void {
     this.list.add(KEEP, moment === undefined ? 0 : moment === 'save' ? SAVE_BEGINS : SAVE_ENDS, durable);
+  }
+
+  wake(node: NodeIndex): void {
+    this.list.add(WAKE, node, undefined);
+  }
+
+  peer(node: NodeIndex): PeerCondition<T> {
+    if (this.peers === null) throw new Error('peer: this outbox belongs to no world');
+    return this.peers(this.node, node);
   }
 
   changed(): void {

@@ -1,7 +1,7 @@
 import { ImpureProcessError } from '../process/impure-process-error.ts';
-import type { DiskCondition, Input, NodeIndex, ProcessTypes } from '../process/process.ts';
+import type { Input, NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { RecordingOutbox } from './effects.ts';
-import { diskLatency } from './machine.ts';
+import { diskConditionOf } from './machine.ts';
 import type { Machine } from './machine.ts';
 import type { Network } from './network.ts';
 import type { EffectExecutor } from './effect-executor.ts';
@@ -231,15 +231,13 @@ export class EventDispatcher<T extends ProcessTypes> {
     const { outbox } = this;
     outbox.timers = machine.process.timers;
     if (machine.program !== null) {
-      outbox.disk = this.diskOf(machine);
+      outbox.disk = diskConditionOf(machine, this.world.profile.disk.latency);
+      outbox.node = machine.index;
+      outbox.powerLosses = machine.host.powerLosses;
       outbox.armed = machine.armed;
       outbox.event = this.world.events;
     }
     return outbox;
-  }
-
-  private diskOf(machine: Machine<T>): DiskCondition {
-    return { isFull: machine.diskFull > 0, latency: diskLatency(machine, this.world.profile.disk.latency) };
   }
 
   /** The call of a program has returned, but its step is over only when all that it has begun has settled. */

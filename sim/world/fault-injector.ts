@@ -146,7 +146,7 @@ export class FaultInjector<T extends ProcessTypes> {
     if (!('node' in fault)) return;
     const machine = this.machine(fault.node);
     machine.armed = machine.armed.filter((armed) => armed.fault !== fault);
-    if (machine.pause === fault) this.endPause(machine);
+    for (const each of machine.host.nodes) if (each.pause === fault) this.endPause(each);
     if (fault.kind === 'drift') setDrift(this.world, machine, machine.ownPpm);
     if (!machine.up && machine.starts > 0 && this.lastToStop(machine.name) === position)
       this.power.scheduleStart(machine, this.world.now);
@@ -205,8 +205,10 @@ export class FaultInjector<T extends ProcessTypes> {
         const machine = this.machine(fault.node);
         if (machine.up) this.power.crash(machine, undefined);
         // What was to start it before must not do so any more: `for` counts from here.
-        machine.run += 1;
-        machine.disk = destroyed(fault.kind, machine);
+        for (const each of machine.host.nodes) {
+          each.run += 1;
+          each.disk = destroyed(fault.kind, each);
+        }
         if (machine.starts > 0) this.power.scheduleStart(machine, this.world.now + fault.for);
         return true;
       }
@@ -244,7 +246,8 @@ export class FaultInjector<T extends ProcessTypes> {
   private arm(machine: Machine<T>, fault: Armed): boolean {
     if (!machine.up) return false;
     const { when } = fault;
-    machine.armed.push({ fault, on: when.on, messageKind: this.messageKind(when), left: when.n });
+    const on = when.on === 'save' ? (when.of ?? when.on) : when.on;
+    machine.armed.push({ fault, on, messageKind: this.messageKind(when), left: when.n });
     return true;
   }
 
@@ -260,8 +263,15 @@ export class FaultInjector<T extends ProcessTypes> {
     const until = this.world.now + fault.for;
     const stops = fault.clock === 'stopped' && machine.clock.resumesAt < until;
     if (stops) stopClock(this.world, machine, until);
+    // A machine is suspended with all its nodes.
+    const hit = fault.clock === 'stopped' ? machine.host.nodes.filter(({ up }) => up) : [machine];
     // A longer pause goes on; only the clock is another matter.
-    if (machine.paused && machine.pausedUntil >= until) return stops;
+    const held = hit.filter(({ paused, pausedUntil }) => !paused || pausedUntil < until);
+    for (const each of held) this.hold(each, fault, until);
+    return stops || held.length > 0;
+  }
+
+  private hold(machine: Machine<T>, fault: Fault & { readonly kind: 'pause' }, until: Micros): void {
     machine.paused = true;
     machine.pausedUntil = until;
     machine.pause = fault;
@@ -269,12 +279,13 @@ export class FaultInjector<T extends ProcessTypes> {
     const event = this.world.pool.take(until, RESUME, machine.index);
     event.number = machine.run;
     this.world.queue.push(event);
-    return true;
   }
 
   private endPause(machine: Machine<T>): void {
     // Reported before the node continues, so that no monitor takes its next step for one of a paused node.
-    if (machine.pause !== null) this.world.hooks.fault(machine.pause, true);
+    const { pause, host } = machine;
+    const isLast = !host.nodes.some((each) => each !== machine && each.pause === pause);
+    if (pause !== null && isLast) this.world.hooks.fault(pause, true);
     machine.pause = null;
     if (machine.clock.isStopped(this.world.now)) stopClock(this.world, machine, this.world.now);
     this.executor.resume(machine);

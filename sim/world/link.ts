@@ -24,6 +24,9 @@ export interface LinkProfile {
   readonly duplicate: number;
 }
 
+/** Between two nodes of one host. No fault of the network touches it. */
+export const LOOPBACK: LinkProfile = { latency: [20, 20], loss: 0, duplicate: 0 };
+
 /** One direction between two nodes. */
 export class Link<T extends ProcessTypes> {
   readonly from: NodeIndex;
@@ -87,6 +90,7 @@ export class Link<T extends ProcessTypes> {
 
   /** Lets a fault act on the link, from now on. */
   impose(effect: LinkEffect): void {
+    if (this.profile === LOOPBACK) return;
     this.effects.push(effect);
     this.recompute();
   }

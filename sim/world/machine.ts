@@ -2,9 +2,18 @@ import type { Micros } from '../clock/micros.ts';
 import type { NodeClock } from '../clock/node-clock.ts';
 import type { ArmableFault, Fault, MicrosRange, StrikePoint } from '../plan/fault-plan.ts';
 import { isSettling } from '../process/process.ts';
-import type { Disk, Input, NodeIndex, Process, ProcessTypes, SettlingProcess } from '../process/process.ts';
+import type {
+  Disk,
+  DiskCondition,
+  Input,
+  NodeIndex,
+  Process,
+  ProcessTypes,
+  SettlingProcess,
+} from '../process/process.ts';
 import type { Stream } from '../random/stream.ts';
 import type { EffectList } from './effects.ts';
+import type { Host } from './host.ts';
 import { slower } from './link.ts';
 import type { NodeSpec } from './system.ts';
 import type { WorldEvent } from './world-event.ts';
@@ -30,7 +39,7 @@ export class TimerSlot<T extends ProcessTypes> {
 /** A fault that waits for the node to do something. */
 export interface ArmedFault {
   readonly fault: ArmableFault;
-  readonly on: StrikePoint['on'];
+  readonly on: StrikePoint['on'] | 'change';
   /** Position of the kind of message, or -1 for any. */
   readonly messageKind: number;
   left: number;
@@ -48,6 +57,8 @@ export class Machine<T extends ProcessTypes> {
   readonly process: Process<T>;
   /** The process, if its steps go on after the call: null for pure ones. */
   readonly program: SettlingProcess<T> | null;
+  readonly host: Host<T>;
+  /** That of its host. */
   readonly clock: NodeClock;
   /** The rate error that the profile gave it, to which the recovery returns. */
   readonly ownPpm: number;
@@ -107,6 +118,7 @@ export class Machine<T extends ProcessTypes> {
     clock: NodeClock,
     timers: readonly TimerSlot<T>[],
     diskStream: Stream,
+    mate?: Machine<T>,
   ) {
     this.index = index;
     this.name = spec.name;
@@ -114,9 +126,13 @@ export class Machine<T extends ProcessTypes> {
     this.asks = spec.group === 'client';
     this.process = spec.process;
     this.program = isSettling(spec.process) ? spec.process : null;
-    this.disk = spec.disk;
+    this.host = mate?.host ?? { nodes: [], powerLosses: 0 };
+    this.host.nodes.push(this);
+    this.disk = mate?.disk ?? spec.disk;
+    this.diskFull = mate?.diskFull ?? 0;
+    this.diskSlow = [...(mate?.diskSlow ?? [])];
     this.clock = clock;
-    this.ownPpm = clock.ppm;
+    this.ownPpm = mate?.ownPpm ?? clock.ppm;
     this.timers = timers;
     this.diskStream = diskStream;
   }
@@ -151,6 +167,14 @@ export function diskLatency<T extends ProcessTypes>(
   let slowest: MicrosRange | null = null;
   for (const latency of diskSlow) slowest = slower(slowest, latency);
   return slowest ?? usual;
+}
+
+/** How a node's disk behaves at present. */
+export function diskConditionOf<T extends ProcessTypes>(
+  machine: Machine<T>,
+  usual: MicrosRange,
+): DiskCondition {
+  return { isFull: machine.diskFull > 0, latency: diskLatency(machine, usual) };
 }
 
 /** The image on a disk; undefined when it is blank or corrupt. */

@@ -1,7 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { Stream } from '../random/stream.ts';
-import { Link } from './link.ts';
+import { LOOPBACK, Link } from './link.ts';
 import type { LinkProfile } from './link.ts';
 import { hastenMessages } from './slowed-messages.ts';
 import type { WorldState } from './world-state.ts';
@@ -167,7 +167,8 @@ export class Network<T extends ProcessTypes> {
   private open(from: NodeIndex, to: NodeIndex): Link<T> {
     const sender = this.world.machine(from);
     const receiver = this.world.machine(to);
-    const profile = sender.member && receiver.member ? this.between : this.toClients;
+    const remote = sender.member && receiver.member ? this.between : this.toClients;
+    const profile = from !== to && sender.host === receiver.host ? LOOPBACK : remote;
     const link = new Link<T>(from, to, sender.asks && receiver.member, profile);
     this.links[from * this.nodeCount + to] = link;
     return link;

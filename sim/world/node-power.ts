@@ -15,8 +15,18 @@ export class NodePower<T extends ProcessTypes> {
     this.lists = lists;
   }
 
-  /** Takes a node down: what it did not save is lost. `reason` is null when the plan did it. */
+  /** Takes a node down, with all others of its host: what they did not save is lost. `reason` is null when the plan did it. */
   off(machine: Machine<T>, reason: string | null): void {
+    machine.host.powerLosses += 1;
+    this.stop(machine, reason);
+    for (const mate of machine.host.nodes) {
+      if (mate.up) this.stop(mate, reason);
+      // One that was about to start does not.
+      else if (mate !== machine && mate.starts > 0) mate.run += 1;
+    }
+  }
+
+  private stop(machine: Machine<T>, reason: string | null): void {
     const { world } = this;
     machine.up = false;
     machine.run += 1;
@@ -58,10 +68,13 @@ export class NodePower<T extends ProcessTypes> {
     if (restartAfter !== undefined) this.scheduleStart(machine, this.world.now + restartAfter);
   }
 
-  /** Has a node that is down started at a time, unless something else starts or stops it first. */
+  /** Has a node that is down started at a time, unless something else starts or stops it first. Those of its host that have run start, too. */
   scheduleStart(machine: Machine<T>, at: Micros): void {
-    const event = this.world.pool.take(at, START, machine.index);
-    event.number = machine.run;
-    this.world.queue.push(event);
+    for (const each of machine.host.nodes) {
+      if (each !== machine && (each.up || each.starts === 0)) continue;
+      const event = this.world.pool.take(at, START, each.index);
+      event.number = each.run;
+      this.world.queue.push(event);
+    }
   }
 }

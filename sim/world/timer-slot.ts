@@ -55,7 +55,7 @@ export function setDrift<T extends ProcessTypes>(
   ppm: number,
 ): void {
   machine.clock.setPpm(world.now, ppm);
-  reschedule(world, machine);
+  for (const each of machine.host.nodes) reschedule(world, each);
 }
 
 /** Stops a node's clock until a true time, or lets it go on if that is now, and defers its timers accordingly. */
@@ -65,7 +65,7 @@ export function stopClock<T extends ProcessTypes>(
   until: Micros,
 ): void {
   machine.clock.stop(world.now, until);
-  reschedule(world, machine);
+  for (const each of machine.host.nodes) reschedule(world, each);
 }
 
 /** Works out the true time of every deadline anew. */

@@ -12,9 +12,11 @@ import { EffectListPool, RecordingOutbox } from './effects.ts';
 import { FaultInjector } from './fault-injector.ts';
 import { FaultResolver } from './fault-resolver.ts';
 import { Hooks } from './hooks.ts';
+import { peerOf } from './host.ts';
 import { incarnations } from './incarnations.ts';
 import { EventDispatcher, PROGRAMS_TAKE_TIME } from './event-dispatcher.ts';
 import { LinkFaults } from './link-faults.ts';
+import type { Machine } from './machine.ts';
 import { machineOf } from './machines.ts';
 import { Network } from './network.ts';
 import { EffectExecutor } from './effect-executor.ts';
@@ -70,7 +72,8 @@ export class World<T extends ProcessTypes> {
     this.end = spec.span.chaos + spec.span.recovery;
     const recorder = spec.trace === undefined ? null : new EventRecorder<T>(spec.trace);
     const hooks = new Hooks<T>(spec.system.messageKinds, spec.system.stateParts);
-    const machines = spec.system.nodes.map((node, index) => machineOf(node, index, spec.profile, random));
+    const machines: Machine<T>[] = [];
+    for (const node of spec.system.nodes) machines.push(machineOf(node, machines, spec.profile, random));
     const names = machines.map(({ name }) => name);
     const world = new WorldState<T>(spec.system, spec.profile, random, machines, hooks, recorder);
     recorder?.attach(world);
@@ -80,6 +83,7 @@ export class World<T extends ProcessTypes> {
     for (const monitor of checker.monitors) hooks.attach(monitor);
     const lists = new EffectListPool<T>();
     const outbox = new RecordingOutbox<T>(lists.take(), names, recorder !== null);
+    outbox.peers = (node, other) => peerOf(world, network, node, other);
     const readyList = new ReadyList<T>();
     const power = new NodePower<T>(world, lists);
     const isolate = (fault: ArmableFault & { readonly kind: 'isolate' }): void => {

@@ -39,7 +39,7 @@ import { withUses } from './disk-uses.ts';
 const files = (): Files => program().files;
 
 const statsFor = (node: Node, isLarge: boolean): AnyStats =>
-  statsOf(node, files().disk.volume.namesOf(node.id), isLarge);
+  statsOf(node, files().storeOf(node).volume.namesOf(node.id), isLarge);
 
 /** What `stat` and its like take. Node looks at these properties only, whatever they belong to. */
 export interface StatOptions {

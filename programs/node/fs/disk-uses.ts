@@ -18,6 +18,11 @@ function useOf(name: string, [, flags]: readonly unknown[]): DiskUse {
   return creates || CHANGING.has(name) ? 'change' : 'look';
 }
 
+function targetOf(name: string, given: readonly unknown[]): unknown {
+  // To close a file, a program need not ask its server.
+  return name === 'close' ? undefined : given[TO_SECOND.has(name) ? 1 : 0];
+}
+
 /** A call that changes what is at a path. */
 export function changing<R>(target: unknown, call: () => R): SystemCall<R> {
   return Object.assign(call, { use: 'change', target } as const);
@@ -28,7 +33,7 @@ export function withUses<C extends Record<string, (...given: never[]) => SystemC
   const entries = Object.entries(calls).map(([name, call]) => [
     name,
     (...given: never[]) =>
-      Object.assign(call(...given), { use: useOf(name, given), target: given[TO_SECOND.has(name) ? 1 : 0] }),
+      Object.assign(call(...given), { use: useOf(name, given), target: targetOf(name, given) }),
   ]);
   return Object.fromEntries(entries) as C;
 }

@@ -1,5 +1,6 @@
 import { program } from '../../current.ts';
 import type { SyncNote } from '../../disk/files.ts';
+import type { Node } from '../../disk/volume.ts';
 import { PROMISED_CALL } from '../../timer-queue.ts';
 import { inContext } from '../timers.ts';
 import { callLater } from './system-call.ts';
@@ -40,13 +41,11 @@ export function promised<A extends unknown[], R>(
 /** Makes an open file durable, while the program goes on. */
 export async function synced(descriptor: number): Promise<void> {
   const { files, kernel } = program();
-  const { id, file } = await later(() => ({
-    id: files.nodeOf('fsync', descriptor).id,
-    file: files.pathOf('fsync', descriptor),
-  }));
+  const look = (): [Node, string] => [files.nodeOf('fsync', descriptor), files.pathOf('fsync', descriptor)];
+  const [node, file] = await later(Object.assign(look, { use: 'none', target: descriptor } as const));
   kernel.note({ kind: 'fsync', file } satisfies SyncNote);
   await new Promise<void>((resolve) => {
-    files.disk.sync(id, resolve);
+    files.storeOf(node).sync(node.id, resolve);
   });
   kernel.note({ kind: 'fsync-done', file } satisfies SyncNote);
 }

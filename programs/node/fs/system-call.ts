@@ -1,7 +1,13 @@
+import type { Micros } from '../../../sim/index.ts';
 import { ExitError, program } from '../../current.ts';
 import { callMicros, transferMicros } from '../../disk/call-time.ts';
 import type { DiskUse } from '../../disk/call-time.ts';
+import type { FileStore } from '../../disk/file-store.ts';
+import { RETRY_MICROS } from '../../kernel.ts';
+import type { Kernel } from '../../kernel.ts';
 import type { TimerOwner } from '../../timer-queue.ts';
+import { unsupported } from '../../unsupported/unsupported.ts';
+import { pathOf } from './arguments.ts';
 
 /** What is to be done by the system. */
 export interface SystemCall<R> {
@@ -18,6 +24,9 @@ export type Outcome<R> = { readonly result: R } | { readonly error: unknown };
 /** Node writes a whole file in pieces of this size. */
 const PIECE_BYTES = 512 * 1024;
 
+/** A program that makes so many synchronous calls in one step is taken to wait for something. */
+const MOST_CALLS = 100_000;
+
 /** The piece that is written next, when so many bytes have been. */
 export function pieceOf(data: Uint8Array, written: number): Uint8Array {
   return data.subarray(written, written + PIECE_BYTES);
@@ -27,14 +36,18 @@ export function pieceOf(data: Uint8Array, written: number): Uint8Array {
 export function callNow<R>(call: SystemCall<R>): R {
   const { files, kernel } = program();
   // What is written to a standard stream is logged, which takes no time.
-  if (kernel.isObserved || call.target === 1 || call.target === 2) return call();
-  const { latency, random } = files.disk;
-  kernel.spend(callMicros(call.use ?? 'look', latency, random));
-  try {
-    return files.inCall(call);
-  } finally {
-    kernel.spend(transferMicros(files.takeTransferred(), latency, random));
-  }
+  if (kernel.isObserved || isLogged(call)) return call();
+  const store = storeFor(call);
+  expectProgress(store, kernel);
+  kernel.spend(store.wayMicros() + callMicros(useOf(call), store.latency, kernel.diskRandom));
+  kernel.spend(waitFor(call, store));
+  if (!store.isReachedBy(kernel)) kernel.waitUntil(() => store.isReachedBy(kernel));
+  const outcome = outcomeOf(() => files.inCall(store, call));
+  // A crash has ended the program. Its next call throws: a loop that tries this one again after any error would never end.
+  if (outcome === null) return undefined as R;
+  kernel.spend(restOf(store));
+  if ('error' in outcome) throw outcome.error;
+  return outcome.result;
 }
 
 /** Has a thread of Node make a call: it is done after a while, and what was asked for later may be done sooner. */
@@ -44,22 +57,58 @@ export function callLater<R>(
   done: (outcome: Outcome<R>) => void,
 ): void {
   const { files, kernel } = program();
-  const { disk } = files;
-  const act = (): void => {
-    const outcome = outcomeOf(() => files.inCall(call));
-    const rest = transferMicros(files.takeTransferred(), disk.latency, disk.random);
-    if (rest === 0) done(outcome);
-    else kernel.after(rest, () => done(outcome), owner);
+  const store = storeFor(call);
+  const after = (delay: Micros, action: () => void): void => {
+    kernel.after(delay, () => (store.isReachedBy(kernel) ? action() : after(RETRY_MICROS, action)), owner);
   };
-  const use = call.target === 1 || call.target === 2 ? 'none' : (call.use ?? 'look');
-  kernel.after(callMicros(use, disk.latency, disk.random), act, owner);
+  const act = (): void => {
+    const wait = waitFor(call, store);
+    if (wait > 0) return after(wait, act);
+    const outcome = outcomeOf(() => files.inCall(store, call));
+    if (outcome === null) return;
+    const rest = restOf(store);
+    if (rest === 0) done(outcome);
+    else after(rest, () => done(outcome));
+  };
+  after(store.wayMicros() + callMicros(useOf(call), store.latency, kernel.diskRandom), act);
 }
 
-function outcomeOf<R>(call: () => R): Outcome<R> {
+const isLogged = ({ target }: SystemCall<unknown>): boolean => target === 1 || target === 2;
+const useOf = (call: SystemCall<unknown>): DiskUse => (isLogged(call) ? 'none' : (call.use ?? 'look'));
+
+function storeFor({ target }: SystemCall<unknown>): FileStore {
+  const { files } = program();
+  if (files.mounts.size === 0) return files.disk;
+  if (typeof target === 'number' || typeof target === 'string') return files.storeAt(target);
+  const isPath = target instanceof Uint8Array || (target instanceof URL && target.protocol === 'file:');
+  return isPath ? files.storeAt(pathOf(target)) : files.disk;
+}
+
+/** How long a call has to wait for another program, which is in the middle of synchronous calls. */
+function waitFor(call: SystemCall<unknown>, store: FileStore): Micros {
+  return useOf(call) === 'change' ? (store.timeline?.waitAt(store.clock) ?? 0) : 0;
+}
+
+/** How long it takes from the effect of a call until the program has the answer. */
+function restOf(store: FileStore): Micros {
+  const { files, kernel } = program();
+  return transferMicros(files.takeTransferred(), store.latency, kernel.diskRandom) + store.wayMicros();
+}
+
+/** Ends the run if the program waits for another one without letting that run. */
+function expectProgress(store: FileStore, kernel: Kernel): void {
+  kernel.calls += 1;
+  if (store.timeline === null || kernel.calls < MOST_CALLS) return;
+  const remedy =
+    'No other program runs meanwhile, so a lock is never given back. Await a timer between two tries.';
+  unsupported('a loop of synchronous file operations that waits for another program', remedy, callNow);
+}
+
+/** Null: the program has ended in it. */
+function outcomeOf<R>(call: () => R): Outcome<R> | null {
   try {
     return { result: call() };
   } catch (error) {
-    if (error instanceof ExitError) throw error;
-    return { error };
+    return error instanceof ExitError ? null : { error };
   }
 }

@@ -1,5 +1,6 @@
 import { EventEmitter, on } from 'node:events';
 import { posix } from 'node:path';
+import { tell } from '../../companions/tell.ts';
 import { program } from '../../current.ts';
 import type { FileAction } from '../../disk/file-action.ts';
 import { abortError } from '../abort-error.ts';
@@ -44,7 +45,9 @@ export class FSWatcher extends EventEmitter {
     super();
     const inOwnContext = inContextOf('FSEVENTWRAP');
     const { recursive = false, persistent = true, signal } = options;
-    const { files, kernel } = program();
+    const owner = program();
+    const { files, kernel } = owner;
+    const { watchers } = kernel.host;
     const top = files.resolved(path);
     const isFolder = files.find('watch', path).kind === 'folder';
     const nameOf = (changed: string): string | null => {
@@ -54,25 +57,30 @@ export class FSWatcher extends EventEmitter {
       return inside === null || (!recursive && inside.includes('/')) ? null : inside;
     };
     const told = (kind: FileAction['kind'], ...paths: (string | undefined)[]): void => {
-      const event = EVENTS[kind];
+      if (owner.isGone) watchers.delete(told);
+      const event = owner.isGone ? undefined : EVENTS[kind];
       // Of a link, only the new name is one.
       const changed = kind === 'link' ? paths.slice(1) : paths;
       for (const each of event === undefined ? [] : changed) {
         const name = each === undefined ? null : nameOf(each);
         if (name !== null)
-          kernel.after(TELL_MICROS, () => {
-            if (!this.isClosed) inOwnContext(() => this.emit('change', event, namedAs(name, options)));
-          });
+          tell(
+            owner,
+            () => {
+              if (!this.isClosed) inOwnContext(() => this.emit('change', event, namedAs(name, options)));
+            },
+            TELL_MICROS,
+          );
       }
     };
-    files.disk.watchers.add(told);
+    watchers.add(told);
     this.isReferenced = persistent;
     const waiting = kernel.after(FOR_EVER, () => undefined, {
       hasRef: () => this.isReferenced,
       resource: 'FSEventWrap',
     });
     this.stop = () => {
-      files.disk.watchers.delete(told);
+      watchers.delete(told);
       waiting.callback = null;
     };
     if (signal?.aborted === true) process.nextTick(() => this.close());

@@ -15,10 +15,11 @@ export class ArmedFaultTracker {
   /** What was armed when the node stopped. */
   private spent: readonly Entry[] = [];
 
-  /** A fault waits from now on. Those that wait for one kind of message are left out: kinds are the system's affair. */
+  /** A fault waits from now on. Those that wait for one kind of message or for a file are left out: these are the system's affair. */
   arm(fault: ArmableFault): void {
     if (fault.when === undefined) return;
     if (fault.when.on === 'send' && fault.when.message !== undefined) return;
+    if (fault.when.on === 'save' && fault.when.of !== undefined) return;
     this.entries.push({ fault, on: fault.when.on, n: fault.when.n, seen: 0 });
   }
 

@@ -1,0 +1,26 @@
+import { posix } from 'node:path';
+import type { InitialFiles } from './initial-files.ts';
+import type { Volume } from './volume.ts';
+
+/** Puts folders and files on a disk, where it has nothing of their names. */
+export function install(volume: Volume, folders: readonly string[], files: InitialFiles, now: number): void {
+  const nodeAt = (path: string, content?: InitialFiles[string]): number => {
+    if (path === '/') return volume.root.id;
+    const folder = nodeAt(posix.dirname(path));
+    const name = posix.basename(path);
+    const found = volume.nodes.get(folder);
+    const there = found?.kind === 'folder' ? found.entries.get(name) : undefined;
+    if (there !== undefined) return there;
+    const node = volume.nextNode();
+    const creates =
+      content === undefined
+        ? ({ kind: 'folder', mode: 0o755 } as const)
+        : ({ kind: 'file', mode: 0o644 } as const);
+    volume.apply({ kind: 'link', folder, name, node, creates }, now);
+    if (content !== undefined)
+      volume.apply({ kind: 'write', node, position: 0, data: Buffer.from(content) }, now);
+    return node;
+  };
+  for (const path of folders) nodeAt(path);
+  for (const [path, content] of Object.entries(files)) nodeAt(posix.resolve('/', path), content);
+}
