@@ -173,7 +173,7 @@ export class Files {
 
   /** As `write`, but on a full disk the room ends with a block: what lies before the last one is written, without an error. */
   writePart(descriptor: number, data: Uint8Array, position: number | null): number {
-    if (!file.store.isFull) return this.write(descriptor, data, position);
+    if (!this.storeAt(descriptor).isFull) return this.write(descriptor, data, position);
     const { node, flags, position: next } = this.opened('write', descriptor);
     const size = node.kind === 'file' ? node.size : 0;
     const at = (flags & O_APPEND) !== 0 ? size : (position ?? next);
