@@ -56,8 +56,12 @@ export class Kernel {
   private busyUntil: Micros = 0;
   /** How long the program has been busy since its start. */
   busy: Micros = 0;
-  /** What has come while it was busy, and when. */
-  private readonly postponed: { readonly input: ProgramInput; readonly at: Micros }[] = [];
+  /** What has come while it was busy, when, and in which event. */
+  private readonly postponed: {
+    readonly input: ProgramInput;
+    readonly at: Micros;
+    readonly since: number;
+  }[] = [];
   /** What leaves the program once it is no longer busy, and the timer for that. */
   private held: { readonly outputs: (() => void)[]; readonly timer: Timer } | null = null;
   /** When the world wakes the program; null: it does not. */
@@ -202,9 +206,10 @@ export class Kernel {
     if (time >= this.busyUntil && postponed.length === 0 && held === null) return input;
     // The world wakes the program for a timer of its own, or because it is no longer busy.
     const isWake = input.kind === 'timer' && !isSignal(input.name);
+    const since = this.event;
     if (isWake) this.wakeAt = null;
-    else if (input.kind === 'timer') postponed.unshift({ input, at: 0 });
-    else postponed.push({ input, at: time });
+    else if (input.kind === 'timer') postponed.unshift({ input, at: 0, since });
+    else postponed.push({ input, at: time, since });
     if (time < this.busyUntil) return null;
     if (held !== null) {
       // A step of its own, so that reports can tell what it follows from.
@@ -215,6 +220,7 @@ export class Kernel {
     const [first] = postponed;
     if (first === undefined || (isWake && this.timers.due(first.at) !== null)) return input;
     postponed.shift();
+    if (isWake) this.out.tell?.(() => ({ since: first.since }));
     return first.input;
   }
 

@@ -175,7 +175,7 @@ export function processOf(
   };
 }
 
-/** Runs code of a program for somebody who looks at it: that takes no time, and the trace is not told of it. */
+/** Runs code of a program for a property that looks at it: that takes no time, and the trace is not told of it. */
 function observed<R>(program: RunningProgram, look: () => R): R {
   const { kernel, files } = program;
   setProgram(program);

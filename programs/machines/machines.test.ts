@@ -91,6 +91,14 @@ describe('programs on one machine', () => {
       expect(world.state('ann')).toEqual({ exitCode: 137 });
     }));
 
+  it('find all that a process has written once it is gone', () =>
+    onMachine(async (world) => {
+      const { pid } = await identityOf(world, 'ann');
+      await world.inject({ kind: 'diskSlow', node: 'ann', latency: [SECOND, SECOND] });
+      void world.call('ann', 'leave', 'count').catch(() => undefined);
+      expect(await world.call('bob', 'leftBy', pid, 'count')).toBe('last words');
+    }));
+
   it('stand still together when it is suspended, and one by one when they are paused', () =>
     onMachine(async (world) => {
       const before = await identityOf(world, 'bob');

@@ -34,7 +34,11 @@ function sendSignal(pid: number, number: number): number {
   const own = program();
   // 0 is the group of processes that this one is in.
   const found = pid === 0 || pid === own.process.pid ? own : own.kernel.host.processWith(pid);
-  if (found === undefined) return NO_SUCH_PROCESS;
+  if (found === undefined) {
+    // A process is not gone before all that it has done with files can be seen.
+    own.kernel.spend(own.files.disk.timeline?.waitAt(own.kernel.now) ?? 0);
+    return NO_SUCH_PROCESS;
+  }
   if (signal === null) return 0;
   if (STOPPING.includes(signal))
     return unsupported(`process.kill with ${signal}`, 'Use SIGTERM or SIGKILL.', kill);

@@ -1,5 +1,6 @@
 import { closeSync, constants, existsSync, openSync, readSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import type { SyncNote } from '../../disk/files.ts';
 import type { RunningProgram } from '../../running-program.ts';
 
 /** When the server makes durable what it has written: before it answers, or once a second. */
@@ -65,8 +66,14 @@ export class AppendOnlyFile {
       this.known += size;
     }
     if (this.known === before) return;
-    if (this.fsync === 'always') disk.syncNow(this.node);
-    else this.syncSoon();
+    if (this.fsync === 'always') {
+      disk.syncNow(this.node);
+      this.synced();
+    } else this.syncSoon();
+  }
+
+  private synced(): void {
+    this.program.kernel.note({ kind: 'fsync-done', file: PATH, isRoutine: true } satisfies SyncNote);
   }
 
   close(): void {
@@ -81,7 +88,7 @@ export class AppendOnlyFile {
     kernel.after(Math.max(0, this.syncedAt + SECOND - kernel.now), () => {
       this.isSyncing = false;
       this.syncedAt = kernel.now;
-      files.disk.sync(this.node, () => {});
+      files.disk.sync(this.node, () => this.synced());
     });
   }
 

@@ -65,6 +65,17 @@ export async function count(path: string, times: number, lock?: string): Promise
   }
 }
 
+/** Writes a file, and ends. */
+export function leave(path: string): void {
+  fs.writeFileSync(path, 'last words');
+  process.exit();
+}
+
+/** What is in a file once a process has ended. */
+export function leftBy(pid: number, path: string): string {
+  return signal(pid, 0) === true ? 'it runs' : fs.readFileSync(path, 'utf8');
+}
+
 /** When a file was changed, in milliseconds before the time of this machine. */
 export function ageOf(path: string): number {
   return Date.now() - fs.statSync(path).mtimeMs;

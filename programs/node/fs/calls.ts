@@ -473,19 +473,6 @@ export const calls = withUses({
   },
 });
 
-/** Whether something is at a path. What is no path leads to nothing. */
-export function exists(path?: unknown): Action<boolean> {
-  const look = (): boolean => {
-    try {
-      calls.access(path)();
-      return true;
-    } catch {
-      return false;
-    }
-  };
-  return Object.assign(look, { target: path });
-}
-
 /** Whether there is more below. Links are followed unless the kinds of entries are asked for, which say that it is one. */
 function leadsOn(path: string, { kind }: Node, withKinds: boolean): boolean {
   return kind === 'folder' || (kind === 'link' && !withKinds && isFolderAt(path));

@@ -1,5 +1,6 @@
-import { calls, exists } from './calls.ts';
+import { calls } from './calls.ts';
 import { copySync } from './copy.ts';
+import { exists } from './exists.ts';
 import { callNow } from './system-call.ts';
 import { appending } from './whole-files.ts';
 

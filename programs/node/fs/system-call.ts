@@ -61,9 +61,11 @@ export function callLater<R>(
   const after = (delay: Micros, action: () => void): void => {
     kernel.after(delay, () => (store.isReachedBy(kernel) ? action() : after(RETRY_MICROS, action)), owner);
   };
-  const act = (): void => {
+  const act = (hasWaited = false): void => {
     const wait = waitFor(call, store);
-    if (wait > 0) return after(wait, act);
+    if (wait > 0 && !hasWaited) return after(wait, () => act(true));
+    // It takes its turn now, or a program that is always ahead would keep it waiting for ever.
+    kernel.spend(wait);
     const outcome = outcomeOf(() => files.inCall(store, call));
     if (outcome === null) return;
     const rest = restOf(store);

@@ -9,7 +9,8 @@ import { clearInterval, inContextOf, setInterval } from '../timers.ts';
 import type { Timeout } from '../timers.ts';
 import { namedAs, optionsOf, pathOf } from './arguments.ts';
 import type { FileOptions } from './arguments.ts';
-import { calls, exists } from './calls.ts';
+import { calls } from './calls.ts';
+import { exists } from './exists.ts';
 import { BigIntStats, Stats } from './stats.ts';
 import type { AnyStats } from './stats.ts';
 

@@ -1,0 +1,15 @@
+import { calls } from './calls.ts';
+import type { SystemCall } from './system-call.ts';
+
+/** Whether something is at a path. What is no path leads to nothing. */
+export function exists(path?: unknown): SystemCall<boolean> {
+  const look = (): boolean => {
+    try {
+      calls.access(path)();
+      return true;
+    } catch {
+      return false;
+    }
+  };
+  return Object.assign(look, { target: path });
+}
