@@ -47,14 +47,14 @@ export async function explainWaits(prepared: PreparedRun, course: Course): Promi
 
 /** Whether clients waited longer than without faults. */
 export async function isDisturbed(prepared: PreparedRun, course: Omit<Course, 'forMs'>): Promise<boolean> {
-  const { explainer } = await searched(prepared, { ...course, forMs: LOOK_MS }, (each) => each.disturbed());
+  const { explainer } = await searched(prepared, { ...course, forMs: LOOK_MS }, (each) => each.look());
   return explainer.disturbances.length > 0;
 }
 
 async function searched(
   { experiments }: PreparedRun,
   { forMs, host, interrupt, yieldNow }: Course,
-  begin: (explainer: Explainer) => ReturnType<Explainer['search'] | Explainer['disturbed']>,
+  begin: (explainer: Explainer) => ReturnType<Explainer['search']>,
 ): Promise<Pick<Explanation, 'runs' | 'realMs' | 'ending'> & { readonly explainer: Explainer }> {
   if (experiments === undefined) throw new Error('this run cannot be made in other ways');
   const explainer = new Explainer(experiments, experiments.terms);

@@ -107,6 +107,16 @@ faults:
     expect(sandbox.stdout).not.toContain('explain');
   });
 
+  it('is not recommended for a wait that the same seed has without faults', async () => {
+    const calm = readFileSync(new URL('../../scenarios/calm.yaml', import.meta.url), 'utf8');
+    const harmless = 'faults: [{ at: 20s, drift: { node: ctrl1, ppm: 10ppm } }]';
+    writeFileSync(join(sandbox.directory, 'mine.yaml'), `${calm}${harmless}`);
+    expect(await run('explain', './mine.yaml', '--seed', '7320031')).toBe(0);
+    expect(sandbox.stdout).toContain('no fault is needed');
+    expect(await run('--scenario', './mine.yaml', '--seed', '7320031')).toBe(0);
+    expect(sandbox.stdout).not.toContain('explain');
+  });
+
   it('keeps what is known when time is up, and on Ctrl-C', async () => {
     sandbox.tickMs = 10;
     expect(await run('explain', '--seed', '1', '--for', '2s')).toBe(0);

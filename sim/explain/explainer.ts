@@ -5,7 +5,7 @@ import { baselineOf, disturbancesIn, firstServed } from './baseline.ts';
 import type { Baseline, Disturbance } from './baseline.ts';
 import { CauseSearch } from './cause-search.ts';
 import type { Cause } from './cause-search.ts';
-import { Experiments, keptOf } from './experiments.ts';
+import { Experiments, HALF, keptOf } from './experiments.ts';
 import type { Explained, Part, Search } from './experiments.ts';
 import type { Trial, TrialOutcome } from './trial.ts';
 
@@ -58,8 +58,20 @@ export class Explainer {
       if (!(yield* inTurn(next))) open.push(next);
   }
 
-  /** Finds only these times. Returns how the run itself came out. */
-  *disturbed(): Search<TrialOutcome> {
+  /** Finds only whether faults made clients wait. If the same seed has all waits without them, no disturbance is left. */
+  *look(): Search<void> {
+    const actual = yield* this.disturbed();
+    if (this.usual === null) return;
+    const parts = this.partsOf(actual);
+    const experiments = new Experiments(this.explained, parts, actual, this.usual);
+    for (const time of this.disturbances) {
+      if ((yield* experiments.leftOfRun(time, parts)) <= HALF) return;
+      this.disturbances = this.disturbances.slice(1);
+    }
+  }
+
+  /** Finds the times in which clients waited longer than without faults. Returns how the run itself came out. */
+  private *disturbed(): Search<TrialOutcome> {
     const { input } = this.explained;
     const actual = yield { input, branch: null };
     const parts = this.partsOf(actual);
