@@ -22,6 +22,7 @@ import { SHOW } from './replay/show-trace.ts';
 import { backendFor } from './simulation-backend.ts';
 import type { SimulationBackend } from './simulation-backend.ts';
 import type { Action, Subcommand } from './subcommand.ts';
+import { TRY } from './try/try-package.ts';
 import { WHY } from './replay/why.ts';
 
 /** All subcommands, in the order of the help. */
@@ -39,6 +40,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   CTL,
   CHECK_HISTORY,
   INIT,
+  TRY,
   LIST,
   MUTANTS,
 ];

@@ -15,7 +15,7 @@ const PAGES = new Map([['README.md', readme], ...manual]);
  * database; tests of theirs run them.
  */
 const PARSED_ONLY = new Set([
-  ...['ctl', 'cluster', 'controller', 'merge', 'mutants', 'replay-recording', 'why', 'worker'],
+  ...['ctl', 'cluster', 'controller', 'merge', 'mutants', 'replay-recording', 'try', 'why', 'worker'],
   'lockstep/system.ts',
 ]);
 

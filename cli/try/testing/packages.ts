@@ -1,0 +1,62 @@
+/** Small packages as they are found on npm, each with its files. */
+export const PACKAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  // A class, whose option only its types tell. It answers before it has saved.
+  'hasty-store': {
+    'index.d.ts': 'export class Store { constructor(options: { journalFile: string }) }',
+    'index.js': `const fs = require('node:fs');
+      exports.Store = class {
+        constructor({ journalFile } = {}) {
+          this.file = journalFile;
+          this.values = journalFile && fs.existsSync(journalFile) ? JSON.parse(fs.readFileSync(journalFile, 'utf8')) : {};
+        }
+        keep(key, value) {
+          this.values[key] = value;
+          if (this.file) setTimeout(() => fs.writeFileSync(this.file, JSON.stringify(this.values)), 2000);
+        }
+        find(key) { return this.values[key]; }
+      };`,
+  },
+  // A factory, with callbacks.
+  'memory-store': {
+    'index.js': `module.exports = () => {
+        const values = new Map();
+        return {
+          set(key, value, done) { setImmediate(() => { values.set(key, value); done(null); }); },
+          get(key, done) { setImmediate(done, null, values.get(key)); },
+        };
+      };`,
+  },
+  // It looks before it creates.
+  'racy-lock': {
+    'index.js': `const fs = require('node:fs/promises');
+      let held = false;
+      exports.lock = async (name) => {
+        const file = name.concat('.lock');
+        if (held) throw new Error('locked');
+        held = true;
+        await new Promise((resolve) => setTimeout(resolve, Math.random() * 50));
+        if (await fs.stat(file).catch(() => null)) { held = false; throw new Error('locked'); }
+        await fs.writeFile(file, '');
+        return async () => { await fs.rm(file, { force: true }); held = false; };
+      };`,
+  },
+  // It has room for one job that waits.
+  'short-queue': {
+    'index.js': `module.exports = class {
+        process(handle) { this.handle = handle; }
+        async add(job) {
+          if (this.busy) { this.next = job; return; }
+          this.busy = true;
+          void this.handle(job).then(() => {
+            const { next } = this;
+            this.busy = this.next = undefined;
+            if (next) this.add(next);
+          });
+        }
+      };`,
+  },
+  'secret-store': {
+    'index.js': `exports.set = () => { throw new Error('log in first'); }; exports.get = exports.set;`,
+  },
+  'broken-package': { 'index.js': `throw new Error('no settings');` },
+};
