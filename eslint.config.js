@@ -132,6 +132,8 @@ export default defineConfig(
       'prefer-const': 'error',
     },
   },
+  // Their packages are installed only for the long gate, so the types of these are not known here.
+  { files: ['found/*/*.ts'], ignores: TESTS, extends: [tseslint.configs.disableTypeChecked] },
   { files: ['**/*.generated.ts'], rules: { 'max-lines': 'off' } },
   ...Object.entries(ALLOWED_IMPORTS).map(([module, allowed]) => ({
     files: [`${module}/**/*.ts`, `${module}/**/*.tsx`],

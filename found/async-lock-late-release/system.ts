@@ -1,0 +1,7 @@
+import { defineSystem, oneOwner, program } from 'lockstep';
+
+export default defineSystem({
+  nodes: { app: program('./app.ts') },
+  faults: [],
+  properties: [oneOwner({ ask: 'work' })],
+});
