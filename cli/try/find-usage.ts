@@ -1,11 +1,11 @@
 import type { Exported, Probe } from './probe.ts';
-import type { Keeps, Recipe } from './recipes.ts';
+import type { Keeps, PackageKind } from './package-kinds.ts';
 import { subjectsOf } from './subjects.ts';
 import type { Usage } from './usage.ts';
 
 /** How a package is used. */
 export interface FoundUsage {
-  readonly recipe: Recipe;
+  readonly kind: PackageKind;
   readonly usage: Usage;
   /** Null: it is a guess, with which the package did not work. */
   readonly keeps: Keeps | null;
@@ -16,7 +16,7 @@ export interface Search {
   readonly probe: Probe;
   readonly exported: readonly Exported[];
   readonly pathOptions: readonly string[];
-  readonly recipes: readonly Recipe[];
+  readonly kinds: readonly PackageKind[];
   /** Null: the usual ones. */
   readonly calls: readonly string[] | null;
 }
@@ -26,13 +26,13 @@ export async function findUsage({
   probe,
   exported,
   pathOptions,
-  recipes,
+  kinds,
   calls,
 }: Search): Promise<FoundUsage | null> {
   let best: FoundUsage | null = null;
-  for (const recipe of recipes) {
+  for (const kind of kinds) {
     const callsOf = (methods: readonly string[]): readonly string[] | undefined =>
-      (calls === null ? recipe.usualCalls : [calls]).find((names) =>
+      (calls === null ? kind.usualCalls : [calls]).find((names) =>
         names.every((name) => methods.includes(name)),
       );
     for await (const subject of subjectsOf(
@@ -41,11 +41,11 @@ export async function findUsage({
       pathOptions,
       (methods) => callsOf(methods) !== undefined,
     )) {
-      for (const { setup, functions } of recipe.usages(callsOf(subject.methods) ?? [])) {
+      for (const { setup, functions } of kind.usages(callsOf(subject.methods) ?? [])) {
         const usage = { setup: [subject.made, ...setup, ...subject.starts], functions };
-        const keeps = await probe.tried(usage, (bench) => recipe.experiment(bench));
-        if (keeps === 'files') return { recipe, usage, keeps };
-        if (best === null || (best.keeps === null && keeps !== null)) best = { recipe, usage, keeps };
+        const keeps = await probe.tried(usage, (bench) => kind.experiment(bench));
+        if (keeps === 'files') return { kind, usage, keeps };
+        if (best === null || (best.keeps === null && keeps !== null)) best = { kind, usage, keeps };
         if (keeps !== null) break;
       }
     }

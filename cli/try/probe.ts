@@ -35,7 +35,7 @@ export interface Probed {
 /** What an experiment can do. All that fails or hangs ends it. */
 export interface Bench {
   /** Starts a process, and runs the setup in it. */
-  start(): Promise<Probed>;
+  start(this: void): Promise<Probed>;
   readonly sleep: ScriptWorld['sleep'];
 }
 

@@ -22,7 +22,7 @@ import { packageFacts } from './package-facts.ts';
 import type { PackageFacts } from './package-facts.ts';
 import { Probe, probeText } from './probe.ts';
 import type { Exported } from './probe.ts';
-import { RECIPES } from './recipes.ts';
+import { PACKAGE_KINDS } from './package-kinds.ts';
 import { asModule } from './usage.ts';
 
 /** A package to write a system around. */
@@ -35,7 +35,7 @@ interface TryRequest extends Request {
   readonly options: RawOptions;
 }
 
-const PROPERTIES = RECIPES.flatMap(({ properties }) => Object.keys(properties));
+const PROPERTIES = PACKAGE_KINDS.flatMap(({ properties }) => Object.keys(properties));
 
 const DEFAULT_SEEDS = '1..300';
 
@@ -47,12 +47,12 @@ async function tryPackage(
 ): Promise<ExitCode> {
   const facts = packageFacts(request.specifier, host.directory);
   const found = await usageOf(facts, request, host);
-  const property = request.property ?? Object.keys(found.recipe.properties)[0] ?? '';
+  const property = request.property ?? Object.keys(found.kind.properties)[0] ?? '';
   const folder = `lockstep/${propertyIdOf(`${facts.specifier} ${property.replace(/[A-Z]/g, ' $&')}`)}`;
   const [app, system] = [`${folder}/app.mjs`, `./${folder}/system.ts`];
   writeNew({ [app]: asModule(found.usage, facts.specifier), [system]: systemText(found, property) }, host);
   const again = asCalled(`npm run sim -- --system ${system} --seeds ${DEFAULT_SEEDS}`);
-  const { kind } = found.recipe;
+  const kind = found.kind.name;
   if (found.keeps === null)
     throw new CommandError(
       'system',
@@ -89,17 +89,17 @@ async function usageOf(
     const exported = await probe.exported().catch((error: unknown) => {
       throw new CommandError('system', `${specifier} does not load in the simulation: ${messageOf(error)}`);
     });
-    const recipes = RECIPES.filter(({ properties }) => property === null || property in properties);
-    const found = await findUsage({ probe, exported, pathOptions, recipes, calls });
+    const kinds = PACKAGE_KINDS.filter(({ properties }) => property === null || property in properties);
+    const found = await findUsage({ probe, exported, pathOptions, kinds, calls });
     if (found !== null) return found;
     const wanted =
       calls === null
-        ? `the usual methods of a ${recipes.map(({ kind }) => kind).join(' or ')}`
+        ? `the usual methods of a ${kinds.map(({ name }) => name).join(' or ')}`
         : calls.join(' and ');
     throw new CommandError('system', `nothing was found in ${specifier} that has ${wanted}`, {
       notes: [
         ...exported.flatMap(inWords),
-        `Name the methods with --property and --call (${recipes.map(({ kind, calls: names }) => `a ${kind}: ${names}`).join('; ')}), or write the system as docs/ready-made.md shows.`,
+        `Name the methods with --property and --call (${kinds.map(({ name: kind, calls: names }) => `a ${kind}: ${names}`).join('; ')}), or write the system as docs/ready-made.md shows.`,
       ],
     });
   } finally {
@@ -117,9 +117,9 @@ function inWords({ path, methods, instanceMethods }: Exported): readonly string[
     : [`  ${what}: ${names.slice(0, LISTED).join(', ')}${names.length > LISTED ? ', …' : ''}`];
 }
 
-function systemText({ recipe, keeps }: FoundUsage, property: string): string {
-  const isShared = keeps !== 'memory' && recipe.processes > 1;
-  const names = isShared ? ['ann', 'bob', 'eve'].slice(0, recipe.processes) : ['app'];
+function systemText({ kind, keeps }: FoundUsage, property: string): string {
+  const isShared = keeps !== 'memory' && kind.processes > 1;
+  const names = isShared ? ['ann', 'bob', 'eve'].slice(0, kind.processes) : ['app'];
   return `import { ${['defineSystem', 'program', property].toSorted().join(', ')} } from 'lockstep';
 
 const app = () => program('./app.mjs', { ${isShared ? "machine: 'host', " : ''}restart: '1s' });
@@ -127,7 +127,7 @@ const app = () => program('./app.mjs', { ${isShared ? "machine: 'host', " : ''}r
 export default defineSystem({
   nodes: { ${names.map((name) => `${name}: app()`).join(', ')} },
   faults: [${keeps === 'memory' ? "'pause'" : "'kill'"}],
-  properties: [${property}(${recipe.properties[property] ?? ''})],
+  properties: [${property}(${kind.properties[property] ?? ''})],
 });
 `;
 }
@@ -157,7 +157,7 @@ export const TRY: Subcommand<TryRequest> = {
     ['--property <NAME>', `what it promises: ${PROPERTIES.join(', ')} (default: what fits its methods)`],
     [
       '--call <METHODS>',
-      `its methods, for ${RECIPES.map(({ kind, calls }) => `a ${kind} ${calls}`).join(', ')} (default: the usual names)`,
+      `its methods, for ${PACKAGE_KINDS.map(({ name: kind, calls }) => `a ${kind} ${calls}`).join(', ')} (default: the usual names)`,
     ],
   ],
   accepts: [...SHOWING, 'seeds', 'jobs', 'out', 'shrink', 'shrinkFor'],
@@ -181,7 +181,7 @@ simulation. Exit codes are those of a campaign.
         ?.split(',')
         .map((name) => name.trim()) ?? null;
     if (calls !== null) {
-      const fitting = RECIPES.filter(({ properties }) => property === null || property in properties);
+      const fitting = PACKAGE_KINDS.filter(({ properties }) => property === null || property in properties);
       const isUsual = fitting.some(({ usualCalls }) =>
         usualCalls.some(({ length }) => length === calls.length),
       );

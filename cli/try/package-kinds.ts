@@ -5,9 +5,9 @@ import type { Usage } from './usage.ts';
 export type Keeps = 'memory' | 'files';
 
 /** How a kind of package is tested. */
-export interface Recipe {
+export interface PackageKind {
   /** What it is, for messages. */
-  readonly kind: string;
+  readonly name: string;
   /** The ready-made properties that fit it, with their options. The first is the default. */
   readonly properties: Readonly<Record<string, string>>;
   /** What `--call` names, and what these methods are usually called. */
@@ -26,8 +26,8 @@ function forms(method: string): readonly string[] {
   return [`subject.${method}`, `promisify(subject.${method}.bind(subject))`];
 }
 
-const STORE: Recipe = {
-  kind: 'store',
+const STORE: PackageKind = {
+  name: 'store',
   properties: {
     confirmedIsKept: "{ write: 'set', read: 'get' }",
   },
@@ -80,8 +80,8 @@ function block(statements: readonly string[], indent = ''): string {
   return ['async () => {', ...statements.map((line) => `  ${indent}${line}`), `${indent}}`].join('\n');
 }
 
-const LOCK: Recipe = {
-  kind: 'lock',
+const LOCK: PackageKind = {
+  name: 'lock',
   properties: { oneOwner: "{ ask: 'work' }", answersInTheEnd: "{ ask: 'work' }" },
   calls: 'LOCK[,UNLOCK]',
   usualCalls: [['lock', 'unlock'], ['acquire', 'release'], ['lock'], ['acquire'], ['runExclusive']],
@@ -129,8 +129,8 @@ const LOCK: Recipe = {
   },
 };
 
-const QUEUE: Recipe = {
-  kind: 'queue',
+const QUEUE: PackageKind = {
+  name: 'queue',
   properties: { doneAtLeastOnce: "{ submit: 'submit' }", doneAtMostOnce: "{ submit: 'submit' }" },
   calls: 'SUBMIT,PROCESS',
   usualCalls: ['enqueue', 'add', 'push'].flatMap((submit) =>
@@ -158,4 +158,4 @@ const QUEUE: Recipe = {
 };
 
 /** The kinds of package around which a system can be written. */
-export const RECIPES: readonly Recipe[] = [STORE, LOCK, QUEUE];
+export const PACKAGE_KINDS: readonly PackageKind[] = [STORE, LOCK, QUEUE];
