@@ -16,7 +16,9 @@ export async function habitsOf(system: DefinedSystem): Promise<ProgramHabits> {
   const { plan, ...input } = system.generate(SEED, OBSERVED_MICROS);
   const span = { chaos: OBSERVED_MICROS, recovery: 0 };
   const spec = system.build({ ...input, span, plan: { ...plan, faults: [] } }, true);
-  const world = createWorld({ ...spec, properties: [] });
+  const senders = new Set<number>();
+  const watch = () => ({ onSend: (from: number) => void senders.add(from) });
+  const world = createWorld({ ...spec, properties: [], watch });
   try {
     await runToEnd(world);
   } catch {
@@ -33,6 +35,7 @@ export async function habitsOf(system: DefinedSystem): Promise<ProgramHabits> {
     if (habits.syncsFiles) syncing.push(name);
     if (habits.changesFiles === true) changing.push(name);
   }
+  const silent = spec.system.nodes.filter((_, node) => !senders.has(node)).map(({ name }) => name);
   const usual = [...delays].filter((ms) => ms >= DELAYS_MS.least && ms <= DELAYS_MS.most);
-  return { delays: usual.sort((a, b) => a - b).map((ms) => ms * MILLISECOND), syncing, changing };
+  return { delays: usual.sort((a, b) => a - b).map((ms) => ms * MILLISECOND), syncing, changing, silent };
 }

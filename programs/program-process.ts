@@ -15,6 +15,7 @@ import { assertionsHold } from './properties/assertions.ts';
 import { RunningProgram } from './running-program.ts';
 import { digestOfSegment } from './tcp/digest.ts';
 import type { Segment } from './tcp/segment.ts';
+import { runsAfter } from './termination.ts';
 import type { StartNote } from './termination.ts';
 import { programWords } from './words.ts';
 
@@ -103,6 +104,7 @@ export function processOf(
     // Until the code is loaded, it may have some.
     properties: () => (code?.hasAssertions === false ? [] : [assertionsHold]),
     isServed,
+    runsAfter,
     requestProperties: answersTo,
     async load(folderOf) {
       code ??= await load(folderOf);

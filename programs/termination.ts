@@ -25,6 +25,14 @@ export interface StartNote {
   readonly kind: 'start';
 }
 
+/** Whether a program can be asked for something after this note; undefined if it is about something else. */
+export function runsAfter(note: unknown): boolean | undefined {
+  const told = note as EndNote | StartNote | null;
+  if (told?.kind === 'start') return true;
+  // The machine of one that has only finished its work still makes requests.
+  return told?.kind === 'end' && (told.signal !== null || told.exitCode !== 0) ? false : undefined;
+}
+
 /** How Node ends a program whose module waits for something that cannot happen any more, */
 const NEVER_LOADED = 13;
 /** and one in which a handler for uncaught errors has failed itself. */

@@ -3,6 +3,7 @@ import type { PropertyWithWorkload, Workload } from '../../sim/index.ts';
 import { expectKnown } from '../program.ts';
 import { isServed } from '../properties/answers.ts';
 import { targetInWords } from '../requests.ts';
+import { runsAfter } from '../termination.ts';
 import { askedInWords, eventsOf, inWords, isAnswered, operations } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { repeatedRequest } from './repeated-request.ts';
@@ -118,9 +119,9 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
           };
         }),
         onNote(node, note) {
-          const kind = (note as { readonly kind?: unknown } | null)?.kind;
-          if (kind === 'start') ended.delete(node);
-          if (kind !== 'end') return;
+          const runs = runsAfter(note);
+          if (runs === true) ended.delete(node);
+          if (runs !== false) return;
           ended.add(node);
           forget(node);
         },

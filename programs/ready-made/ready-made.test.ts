@@ -109,12 +109,30 @@ describe('a lock', () => {
   );
 
   it.each([
-    ['none', 'passes'],
-    ['lost-wakeup', 'A request is never answered.'],
-    ['stale', 'What was served before is not served any more.'],
-  ])('with the bug %s answers in the end: %s', async (bug, verdict) => {
+    ['none', 'kill', 'passes'],
+    ['lost-wakeup', 'pause', 'A request is never answered.'],
+    ['stale', 'kill', 'What was served before is not served any more.'],
+  ] as const)('with the bug %s answers in the end after a %s: %s', async (bug, fault, verdict) => {
     const properties = [answersInTheEnd({ ask: 'work' })];
-    expect(await verdictOf({ nodes: lock(bug), faults: ['kill'], properties })).toBe(verdict);
+    expect(await verdictOf({ nodes: lock(bug), faults: [fault], properties })).toBe(verdict);
+  });
+
+  it('is killed at once, since it sends nothing, and its calls that a kill ends are no outage', async () => {
+    const objectives = { outage: '5s' } as const;
+    const parts = {
+      nodes: lock('none'),
+      faults: ['kill'] as const,
+      properties: [answersInTheEnd({ ask: 'work' })],
+      objectives,
+    };
+    expect(await verdictOf(parts)).toBe('passes');
+    const system = defineSystem(parts);
+    await runSystem(system, 1);
+    const faults = [1, 2, 3, 4, 5].flatMap((seed) =>
+      system.generate(seed).plan.faults.map(({ fault }) => fault),
+    );
+    expect(faults).toContainEqual({ kind: 'crash', node: 'app', signal: 'SIGKILL' });
+    expect(faults.filter((fault) => 'when' in fault)).toEqual([]);
   });
 
   it("is asked again for the system's own requests, and for nothing during the quiet time", () => {

@@ -110,6 +110,8 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
   readonly invariants?: readonly PropertyFamily<ProcessTypes>[];
   /** Whether an answer to a request of the plan serves who has asked. Null: nobody was asked. Absent: every answer does. */
   isServed?(this: void, answer: unknown): boolean | null;
+  /** Whether the process runs after a note of its own, which may say that it has ended or started again. Undefined: it does not say. */
+  runsAfter?(this: void, note: unknown): boolean | undefined;
   /** What is checked beside that where the plan has requests, such as these. */
   requestProperties?(this: void, requests: readonly unknown[]): readonly PropertyFamily<ProcessTypes>[];
   start(self: NodeIndex, disk: Disk<T>, incarnation: number, now: Micros, out: HostOutbox<T>): T['State'];

@@ -9,6 +9,8 @@ export interface ClientTerms {
   asks(request: unknown): string | null;
   /** Whether an answer is what the client has asked for. Null: it was not even asked. */
   isServed(answer: unknown): boolean | null;
+  /** Whether a client's process runs after this note, on a machine that stays up. Undefined, or absent: the note does not say. */
+  runsAfter?(this: void, note: unknown): boolean | undefined;
 }
 
 /** Where nothing is known of a system, every request of the plan is a client's, and every answer serves it. */
@@ -48,10 +50,13 @@ export class ClientWaits implements Monitor<ProcessTypes> {
   private readonly open = new Map<string, ClientWait>();
   /** By client: since when it has been waiting for anything, where clients ask by themselves. */
   private readonly waiting = new Map<NodeIndex, ClientWait>();
+  /** The clients whose process has ended: they ask for nothing. */
+  private readonly ended = new Set<NodeIndex>();
   private readonly changed: (wait: ClientWait) => void;
   /** The same, as hooks: every message of a busy system would pass through them. */
   readonly onSend?: (from: NodeIndex) => void;
   readonly onDeliver?: (from: NodeIndex, to: NodeIndex) => void;
+  readonly onNote?: (node: NodeIndex, note: unknown) => void;
 
   /**
    * `isAsked`: whether the plan asks clients for anything; otherwise they are those nodes that are no members. `changed` is called
@@ -66,6 +71,14 @@ export class ClientWaits implements Monitor<ProcessTypes> {
     this.view = view;
     this.terms = terms;
     this.changed = changed;
+    const { runsAfter } = terms;
+    if (runsAfter !== undefined)
+      this.onNote = (node, note) => {
+        const runs = runsAfter(note);
+        if (runs === undefined) return;
+        this.onStop(node);
+        if (!runs) this.ended.add(node);
+      };
     if (isAsked) return;
     this.onSend = (from) => {
       if (!view.isMember(from) && !this.waiting.has(from))
@@ -80,7 +93,7 @@ export class ClientWaits implements Monitor<ProcessTypes> {
   }
 
   onRequest(node: NodeIndex, id: number, body: unknown, origin: NodeIndex, sentAt: Micros): void {
-    const what = origin < 0 ? this.terms.asks(body) : null;
+    const what = origin < 0 && !this.ended.has(node) ? this.terms.asks(body) : null;
     if (what !== null)
       this.open.set(`${node} ${id}`, this.begin(node, what, Math.min(sentAt, this.view.now)));
   }
@@ -97,6 +110,7 @@ export class ClientWaits implements Monitor<ProcessTypes> {
   }
 
   onStop(node: NodeIndex): void {
+    this.ended.delete(node);
     const wait = this.waiting.get(node);
     if (wait !== undefined && this.waiting.delete(node)) this.known.delete(wait);
     for (const [key, open] of this.open)

@@ -2,9 +2,7 @@ import { MINUTE, SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import { FAULT_KINDS } from '../plan/fault-name.ts';
 import type { DrawnFault, FaultName } from '../plan/fault-name.ts';
-import type { FaultPlan } from '../plan/fault-plan.ts';
 import { mapNodes } from '../plan/map-nodes.ts';
-import { isSettling } from '../process/process.ts';
 import type { Disk, Process, ProcessTypes, SettlingProcess } from '../process/process.ts';
 import type { Monitor, PropertyFamily, PropertyInfo } from '../property/property.ts';
 import { BUILT_IN } from '../property/built-in.ts';
@@ -16,22 +14,17 @@ import { objectiveFamily } from '../service/objective-family.ts';
 import { objectiveProperties, objectivesOf, readObjectives } from '../service/objectives.ts';
 import type { Objectives, StatedObjectives } from '../service/objectives.ts';
 import { streams } from '../random/streams.ts';
-import { fromPortable, toPortable } from '../trace/portable-json.ts';
 import type { RunSpec } from '../world/run-spec.ts';
-import type { NodeSpec, System } from '../world/system.ts';
+import type { NodeSpec } from '../world/system.ts';
 import type { WorldView } from '../world/world-view.ts';
-import { entriesAsWritten } from './as-written.ts';
 import type { Finding } from './finding.ts';
-import { checkDefinition, checkSettings } from './check-definition.ts';
-import type { SettledDefinition } from './check-definition.ts';
+import { checkSettings } from './check-definition.ts';
 import { deliveryOfRequests } from './delivery.ts';
 import { generateInput } from './generate-input.ts';
 import { withKnownHooks } from './known-hooks.ts';
 import type { InputParts } from './input-parts.ts';
 import { OwnInputs } from './own-inputs.ts';
-import { PayloadKinds, digestOfPayload } from './payloads.ts';
 import type { ProgramHabits } from './program-faults.ts';
-import { pureProcess } from './pure-process.ts';
 import { defaultsBeside, settingsOf, smallerSettings } from './settings.ts';
 import type { SettingValues, Settings, StatedSettings } from './settings.ts';
 import { strictly } from './strict-run.ts';
@@ -41,6 +34,8 @@ import type { KnownBugs } from './system-module.ts';
 import type { RunObserver, SystemRun } from './system-run.ts';
 import type { SystemWords } from './system-words.ts';
 import { recoveryNeededBy, withWorkloads } from './workload.ts';
+import { configuring } from './configured-system.ts';
+import type { ConfiguredSystem } from './configured-system.ts';
 
 /**
  * A node that is more than its process.
@@ -209,17 +204,6 @@ export interface DefinedSystem {
 export type SystemParts<S extends Settings = Settings> = Omit<SystemTemplate<S>, 'properties'> &
   Partial<Pick<SystemTemplate<S>, 'properties'>>;
 
-/** The parts of a system with the settings of a run. */
-interface ConfiguredSystem {
-  readonly nodes: readonly { readonly name: string; readonly process: Process<ProcessTypes> }[];
-  readonly names: readonly string[];
-  readonly members: readonly string[];
-  readonly programs: readonly SettlingProcess<ProcessTypes>[];
-  readonly requests: Readonly<Record<string, readonly unknown[]>>;
-  readonly properties: readonly PropertyFamily<ProcessTypes>[];
-  systemFor(input: Pick<SystemInput, 'plan'>): System<ProcessTypes>;
-}
-
 /**
  * Defines a system of your own, to be run with `lockstep --system FILE` if it is the file's default export, or by a test.
  * Kinds and digests of messages are derived from the messages.
@@ -286,7 +270,14 @@ export function defineSystem(
   const words = { ...program?.words, ...definition.words };
   const { scenarios, knownBugs } = definition;
   const isServed = definition.isServed ?? program?.isServed;
-  const clientTerms = isServed === undefined ? undefined : { ...ANY_CLIENT, isServed };
+  const clientTerms =
+    isServed === undefined
+      ? undefined
+      : {
+          ...ANY_CLIENT,
+          isServed,
+          ...(program?.runsAfter !== undefined && { runsAfter: program.runsAfter }),
+        };
   return {
     nodes: names,
     get properties() {
@@ -376,51 +367,6 @@ function systemWithForm(
   };
 }
 
-/** The system with the settings of a run; those of the last run are kept. */
-function configuring(definition: SystemTemplate): (values?: SettingValues) => ConfiguredSystem {
-  let last: { readonly key: string; readonly system: ConfiguredSystem } | null = null;
-  return (values = {}) => {
-    const key = JSON.stringify(values);
-    if (last?.key !== key) {
-      const given = <Part>(part: Given<Settings, Part>): Part =>
-        typeof part === 'function' ? (part as (settings: SettingValues) => Part)(values) : part;
-      last = {
-        key,
-        system: configuredSystem({
-          ...definition,
-          nodes: given(definition.nodes),
-          properties: given(definition.properties),
-          requests: given(definition.requests ?? {}),
-        }),
-      };
-    }
-    return last.system;
-  };
-}
-
-function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
-  checkDefinition(definition);
-  const { requests = {}, properties, messageKinds = [] } = definition;
-  const nodes = nodesOf(definition);
-  const programs = nodes.map(({ process }) => process).filter((process) => isSettling(process));
-  const digestOf = programs[0]?.digestOf ?? digestOfPayload;
-  return {
-    nodes: entriesAsWritten(definition.nodes).map(([name, given]) => ({
-      name,
-      process: 'process' in given ? given.process : given,
-    })),
-    names: nodes.map(({ name }) => name),
-    members: nodes.filter(({ group }) => group === 'member').map(({ name }) => name),
-    programs,
-    requests,
-    properties,
-    systemFor: ({ plan }) => ({
-      ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...kindsAwaited(plan)])]),
-      sources: () => sourcesOf(definition),
-    }),
-  };
-}
-
 function observing(
   finder: (view: WorldView<ProcessTypes>) => RunFinder | undefined,
 ): RunObserver<ProcessTypes> {
@@ -451,57 +397,4 @@ const FIRST_SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 /** Whether a value is what {@link defineSystem} makes. */
 export function isDefinedSystem(value: unknown): value is DefinedSystem {
   return typeof value === 'object' && value !== null && 'generate' in value && 'build' in value;
-}
-
-/** The kinds of message that faults of a plan wait for. */
-function kindsAwaited({ faults }: FaultPlan): readonly string[] {
-  return faults.flatMap(({ fault }) => {
-    const when = 'when' in fault ? fault.when : undefined;
-    return when?.on === 'send' && when.message !== undefined ? [when.message] : [];
-  });
-}
-
-/** The code of the programs; of other processes, that of their functions. */
-function sourcesOf({ nodes }: SettledDefinition): readonly string[] {
-  const found = entriesAsWritten(nodes).flatMap(([, given]) => {
-    const process = 'process' in given ? given.process : given;
-    return isSettling(process)
-      ? (process.sources?.() ?? [])
-      : [process.start.toString(), process.step.toString()];
-  });
-  return [...new Set(found)];
-}
-
-function nodesOf({ nodes }: SettledDefinition): readonly NodeSpec<ProcessTypes>[] {
-  return entriesAsWritten(nodes).map(([name, given]) => {
-    const {
-      process,
-      group = 'member',
-      disk = { kind: 'blank' },
-      autostart = true,
-    } = 'process' in given ? given : { process: given };
-    return { name, group, process: pureProcess(name, process), disk, autostart };
-  });
-}
-
-/** Made anew for each run, for it remembers the kinds of message that it has seen. */
-function systemOf(
-  nodes: readonly NodeSpec<ProcessTypes>[],
-  digestOf: (payload: unknown) => number,
-  messageKinds: readonly string[],
-): System<ProcessTypes> {
-  const kinds = new PayloadKinds(messageKinds);
-  const positions = new Map(nodes.map(({ name }, position) => [name, position]));
-  return {
-    nodes,
-    messageKinds: kinds.names,
-    kindOf: (payload) => kinds.of(payload),
-    digestOf,
-    resolve: () => [],
-    translate(name, body) {
-      const node = positions.get(name);
-      // A trace sorts the keys: a program that sends or logs the request as a text has to do the same in a replay.
-      return node === undefined ? null : { node, body: fromPortable(toPortable(body)) };
-    },
-  };
 }

@@ -9,6 +9,8 @@ export interface ProgramHabits {
   readonly delays: readonly Micros[];
   /** The nodes whose programs have files synced to the disk. */
   readonly syncing: readonly string[];
+  /** The nodes that send nothing: a fault that waits for their next message would never strike. Absent: none. */
+  readonly silent?: readonly string[];
   /** The nodes whose programs change files. Absent: none. */
   readonly changing?: readonly string[];
 }
@@ -32,13 +34,13 @@ export function durationForPrograms(stream: Stream, { delays }: ProgramHabits): 
 export function momentForPrograms(
   stream: Stream,
   node: string,
-  { syncing, changing = [] }: ProgramHabits,
+  { syncing, changing = [], silent = [] }: ProgramHabits,
 ): { readonly when?: StrikePoint } {
   if (syncing.includes(node) && stream.chance(0.3))
     return { when: { on: stream.pick(['save', 'save', 'saved'] as const), n: stream.int(1, 5) } };
   if (changing.includes(node) && stream.chance(0.4))
     return { when: { on: 'save', of: 'change', n: stream.int(1, 8) } };
-  if (stream.chance(0.4)) return {};
+  if (stream.chance(0.4) || silent.includes(node)) return {};
   // Acknowledgements are sent, too, but tell nobody anything.
   return { when: { on: 'send', n: stream.int(1, 10), message: 'data' } };
 }

@@ -1,0 +1,123 @@
+import type { FaultPlan } from '../plan/fault-plan.ts';
+import { isSettling } from '../process/process.ts';
+import type { Process, ProcessTypes, SettlingProcess } from '../process/process.ts';
+import type { PropertyFamily } from '../property/property.ts';
+import { fromPortable, toPortable } from '../trace/portable-json.ts';
+import type { NodeSpec, System } from '../world/system.ts';
+import { entriesAsWritten } from './as-written.ts';
+import { checkDefinition } from './check-definition.ts';
+import type { SettledDefinition } from './check-definition.ts';
+import { PayloadKinds, digestOfPayload } from './payloads.ts';
+import { pureProcess } from './pure-process.ts';
+import type { SettingValues, Settings } from './settings.ts';
+import type { SystemInput } from './system-input.ts';
+import type { Given, SystemTemplate } from './define-system.ts';
+
+/** The parts of a system with the settings of a run. */
+export interface ConfiguredSystem {
+  readonly nodes: readonly { readonly name: string; readonly process: Process<ProcessTypes> }[];
+  readonly names: readonly string[];
+  readonly members: readonly string[];
+  readonly programs: readonly SettlingProcess<ProcessTypes>[];
+  readonly requests: Readonly<Record<string, readonly unknown[]>>;
+  readonly properties: readonly PropertyFamily<ProcessTypes>[];
+  systemFor(input: Pick<SystemInput, 'plan'>): System<ProcessTypes>;
+}
+
+/** The system with the settings of a run; those of the last run are kept. */
+export function configuring(definition: SystemTemplate): (values?: SettingValues) => ConfiguredSystem {
+  let last: { readonly key: string; readonly system: ConfiguredSystem } | null = null;
+  return (values = {}) => {
+    const key = JSON.stringify(values);
+    if (last?.key !== key) {
+      const given = <Part>(part: Given<Settings, Part>): Part =>
+        typeof part === 'function' ? (part as (settings: SettingValues) => Part)(values) : part;
+      last = {
+        key,
+        system: configuredSystem({
+          ...definition,
+          nodes: given(definition.nodes),
+          properties: given(definition.properties),
+          requests: given(definition.requests ?? {}),
+        }),
+      };
+    }
+    return last.system;
+  };
+}
+
+function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
+  checkDefinition(definition);
+  const { requests = {}, properties, messageKinds = [] } = definition;
+  const nodes = nodesOf(definition);
+  const programs = nodes.map(({ process }) => process).filter((process) => isSettling(process));
+  const digestOf = programs[0]?.digestOf ?? digestOfPayload;
+  return {
+    nodes: entriesAsWritten(definition.nodes).map(([name, given]) => ({
+      name,
+      process: 'process' in given ? given.process : given,
+    })),
+    names: nodes.map(({ name }) => name),
+    members: nodes.filter(({ group }) => group === 'member').map(({ name }) => name),
+    programs,
+    requests,
+    properties,
+    systemFor: ({ plan }) => ({
+      ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...kindsAwaited(plan)])]),
+      sources: () => sourcesOf(definition),
+    }),
+  };
+}
+
+/** The kinds of message that faults of a plan wait for. */
+function kindsAwaited({ faults }: FaultPlan): readonly string[] {
+  return faults.flatMap(({ fault }) => {
+    const when = 'when' in fault ? fault.when : undefined;
+    return when?.on === 'send' && when.message !== undefined ? [when.message] : [];
+  });
+}
+
+/** The code of the programs; of other processes, that of their functions. */
+function sourcesOf({ nodes }: SettledDefinition): readonly string[] {
+  const found = entriesAsWritten(nodes).flatMap(([, given]) => {
+    const process = 'process' in given ? given.process : given;
+    return isSettling(process)
+      ? (process.sources?.() ?? [])
+      : [process.start.toString(), process.step.toString()];
+  });
+  return [...new Set(found)];
+}
+
+function nodesOf({ nodes }: SettledDefinition): readonly NodeSpec<ProcessTypes>[] {
+  return entriesAsWritten(nodes).map(([name, given]) => {
+    const {
+      process,
+      group = 'member',
+      disk = { kind: 'blank' },
+      autostart = true,
+    } = 'process' in given ? given : { process: given };
+    return { name, group, process: pureProcess(name, process), disk, autostart };
+  });
+}
+
+/** Made anew for each run, for it remembers the kinds of message that it has seen. */
+function systemOf(
+  nodes: readonly NodeSpec<ProcessTypes>[],
+  digestOf: (payload: unknown) => number,
+  messageKinds: readonly string[],
+): System<ProcessTypes> {
+  const kinds = new PayloadKinds(messageKinds);
+  const positions = new Map(nodes.map(({ name }, position) => [name, position]));
+  return {
+    nodes,
+    messageKinds: kinds.names,
+    kindOf: (payload) => kinds.of(payload),
+    digestOf,
+    resolve: () => [],
+    translate(name, body) {
+      const node = positions.get(name);
+      // A trace sorts the keys: a program that sends or logs the request as a text has to do the same in a replay.
+      return node === undefined ? null : { node, body: fromPortable(toPortable(body)) };
+    },
+  };
+}
