@@ -23,6 +23,12 @@ __name(plain, "plain");
 var helper2 = /* @__PURE__ */ __name(() => 1, "helper");
 `;
 
+it('a function keeps a call that ends with its name', () => {
+  const call = 'once(socket, "close")';
+  const text = withFewNames(`var close = /* @__PURE__ */ __name(() => ${call}, "close");`);
+  expect(text.replace(/ +/g, ' ')).toBe(`var close = (() => ${call} );`);
+});
+
 it('only functions and classes that a bundler has renamed are told their names', () => {
   const text = withFewNames(BUNDLE);
   expect(text.match(/__name\(.*/g)).toEqual(['__name(this, "NotFound");', '__name(() => 1, "helper");']);

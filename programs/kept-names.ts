@@ -41,7 +41,9 @@ export function withFewNames(bundle: string): string {
     const name = own ?? GIVEN.exec(text.slice(Math.max(0, from - MOST_LETTERS), from))?.[1] ?? '';
     const to = from + call.length;
     const possible = ends.get(name) ?? [];
-    const found = possible.findIndex((at) => at >= to && isEndOf(text, to, at));
+    const found = possible.findIndex(
+      (at) => at >= to && isEndOf(text, to, at) && isWhole(text.slice(to, at)),
+    );
     const [end] = found < 0 ? [] : possible.splice(found, 1);
     if (end !== undefined) cuts.push([from, to, '('], [end, end + `, "${name}")`.length, ')']);
   }
@@ -53,6 +55,19 @@ export function withFewNames(bundle: string): string {
     done = to;
   }
   return parts.join('') + text.slice(done);
+}
+
+/** Brackets, and texts, in which they do not count. */
+const BRACKETS = /[()]|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'/g;
+
+/** Whether each bracket is closed: `const close = () => once(socket, "close")` has a call within that ends alike. */
+function isWhole(code: string): boolean {
+  let depth = 0;
+  for (const [found] of code.matchAll(BRACKETS)) {
+    if (found.length === 1) depth += found === '(' ? 1 : -1;
+    if (depth < 0) return false;
+  }
+  return depth === 0;
 }
 
 /** Whether a call that begins before `from` can end at `to`: in the same line, or in one that is indented as much. */
