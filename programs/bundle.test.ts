@@ -139,6 +139,13 @@ describe('what is reported of a program', () => {
     expect(record?.lastError?.message).toMatch(/^fatal TypeError: Cannot read properties of null/);
   });
 
+  it('is the message and the error of a line that a logger has written as JSON', async () => {
+    const entry = '{ level: 60, msg: "no start", err: { stack: new Error("no key").stack } }';
+    const text = `import { write } from 'node:fs';\nwrite(1, JSON.stringify(${entry}), () => {}); process.exit(1);`;
+    const { record } = await outcomeOf('logger.mjs', text, { restart: false });
+    expect(record?.lastError?.message).toBe('fatal: no start: Error: no key');
+  });
+
   it('is nothing if it has done its work', async () => {
     const { record, remark } = await outcomeOf('done.mjs', 'console.error("a warning"); process.exit();');
     expect([record, remark]).toEqual([{ node: 'app', starts: 1, ends: 1, lastError: null }, undefined]);

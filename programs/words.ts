@@ -9,6 +9,7 @@ import type { FileAction } from './disk/file-action.ts';
 import type { SyncNote } from './disk/files.ts';
 import type { LostNote } from './disk/lost-files.ts';
 import type { AssertionNote } from './properties/notes.ts';
+import { readableLine } from './log-lines.ts';
 import type { LogNote } from './node/console.ts';
 import { framesInWords } from './http2/frames-in-words.ts';
 import { answerInWords, requestInWords } from './requests.ts';
@@ -75,7 +76,7 @@ export const programWords: SystemWords = {
       case 'unreached':
         return `reaches no server: ${short(told.message)}`;
       case 'log':
-        return `logs ${quoted(told.text)}`;
+        return `logs ${quoted(readableLine(told.text))}`;
       case 'fsync':
         return `syncs ${told.file}`;
       case 'fsync-done':

@@ -1,6 +1,7 @@
 import { Console } from 'node:console';
 import type { Writable } from 'node:stream';
 import { program } from '../current.ts';
+import { entriesIn } from '../log-lines.ts';
 
 /** A line that a program has written. */
 export interface LogNote {
@@ -18,7 +19,8 @@ let current: LogNote['level'] | null = null;
 /** Writes a line to the trace. */
 export function log(level: LogNote['level'], text: string): void {
   const { kernel, places } = program();
-  kernel.note({ kind: 'log', level: current ?? level, text: places?.inLog(text) ?? text } satisfies LogNote);
+  for (const [own, entry] of entriesIn(text, current ?? level))
+    kernel.note({ kind: 'log', level: own, text: places?.inLog(entry) ?? entry } satisfies LogNote);
 }
 
 /** Writes a line to a stream of the program, which the trace calls by this level. */
@@ -43,7 +45,8 @@ export function consoleOn(stdout: Writable, stderr: Writable): Console {
   const made = new Console({ stdout, stderr });
   for (const [name, level] of Object.entries(LEVELS) as [keyof typeof LEVELS, LogNote['level']][]) {
     const write = Reflect.get(made, name) as (...values: unknown[]) => void;
-    made[name] = (...values: unknown[]) => writeAs(level, () => write(...values));
+    const leveled = (...values: unknown[]): void => writeAs(level, () => write(...values));
+    made[name] = Object.defineProperty(leveled, 'name', { value: name });
   }
   const started = new Map<string, number>();
   const counts = new Map<string, number>();

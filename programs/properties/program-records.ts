@@ -1,4 +1,5 @@
 import type { NodeIndex, ProcessTypes, ProgramRecord, RunObserver } from '../../sim/index.ts';
+import { readableLine } from '../log-lines.ts';
 import type { LogNote } from '../node/console.ts';
 import type { EndNote, StartNote } from '../termination.ts';
 
@@ -29,7 +30,8 @@ export function programRecords(): RunObserver<ProcessTypes> {
             record.ends += 1;
             const text = logged.get(node);
             if (note.error !== null) record.lastError = note.error;
-            else if (note.exitCode !== 0) record.lastError = errorIn(text ?? `exit code ${note.exitCode}`);
+            else if (note.exitCode !== 0)
+              record.lastError = errorIn(readableLine(text ?? `exit code ${note.exitCode}`));
           },
         };
       },

@@ -1,4 +1,5 @@
 import type { ProcessTypes, RunObserver } from '../../sim/index.ts';
+import { readableLine } from '../log-lines.ts';
 import type { LogNote } from '../node/console.ts';
 import { remedyFor } from '../remedies.ts';
 import type { HttpResponse } from '../requests.ts';
@@ -46,7 +47,9 @@ export function serverErrors(): RunObserver<ProcessTypes> {
 
 /** The first line of what was logged, and the error that caused it, without the places. */
 function errorsIn(text: string): string {
-  const lines = text.split('\n').filter((line) => !/^\s+at /.test(line));
+  const lines = readableLine(text)
+    .split('\n')
+    .filter((line) => !/^\s+at /.test(line));
   // Fields of an error follow in braces.
   const [first = '', ...others] = lines.map((line) => line.replace(/ \{$/, ''));
   const cause = others

@@ -7,7 +7,6 @@ import { systemError } from '../../disk/system-error.ts';
 import type { ErrorCode } from '../../disk/system-error.ts';
 import type { Node } from '../../disk/volume.ts';
 import { coded, expectBoolean, expectInteger, invalidType, invalidValue } from '../argument-errors.ts';
-import { log } from '../console.ts';
 import { RMDIR, TRUNCATE, warnOnce } from '../deprecation.ts';
 import { NODE_VERSION } from '../version.ts';
 import {
@@ -31,6 +30,7 @@ import {
 } from './arguments.ts';
 import type { FileOptions } from './arguments.ts';
 import { compoundError } from './compound-error.ts';
+import { atOnceIfLogged, isStandard, logged } from './standard-streams.ts';
 import { Dirent, fileSystemStats, statsOf } from './stats.ts';
 import type { AnyStats } from './stats.ts';
 import { callNow, pieceOf } from './system-call.ts';
@@ -66,11 +66,7 @@ function whileOpen<R>(path: string, flags: number, action: (descriptor: number) 
 }
 
 function written(descriptor: number, data: Uint8Array, position: number | null): number {
-  if (descriptor === 1 || descriptor === 2) {
-    // Fast loggers write to the standard streams like this.
-    log(descriptor === 1 ? 'info' : 'error', Buffer.from(data).toString().replace(/\n$/, ''));
-    return data.length;
-  }
+  if (isStandard(descriptor)) return logged(descriptor, data);
   const count = files().writePart(descriptor, data, position);
   if (files().isSynchronous(descriptor)) synced(descriptor);
   return count;
@@ -447,10 +443,10 @@ export const calls = withUses({
     if (typeof data === 'string') {
       const [position, encoding] = given;
       const bytes = textToWrite(data, encoding);
-      return () => written(open, bytes, positionOf(position));
+      return atOnceIfLogged(open, () => written(open, bytes, positionOf(position)));
     }
     const { part, position } = partToWrite(bytesOf(data, undefined, 'buffer'), given);
-    return () => written(open, part, position);
+    return atOnceIfLogged(open, () => written(open, part, position));
   },
   writeFile: (path: unknown, data: unknown, given?: unknown): Action<void> => {
     const { encoding, flag, mode, flush = false } = optionsOf(given);
