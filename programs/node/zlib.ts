@@ -1,125 +1,108 @@
 import type { Transform } from 'node:stream';
 import zlib from 'node:zlib';
-import { running } from '../current.ts';
+import { program, running } from '../current.ts';
+import { CALL } from '../timer-queue.ts';
 import { refusing } from '../unsupported/unsupported.ts';
-import { calledLater } from './called-later.ts';
-import { inContextOf } from './timers.ts';
-
-/** What a stream of `node:zlib` has inside, as packages on npm rely on it, too. */
-interface ZlibStream extends Transform {
-  _handle: { close(): void } | null;
-  bytesWritten: number;
-  readonly _defaultFlushFlag: number;
-  readonly _finishFlushFlag: number;
-  _processChunk(chunk: Buffer, flush: number): Buffer;
-  close(): void;
-}
+import { LOOP_TURN_MICROS, inContextOf } from './timers.ts';
 
 type Call = (...given: unknown[]) => unknown;
 
-const isWrong = (data: unknown): boolean =>
-  typeof data !== 'string' && typeof data !== 'object' && data !== undefined;
+/** What is below a stream of `node:zlib` in Node. `write` has another thread do what `writeSync` does. */
+interface Handle {
+  init: Call;
+  write: Call;
+  writeSync: Call;
+  close: Call;
+  onerror: Call;
+}
 
-type ZlibClass = new (...options: unknown[]) => ZlibStream;
+/** Whether the streams that Node makes now are a program's. */
+let isForProgram = false;
+let areHandlesWatched = false;
 
-/** The same stream, which does its work at once instead of in another thread. */
-function working(stream: ZlibStream): ZlibStream {
-  const inOwnContext = running() === null ? null : inContextOf('ZLIB');
-  stream._transform = (chunk: Buffer, _encoding, done) => {
-    const isLast = stream.writableEnded && stream.writableLength === chunk.byteLength;
-    let result: Buffer;
-    try {
-      result = processed(stream, chunk, isLast ? stream._finishFlushFlag : flushOf(stream, chunk));
-    } catch (error) {
-      done(error as Error);
-      return;
-    }
-    // Other threads of Node do it, so the result is never there before `write` has returned.
-    const goOn = (): void => {
-      if (result.length > 0) stream.push(result);
-      done();
-    };
-    process.nextTick(inOwnContext ?? goOn, goOn);
+/** Has a handle do its work in the next turn of the program's event loop. `written`: Node's own function, which goes on from there. */
+function workInTurns(handle: Handle, written: Call): void {
+  const inOwnContext = inContextOf('ZLIB');
+  const { close } = handle;
+  let isClosed = false;
+  handle.close = () => {
+    isClosed = true;
+    return close.call(handle);
   };
-  return stream;
+  const work = (given: readonly unknown[]): void => {
+    const { onerror } = handle;
+    let hasFailed = false;
+    handle.onerror = (...error) => {
+      hasFailed = true;
+      return onerror.apply(handle, error);
+    };
+    if (!isClosed) handle.writeSync(...given);
+    handle.onerror = onerror;
+    if (!hasFailed) written.call(handle);
+  };
+  handle.write = (...given) =>
+    program().kernel.after(LOOP_TURN_MICROS, () => inOwnContext(() => work(given)), CALL);
 }
 
-/** `flush` writes an empty chunk that carries a number. */
-function flushOf(stream: ZlibStream, chunk: Buffer): number {
-  const [mark] = chunk.length > 0 ? [] : Object.getOwnPropertySymbols(chunk);
-  const flush: unknown = mark === undefined ? null : Reflect.get(chunk, mark);
-  return typeof flush === 'number' ? flush : stream._defaultFlushFlag;
-}
-
-function processed(stream: ZlibStream, chunk: Buffer, flush: number): Buffer {
-  const { _handle: handle } = stream;
-  if (handle === null) return Buffer.alloc(0);
-  // After synchronous work, Node closes the stream and leaves a listener. This stream goes on.
-  const before = stream.bytesWritten;
-  const close = stream.close.bind(stream);
-  const closeHandle = handle.close.bind(handle);
-  const listeners = new Set(stream.listeners('error'));
-  handle.close = () => {};
-  stream.close = () => {};
-  try {
-    // What is returned may be a part of the buffer that the next call writes to.
-    return Buffer.from(stream._processChunk(chunk, flush));
-  } finally {
-    // Node counts those of one call.
-    stream.bytesWritten += before;
-    handle.close = closeHandle;
-    stream.close = close;
-    if (!stream.destroyed) stream._handle = handle;
-    for (const listener of stream.listeners('error'))
-      if (!listeners.has(listener)) stream.removeListener('error', listener as () => void);
+/** Node tells a handle what to call after its work when it sets it up, and nowhere else. */
+function watchHandles(): void {
+  areHandlesWatched = true;
+  for (const name of ['Inflate', 'BrotliDecompress', 'ZstdCompress', 'ZstdDecompress', 'BrotliCompress']) {
+    const Stream = Reflect.get(zlib, name) as (new () => { _handle: Handle; close(): void }) | undefined;
+    if (Stream === undefined) continue;
+    const stream = new Stream();
+    const prototype = Object.getPrototypeOf(stream._handle) as Handle;
+    stream.close();
+    const { init } = prototype;
+    prototype.init = function (this: Handle, ...given) {
+      if (isForProgram) workInTurns(this, given.find((each) => typeof each === 'function') as Call);
+      return init.apply(this, given);
+    };
   }
 }
 
-/** A stream of `node:zlib` by the name of its class. */
-export function zlibStream(name: string): Transform {
-  return working(new (Reflect.get(zlib, name) as ZlibClass)());
+function forProgram<R>(make: () => R): R {
+  if (!areHandlesWatched) watchHandles();
+  const before = isForProgram;
+  isForProgram = running() !== null;
+  try {
+    return make();
+  } finally {
+    isForProgram = before;
+  }
 }
 
-const DECODERS: Readonly<Record<string, string>> = { br: 'BrotliDecompress', deflate: 'Inflate' };
+/** A function or class of Node that makes streams of `node:zlib`, such that those need no other thread. */
+export function withoutThreads<F extends object>(real: F): F {
+  return new Proxy(real, {
+    apply: (target, self, given) => forProgram(() => Reflect.apply(target as Call, self, given)),
+    construct: (target, given, made) =>
+      forProgram(() => Reflect.construct(target as Call, given, made) as object),
+  });
+}
+
+const DECODERS: Readonly<Record<string, () => Transform>> = {
+  br: zlib.createBrotliDecompress,
+  deflate: zlib.createInflate,
+};
 
 /** Undoes a `content-encoding`. */
 export function decoderOf(encoding: string): Transform {
-  return zlibStream(DECODERS[encoding] ?? 'Gunzip');
+  return forProgram(DECODERS[encoding] ?? zlib.createGunzip);
 }
 
 /** Of Node 26: they read files of the real machine, and compress in other threads. */
 const ARCHIVES = ['ZipBuffer', 'ZipEntry', 'ZipFile', 'createZipArchive', 'createZipArchiveSync', 'zipFiles'];
 
-/** `node:zlib`, without other threads. */
+/** `node:zlib`: Node's own, without other threads. */
 export function zlibModule(): object {
-  // Some are not listed.
-  const names = Object.getOwnPropertyNames(zlib);
-  const simulated = Object.fromEntries(names.map((name) => [name, Reflect.get(zlib, name) as unknown]));
-  for (const [name, real] of Object.entries(zlib)) {
-    if (typeof real !== 'function') continue;
+  const properties: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(zlib);
+  for (const [name, property] of Object.entries(properties)) {
+    const real: unknown = property.value;
     if (ARCHIVES.includes(name)) {
-      simulated[name] = refusing(`zlib.${name}`, 'Use a package in plain JavaScript, such as fflate.');
-      continue;
-    }
-    const synchronous: unknown = Reflect.get(zlib, `${name}Sync`);
-    if (typeof synchronous === 'function') {
-      // Node says what is wrong with the data, which has another name there.
-      const work = (data: unknown, ...options: unknown[]): unknown =>
-        isWrong(data)
-          ? (real as Call)(data, ...options, () => undefined)
-          : (synchronous as Call)(data, ...options);
-      simulated[name] = calledLater(work, real);
-    }
-    if (!name.startsWith('create')) continue;
-    const className = name.slice('create'.length);
-    const RealClass = Reflect.get(zlib, className) as ZlibClass;
-    const create = (...options: unknown[]): ZlibStream => working(new RealClass(...options));
-    simulated[name] = create;
-    simulated[className] = new Proxy(RealClass, {
-      apply: (_real, _self, options: unknown[]) => create(...options),
-      construct: (_real, options: unknown[], target) =>
-        working(Reflect.construct(RealClass, options, target) as ZlibStream),
-    });
+      const value = refusing(`zlib.${name}`, 'Use a package in plain JavaScript, such as fflate.');
+      properties[name] = { value, enumerable: true, configurable: true, writable: true };
+    } else if (typeof real === 'function' && !name.endsWith('Sync')) property.value = withoutThreads(real);
   }
-  return simulated;
+  return Object.defineProperties({}, properties);
 }
