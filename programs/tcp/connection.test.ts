@@ -142,6 +142,23 @@ describe('a connection', () => {
     expect(server.text.length).toBe(10_000 * (written + 1));
   });
 
+  it('waits for as long as the other end does not read, and then goes on at once', () => {
+    const wire = new Wire(1);
+    const [client, server] = [new Listener(), new Listener()];
+    server.isSlow = true;
+    wire.ends.server.use(server);
+    wire.ends.client.use(client);
+    wire.ends.client.open();
+    wire.ends.client.write(Buffer.alloc(5e6));
+    wire.run(7200 * SECOND);
+    expect(wire.ends.client.queued).toBeGreaterThan(500_000);
+    server.isSlow = false;
+    wire.ends.server.resume();
+    wire.ends.server.settle();
+    wire.run(7210 * SECOND);
+    expect([client.failure, server.text.length]).toEqual([null, 5e6]);
+  });
+
   it('is as quick as before once a cut network works again', () => {
     const wire = new Wire(1);
     const server = new Listener();

@@ -50,6 +50,8 @@ export type Bytes = Buffer | string;
 
 /** What a socket sends and receives over. */
 export interface Transport {
+  /** So many bytes are written and have not arrived. Absent: that is not known. */
+  readonly queued?: number;
   use(user: User): void;
   /** Sends bytes. Returns whether there is room for more; otherwise the user is told later. */
   write(data: Bytes): boolean;
@@ -114,6 +116,10 @@ export class Connection implements Transport, Way {
 
   get isLocal(): boolean {
     return this.link.isOwn(this.peer);
+  }
+
+  get queued(): number {
+    return this.sending.queued;
   }
 
   get now(): Micros {

@@ -1,6 +1,9 @@
 /** Most bytes that wait for a reader. */
 export const ROOM = 65_536;
 
+/** The system takes some more than it has asked for, and from here on nothing. */
+const MOST_UNREAD = 4 * 2 ** 20;
+
 /** Who reads. */
 export interface Reader {
   /** Returns whether more is welcome; otherwise {@link Receiving.resume} is called later. */
@@ -35,6 +38,7 @@ export class Receiving {
   }
 
   accept(at: number, data: string): void {
+    if (this.unreadBytes >= MOST_UNREAD) return;
     if (at > this.count) {
       // What is sent again may hold more than the first time.
       if (data.length > (this.early.get(at)?.length ?? 0)) this.early.set(at, data);

@@ -33,6 +33,8 @@ const MOST_BYTES = 16_384;
 const CUT = 16;
 /** So many waits pass without an answer before a connection is given up, as on Linux. */
 const MOST_TRIES = 15;
+/** Waits grow no further while the other end answers that it takes nothing. */
+const MOST_PROBE_TRIES = 8;
 
 /** What goes out on a connection: sent again until the other end has acknowledged it. */
 export class Sending {
@@ -54,6 +56,8 @@ export class Sending {
   private timer: Timer | null = null;
   /** After a wait: until so many bytes are acknowledged, what is missing is sent again without another wait. */
   private repairedAt = 0;
+  /** The other end has taken nothing of what was sent last, for lack of room. */
+  private isBlocked = false;
 
   constructor(way: Way) {
     this.way = way;
@@ -113,7 +117,22 @@ export class Sending {
     const bytes = Math.min(received, this.written);
     if (bytes > this.acknowledged) this.progress(bytes);
     else if (this.isOver) this.stop();
+    else if (this.sent > bytes && (room === 0 || this.isBlocked)) this.probed();
     this.transmit();
+  }
+
+  /** The other end is there, however long its program does not read. */
+  private probed(): void {
+    this.isBlocked = this.room === 0;
+    this.tries = this.isBlocked ? Math.min(this.tries, MOST_PROBE_TRIES) : 0;
+    if (this.isBlocked) return;
+    this.resend();
+    this.restart();
+  }
+
+  /** So many bytes the other end has not acknowledged. */
+  get queued(): number {
+    return this.written - this.acknowledged;
   }
 
   /** How long the other end has taken to answer. */
@@ -148,7 +167,7 @@ export class Sending {
   }
 
   private get hasRoom(): boolean {
-    return this.written - this.acknowledged < ROOM;
+    return this.queued < ROOM;
   }
 
   private get isWaiting(): boolean {
@@ -169,6 +188,7 @@ export class Sending {
     this.parts = this.parts.filter(({ at, data }) => at + data.length > bytes);
     this.acknowledged = bytes;
     this.tries = 0;
+    this.isBlocked = false;
     if (bytes < this.repairedAt) this.resend();
     this.restart();
     if (!hadRoom && this.hasRoom) this.way.drained();
