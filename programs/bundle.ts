@@ -218,5 +218,5 @@ export function inFunction(bundle: string, declarations = '', parameters: readon
   const first = `lockstep_exports({ ${getters.join(', ')} });`;
   const setters = parameters.map((name) => `${name}(value) { ${name} = value; }`);
   const free = setters.length === 0 ? '' : `lockstep_free({ ${setters.join(', ')} }); `;
-  return `${free}return (async () => { 'use strict'; ${declarations} ${first} ${body}\n${last} })();`;
+  return `${free}return (async () => { 'use strict'; try { ${declarations} ${first} ${body}\n${last} } catch (error) { lockstep_failed(error); } })();`;
 }

@@ -4,6 +4,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { bundleOf, inFunction } from './bundle.ts';
 import { program } from './current.ts';
+import { guardEvents } from './node/dated-objects.ts';
 import { guardConstructors } from './node/generated-code.ts';
 import { GLOBALS, globalObject } from './node/globals.ts';
 import { builtinOf, importFor, requireFor } from './node/modules.ts';
@@ -24,6 +25,7 @@ const PARAMETERS = [
   'lockstep_module',
   'lockstep_later',
   'lockstep_free',
+  'lockstep_failed',
   'require',
   '__dynamic',
   '__given',
@@ -46,6 +48,11 @@ export interface Code {
   readonly project?: ProjectFiles;
 }
 
+/** Whether a debugger can attach to this process. Node may be built without that. */
+function isDebugged(): boolean {
+  return process.features.inspector && process.getBuiltinModule('node:inspector').url() !== undefined;
+}
+
 /** Bundles a program with all that it imports, and compiles it. `written`: its text, if that is none of the file. */
 export async function codeOf(file: string, written?: string): Promise<Code> {
   const { transformSync } = await import('esbuild');
@@ -55,8 +62,10 @@ export async function codeOf(file: string, written?: string): Promise<Code> {
   const places = new Places(file, text, placeOf);
   const names = [...PARAMETERS, ...Object.keys(GLOBALS)];
   const free = [...Object.keys(GLOBALS), 'process', 'console'];
-  const run = compileFunction(inFunction(text, declarations, free), names, { filename: places.script });
+  const body = inFunction(text, declarations, free) + (isDebugged() ? places.forDebugger() : '');
+  const run = compileFunction(body, names, { filename: places.script });
   guardConstructors();
+  guardEvents();
   guardRegion();
   project.modules = () => modulesIn(text, file, placeOf);
   const compile = moduleCompiler(transformSync);
@@ -107,6 +116,8 @@ export async function codeOf(file: string, written?: string): Promise<Code> {
         lockstep_free(given: typeof setters) {
           setters = given;
         },
+        // To Node, that is an error which nothing has caught, and no promise that is rejected.
+        lockstep_failed: (error: unknown) => started.fail(error),
         require,
         __dynamic: importFor(require),
         // In the place of what makes a namespace: `import()` has done that.
@@ -123,13 +134,8 @@ export async function codeOf(file: string, written?: string): Promise<Code> {
       for (const path of started.invocation.envFiles ?? []) loadEnvFile(path);
       const whole = Reflect.apply(run, undefined, Object.values(values)) as Promise<void>;
       started.loading = whole;
-      const loaded = (): void => {
+      void whole.then(() => {
         started.hasLoaded = true;
-      };
-      // Unlike `finally`, this makes no promises later, of which the program's hooks would hear.
-      void whole.then(loaded, (error: unknown) => {
-        loaded();
-        throw error;
       });
       return exported;
     },

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
 import type { SourceMapPayload } from 'node:module';
 import { basename, dirname, relative, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { ImpureProcessError, LocatedError } from '../sim/index.ts';
 import { remedyFor } from './remedies.ts';
 
@@ -41,6 +42,20 @@ export class Places {
     this.script = `lockstep-program:${file}`;
     this.directory = dirname(file);
     this.bundle = bundle;
+  }
+
+  /**
+   * What has to follow the bundle for a debugger to stop in the files. It names them by whole addresses: the bundle lies in no folder.
+   */
+  forDebugger(): string {
+    const map = this.payload();
+    const sources = map.sources.map((each) => pathToFileURL(resolve(this.directory, each)).href);
+    const text = Buffer.from(JSON.stringify({ ...map, sources })).toString('base64');
+    return `\n//# sourceMappingURL=data:application/json;base64,${text}`;
+  }
+
+  private payload(): SourceMapPayload {
+    return JSON.parse(Buffer.from(MAP.exec(this.bundle)?.[1] ?? '', 'base64').toString()) as SourceMapPayload;
   }
 
   /** A place in the bundle as the program sees it: in a file of its machine. Null: it is in what surrounds the bundle. */
@@ -124,9 +139,7 @@ export class Places {
 
   /** Null: the place is in what surrounds the bundle as it is called, and not in a file. */
   private original(line: number, column: number): string | null {
-    this.map ??= new SourceMap(
-      JSON.parse(Buffer.from(MAP.exec(this.bundle)?.[1] ?? '', 'base64').toString()) as SourceMapPayload,
-    );
+    this.map ??= new SourceMap(this.payload());
     const found = this.map.findEntry(line - 1, column - 1);
     // What follows the last line of the files would be taken for a part of it.
     const last = this.map.findEntry(Number.MAX_SAFE_INTEGER, 0);

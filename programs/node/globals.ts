@@ -4,6 +4,7 @@ import { BroadcastChannel } from './broadcast-channel.ts';
 import { CompressionStream, DecompressionStream } from './compression-streams.ts';
 import { webCrypto } from './crypto.ts';
 import { SimulatedDate, SimulatedMath, performance } from './date.ts';
+import { SimulatedFile } from './dated-objects.ts';
 import { SimulatedAbortSignal, fetch } from './fetch.ts';
 import { SimulatedFunction, simulatedEval } from './generated-code.ts';
 import { withFreeNames } from './free-names.ts';
@@ -80,6 +81,7 @@ const STAND_INS = {
   Date: SimulatedDate,
   DecompressionStream,
   EventSource: refusing('EventSource', 'Read the body of a fetch, or use the package eventsource.'),
+  File: SimulatedFile,
   FinalizationRegistry: SimulatedFinalizationRegistry,
   Function: SimulatedFunction,
   Math: SimulatedMath,
@@ -122,7 +124,7 @@ const SHARED =
   AggregateError EvalError RangeError ReferenceError SyntaxError TypeError URIError JSON Intl ArrayBuffer SharedArrayBuffer Uint8Array
   Int8Array Uint16Array Int16Array Uint32Array Int32Array Float32Array Float64Array Uint8ClampedArray BigUint64Array BigInt64Array
   DataView Map BigInt Set WeakMap WeakSet Proxy Reflect Iterator decodeURI decodeURIComponent encodeURI encodeURIComponent escape
-  unescape isFinite isNaN Buffer atob btoa Blob File ByteLengthQueuingStrategy CountQueuingStrategy ReadableStream
+  unescape isFinite isNaN Buffer atob btoa Blob ByteLengthQueuingStrategy CountQueuingStrategy ReadableStream
   ReadableStreamBYOBReader ReadableStreamBYOBRequest ReadableStreamDefaultController ReadableStreamDefaultReader
   ReadableByteStreamController TransformStream TransformStreamDefaultController WritableStream WritableStreamDefaultController
   WritableStreamDefaultWriter TextDecoder TextDecoderStream TextEncoder TextEncoderStream URL URLSearchParams AbortController Event
