@@ -70,22 +70,24 @@ const WINDOW = 2 ** 13;
 export interface Wanted {
   /** `safe`: one less is twice a prime. */
   readonly kind?: 'any' | 'safe';
-  /** One less is a multiple of it, which is even. */
+  /** The prime is a multiple of it, and the rest. */
   readonly factor?: bigint;
+  /** Absent: 1. With one, only the first bit is sure to be 1. */
+  readonly rest?: bigint;
   readonly isWanted?: (prime: bigint) => boolean;
 }
 
 /** A random prime with so many bits, of which the first two are 1: two such primes have a product of twice the length. */
 export function randomPrime(random: Stream, bits: number, wanted: Wanted = {}): bigint {
-  const { kind = 'any', factor = 2n, isWanted = () => true } = wanted;
-  const first = bits > 2 ? 3n << BigInt(bits - 2) : 1n << BigInt(bits - 1);
+  const { kind = 'any', factor = 2n, rest: offset, isWanted = () => true } = wanted;
+  const first = bits > 2 && offset === undefined ? 3n << BigInt(bits - 2) : 1n << BigInt(bits - 1);
   const isPrime = (value: bigint): boolean =>
     (kind === 'any' || checkPrimeSync(value >> 1n)) && checkPrimeSync(value);
   const small = bits < LEAST_BITS ? [] : SMALL_PRIMES;
   const steps = small.map((prime) => Number(factor % BigInt(prime)));
   for (;;) {
     const any = randomNumber(random, bits) | first;
-    const from = any - (any % factor) + 1n;
+    const from = any - (any % factor) + (offset ?? 1n);
     const rests = small.map((prime) => Number(from % BigInt(prime)));
     const hasFactor = (count: number): boolean =>
       rests.some((rest, at) => {
@@ -96,7 +98,7 @@ export function randomPrime(random: Stream, bits: number, wanted: Wanted = {}): 
       if (hasFactor(count)) continue;
       const found = from + BigInt(count) * factor;
       if (bitsOf(found) > bits) break;
-      if (isWanted(found) && isPrime(found)) return found;
+      if (bitsOf(found) === bits && isWanted(found) && isPrime(found)) return found;
     }
   }
 }

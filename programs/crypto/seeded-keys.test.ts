@@ -16,7 +16,7 @@ async function printed(seed: number): Promise<readonly string[]> {
 
 it('keys and signatures follow from the seed', async () => {
   const first = await printed(1);
-  expect(new Set(first).size).toBe(9);
+  expect(new Set(first).size).toBe(11);
   expect(await printed(1)).toEqual(first);
-  expect(new Set([...first, ...(await printed(2))]).size).toBe(18);
+  expect(new Set([...first, ...(await printed(2))]).size).toBe(22);
 });

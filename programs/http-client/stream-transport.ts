@@ -36,6 +36,6 @@ export class StreamTransport implements Transport {
   }
 
   reset(): void {
-    this.socket.resetAndDestroy();
+    this.socket._reset();
   }
 }

@@ -12,8 +12,9 @@ export function getActiveResourcesInfo(): string[] {
   return [
     ...new Array<string>(ports.openPorts).fill('TCPServerWrap'),
     ...new Array<string>(connections).fill('TCPSocketWrap'),
-    ...waiting,
+    ...waiting.filter((name) => name !== 'Immediate'),
     ...(isTimerCalled() ? ['Timeout'] : []),
+    ...waiting.filter((name) => name === 'Immediate'),
   ];
 }
 

@@ -107,7 +107,7 @@ export function expectObjectIfGiven(name: string, value: unknown, expected = 'of
 
 /** @throws if what a server is made with is neither options nor the function that it calls */
 export function expectServerOptions(first: unknown = {}): void {
-  if (typeof first !== 'object' && typeof first !== 'function')
+  if ((typeof first !== 'object' && typeof first !== 'function') || Array.isArray(first))
     throw invalidType('options', 'of type object', first);
 }
 

@@ -45,6 +45,7 @@ export function asyncHooks(): object {
   const ids = new Ids();
   // The module of the program runs in the first one.
   ids.of(hooks.executionAsyncId());
+  const isFirst = (): boolean => ids.of(hooks.executionAsyncId()) === 1;
   /** What is to be told of resources that are done, by hook: Node tells it when memory is collected, which no seed decides. */
   const destroyers = new Map<AsyncHook, (id: number) => void>();
   const destroyed = (id: number): void => {
@@ -138,8 +139,8 @@ export function asyncHooks(): object {
     ...hooks,
     AsyncResource: Object.defineProperty(OwnResource, 'name', { value: 'AsyncResource' }),
     createHook,
-    executionAsyncId: () => ids.of(hooks.executionAsyncId()),
+    executionAsyncId: () => (owner.termination.isExiting ? 0 : ids.of(hooks.executionAsyncId())),
     executionAsyncResource: () => shownFor(hooks.executionAsyncResource()),
-    triggerAsyncId: () => ids.of(hooks.triggerAsyncId()),
+    triggerAsyncId: () => (isFirst() ? 0 : ids.of(hooks.triggerAsyncId())),
   };
 }

@@ -6,10 +6,9 @@ import type { Encoding } from '../crypto/exported-keys.ts';
 import { LEAST_PRIME_BITS } from '../crypto/key-exchange.ts';
 import { newKeyPair } from '../crypto/key-pairs.ts';
 import type { KeyOptions, KeyPair } from '../crypto/key-pairs.ts';
-import { bytesFor, randomPrime } from '../crypto/numbers.ts';
+import { bytesFor, numberIn, randomPrime } from '../crypto/numbers.ts';
 import { seededBytes } from '../crypto/seeded-bytes.ts';
 import { program } from '../current.ts';
-import { unsupported } from '../unsupported/unsupported.ts';
 import { calledLater } from './called-later.ts';
 
 interface PairOptions extends KeyOptions {
@@ -96,20 +95,32 @@ export function generateKeySync(...given: Parameters<typeof crypto.generateKeySy
 interface PrimeOptions {
   readonly safe?: boolean;
   readonly bigint?: boolean;
-  readonly add?: unknown;
+  readonly add?: Large;
+  readonly rem?: Large;
+}
+
+type Large = bigint | ArrayBuffer | NodeJS.ArrayBufferView;
+
+function valueOf(given: Large): bigint {
+  if (typeof given === 'bigint') return given;
+  const isView = ArrayBuffer.isView(given);
+  return numberIn(
+    isView ? Buffer.from(given.buffer, given.byteOffset, given.byteLength) : Buffer.from(given),
+  );
 }
 
 const SHORT_PRIME = 32;
 
 /** `crypto.generatePrimeSync`. */
 export function generatePrimeSync(size: number, options: PrimeOptions = {}): bigint | ArrayBuffer {
-  if (options?.add !== undefined)
-    unsupported(
-      'crypto.generatePrime with the option add',
-      'Look through the primes without it.',
-      generatePrimeSync,
-    );
-  crypto.generatePrimeSync(size > SHORT_PRIME ? SHORT_PRIME : size, options as crypto.GeneratePrimeOptions);
-  const prime = randomPrime(program().kernel.random, size, { kind: options.safe === true ? 'safe' : 'any' });
+  // Whether the step fits depends on the size.
+  const checked =
+    size > SHORT_PRIME && Number.isInteger(size) && size <= MOST_BITS && options?.add === undefined
+      ? SHORT_PRIME
+      : size;
+  crypto.generatePrimeSync(checked, options as crypto.GeneratePrimeOptions);
+  const { add, rem, safe = false } = options;
+  const step = add === undefined ? {} : { factor: valueOf(add), rest: valueOf(rem ?? (safe ? 3n : 1n)) };
+  const prime = randomPrime(program().kernel.random, size, { kind: safe ? 'safe' : 'any', ...step });
   return options.bigint === true ? prime : new Uint8Array(bytesFor(prime, Math.ceil(size / 8))).buffer;
 }

@@ -32,10 +32,16 @@ function reproducible(made: Buffer, given: Given, hash: string, digest: () => Bu
 
 const USUAL_HASH = 'sha256';
 
+/** Signatures know one hash by another name, too. */
+const hashCalled = (name: string): string => (/^dss1$/i.test(name) ? 'sha1' : name);
+
+const viewOf = <D>(data: D | ArrayBuffer): D | Buffer =>
+  data instanceof ArrayBuffer ? Buffer.from(data) : data;
+
 function signed(algorithm: string | null | undefined, data: Data, given: Given): Buffer {
   const made = crypto.sign(algorithm, data, given);
-  const hash = algorithm ?? USUAL_HASH;
-  return reproducible(made, given, hash, () => crypto.createHash(hash).update(data).digest());
+  const hash = hashCalled(algorithm ?? USUAL_HASH);
+  return reproducible(made, given, hash, () => crypto.createHash(hash).update(viewOf(data)).digest());
 }
 
 /** `crypto.sign`. */
@@ -48,12 +54,14 @@ export function sign(...given: unknown[]): unknown {
 /** `crypto.createSign`. */
 export function createSign(...given: Parameters<typeof crypto.createSign>): crypto.Sign {
   const signer = crypto.createSign(...given);
-  const [hash] = given;
+  const hash = hashCalled(given[0]);
   const seen = crypto.createHash(hash);
   const update = signer.update.bind(signer) as (...data: unknown[]) => unknown;
   const finish = signer.sign.bind(signer) as (key: Given) => Buffer;
   return Object.defineProperties(signer, {
     update: {
+      configurable: true,
+      writable: true,
       value(...data: [data: string, encoding: BufferEncoding]) {
         update(...data);
         seen.update(...data);
@@ -61,6 +69,8 @@ export function createSign(...given: Parameters<typeof crypto.createSign>): cryp
       },
     },
     sign: {
+      configurable: true,
+      writable: true,
       value(key: Given, encoding?: BufferEncoding) {
         const made = finish(key);
         const signature = reproducible(made, key, hash, () => seen.digest());
@@ -77,9 +87,11 @@ export function publicEncrypt(given: never, data: Data | string): Buffer {
   const found = keyIn(given, crypto.createPublicKey);
   const key = found.type === 'private' ? crypto.createPublicKey(found) : found;
   const options = optionsIn(given) as EncryptionOptions & { encoding?: BufferEncoding };
-  const message =
-    typeof data === 'string'
-      ? Buffer.from(data, options.encoding)
-      : Buffer.from(data.buffer, data.byteOffset, data.byteLength);
-  return encryptedFor(key, message, options);
+  const bytes = (given: Data | ArrayBuffer | string): Buffer => {
+    if (typeof given === 'string') return Buffer.from(given, options.encoding);
+    return ArrayBuffer.isView(given)
+      ? Buffer.from(given.buffer, given.byteOffset, given.byteLength)
+      : Buffer.from(given);
+  };
+  return encryptedFor(key, bytes(data), { ...options, oaepLabel: bytes(options.oaepLabel ?? '') });
 }

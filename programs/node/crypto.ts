@@ -104,14 +104,37 @@ const WITH_SYNCHRONOUS_FORM = ['argon2', 'checkPrime', 'hkdf', 'pbkdf2', 'scrypt
   (name) => name in crypto,
 );
 
+/** A class of Node, and the functions by these names, whose objects come from `make`: their random numbers follow from the seed. */
+function madeBy(name: string, make: (...given: never[]) => object, ...functions: string[]): object {
+  const create = (...given: unknown[]): object =>
+    Object.defineProperty(make(...(given as never[])), 'constructor', { value: type, configurable: true });
+  const type: object = new Proxy(Reflect.get(crypto, name) as object, {
+    apply: (_real, _self, given: unknown[]) => create(...given),
+    construct: (_real, given: unknown[], { prototype }) =>
+      Object.setPrototypeOf(create(...given), prototype as object) as object,
+  });
+  return { [name]: type, ...Object.fromEntries(functions.map((each) => [each, create])) };
+}
+
+/** Has Node say what is wrong with the object of which a function of `crypto` is taken for a method. */
+function asMethod(name: string, call: (...given: never[]) => unknown): Call {
+  return function (this: unknown, ...given) {
+    const real = Reflect.get(crypto.webcrypto, name) as Call;
+    return this === webCrypto
+      ? call(...(given as never[]))
+      : Reflect.apply(real, this === crypto.webcrypto ? {} : this, given);
+  };
+}
+
 /** The global `crypto`. */
 export const webCrypto = Object.create(
   Object.getPrototypeOf(crypto.webcrypto) as object,
   Object.fromEntries(
-    Object.entries({ getRandomValues, randomUUID, subtle }).map(([name, value]) => [
-      name,
-      { value, writable: true, configurable: true },
-    ]),
+    Object.entries({
+      getRandomValues: asMethod('getRandomValues', getRandomValues),
+      randomUUID: asMethod('randomUUID', randomUUID),
+      subtle,
+    }).map(([name, value]) => [name, { value, writable: true, configurable: true }]),
   ),
 ) as typeof crypto.webcrypto;
 
@@ -139,19 +162,20 @@ export const simulatedCrypto = {
   ...('encapsulate' in crypto && {
     encapsulate: refusing('crypto.encapsulate', 'Agree on a key with diffieHellman.'),
   }),
-  createDiffieHellman,
-  createDiffieHellmanGroup: getDiffieHellman,
-  createECDH,
-  createSign,
+  ...madeBy('DiffieHellman', createDiffieHellman, 'createDiffieHellman'),
+  ...madeBy('DiffieHellmanGroup', getDiffieHellman, 'createDiffieHellmanGroup', 'getDiffieHellman'),
+  ...madeBy('ECDH', createECDH, 'createECDH'),
+  ...madeBy('Sign', createSign, 'createSign'),
   generateKey: calledLater(generateKeySync, crypto.generateKey),
   generateKeyPair,
   generateKeyPairSync,
   generateKeySync,
   generatePrime: calledLater(generatePrimeSync, crypto.generatePrime, (prime) => [prime], { is: undefined }),
   generatePrimeSync,
-  getDiffieHellman,
   getRandomValues,
+  prng: randomBytes,
   pseudoRandomBytes: randomBytes,
+  rng: randomBytes,
   publicEncrypt,
   randomBytes,
   randomFill,

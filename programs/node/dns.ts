@@ -7,6 +7,7 @@ import { warnOnce } from './deprecation.ts';
 import { addressesOf, NameServer, serviceOf } from './name-server.ts';
 import type { Address } from './name-server.ts';
 import { observed } from './performance-entries.ts';
+import { replaceable } from './replaced-functions.ts';
 import { timeOfRequest } from './resource-timing.ts';
 import { settingOf } from './settings.ts';
 import { inContext, inContextOf } from './timers.ts';
@@ -123,13 +124,14 @@ const MOST = 2 ** 31 - 1;
 /** A class of resolvers that ask the nodes. Its methods are Node's own, whose constructor would open a channel of the real machine. */
 function resolverOf(Real: { readonly prototype: object }): new (options?: ResolverOptions) => Resolver {
   class Resolver {
-    _handle = new NameServer();
+    _handle: NameServer;
 
     constructor(options?: ResolverOptions) {
       inContextOf('DNSCHANNEL');
-      const { timeout = -1, tries = 1 } = { ...options };
+      const { timeout = -1, tries = 4 } = { ...options };
       expectInteger('options.timeout', timeout, -1, MOST);
       expectInteger('options.tries', tries, 1, MOST);
+      this._handle = new NameServer(timeout, tries);
     }
   }
   Object.setPrototypeOf(Resolver.prototype, Real.prototype);
@@ -170,7 +172,7 @@ export function dnsModule(): object {
     lookupService: promisedLookupService,
     Resolver: PromisedResolver,
   };
-  return {
+  return replaceable('dns', {
     ...queriesOf(resolver),
     ...order,
     lookup,
@@ -181,5 +183,5 @@ export function dnsModule(): object {
     ADDRCONFIG,
     ALL,
     V4MAPPED,
-  };
+  });
 }

@@ -13,8 +13,13 @@ export function utilModule(): object {
     deprecate,
     parseArgs: (config: util.ParseArgsConfig = {}) =>
       util.parseArgs({ args: program().process.argv.slice(2), ...config }),
-    styleText: (style: unknown, text: string, options: object = {}) =>
-      Reflect.apply(util.styleText as Callable, util, [style, text, { ...options, validateStream: false }]),
+    styleText(style: unknown, text: string, options: { readonly validateStream?: boolean } = {}) {
+      const given = [style, text, { ...options, validateStream: false }];
+      const styled = Reflect.apply(util.styleText as Callable, util, given);
+      const { FORCE_COLOR: forced = '0' } = program().process.env;
+      // No machine has a terminal.
+      return options.validateStream === false || forced !== '0' ? styled : text;
+    },
   };
 }
 

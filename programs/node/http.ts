@@ -8,8 +8,6 @@ import { connect } from './net.ts';
 import { callable } from './old-class.ts';
 import { RequestLimits, whenClosed } from './request-limits.ts';
 import type { ServedSocket } from './request-limits.ts';
-import type { Socket } from './socket.ts';
-import type { ConnectOptions } from './socket-options.ts';
 
 /** The date that was written last: most responses are of the same second as the one before. */
 let lastDate = { second: NaN, text: '' };
@@ -59,10 +57,12 @@ class ServerResponse extends http.ServerResponse {
 
 /** `http.Agent`, on the simulated network. */
 class Agent extends http.Agent {
-  override createConnection(options: ConnectOptions): Socket {
-    return connect(options);
+  constructor(options?: http.AgentOptions) {
+    super(options);
+    this.maxSockets = options?.maxSockets || (Reflect.get(Agent, 'defaultMaxSockets') as number);
   }
 }
+Object.assign(Agent.prototype, { createConnection: connect });
 
 /** The interval in which Node looks for requests that take too long, by the real clock. */
 const REAL_INTERVAL = 'Symbol(http.server.connectionsCheckingInterval)';
@@ -148,7 +148,7 @@ function withAgent(agent: http.Agent, given: readonly unknown[]): Arguments {
   const [first, second] = given;
   const options = (typeof first === 'string' || first instanceof URL ? second : first) as
     RequestOptions | undefined;
-  const settings = { ...options, _defaultAgent: agent } as RequestOptions;
+  const settings = { ...options, _defaultAgent: options?._defaultAgent ?? agent } as RequestOptions;
   return typeof first === 'string' || first instanceof URL
     ? [first, settings, callback]
     : [settings, callback];
@@ -161,6 +161,8 @@ export function requestWith(agent: http.Agent, given: readonly unknown[]): Clien
 
 /** `http.ClientRequest`, which some packages make or extend themselves. */
 const SimulatedRequest = new Proxy(http.ClientRequest, {
+  apply: (real, self, given: unknown[]) =>
+    Reflect.apply(real, self, withAgent(program().agents.global, given)) as unknown,
   construct: (real, given: unknown[], made) =>
     Reflect.construct(real, withAgent(program().agents.global, given), made) as ClientRequest,
 });
@@ -182,6 +184,16 @@ const SimulatedAgent = callable(Agent);
 const SimulatedResponse = callable(ServerResponse);
 const SimulatedServer = callable(Server);
 
+/** Packages look whether a version has them. */
+const NOT_SIMULATED = Object.fromEntries(
+  Object.entries({
+    setGlobalProxyFromEnv: 'Give the requests an agent of their own.',
+    WebSocket: 'Use the package ws.',
+  })
+    .filter(([name]) => name in http)
+    .map(([name, remedy]) => [name, refusing(`http.${name}`, remedy)]),
+);
+
 /** `node:http`: Node's own, on the simulated network. Made for each program, which may change it. */
 export function httpModule(): object {
   return {
@@ -193,8 +205,7 @@ export function httpModule(): object {
     createServer: (...given: unknown[]) => new Server(...given),
     request,
     get,
-    setGlobalProxyFromEnv: refusing('http.setGlobalProxyFromEnv', 'Give the requests an agent of their own.'),
-    WebSocket: refusing('http.WebSocket', 'Use the package ws.'),
+    ...NOT_SIMULATED,
     get globalAgent() {
       return program().agents.global;
     },

@@ -3,10 +3,11 @@ import https from 'node:https';
 import { program } from '../current.ts';
 import { Server as PlainServer, requestWith } from './http.ts';
 import { callable } from './old-class.ts';
+import { asReplaced } from './replaced-functions.ts';
 import { makeSecure, secureMethods } from './secure-server.ts';
 import type { SecureServerOptions } from './secure-server.ts';
 import type { TLSSocket } from './tls-socket.ts';
-import { connect } from './tls.ts';
+import { connect as usualConnect } from './tls.ts';
 
 /** Node's own agent keeps the last session with each server. */
 const sessions = https.Agent.prototype as {
@@ -17,7 +18,14 @@ const sessions = https.Agent.prototype as {
 
 /** `https.Agent`, on the simulated network. */
 class Agent extends https.Agent {
-  override createConnection(options: object): TLSSocket {
+  override createConnection(...given: unknown[]): TLSSocket {
+    const [port, host] = given;
+    const options = {
+      ...given.find((each) => typeof each === 'object'),
+      ...(typeof port === 'number' && { port }),
+      ...(typeof host === 'string' && { host }),
+    };
+    const connect = asReplaced('tls', 'connect', usualConnect);
     const { _agentKey: key } = options as { readonly _agentKey?: string };
     if (key === undefined) return connect(options);
     const socket = connect({ session: sessions._getSession?.call(this, key), ...options });

@@ -10,12 +10,15 @@ class OwnTimeout extends Timeout {
   }
 }
 
+/** It may have a method that decides whether it is idle. */
+type Owner = EventEmitter & { _onTimeout?(): void };
+
 /** Has a connection, or what goes over it, emit `timeout` when nothing has happened for so long. */
 export class IdleTimeout {
-  private readonly owner: EventEmitter;
+  private readonly owner: Owner;
   private timer: Timeout | null = null;
 
-  constructor(owner: EventEmitter) {
+  constructor(owner: Owner) {
     this.owner = owner;
   }
 
@@ -28,8 +31,13 @@ export class IdleTimeout {
       else this.owner.once('timeout', listener);
     }
     this.stop();
-    if (ms > 0) this.timer = new OwnTimeout(() => this.owner.emit('timeout'), ms, [], false).unref();
+    if (ms > 0) this.timer = new OwnTimeout(() => this.fire(), ms, [], false).unref();
     return ms;
+  }
+
+  private fire(): void {
+    if (this.owner._onTimeout === undefined) this.owner.emit('timeout');
+    else this.owner._onTimeout();
   }
 
   /** Something has happened. */

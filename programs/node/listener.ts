@@ -1,5 +1,5 @@
 import type { EventEmitter } from 'node:events';
-import net, { isIP, isIPv4 } from 'node:net';
+import { isIP, isIPv4 } from 'node:net';
 import type { Server } from 'node:net';
 import { nodeOf } from '../addresses.ts';
 import { program } from '../current.ts';
@@ -10,6 +10,7 @@ import { member } from './cluster-member.ts';
 import { tellChannel } from './diagnostics-channel.ts';
 import { Socket } from './socket.ts';
 import { endsOf } from './socket-ends.ts';
+import { normalised } from './socket-options.ts';
 import { expectHost, expectPort, isOwnAddress } from './socket-target.ts';
 import { claimPath, pathIn, portAt, releasePath } from './unix-socket.ts';
 
@@ -22,6 +23,10 @@ interface ListenOptions {
   /** Of something that is open already. */
   readonly fd?: number;
   readonly signal?: AbortSignal;
+  readonly readableAll?: boolean;
+  readonly writableAll?: boolean;
+  /** Of a server whose port is taken over. */
+  readonly _handle?: unknown;
 }
 
 function noSocket(): Error {
@@ -51,6 +56,7 @@ function portOf([first]: readonly unknown[]): number {
 /** @throws if it does not say where to listen */
 function expectPlace([first, second]: readonly unknown[]): void {
   if (first === undefined || first === null || typeof first === 'function' || pathIn(first) !== null) return;
+  if (first instanceof ServerHandle) return;
   const options = (
     typeof first === 'object' ? first : { port: first, ...(typeof second === 'string' && { host: second }) }
   ) as ListenOptions;
@@ -82,6 +88,12 @@ interface Noted extends EventEmitter {
   _handle: ServerHandle | null;
   _connections: number;
   readonly _unref: boolean;
+  /** Node counts it up when the server is closed. */
+  _listeningId: number;
+  readonly noDelay: boolean;
+  readonly keepAlive: boolean;
+  /** In seconds. */
+  readonly keepAliveInitialDelay: number;
   _connectionKey?: string;
   _pipeName?: string;
   readonly allowHalfOpen: boolean;
@@ -95,7 +107,8 @@ interface Noted extends EventEmitter {
 
 /** What is below a server in Node: its own methods ask it. */
 class ServerHandle {
-  readonly #port: number | string;
+  readonly port: number | string;
+  readonly host: string;
   readonly #closed: () => void;
   #isReferenced = true;
   readonly fd = DESCRIPTOR;
@@ -103,7 +116,8 @@ class ServerHandle {
   getsockname?: (address: object) => number;
 
   constructor(port: number | string, host: string, closed: () => void) {
-    this.#port = port;
+    this.port = port;
+    this.host = host;
     this.#closed = closed;
     if (typeof port === 'number')
       this.getsockname = (address) => {
@@ -136,7 +150,7 @@ class ServerHandle {
   /** Whether it keeps the program running. */
   #refer(isReferenced: boolean): void {
     this.#isReferenced = isReferenced;
-    program().kernel.ports.awaitPort(this.#port, isReferenced);
+    program().kernel.ports.awaitPort(this.port, isReferenced);
   }
 }
 
@@ -167,16 +181,26 @@ export class Listener {
     else signal?.addEventListener('abort', close, { once: true });
     const path = pathIn(first);
     const host = options.host ?? (typeof second === 'string' ? second : undefined);
-    if (path !== null) this.begin(portAt(path), path, claimPath(path));
+    const open = options._handle ?? first;
+    const attempt = (server._listeningId += 1);
+    if (open instanceof ServerHandle) {
+      program().kernel.ports.stopListening(open.port);
+      this.begin(open.port, open.host);
+    } else if (path !== null) this.begin(portAt(path), path, claimPath(path, options));
     else if (options.fd !== undefined) this.begin(0, '', noSocket());
-    else if (host === undefined || host === '') this.begin(portOf(given), '::');
+    else if (host === undefined || host === '') this.begin(portOf(given), '0.0.0.0');
     // Node looks its address up first.
-    else process.nextTick(() => this.begin(portOf(given), host, unownedHost(host, portOf(given))));
+    else
+      process.nextTick(() => {
+        if (Object.is(attempt, server._listeningId))
+          this.begin(portOf(given), host, unownedHost(host, portOf(given)));
+      });
   }
 
   private begin(wanted: number | string, host: string, refusal: Error | null = null): void {
     const { server } = this;
-    const address = isIPv4(host) ? host : host === 'localhost' ? '127.0.0.1' : '0.0.0.0';
+    const isAsGiven = isIP(host) !== 0 || typeof wanted === 'string';
+    const address = isAsGiven ? host : host === 'localhost' ? '127.0.0.1' : '0.0.0.0';
     const port = refusal === null ? this.open(wanted) : null;
     if (port === null) {
       const error = refusal ?? portTaken(address, wanted);
@@ -186,7 +210,7 @@ export class Listener {
     }
     server._handle = new ServerHandle(port, address, () => this.closed(port));
     if (typeof port === 'string') server._pipeName = host;
-    else server._connectionKey = `4:${address}:${Number(wanted)}`;
+    else server._connectionKey = `${isIP(address)}:${address}:${Number(wanted)}`;
     if (server._unref) server._handle.unref();
     tellChannel('tracing:net.server.listen:asyncEnd', { server });
     program().servers.add(server);
@@ -214,9 +238,10 @@ export class Listener {
 
   private accept(connection: Connection, inOwn: (action: () => void) => void): void {
     const { server } = this;
-    const { allowHalfOpen, pauseOnConnect, highWaterMark, maxConnections } = server;
+    const { allowHalfOpen, pauseOnConnect, highWaterMark, maxConnections, noDelay, keepAlive } = server;
+    const host = server._handle?.host;
     if (typeof maxConnections === 'number' && server._connections >= maxConnections) {
-      const { own, peer } = endsOf(program().kernel, connection);
+      const { own, peer } = endsOf(program().kernel, connection, host);
       connection.close();
       server.emit('drop', {
         ...{ localAddress: own.address, localPort: own.port, localFamily: own.family },
@@ -227,7 +252,10 @@ export class Listener {
     const socket = Socket.accepted(
       connection,
       server,
-      { allowHalfOpen, pauseOnConnect, highWaterMark },
+      {
+        ...{ allowHalfOpen, pauseOnConnect, highWaterMark, host, noDelay, keepAlive },
+        keepAliveInitialDelay: server.keepAliveInitialDelay * 1000,
+      },
       inOwn,
     );
     server._connections += 1;
@@ -236,6 +264,7 @@ export class Listener {
       server._emitCloseIfDrained();
     });
     server.emit('connection', socket);
+    tellChannel('net.server.socket', { socket });
   }
 
   /** It takes no more connections. Those that there are go on. */
@@ -247,9 +276,6 @@ export class Listener {
     member()?.servers.delete(server);
   }
 }
-
-/** Node's own reading of arguments: options and a function. */
-const normalised = Reflect.get(net, '_normalizeArgs') as (given: readonly unknown[]) => readonly unknown[];
 
 function portTaken(address: string, port: number | string): Error {
   const details = { code: 'EADDRINUSE', errno: -98, syscall: 'listen', address, port };

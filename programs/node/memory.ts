@@ -1,14 +1,17 @@
 /** `WeakRef`, as if memory were never short: when a real one loses its target is decided by no seed. */
 export class SimulatedWeakRef<T extends object> {
-  readonly [Symbol.toStringTag] = 'WeakRef';
-  private readonly target: T;
+  readonly #target: T;
 
   constructor(target: T) {
-    this.target = target;
+    this.#target = target;
+  }
+
+  get [Symbol.toStringTag](): string {
+    return 'WeakRef';
   }
 
   deref(): T {
-    return this.target;
+    return this.#target;
   }
 }
 

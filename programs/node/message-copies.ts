@@ -110,6 +110,8 @@ function movesAnything(options: unknown): options is { readonly transfer: Iterab
 /** `structuredClone`, which knows the ports of programs. */
 export function simulatedClone(to: () => RunningProgram): typeof structuredClone {
   function clone(...given: unknown[]): unknown {
+    // To Node, the variables of a program are no plain object.
+    if (given.length > 0 && given[0] === to().process.env) given[0] = { ...to().process.env };
     const [value, options] = given;
     // Node also says what is wrong with what it is given.
     const isPlain = !movesAnything(options) && portsIn(value).length === 0;

@@ -34,6 +34,7 @@ import { netModule } from './net.ts';
 import { os } from './os.ts';
 import { simulatedPath, simulatedUrl } from './path.ts';
 import { perfHooks } from './perf-hooks.ts';
+import { replaceable } from './replaced-functions.ts';
 import { ThreadStream } from './thread-stream.ts';
 import * as timers from './timers.ts';
 import { simulatedTls } from './tls.ts';
@@ -113,7 +114,7 @@ const MODULES: Readonly<Record<string, (require: Require) => unknown>> = {
   'thread-stream': () => ThreadStream,
   timers: () => ownCopy(timersModule),
   'timers/promises': () => timers.promises,
-  tls: () => ownCopy(simulatedTls),
+  tls: () => replaceable('tls', ownCopy(simulatedTls)),
   tty: () => ownCopy(tty),
   url: () => simulatedUrl,
   util: utilModule,
@@ -138,7 +139,7 @@ const INSIDE: Readonly<Record<string, (require: Require) => object>> = {
   _stream_readable: () => stream.Readable,
   _stream_transform: () => stream.Transform,
   _stream_writable: () => stream.Writable,
-  _tls_common: (require) => require('tls') as object,
+  _tls_common: (require) => ({ ...insideOf('_tls_common'), ...(require('tls') as object) }),
   _tls_wrap: (require) => require('tls') as object,
 };
 

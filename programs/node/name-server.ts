@@ -4,6 +4,10 @@ import { program } from '../current.ts';
 import type { Kernel } from '../kernel.ts';
 import { coded } from './argument-errors.ts';
 import { missingHost } from './missing-server.ts';
+import { typeOf } from './name-messages.ts';
+import type { Answer } from './name-messages.ts';
+import { askServers } from './name-query.ts';
+import { inContextOf } from './timers.ts';
 
 /** An address, as `dns.lookup` gives it. */
 export interface Address {
@@ -21,8 +25,8 @@ interface Request {
 
 const ERRNO: Readonly<Record<string, number>> = { getaddrinfo: -3008 };
 
-function failure(code: string, syscall: string, hostname: string): Error {
-  const remedy = code === 'ENOTFOUND' ? `: ${missingHost(hostname)}` : '';
+function failure(code: string, syscall: string, hostname: string, isOfNodes = true): Error {
+  const remedy = code === 'ENOTFOUND' && isOfNodes ? `: ${missingHost(hostname)}` : '';
   return Object.assign(new Error(`${syscall} ${code} ${hostname}${remedy}`), {
     errno: ERRNO[syscall],
     code,
@@ -55,22 +59,44 @@ export function serviceOf(
 }
 
 const INVALID = -22;
+const PENDING = -1000;
 const AGE = 60;
 
 type Server = readonly [address: string, port: number];
 
-/** Stands in for what asks DNS servers, below Node's own resolvers: it knows the nodes, and addresses are all that it knows of them. */
+/** How long Node waits for a server that it has not heard from. */
+const USUAL_TIMEOUT_MS = 2000;
+
+/** The name under which servers know an address of IPv4. */
+const reversed = (address: string): string => `${address.split('.').reverse().join('.')}.in-addr.arpa`;
+
+/**
+ * Stands in for what asks DNS servers, below Node's own resolvers. It asks those that are nodes. In the place of all others it knows the
+ * addresses of the nodes.
+ */
 export class NameServer {
   #servers: readonly Server[] = [['10.0.0.254', 53]];
   readonly #open = new Map<Request, () => void>();
+  readonly #timeoutMs: number;
+  readonly #rounds: number;
+
+  constructor(timeoutMs: number, rounds: number) {
+    this.#timeoutMs = timeoutMs < 0 ? USUAL_TIMEOUT_MS : timeoutMs;
+    this.#rounds = rounds;
+  }
 
   getServers(): Server[] {
     return this.#servers.map(([address, port]) => [address, port]);
   }
 
   setServers(servers: readonly (readonly [family: number, address: string, port: number])[]): number {
+    if (this.#open.size > 0) return PENDING;
     this.#servers = servers.map(([, address, port]) => [address, port]);
     return 0;
+  }
+
+  strerror(): string {
+    return 'There are pending queries.';
   }
 
   /** Nothing depends on them. */
@@ -96,15 +122,36 @@ export class NameServer {
     return this.#ask(request, 'getHostByAddr', address, (node) => [program().kernel.nodes[node]]);
   }
 
-  /** Answers in the next tick. `found`: undefined if there is no such record. */
+  /** `found`: what is known of a node; undefined if there is no such record. */
   #ask(
     request: Request,
     syscall: string,
     host: string,
     found: (node: number) => unknown[] | undefined,
   ): number {
-    const fail = (code: string): void =>
-      (request.callback ?? request.reject)?.call(request, failure(code, syscall, host));
+    const fail = (code: string, isOfNodes = true): void =>
+      (request.callback ?? request.reject)?.call(request, failure(code, syscall, host, isOfNodes));
+    const servers = this.#servers.flatMap(([address, port]) => {
+      const node = nodeOf(program().kernel, address);
+      return node === null ? [] : [[node, port] as const];
+    });
+    const type = typeOf(syscall);
+    if (servers.length > 0 && type !== undefined) {
+      const inOwnContext = inContextOf('QUERYWRAP');
+      const told = (answer: Answer): void => {
+        this.#open.delete(request);
+        if (typeof answer === 'string') fail(answer, false);
+        else request.oncomplete(null, ...answer);
+      };
+      const name = syscall === 'getHostByAddr' ? reversed(host) : host;
+      const query = { name, type, servers, timeoutMs: this.#timeoutMs, rounds: this.#rounds };
+      const stop = askServers(query, (answer) => inOwnContext(() => told(answer)));
+      this.#open.set(request, () => {
+        stop();
+        process.nextTick(fail, 'ECANCELLED');
+      });
+      return 0;
+    }
     this.#open.set(request, () => process.nextTick(fail, 'ECANCELLED'));
     process.nextTick(() => {
       if (!this.#open.delete(request)) return;

@@ -5,8 +5,9 @@ import { Listener } from './listener.ts';
 import { callable } from './old-class.ts';
 import { settingOf } from './settings.ts';
 import { Socket } from './socket.ts';
+import { SocketDetails } from './socket-details.ts';
 import { familySettings } from './socket-target.ts';
-import type { ConnectOptions } from './socket-options.ts';
+import { normalised } from './socket-options.ts';
 
 /** `net.Server`, on the simulated network. */
 export class Server extends real.Server {
@@ -32,14 +33,14 @@ export class Server extends real.Server {
 
 /** `net.connect`. */
 export function connect(...given: unknown[]): Socket {
-  const [first] = given;
-  const options = (typeof first === 'object' && first !== null ? first : {}) as ConnectOptions;
+  const all = normalised(given);
+  const [options] = all;
   const socket = new Socket(options);
   if (options.timeout) socket.setTimeout(options.timeout);
-  return socket.connect(...given);
+  return socket.connect(all);
 }
 
-const SimulatedSocket = callable(Socket);
+const SimulatedSocket = callable(Socket, SocketDetails);
 
 /** `node:net`, with settings of the program's own. */
 export function netModule(): object {
@@ -47,11 +48,14 @@ export function netModule(): object {
     real.getDefaultAutoSelectFamily,
     real.setDefaultAutoSelectFamily,
   );
-  familySettings.set(program(), getDefaultAutoSelectFamily);
   const [getDefaultAutoSelectFamilyAttemptTimeout, setDefaultAutoSelectFamilyAttemptTimeout] = settingOf(
     real.getDefaultAutoSelectFamilyAttemptTimeout,
     real.setDefaultAutoSelectFamilyAttemptTimeout,
   );
+  familySettings.set(program(), {
+    selectsFamily: getDefaultAutoSelectFamily,
+    attemptTimeout: getDefaultAutoSelectFamilyAttemptTimeout,
+  });
   return {
     ...net,
     getDefaultAutoSelectFamily,

@@ -8,7 +8,7 @@ interface Enrolled {
   _idleStart?: number;
   _idleNext?: object | null;
   _idlePrev?: object | null;
-  _onTimeout?: () => void;
+  _onTimeout?: (() => void) | null;
 }
 
 const timers = new WeakMap<Enrolled, Timeout>();
@@ -20,6 +20,10 @@ export function isEnrolled(value: unknown): value is Enrolled {
 
 /** `timers.unenroll`. */
 export function unenroll(item: Enrolled): void {
+  if (item instanceof Timeout) {
+    item.close();
+    return;
+  }
   timers.get(item)?.close();
   timers.delete(item);
   item._idleTimeout = -1;
@@ -38,6 +42,10 @@ export function enroll(item: Enrolled, ms: number): void {
 
 /** `timers.active` and `timers._unrefActive`. */
 export function active(item: Enrolled): void {
+  if (item instanceof Timeout) {
+    item.refresh();
+    return;
+  }
   const { _idleTimeout: ms } = item;
   if (ms === undefined || ms < 0) return;
   timers.get(item)?.close();

@@ -13,6 +13,7 @@ import { PerformanceResourceTiming } from './resource-timing.ts';
 /** `node:perf_hooks`. */
 export const perfHooks = {
   performance,
+  Performance: Reflect.get(globalThis, 'Performance') as unknown,
   PerformanceEntry,
   PerformanceMark,
   PerformanceMeasure,

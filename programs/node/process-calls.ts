@@ -210,6 +210,11 @@ export const processCalls = withDetailsOf(process, {
   umask,
 });
 
+/** `ref` and `unref` of the standard streams, which keep no program running. */
+export function itself<T>(this: T): T {
+  return this;
+}
+
 /** `process.stdin`: nobody types anything. */
 export function emptyInput(): Readable {
   const input = new Readable({
@@ -217,5 +222,5 @@ export function emptyInput(): Readable {
       this.push(null);
     },
   });
-  return Object.assign(input, { fd: 0 });
+  return Object.assign(input, { fd: 0, ref: itself, unref: itself });
 }

@@ -11,7 +11,7 @@ import { log } from './console.ts';
 import { likeOwn } from './function-details.ts';
 import type { LogNote } from './console.ts';
 import { processReport } from './process-report.ts';
-import { emptyInput, processCalls } from './process-calls.ts';
+import { emptyInput, itself, processCalls } from './process-calls.ts';
 
 /** What a program is started with. */
 export interface Invocation {
@@ -177,13 +177,14 @@ export function processOf(
     Object.assign(
       new Writable({
         decodeStrings: false,
-        write(chunk: string | Buffer, _encoding, done) {
-          const text = String(chunk);
+        write(chunk: string | Buffer, encoding, done) {
+          const isText = typeof chunk !== 'string' || encoding === 'utf8';
+          const text = String(isText ? chunk : Buffer.from(chunk, encoding));
           if (text !== '' && takes?.(fd, text) !== true) log(level, text.replace(/\n$/, ''));
           done();
         },
       }),
-      { fd, _type: 'pipe', _isStdio: true, destroySoon: endsNever },
+      { fd, _type: 'pipe', _isStdio: true, destroySoon: endsNever, ref: itself, unref: itself },
       { _destroy: stayOpen },
     );
   const simulated: SimulatedProcess = Object.assign(
@@ -218,7 +219,7 @@ export function processOf(
       nextTick: (callback: () => void, ...given: unknown[]) => process.nextTick(callback, ...given),
       uptime,
       hrtime: Object.assign(hrtime, { bigint: () => BigInt(kernel.read()) * 1000n }),
-      memoryUsage: Object.assign(() => MEMORY, { rss: () => MEMORY.rss }),
+      memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
       cpuUsage,
       exit(code?: number): never {
         exitCodeIn(code);

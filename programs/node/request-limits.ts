@@ -11,12 +11,20 @@ interface Limits {
   readonly headersTimeout: number;
   /** The same to the end of the body. */
   readonly requestTimeout: number;
+  /** Node looks no more once it has stopped. */
+  readonly listening: boolean;
 }
+
+type Part = Exclude<keyof Limits, 'listening'>;
 
 /** A connection, as Node's http sees it. */
 export type ServedSocket = Socket & {
   /** Absent once the connection is used for something else than HTTP. */
-  readonly parser?: { readonly incoming: IncomingMessage | null } | null;
+  readonly parser?: {
+    readonly incoming: IncomingMessage | null;
+    /** 0 between two requests. */
+    duration?(): number;
+  } | null;
 };
 
 /** How often Node looks for requests that take too long. */
@@ -42,27 +50,32 @@ export class RequestLimits {
   watch(socket: ServedSocket): void {
     if (this.interval <= 0) return;
     const { kernel } = program();
-    let part: keyof Limits | null = 'headersTimeout';
+    let part: Part | null = 'headersTimeout';
     let last: IncomingMessage | null = null;
     let startedAt = kernel.now;
     let timer: Timer | null = null;
-    const wait = (next: keyof Limits | null): void => {
+    const wait = (next: Part | null): void => {
       part = next;
       if (timer !== null) timer.callback = null;
       timer = null;
       const { headersTimeout, requestTimeout } = this.limits;
       const limit = next === 'headersTimeout' && headersTimeout > 0 ? headersTimeout : requestTimeout;
       if (next === null || limit <= 0) return;
-      timer = kernel.after(this.nextLook(startedAt + limit * 1000) - kernel.now, () => timedOut(socket));
+      timer = kernel.after(this.nextLook(startedAt + limit * 1000) - kernel.now, () => {
+        if (this.limits.listening) timedOut(socket);
+      });
     };
     wait(part);
     socket.hasRead = () => {
       const incoming = socket.parser?.incoming ?? null;
       if (part === null) startedAt = kernel.now;
       if (!socket.parser) wait(null);
-      else if (incoming !== null && (incoming !== last || part === 'requestTimeout'))
-        wait(incoming.complete ? null : 'requestTimeout');
-      else if (part === null) wait('headersTimeout');
+      else if (incoming !== null && (incoming !== last || part === 'requestTimeout')) {
+        // The beginning of the next request may have come with the end of this one.
+        const isFollowed = incoming.complete && (socket.parser.duration?.() ?? 0) > 0;
+        if (isFollowed) startedAt = kernel.now;
+        wait(isFollowed ? 'headersTimeout' : incoming.complete ? null : 'requestTimeout');
+      } else if (part === null) wait('headersTimeout');
       last = incoming;
     };
     whenClosed(socket, () => wait(null));

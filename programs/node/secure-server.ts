@@ -136,7 +136,7 @@ const real = (name: string): Method => Reflect.get(tls.Server.prototype, name) a
 
 function setSecureContext(this: Noted, options: SecureContextOptions): void {
   // With `ca`, Node loads no authorities of the machine.
-  const given = typeof options === 'object' ? { ...options, ca: [] } : options;
+  const given = typeof options === 'object' && Boolean(options) ? { ...options, ca: [] } : options;
   Reflect.apply(real('setSecureContext'), this, [given]);
   const { context } = this._sharedCreds;
   this.ca = options.ca || undefined;

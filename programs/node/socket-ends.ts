@@ -18,13 +18,25 @@ export interface Ends {
 /** Where a socket is that has no connection. */
 export const NOWHERE: End = {};
 
-/** The addresses of a connection, as its end on this machine sees them. */
-export function endsOf(kernel: Kernel, { side, peer, port, sender }: Connection): Ends {
+/** An address with its port. */
+export const endAt = (address: string, port: number): End => ({
+  address,
+  family: address.includes(':') ? 'IPv6' : 'IPv4',
+  port,
+});
+
+/**
+ * The addresses of a connection, as its end on this machine sees them. `server`: the address that the client has asked for, or at which
+ * the server listens. Machines reach each other by IPv4, whose addresses a socket of IPv6 shows in its own form.
+ */
+export function endsOf(kernel: Kernel, { side, peer, port, sender }: Connection, server = '0.0.0.0'): Ends {
   if (typeof port === 'string') return { own: NOWHERE, peer: NOWHERE };
-  const [ownPort, peerPort] = side === 'client' ? [sender, port] : [port, sender];
-  const ownAddress = kernel.host.has(peer) ? '127.0.0.1' : `10.0.0.${kernel.self + 1}`;
-  return {
-    own: { address: ownAddress, family: 'IPv4', port: ownPort },
-    peer: { address: addressOf(kernel, peer), family: 'IPv4', port: peerPort },
-  };
+  const isClient = side === 'client';
+  const isLocal = kernel.host.has(peer);
+  let own = isLocal ? '127.0.0.1' : `10.0.0.${kernel.self + 1}`;
+  let other = addressOf(kernel, peer);
+  if (isLocal && (server === '::1' || (isClient && server === '::'))) [own, other] = ['::1', '::1'];
+  else if (server.includes(':')) [own, other] = [`::ffff:${own}`, `::ffff:${other}`];
+  else if (isLocal && server.startsWith('127.')) [own, other] = isClient ? [own, server] : [server, other];
+  return { own: endAt(own, isClient ? sender : port), peer: endAt(other, isClient ? port : sender) };
 }

@@ -10,6 +10,16 @@ export const brokenPipe = (): Error => writeFailure('EPIPE', -32);
 /** There is no connection to write to. */
 export const notOpen = (): Error => coded(new Error('Socket is closed'), 'ERR_SOCKET_CLOSED');
 
+/** It has a connection, or waits for one. */
+export function connectedTwice(isConnecting: boolean): Error {
+  const [code, errno] = isConnecting ? ['EALREADY', -114] : ['EISCONN', -106];
+  return Object.assign(new Error(`connect ${code}`), { errno, code, syscall: 'connect' });
+}
+
+/** Only plain connections of TCP can be reset. */
+export const notResettable = (): Error =>
+  coded(new TypeError('This handle type cannot be sent'), 'ERR_INVALID_HANDLE_TYPE');
+
 /** It was closed while it waited for one. */
 export const closedEarly = (): Error =>
   coded(

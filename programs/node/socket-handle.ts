@@ -1,24 +1,80 @@
+import type { Socket } from './socket.ts';
+
 /** What the system calls a socket, for those who look whether it is open. */
 const DESCRIPTOR = 20;
 
-/** What is below a socket in Node. Some packages and tests look for it, or close it. */
+/** What is below a socket in Node. Some packages look at it, replace its methods, or close it. */
 export class Handle {
   readonly fd = DESCRIPTOR;
+  readonly #socket: Socket;
   readonly #closed: () => void;
 
-  constructor(closed: () => void) {
+  constructor(socket: Socket, closed: () => void) {
+    this.#socket = socket;
     this.#closed = closed;
   }
 
-  close(): void {
+  get owner(): Socket {
+    return this.#socket;
+  }
+
+  get reading(): boolean {
+    return this.#socket.isReading;
+  }
+
+  /** Node's http sets it when it starts and stops reading, which the stream does here. */
+  set reading(_isReading: boolean) {}
+
+  get bytesRead(): number {
+    return this.#socket.bytesRead;
+  }
+
+  get bytesWritten(): number {
+    return this.#socket._bytesDispatched;
+  }
+
+  get writeQueueSize(): number {
+    return this.#socket.queued;
+  }
+
+  close(done?: () => void): void {
     this.#closed();
+    if (done !== undefined) process.nextTick(done);
   }
 
   getAsyncId(): number {
     return 1;
   }
 
+  getsockname(address: object): number {
+    Object.assign(address, this.#socket.ends?.own);
+    return 0;
+  }
+
+  getpeername(address: object): number {
+    Object.assign(address, this.#socket.ends?.peer);
+    return 0;
+  }
+
+  hasRef(): boolean {
+    return this.#socket.isReferenced;
+  }
+
+  ref(): void {
+    this.#socket.ref();
+  }
+
+  unref(): void {
+    this.#socket.unref();
+  }
+
   readStart(): void {}
 
   readStop(): void {}
+
+  /** Nothing is held back in any case. */
+  setNoDelay(_isWanted: boolean): void {}
+
+  /** The system sends no probes. */
+  setKeepAlive(_isWanted: boolean, _seconds: number): void {}
 }

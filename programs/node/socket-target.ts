@@ -2,7 +2,6 @@ import type { EventEmitter } from 'node:events';
 import { ADDRCONFIG, ALL, V4MAPPED } from 'node:dns';
 import { getDefaultAutoSelectFamily, isIP } from 'node:net';
 import type { LookupFunction } from 'node:net';
-import type { NodeIndex } from '../../sim/index.ts';
 import { addressOf, nodeOf } from '../addresses.ts';
 import { program } from '../current.ts';
 import type { RunningProgram } from '../running-program.ts';
@@ -18,6 +17,8 @@ import {
   invalidValue,
   received,
 } from './argument-errors.ts';
+import { lookup as usualLookup } from './dns.ts';
+import { asReplaced } from './replaced-functions.ts';
 
 const MOST_PORTS = 65_536;
 const OWN_ADDRESS = /^(?:127\.|0\.0\.0\.0$|::1?$|localhost$)/;
@@ -87,49 +88,55 @@ function expectLookup({ host, lookup, family, hints }: Target): void {
   if (hints && (hints & ~(ADDRCONFIG | ALL | V4MAPPED)) !== 0) throw invalidValue('hints', hints);
 }
 
+/** Told why there is no address, or those to try. */
+type Found = (failure: Error | null, addresses: readonly string[]) => void;
+
 /**
- * Finds the node that a socket is to connect to, and has the socket emit what was looked up. It is told at the end of the step, or when
- * the program's own `lookup` has answered.
+ * Finds the addresses that a socket is to connect to, and has the socket emit what was looked up. It is told at the end of the step, or
+ * when the program's own `lookup` has answered.
  */
-export function findTarget(
-  socket: EventEmitter,
-  target: Target,
-  found: (failure: Error | null, peer: NodeIndex) => void,
-): void {
-  const { kernel } = program();
-  const { lookup } = target;
+export function findTarget(socket: EventEmitter, target: Target, found: Found): void {
+  const own = program();
   const host = target.host || 'localhost';
   const port = Number(target.port);
   const taken = takenAddress(target);
-  if (taken !== null) {
-    process.nextTick(found, taken);
+  if (taken !== null || isIP(host) !== 0) {
+    process.nextTick(found, taken, [host]);
     return;
   }
-  if (lookup !== undefined && lookup !== null && isIP(host) === 0) {
+  const lookup = target.lookup ?? asReplaced<LookupFunction>('dns', 'lookup', usualLookup);
+  if (lookup !== usualLookup) {
     lookUp(socket, { ...target, host, port, lookup }, found);
     return;
   }
-  const peer = nodeOf(kernel, host);
+  const peer = nodeOf(own.kernel, host);
   process.nextTick(() => {
     const failure = peer === null ? hostNotFound(host, port) : null;
-    const address = peer === null ? undefined : addressOf(kernel, peer);
-    if (isIP(host) === 0) socket.emit('lookup', failure, address, peer === null ? undefined : 4, host);
-    found(failure, peer ?? kernel.self);
+    const address = peer === null ? undefined : addressOf(own.kernel, peer);
+    socket.emit('lookup', failure, address, peer === null ? undefined : 4, host);
+    found(failure, address === undefined ? [] : [address]);
   });
 }
 
-/** What programs have set with `net.setDefaultAutoSelectFamily`. */
-export const familySettings = new WeakMap<RunningProgram, () => boolean>();
+/** What a program can set for all its sockets. */
+interface FamilySettings {
+  readonly selectsFamily: () => boolean;
+  readonly attemptTimeout: () => number;
+}
 
-const selectsFamily = (): boolean => (familySettings.get(program()) ?? getDefaultAutoSelectFamily)();
+/** What programs have set with `net.setDefaultAutoSelectFamily`, and for the time of an attempt. */
+export const familySettings = new WeakMap<RunningProgram, FamilySettings>();
 
-/** Has the program find the address. Of several, the first is taken: each node has one. */
+const selectsFamily = (): boolean =>
+  (familySettings.get(program())?.selectsFamily ?? getDefaultAutoSelectFamily)();
+
+/** Has the program find the addresses. */
 function lookUp(
   socket: EventEmitter,
   target: Target & { readonly host: string; readonly port: number; readonly lookup: LookupFunction },
-  found: (failure: Error | null, peer: NodeIndex) => void,
+  found: Found,
 ): void {
-  const { host, port, lookup, family, hints } = target;
+  const { host, port, lookup, family, hints = 0 } = target;
   const isEither = family !== 4 && family !== 6;
   const { localAddress, autoSelectFamily } = target;
   const triesAll = isEither && !localAddress && (autoSelectFamily ?? selectsFamily());
@@ -138,21 +145,26 @@ function lookUp(
     hints: isEither && !hints ? ADDRCONFIG : hints,
     ...(triesAll && { all: true }),
   };
-  lookup(host, wanted, (error, addresses, given) => {
-    const [first] = Array.isArray(addresses) ? addresses : [{ address: addresses, family: given }];
-    const address = first?.address;
-    socket.emit('lookup', error, address, first?.family, host);
-    const failure =
-      error ??
-      (isIP(address ?? '') === 0 ? invalidAddress(host, address) : null) ??
-      (first?.family !== undefined && ![4, 6].includes(Number(first.family))
-        ? invalidFamily(first.family, host, port)
-        : null);
-    const { kernel } = program();
-    const peer = failure === null ? nodeOf(kernel, address ?? '') : null;
-    if (peer !== null) found(null, peer);
-    else process.nextTick(found, failure ?? hostNotFound(address ?? host, port));
+  lookup(host, wanted, (error, answer, given) => {
+    const all = triesAll && Array.isArray(answer) ? answer : [{ address: answer as string, family: given }];
+    for (const each of all) socket.emit('lookup', error, each.address, each.family, host);
+    const valid = all.filter((each) => isAddress(each.address) && [4, 6].includes(each.family ?? 0));
+    const [first] = all;
+    if (error) process.nextTick(found, error, []);
+    else if (valid.length > 0) found(null, inTurns(valid.map(({ address }) => address)));
+    else if (isAddress(first?.address)) process.nextTick(found, invalidFamily(first.family, host, port), []);
+    else process.nextTick(found, invalidAddress(first?.address), []);
   });
+}
+
+const isAddress = (value: unknown): value is string => typeof value === 'string' && isIP(value) !== 0;
+
+/** Each address once, those of the two families in turns. */
+function inTurns(addresses: readonly string[]): readonly string[] {
+  const all = [...new Set(addresses)];
+  const first = all.filter((each) => isIP(each) === isIP(all[0] ?? ''));
+  const others = all.filter((each) => !first.includes(each));
+  return all.flatMap((_each, at) => [first[at] ?? [], others[at] ?? []].flat());
 }
 
 /** Whether a host is the machine of the program itself. */
@@ -183,7 +195,7 @@ function invalidFamily(family: unknown, host: string, port: number): Error {
 }
 
 /** The program has found what is no address. */
-function invalidAddress(host: string, address: unknown): Error {
+function invalidAddress(address: unknown): Error {
   const error = new TypeError(`Invalid IP address: ${String(address)}`);
-  return Object.assign(error, { code: 'ERR_INVALID_IP_ADDRESS', host, port: undefined });
+  return coded(error, 'ERR_INVALID_IP_ADDRESS');
 }

@@ -1,8 +1,8 @@
-import { Duplex, addAbortSignal } from 'node:stream';
-import type { DuplexOptions } from 'node:stream';
+import { addAbortSignal } from 'node:stream';
 import type { NodeIndex } from '../../sim/index.ts';
 import { program } from '../current.ts';
 import type { Connection, FailureCode, Transport, User } from '../tcp/connection.ts';
+import type { Reader } from '../tcp/receiving.ts';
 import type { RunningProgram } from '../running-program.ts';
 import { systemFailure } from '../tcp/failures.ts';
 import { LOOP_TURN_MICROS, inContextOf } from './timers.ts';
@@ -11,22 +11,29 @@ import { IdleTimeout } from './idle-timeout.ts';
 import { expectString } from './argument-errors.ts';
 import { inOwnContext } from './own-context.ts';
 import { OwnBuffer } from './own-buffer.ts';
-import { NOWHERE, endsOf } from './socket-ends.ts';
+import { Attempts } from './socket-attempts.ts';
+import { SocketDetails } from './socket-details.ts';
+import { NOWHERE, endAt, endsOf } from './socket-ends.ts';
 import { Handle } from './socket-handle.ts';
-import { brokenPipe, closedEarly, notOpen, writeFailure } from './socket-errors.ts';
-import type { End, Ends } from './socket-ends.ts';
-import { socketOptions } from './socket-options.ts';
+import {
+  brokenPipe,
+  closedEarly,
+  connectedTwice,
+  notOpen,
+  notResettable,
+  writeFailure,
+} from './socket-errors.ts';
+import { connectArguments, socketOptions } from './socket-options.ts';
 import type { SocketOptions } from './socket-options.ts';
-import { expectTarget, findTarget } from './socket-target.ts';
+import { expectTarget } from './socket-target.ts';
 import type { Target } from './socket-target.ts';
-import { pathIn, portAt, unreachedPath } from './unix-socket.ts';
+import { pathIn } from './unix-socket.ts';
 import { bytesOf } from './written-bytes.ts';
 
 type Done = (error?: Error | null) => void;
 
 /** `net.Socket`, on the simulated network. */
-export class Socket extends Duplex implements User {
-  connecting = false;
+export class Socket extends SocketDetails implements User {
   bytesRead = 0;
   /** The event in which data has come last. */
   #readIn = 0;
@@ -34,23 +41,13 @@ export class Socket extends Duplex implements User {
   #sentBytes = 0;
   #waitingBytes = 0;
   declare timeout?: number;
-  _handle: Handle | null = null;
-  // Node notes these, where packages look.
-  _host: string | null = null;
-  _hadError = false;
-  _parent: object | null = null;
-  _server: object | null = null;
-  declare server: object | null | undefined;
   readonly #whenClosed: (() => void)[] = [];
   /** In the place of the stream, if the program has said so. */
   readonly #ownBuffer: OwnBuffer | null;
-  /** Paused before anything was read: nobody hears of what comes. */
+  /** Paused before anything was read, or full: nobody hears of what comes. */
   #isHeld = false;
   /** Whether the stream has ever asked for data. */
   #isAsked = false;
-  #ends: Ends | null = null;
-  /** That of the other end, if the program has asked for it by then. */
-  #knownPeer: End | undefined;
   readonly #program: RunningProgram;
   #connection: Transport | null = null;
   /** Written while the other end has no room. */
@@ -61,6 +58,12 @@ export class Socket extends Duplex implements User {
   /** The other end has said all, and wants to hear nothing either. */
   #isBroken = false;
   #hasRead: (() => void) | null = null;
+  /** Who reads in the place of the stream. */
+  #reader: Reader | null = null;
+  #attempts: Attempts | null = null;
+  #hasPath = false;
+  /** So many bytes of what waits for room had not arrived when that was last looked at. */
+  #lastQueued = 0;
 
   constructor(given?: SocketOptions | number | null) {
     const { signal, onread, ...others } = socketOptions(given);
@@ -93,13 +96,32 @@ export class Socket extends Duplex implements User {
     this.#hasRead = action;
   }
 
-  /** The addresses of both ends, while there is a connection. */
-  get ends(): Ends | null {
-    return this.#ends;
+  get _bytesDispatched(): number {
+    return this.#sentBytes;
   }
 
-  set ends(ends: Ends | null) {
-    this.#ends = ends;
+  /** So many bytes wait for room at the other end. */
+  get queued(): number {
+    return this.#waiting === null ? 0 : (this.#connection?.queued ?? 0);
+  }
+
+  get isReading(): boolean {
+    return !this.#isHeld;
+  }
+
+  /** Whether the program wants to go on for it. */
+  get isReferenced(): boolean {
+    return this.#referenced;
+  }
+
+  /** From now on, what comes goes to this reader, and the stream hears of nothing: it is encrypted. Returns what has come before. */
+  divertTo(reader: Reader): Buffer {
+    const parts: Buffer[] = [];
+    while (this.readableLength > 0) parts.push(Buffer.from(this.read() as Buffer | string));
+    this.#reader = reader;
+    if (this.#hasSeenEnd) process.nextTick(() => reader.ended());
+    else process.nextTick(() => this._read());
+    return Buffer.concat(parts);
   }
 
   /** What data goes over. */
@@ -136,49 +158,16 @@ export class Socket extends Duplex implements User {
   static accepted(
     connection: Connection,
     server: object,
-    options: DuplexOptions & { readonly pauseOnConnect?: boolean },
+    options: SocketOptions & { readonly pauseOnConnect?: boolean; readonly host?: string | undefined },
     inContext: (action: () => void) => void,
   ): Socket {
-    const { pauseOnConnect = false, ...others } = options;
+    const { pauseOnConnect = false, host, ...others } = options;
     const socket = new Socket(others);
     socket.server = server;
     socket._server = server;
     if (pauseOnConnect) socket.pause();
-    socket.attach(connection, inContext);
+    socket.attach(connection, host, inContext);
     return socket;
-  }
-
-  private get peer(): End {
-    if (!this.connecting) this.#knownPeer ??= this.#ends?.peer;
-    return this.#knownPeer ?? NOWHERE;
-  }
-
-  get remoteAddress(): string | undefined {
-    return this.peer.address;
-  }
-
-  get remoteFamily(): string | undefined {
-    return this.peer.family;
-  }
-
-  get remotePort(): number | undefined {
-    return this.peer.port;
-  }
-
-  get localAddress(): string | undefined {
-    return this.#ends?.own.address;
-  }
-
-  get localFamily(): string | undefined {
-    return this.#ends?.own.family;
-  }
-
-  get localPort(): number | undefined {
-    return this.#ends?.own.port;
-  }
-
-  address(): End {
-    return this.#ends?.own ?? {};
   }
 
   get bufferSize(): number | undefined {
@@ -196,38 +185,24 @@ export class Socket extends Duplex implements User {
   }
 
   connect(...given: unknown[]): this {
-    const [first, second] = given;
-    const path = pathIn(first);
-    const { path: named } = Object(first) as { readonly path?: unknown };
-    if (Boolean(named)) expectString('options.path', named);
-    const target: Target =
-      typeof first === 'object' && first !== null
-        ? first
-        : { port: first as number, host: typeof second === 'string' ? second : 'localhost' };
+    const [target, listener] = connectArguments(given);
+    if (Boolean(target.path)) expectString('options.path', target.path);
+    const path = pathIn(target);
     if (path === null) expectTarget(target);
-    const listener = given.find((value) => typeof value === 'function');
     if (this.destroyed) this.reopen();
-    if (listener !== undefined) this.once('connect', listener as () => void);
-    this.connecting = true;
-    const { kernel } = program();
-    this._handle = this.newHandle();
-    tellChannel('net.client.socket', { socket: this });
-    if (path !== null) {
-      const failure = unreachedPath(path);
-      if (failure === null) this.reach(kernel.self, portAt(path), target);
-      else process.nextTick(() => this.attemptFailed(failure, [path, undefined, undefined]));
+    if (listener !== null) this.once('connect', listener);
+    if (this.#connection !== null || this.connecting) {
+      const failure = connectedTwice(this.connecting);
+      process.nextTick(() => this.destroy(failure));
       return this;
     }
-    findTarget(this, target, (failure, peer) => {
-      if (failure !== null) this.destroy(failure);
-      else if (this.connecting) this.reach(peer, Number(target.port), target);
-    });
+    this.connecting = true;
+    this.#hasPath = path !== null;
+    this._handle = this.newHandle();
+    tellChannel('net.client.socket', { socket: this });
+    this.#attempts = new Attempts(this, target);
+    this.#attempts.begin(path);
     return this;
-  }
-
-  private attemptFailed(error: Error, attempt: readonly unknown[]): void {
-    this.emit('connectionAttemptFailed', ...attempt, error);
-    this.destroy(error);
   }
 
   /** A socket that is closed can be connected again. */
@@ -243,24 +218,30 @@ export class Socket extends Duplex implements User {
   }
 
   protected newHandle(): Handle {
-    return new Handle(() => {
+    return new Handle(this, () => {
       this.#connection?.close();
       this.#connection = null;
     });
   }
 
-  private reach(peer: NodeIndex, port: number | string, { localPort }: Target): void {
+  /** Gives up the attempt that goes on, if any, and begins one. */
+  open(peer: NodeIndex, port: number | string, target: Target, address?: string): void {
     const { kernel } = program();
+    const { localAddress = '', localPort } = target;
     inContextOf(typeof port === 'string' ? 'PIPECONNECTWRAP' : 'TCPCONNECTWRAP');
+    this.#connection?.close();
     const connection = kernel.ports.connect(peer, port, localPort ?? undefined);
     this.#connection = connection;
-    this.#ends = endsOf(kernel, connection);
+    const ends = endsOf(kernel, connection, address);
+    const isBound = kernel.host.has(peer) && /^127\./.test(localAddress);
+    this.ends = isBound ? { ...ends, own: endAt(localAddress, connection.sender) } : ends;
     connection.use(inOwnContext(this, 'TCPWRAP'));
-    if (typeof port === 'number') this.emit('connectionAttempt', this.#ends.peer.address, port, 4);
   }
 
   connected(): void {
     this.connecting = false;
+    this.#attempts?.stop();
+    this.tune();
     this._unrefTimer();
     this.begin();
     this.emit('connect');
@@ -271,7 +252,8 @@ export class Socket extends Duplex implements User {
     this.bytesRead += data.length;
     this.#readIn = program().kernel.event;
     this._unrefTimer();
-    const hasRoom = this.#ownBuffer === null ? this.push(data) : this.#ownBuffer.take(data);
+    const hasRoom = this.#reader?.received(data) ?? this.#ownBuffer?.take(data) ?? this.push(data);
+    if (!hasRoom) this.#isHeld = true;
     this.#hasRead?.();
     return hasRoom;
   }
@@ -302,7 +284,8 @@ export class Socket extends Duplex implements User {
       // A socket that is not read would never notice.
       this.read(0);
     };
-    if (this.#ownBuffer === null) end();
+    if (this.#reader !== null) this.#reader.ended();
+    else if (this.#ownBuffer === null) end();
     else this.#ownBuffer.end(end);
   }
 
@@ -324,6 +307,7 @@ export class Socket extends Duplex implements User {
   #written(error: Error | null): void {
     const waiting = this.#waiting;
     this.#waiting = null;
+    if (waiting !== null) this._unrefTimer();
     waiting?.(error);
   }
 
@@ -335,9 +319,9 @@ export class Socket extends Duplex implements User {
       this.#written(brokenPipe());
       return;
     }
-    const { address, port } = this.#ends?.peer ?? NOWHERE;
+    const { address, port } = this.ends?.peer ?? NOWHERE;
     const error = systemFailure(code, this.connecting, address, port);
-    if (this.connecting) this.attemptFailed(error, [address, port, 4]);
+    if (this.connecting) this.#attempts?.failed(error);
     else this.destroy(error);
   }
 
@@ -352,14 +336,6 @@ export class Socket extends Duplex implements User {
   dispose(): void {
     const parser = Reflect.get(this, 'parser') as { close?(): void } | null | undefined;
     parser?.close?.();
-  }
-
-  setNoDelay(): this {
-    return this;
-  }
-
-  setKeepAlive(): this {
-    return this;
   }
 
   ref(): this {
@@ -385,7 +361,12 @@ export class Socket extends Duplex implements User {
   }
 
   resetAndDestroy(): this {
-    if (this.connecting) this.once('connect', () => this.resetAndDestroy());
+    if (this._handle !== null && (this.#hasPath || 'encrypted' in this)) throw notResettable();
+    return this._reset();
+  }
+
+  _reset(): this {
+    if (this.connecting) this.once('connect', () => this._reset());
     else if (this._handle === null) this.destroy(notOpen());
     else {
       this.#connection?.reset();
@@ -413,7 +394,7 @@ export class Socket extends Duplex implements User {
       });
       return;
     }
-    if (this.#connection === null) {
+    if (this.#connection === null || this._handle === null) {
       const failure = this.#isBroken ? brokenPipe() : writeFailure('EBADF', -9);
       done(this._handle === null ? notOpen() : failure);
       return;
@@ -421,8 +402,12 @@ export class Socket extends Duplex implements User {
     const data = bytesOf(chunk, encoding);
     this.#sentBytes += data.length;
     this._unrefTimer();
-    if (this.#connection.write(data)) done();
-    else this.#waiting = done;
+    if (this.#connection.write(data)) {
+      done();
+      return;
+    }
+    this.#waiting = done;
+    this.#lastQueued = this.queued;
   }
 
   /** What was written in one go travels together, as from a real machine. */
@@ -453,23 +438,37 @@ export class Socket extends Duplex implements User {
     this.#program.sockets.delete(this);
     this.connecting = false;
     this.#idle.stop();
+    this.#attempts?.stop();
     this.#connection?.close();
     this.#connection = null;
     this._handle = null;
-    this.#ends = null;
+    this.ends = null;
     done(error);
     for (const each of this.#whenClosed.splice(0)) each();
     if (wasOpened) afterTurn(() => this.emit('close', error !== null));
     else process.nextTick(() => this.emit('close'));
   }
 
-  private attach(connection: Connection, inContext: (action: () => void) => void): void {
+  private attach(
+    connection: Connection,
+    host: string | undefined,
+    inContext: (action: () => void) => void,
+  ): void {
     this.#connection = connection;
     this._handle = this.newHandle();
-    this.#ends = endsOf(program().kernel, connection);
+    this.#hasPath = typeof connection.port === 'string';
+    this.ends = endsOf(program().kernel, connection, host);
     connection.use(inOwnContext(this, 'TCPWRAP', inContext));
     this.begin();
-    tellChannel('net.server.socket', { socket: this });
+  }
+
+  /** A write that takes long is no reason, as long as it gets on. */
+  _onTimeout(): void {
+    const { queued } = this;
+    if (queued > 0 && queued !== this.#lastQueued) {
+      this.#lastQueued = queued;
+      this._unrefTimer();
+    } else this.emit('timeout');
   }
 
   /** Something has happened. */

@@ -55,23 +55,30 @@ export class Timeout {
   }
 
   refresh(): this {
+    return this.begin(0);
+  }
+
+  /** `passed`: how long ago its wait began. */
+  private begin(passed: Micros): this {
     this.stop();
     if (this._idleTimeout < 0) return this;
     this._destroyed = false;
-    this.#timer = program().kernel.after(this.wait(), () => this.fire(), this);
+    this.#timer = program().kernel.after(this.wait() - passed, () => this.fire(), this);
     return this;
   }
 
   private fire(): void {
     this.#timer = null;
+    const { kernel } = program();
+    const start = kernel.now;
     setCalled(this);
     try {
-      this._onTimeout?.(...(this._timerArgs ?? NO_VALUES));
+      if (this._onTimeout) Reflect.apply(this._onTimeout, this, this._timerArgs ?? NO_VALUES);
     } finally {
       setCalled(null);
       if (this._repeat && this._idleTimeout !== -1) {
         this._idleTimeout = this._repeat;
-        this.refresh();
+        this.begin(kernel.now - start);
       } else if (this.#timer === null) this._destroyed = true;
     }
   }
@@ -183,7 +190,7 @@ export class Immediate {
   private call(): void {
     const { _onImmediate: callback, _argv: values } = this;
     try {
-      callback?.call(this, ...(values ?? NO_VALUES));
+      if (callback) Reflect.apply(callback, this, values ?? NO_VALUES);
     } finally {
       this._onImmediate = null;
     }
@@ -210,7 +217,7 @@ export class Immediate {
   }
 
   hasRef(): boolean {
-    return this[REFED];
+    return this[REFED] && !this._destroyed;
   }
 
   [Symbol.dispose](): void {
@@ -374,6 +381,11 @@ async function* intervals<V>(delay?: number, value?: V, options: unknown = {}): 
   }
 }
 
+function expectScheduler(self: unknown): void {
+  if (!(self instanceof Scheduler))
+    throw coded(new TypeError('Value of "this" must be of type Scheduler'), 'ERR_INVALID_THIS');
+}
+
 /** `timers.promises.scheduler`. */
 class Scheduler {
   constructor() {
@@ -381,10 +393,12 @@ class Scheduler {
   }
 
   wait(delay: number, options?: WaitOptions): Promise<void> {
+    expectScheduler(this);
     return promises.setTimeout(delay, undefined, options);
   }
 
   yield(): Promise<void> {
+    expectScheduler(this);
     return promises.setImmediate(undefined);
   }
 }

@@ -104,6 +104,30 @@ export function statusFinder(socket: Socket, server: EventEmitter | undefined): 
   };
 }
 
+/** Asks those who listen to the server to keep sessions, and to find them again. Null: nobody does. */
+export function sessionStore(socket: Socket, server: EventEmitter | undefined): ServerOptions['sessions'] {
+  if (
+    server === undefined ||
+    server.listenerCount('newSession') + server.listenerCount('resumeSession') === 0
+  )
+    return null;
+  return {
+    keep(id, session, kept) {
+      let isKept = false;
+      const done = (): void => {
+        if (isKept) return;
+        isKept = true;
+        if (!socket.destroyed) kept();
+      };
+      if (!server.emit('newSession', id, session, done)) done();
+    },
+    find(id, found) {
+      const take = (value: unknown): void => found(Buffer.isBuffer(value) ? value : null);
+      if (!server.emit('resumeSession', id, onceFor(socket, take))) found(null);
+    },
+  };
+}
+
 function withIssuer({ certificates, authorities }: SecureContext): readonly (X509Certificate | undefined)[] {
   const [own, ...others] = certificates;
   return [own, [...others, ...(authorities ?? [])].find((each) => own?.checkIssued(each))];

@@ -3,7 +3,7 @@ import type { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 import type { PeerCertificate } from 'node:tls';
 import type { Agreement, SecureEnd } from '../tls/agreement.ts';
-import { certificateOf } from '../tls/certificate-chain.ts';
+import { certificateOf, withIssuers } from '../tls/certificate-chain.ts';
 import { Channel } from '../tls/channel.ts';
 import { describedCipher } from '../tls/ciphers.ts';
 import { ClientHandshake } from '../tls/client-handshake.ts';
@@ -22,11 +22,18 @@ import {
   expectInteger,
   expectObject,
   expectString,
-  invalidType,
 } from './argument-errors.ts';
 import { Socket } from './socket.ts';
+import type { Handle } from './socket-handle.ts';
 import type { ConnectOptions } from './socket-options.ts';
-import { clientKeys, contextFinder, protocolChooser, serverKeys, statusFinder } from './tls-callbacks.ts';
+import {
+  clientKeys,
+  contextFinder,
+  protocolChooser,
+  serverKeys,
+  sessionStore,
+  statusFinder,
+} from './tls-callbacks.ts';
 import type { TlsCallbacks } from './tls-callbacks.ts';
 
 /** What a socket is made with, as `tls.connect` and servers take it. */
@@ -115,6 +122,7 @@ export class TLSSocket extends Socket implements SecureEnd {
       ...(!stream && { onread }),
     });
     this._tlsOptions = options;
+    this._handle = this.newHandle();
     this.#context = context;
     this.server = options.server;
     this._requestCert = isServer !== true || Boolean(options.requestCert);
@@ -139,6 +147,13 @@ export class TLSSocket extends Socket implements SecureEnd {
     return Reflect.get(this, name) as () => void;
   }
 
+  protected override newHandle(): Handle {
+    return Object.assign(super.newHandle(), {
+      verifyError: () => this.problem,
+      getServername: () => this.#agreement?.servername ?? this.#askedName ?? false,
+    });
+  }
+
   /** What is below, which packages look at. */
   get ssl(): object | null {
     return this._handle;
@@ -151,6 +166,7 @@ export class TLSSocket extends Socket implements SecureEnd {
     for (const event of OF_BOTH) socket.on(event, (...values: unknown[]) => this.emit(event, ...values));
     socket.connect(...given.filter((value) => typeof value !== 'function'));
     this.connecting = true;
+    this._host = socket._host;
     this.over(socket);
     socket.once('connect', () => {
       this.ends = socket.ends;
@@ -206,7 +222,7 @@ export class TLSSocket extends Socket implements SecureEnd {
   secured(agreement: Agreement): void {
     const { _tlsOptions: options } = this;
     this.#agreement = agreement;
-    if (!agreement.isContinued) this.#session = null;
+    if (!agreement.isContinued) this.#session = this.#ticket ?? null;
     if (this.listenerCount('keylog') > 0)
       for (const line of keyLines(agreement.text, agreement.version)) this.emit('keylog', line);
     if (options.requestOCSP === true) this.emit('OCSPResponse', agreement.status);
@@ -322,7 +338,8 @@ export class TLSSocket extends Socket implements SecureEnd {
     if (this._handle === null) return null;
     const [own, ...issuers] = this.#agreement?.certificates ?? [];
     if (own === undefined) return {};
-    return isDetailed ? certificateOf(own, issuers) : own.toLegacyObject();
+    if (!isDetailed) return own.toLegacyObject();
+    return certificateOf(own, withIssuers([own, ...issuers], this.#context.trusted).slice(1));
   }
 
   getPeerX509Certificate(): X509Certificate | undefined {
@@ -399,7 +416,7 @@ export class TLSSocket extends Socket implements SecureEnd {
   }
 
   setMaxSendFragment(size: unknown): boolean {
-    if (typeof size !== 'number') throw invalidType('size', 'of type number', size);
+    expectInteger('size', size, -(2 ** 31), 2 ** 31 - 1);
     return size >= LEAST_FRAGMENT && size <= MOST_FRAGMENT;
   }
 
@@ -435,10 +452,13 @@ export class TLSSocket extends Socket implements SecureEnd {
     this.#stream = stream;
     if (stream instanceof Socket) {
       this.ends = stream.ends;
-      this._handle = this.newHandle();
+      this._parent = stream;
     }
-    // Some packages look for the class of what is below. Node's http starts and stops reading here.
-    else Object.assign(this, { _handle: { _parentWrap: stream, readStart() {}, readStop() {} } });
+    // Some packages look for the class of what is below.
+    Object.assign(this._handle ?? {}, {
+      _parentWrap: stream,
+      _parent: Reflect.get(stream, '_handle') as unknown,
+    });
     this.#channel = new Channel(stream, (error) => {
       if (error !== undefined && !(stream instanceof Socket)) this._emitTLSError(error);
       else this.destroy(error);
@@ -458,6 +478,7 @@ export class TLSSocket extends Socket implements SecureEnd {
       findContext: contextFinder(this, options),
       chooseProtocol: protocolChooser(this, options, namesIn(options.ALPNProtocols)),
       findStatus: statusFinder(this, options.server),
+      sessions: sessionStore(this, options.server),
       keyOf: serverKeys(this, options),
     });
   }

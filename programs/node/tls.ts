@@ -1,10 +1,10 @@
 import type { Duplex } from 'node:stream';
-import net, { isIP } from 'node:net';
+import { isIP } from 'node:net';
 import tls from 'node:tls';
 import type { PeerCertificate, SecureContextOptions } from 'node:tls';
 import { program } from '../current.ts';
 import { machineAuthorities, trustByDefault } from '../tls/authorities.ts';
-import { defaultProperties } from '../tls/defaults.ts';
+import { defaultProperties, defaults } from '../tls/defaults.ts';
 import { disconnected } from '../tls/errors.ts';
 import { convertALPNProtocols } from '../tls/protocol-names.ts';
 import { SecureContext, createSecureContext, givenCertificates } from '../tls/secure-context.ts';
@@ -13,9 +13,11 @@ import { coded, expectServerOptions } from './argument-errors.ts';
 import { warnOfDeprecated } from './deprecation.ts';
 import { Server as PlainServer } from './net.ts';
 import { callable } from './old-class.ts';
+import { asReplaced } from './replaced-functions.ts';
 import { isSecure, makeSecure, secureMethods } from './secure-server.ts';
 import type { SecureServerOptions } from './secure-server.ts';
-import { Socket } from './socket.ts';
+import { SocketDetails } from './socket-details.ts';
+import { normalised } from './socket-options.ts';
 import { TLSSocket } from './tls-socket.ts';
 import type { SecureOptions } from './tls-socket.ts';
 
@@ -46,17 +48,24 @@ const isObject = (value: unknown): value is object => typeof value === 'object' 
 
 /** The options and the function of a call, in the forms that Node takes. */
 function givenOptions(given: readonly unknown[]): readonly [options: object, listener: unknown] {
-  const normalized = Reflect.get(net, '_normalizeArgs') as (given: readonly unknown[]) => unknown[];
-  const [options, listener] = normalized(given) as [object, unknown];
+  const [options, listener] = normalised(given);
   const more = [given[1], given[2]].find(isObject);
   return [{ ...options, ...more }, listener];
+}
+
+function newContext(options: SecureContextOptions): SecureContext {
+  const create = asReplaced('tls', 'createSecureContext', createSecureContext);
+  // With a list of ciphers, Node's own context would be made to check it, which takes time.
+  return create(
+    create === createSecureContext ? options : { ciphers: String(defaults().DEFAULT_CIPHERS), ...options },
+  );
 }
 
 /** `tls.connect`. */
 export function connect(...given: unknown[]): TLSSocket {
   const [asked, listener] = givenOptions(given);
   const options = {
-    checkServerIdentity: tls.checkServerIdentity,
+    checkServerIdentity: asReplaced('tls', 'checkServerIdentity', tls.checkServerIdentity),
     minDHSize: 1024,
     ...asked,
   } as ConnectOptions;
@@ -69,7 +78,7 @@ export function connect(...given: unknown[]): TLSSocket {
   const { allowHalfOpen, ALPNProtocols, requestOCSP, enableTrace, pskCallback } = options;
   const socket = new TLSSocket(below, {
     ...{ allowHalfOpen, ALPNProtocols, requestOCSP, enableTrace, pskCallback, session },
-    secureContext: options.secureContext || createSecureContext(options as SecureContextOptions),
+    secureContext: options.secureContext || newContext(options as SecureContextOptions),
     rejectUnauthorized: isStrict,
     highWaterMark: options.highWaterMark,
     onread: options.onread,
@@ -157,7 +166,7 @@ const kept = {
   CLIENT_RENEG_LIMIT: tls.CLIENT_RENEG_LIMIT,
   SecureContext: callable(SecureContext),
   Server: callable(Server, PlainServer),
-  TLSSocket: callable(TLSSocket, Socket),
+  TLSSocket: callable(TLSSocket, SocketDetails),
   checkServerIdentity: tls.checkServerIdentity,
   connect,
   convertALPNProtocols,

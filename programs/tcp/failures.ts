@@ -26,7 +26,7 @@ export function systemFailure(
   const refused = code === 'ECONNREFUSED' || isConnecting;
   const syscall = refused ? 'connect' : 'read';
   const where = refused ? ` ${address}:${port}` : '';
-  const isMissing = code === 'ECONNREFUSED' && address === '127.0.0.1';
+  const isMissing = code === 'ECONNREFUSED' && (address === '127.0.0.1' || address === '::1');
   const remedy = isMissing ? missingServer(port ?? 0) : '';
   const details = { errno: ERRNO[code], code, syscall, ...(refused ? { address, port } : {}) };
   const error = Object.assign(new Error(`${syscall} ${code}${where}${remedy}`), details);

@@ -13,6 +13,8 @@ print(crypto.sign('sha256', data, { key: curve.privateKey, passphrase: 'secret' 
 print(crypto.generateKeyPairSync('x25519').privateKey.export(pem));
 print(crypto.generateKeySync('aes', { length: 128 }).export());
 print(crypto.createDiffieHellman(512).generateKeys());
+print(new crypto.ECDH('prime256v1').generateKeys());
+print(crypto.Sign('sha256').update(data).sign({ key: curve.privateKey, passphrase: 'secret' }));
 const { subtle } = crypto.webcrypto;
 const keys = await Promise.all(
   [1, 2].map(() => subtle.generateKey({ name: 'ECDSA', namedCurve: 'P-256' }, true, ['sign', 'verify'])),

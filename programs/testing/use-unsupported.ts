@@ -17,7 +17,6 @@ declare const WebAssembly: { compileStreaming(source: unknown): unknown };
 declare const localStorage: { getItem(key: string): unknown };
 declare const sessionStorage: { setItem(key: string, value: string): unknown };
 
-const data = Buffer.from('data');
 const bindingOf = Reflect.get(process, 'binding') as (
   name: string,
 ) => Readonly<Record<string, () => unknown>>;
@@ -38,7 +37,6 @@ const USES: Readonly<Record<string, () => unknown>> = {
   'child_process.execFileSync': () => childProcess.execFileSync('true'),
   'child_process.execSync': () => childProcess.execSync('true'),
   'child_process.spawnSync': () => childProcess.spawnSync('true'),
-  'the option crl of tls': () => tls.createSecureContext({ crl: data }),
   'tls.TLSSocket.renegotiate': () => new tls.TLSSocket(new Socket()).renegotiate({}, () => {}),
   'inspector.open': () => inspector.open(),
   'inspector.Session': () => new inspector.Session(),
@@ -63,7 +61,6 @@ const USES: Readonly<Record<string, () => unknown>> = {
   'wasi.WASI': () => new WASI({ version: 'preview1' }),
   'crypto.setEngine': () => crypto.setEngine('other'),
   'crypto.setFips': () => crypto.setFips(true),
-  'crypto.generatePrime with the option add': () => crypto.generatePrimeSync(32, { add: 2n }),
   'Atomics.wait': () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0),
   'WebAssembly.compileStreaming': () => WebAssembly.compileStreaming(fetch('http://server')),
 };

@@ -1,14 +1,18 @@
 import { X509Certificate } from 'node:crypto';
+import { revocationProblem } from './revocation.ts';
+import type { RevocationList } from './revocation.ts';
 
 /** Why a certificate is not trusted, by the codes and in the words of OpenSSL. */
 const PROBLEMS = {
   CERT_HAS_EXPIRED: 'certificate has expired',
   CERT_NOT_YET_VALID: 'certificate is not yet valid',
+  CERT_REVOKED: 'certificate revoked',
   CERT_SIGNATURE_FAILURE: 'certificate signature failure',
   DEPTH_ZERO_SELF_SIGNED_CERT: 'self-signed certificate',
   INVALID_CA: 'invalid CA certificate',
   INVALID_PURPOSE: 'unsuitable certificate purpose',
   SELF_SIGNED_CERT_IN_CHAIN: 'self-signed certificate in certificate chain',
+  UNABLE_TO_GET_CRL: 'unable to get certificate CRL',
   UNABLE_TO_GET_ISSUER_CERT: 'unable to get issuer certificate',
   UNABLE_TO_GET_ISSUER_CERT_LOCALLY: 'unable to get local issuer certificate',
   UNABLE_TO_VERIFY_LEAF_SIGNATURE: 'unable to verify the first certificate',
@@ -59,20 +63,35 @@ export function certificateOf(own: X509Certificate, issuers: readonly X509Certif
   return certificate;
 }
 
+/** Certificates, followed by the issuers of the last one, as far as those are among the authorities. */
+export function withIssuers(
+  certificates: readonly X509Certificate[],
+  authorities: readonly X509Certificate[],
+): readonly X509Certificate[] {
+  const last = certificates.at(-1);
+  const issuer = authorities.find((each) => !certificates.includes(each) && last?.checkIssued(each));
+  return issuer === undefined ? certificates : withIssuers([...certificates, issuer], authorities);
+}
+
+/** Whom an end trusts. */
+interface Trust {
+  readonly trusted: readonly X509Certificate[];
+  readonly revocations: readonly RevocationList[];
+}
+
 /**
  * Checks the certificates that the other end has sent, its own first. Like OpenSSL, it goes on after a problem, and the last one
  * counts: an expired certificate of an unknown authority has expired.
  *
- * @param authorities those that are trusted
  * @param now milliseconds since 1970
  */
 export function chainProblem(
   sent: readonly [X509Certificate, ...X509Certificate[]],
-  authorities: readonly X509Certificate[],
+  { trusted, revocations }: Trust,
   purpose: Purpose,
   now: number,
 ): ChainProblem | null {
-  const { chain, problem } = chainOf(sent, authorities);
+  const { chain, problem } = chainOf(sent, trusted);
   const [own] = chain;
   // Without this extension, a certificate is for everything. `keyUsage` is what Node calls it.
   const uses = own.keyUsage as readonly string[] | undefined;
@@ -83,7 +102,7 @@ export function chainProblem(
   if (problem === 'UNABLE_TO_GET_ISSUER_CERT_LOCALLY' && chain.length === 1)
     return 'UNABLE_TO_VERIFY_LEAF_SIGNATURE';
   if (hasInvalidIssuer) return 'INVALID_CA';
-  return isMeant ? problem : 'INVALID_PURPOSE';
+  return isMeant ? (problem ?? revocationProblem(chain, revocations)) : 'INVALID_PURPOSE';
 }
 
 interface Chain {

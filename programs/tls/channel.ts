@@ -1,4 +1,5 @@
 import type { Duplex } from 'node:stream';
+import { Socket } from '../node/socket.ts';
 import type { Bytes, Transport, User } from '../tcp/connection.ts';
 import { decoded, encoded, isHandshake } from './handshake.ts';
 import type { Handshake } from './handshake.ts';
@@ -35,22 +36,32 @@ export class Channel implements Transport {
     this.stream = stream;
     // The socket above says when nothing more is written.
     stream.allowHalfOpen = true;
-    stream.on('data', (data: Buffer) => this.take(data));
-    stream.on('end', () => this.user?.ended());
+    let hasEnded = false;
+    const ended = (): void => {
+      hasEnded = true;
+      this.user?.ended();
+    };
+    if (stream instanceof Socket) this.part = stream.divertTo({ received: (data) => this.take(data), ended });
+    else {
+      stream.on('data', (data: Buffer) => this.take(data) || stream.pause()).on('end', ended);
+      stream.resume();
+    }
     stream.on('drain', () => this.user?.drained());
     stream.on('error', (error) => {
       if (this.user !== null) lost(error);
     });
     stream.on('close', () => {
-      if (this.user !== null && !stream.readableEnded) lost();
+      if (this.user !== null && !hasEnded) lost();
     });
-    // A server that pauses its sockets means the secure ones.
-    if (stream.isPaused()) stream.resume();
   }
 
   /** Whether something waits until the connection is secure. */
   get hasWaiting(): boolean {
     return this.waiting !== null;
+  }
+
+  get queued(): number {
+    return this.stream instanceof Socket ? this.stream.queued : 0;
   }
 
   use(user: User): void {
@@ -60,7 +71,7 @@ export class Channel implements Transport {
   /** Begins with the handshake. */
   begin(negotiator: Negotiator): void {
     this.negotiator = negotiator;
-    if (this.part.length > 0) this.take(NOTHING);
+    if (this.part.length > 0) process.nextTick(() => this.isOpen || this.take(NOTHING));
   }
 
   send(message: Handshake): void {
@@ -104,27 +115,28 @@ export class Channel implements Transport {
   }
 
   resume(): void {
-    this.stream.resume();
+    if (this.stream instanceof Socket) this.stream._read();
+    else this.stream.resume();
   }
 
   /** What was written still arrives, as far as the stream can do that. */
   close(): void {
     this.user = null;
     const { stream } = this;
-    if ('destroySoon' in stream && !('connecting' in stream && stream.connecting === true))
-      (stream as Duplex & { destroySoon(): void }).destroySoon();
+    if (stream instanceof Socket && !stream.connecting) stream.destroySoon();
     else stream.destroy();
   }
 
   reset(): void {
     const { stream } = this;
-    if ('resetAndDestroy' in stream) (stream as Duplex & { resetAndDestroy(): void }).resetAndDestroy();
+    if (stream instanceof Socket) stream._reset();
     else stream.destroy();
   }
 
-  private take(data: Buffer): void {
+  /** Returns whether more is welcome. */
+  private take(data: Buffer): boolean {
     const content = this.isOpen ? data : this.negotiate(data);
-    if (content.length > 0 && this.user?.received(content) === false) this.stream.pause();
+    return content.length === 0 || this.user?.received(content) !== false;
   }
 
   /** Handles what has come of the handshake. Returns the data that came with its end. */

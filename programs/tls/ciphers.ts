@@ -1,4 +1,3 @@
-import tls from 'node:tls';
 import type { CipherNameAndProtocol, SecureVersion } from 'node:tls';
 
 /** What servers prefer in TLS 1.3, and in older versions, where nobody says something else. */
@@ -8,15 +7,47 @@ const OLDER = [
   'ECDHE-ECDSA-AES128-GCM-SHA256',
   'ECDHE-RSA-AES256-GCM-SHA384',
   'ECDHE-ECDSA-AES256-GCM-SHA384',
+  ...['DHE-RSA-AES128-GCM-SHA256', 'DHE-RSA-AES256-GCM-SHA384'],
+  ...['ECDHE-RSA-CHACHA20-POLY1305', 'ECDHE-ECDSA-CHACHA20-POLY1305'],
+  ...['ECDHE-RSA-AES128-SHA256', 'ECDHE-ECDSA-AES128-SHA256', 'ECDHE-RSA-AES256-SHA384'],
+  ...['ECDHE-RSA-AES256-SHA', 'ECDHE-ECDSA-AES256-SHA', 'ECDHE-RSA-AES128-SHA', 'ECDHE-ECDSA-AES128-SHA'],
+  ...['AES256-GCM-SHA384', 'AES128-GCM-SHA256', 'AES256-SHA256', 'AES128-SHA256', 'AES256-SHA', 'AES128-SHA'],
+];
+
+/** The words of OpenSSL for groups of these, where they are not a part of the names. */
+const GROUPS: readonly (readonly [word: RegExp, names: RegExp])[] = [
+  [/^(?:ALL|DEFAULT|HIGH)$/, /./],
+  [/^k?(?:ECDHE?|EECDH)$/, /^ECDHE-/],
+  [/^k?(?:DHE?|EDH)$/, /^DHE-/],
+  [/^k?RSA$/, /^AES/],
+  [/^aRSA$/, /^AES|-RSA-/],
+  [/^aECDSA$/, /-ECDSA-/],
+  [/^AESGCM$/, /-GCM-/],
+  [/^SHA1?$/, /-SHA$/],
 ];
 
 const isNewest = (name: string): boolean => name.startsWith('TLS_');
 
-/** Ciphers by their names, in the order of preference. Null: all, as lists such as `HIGH:!aNULL` are not resolved. */
-export function ciphersIn(given: string | undefined): readonly string[] | null {
-  const names = (given ?? '').split(':');
-  const known = new Set(tls.getCiphers());
-  return names.every((name) => known.has(name.toLowerCase())) ? names : null;
+/** Those that a name stands for, or words such as `ECDHE+AESGCM`. */
+function ciphersCalled(words: string): readonly string[] {
+  if (/[-_]/.test(words)) return [words];
+  const isIn = (name: string, word: string): boolean =>
+    GROUPS.find(([known]) => known.test(word))?.[1].test(name) ?? name.includes(word);
+  return OLDER.filter((name) => words.split('+').every((word) => isIn(name, word)));
+}
+
+/** Ciphers by their names, in the order of preference, from a list such as `HIGH:!kRSA`. Null: all. */
+export function ciphersIn(given: string | null | undefined): readonly string[] | null {
+  if (!given) return null;
+  const found = new Set<string>();
+  const banned = new Set<string>();
+  for (const [, sign, words = ''] of given.replace(/@[^:, ]*/g, '').matchAll(/([!+-]?)([^:, ]+)/g))
+    for (const name of ciphersCalled(words)) {
+      if (sign === '') found.add(name);
+      else if (sign === '!') banned.add(name);
+      else if (found.delete(name) && sign === '+') found.add(name);
+    }
+  return [...found].filter((name) => !banned.has(name));
 }
 
 /** Whether a certificate with a key of this kind goes with a cipher. */
@@ -53,6 +84,7 @@ export function commonCipher(
   const isPossible = (name: string): boolean =>
     (offered ?? [name]).includes(name) &&
     (own ?? [name]).includes(name) &&
+    (version === 'TLSv1.3' || version === 'TLSv1.2' || name.endsWith('-SHA')) &&
     (hasCurve || !name.startsWith('ECDHE-')) &&
     (primeBits > 0 || !name.startsWith('DHE-')) &&
     keyTypes.some((keyType) => suits(name, keyType));

@@ -1,13 +1,13 @@
 import type { X509Certificate } from 'node:crypto';
 import { program } from '../current.ts';
 import type { Agreement, SecureEnd } from './agreement.ts';
-import { TRUST_REMEDY, machineAuthorities } from './authorities.ts';
+import { TRUST_REMEDY } from './authorities.ts';
 import { chainError, chainProblem, sentCertificate } from './certificate-chain.ts';
 import type { Channel, Negotiator } from './channel.ts';
 import { sslError, writeError } from './errors.ts';
 import type { Handshake, SharedKey } from './handshake.ts';
 import { PROVIDED_CERTIFICATE } from './provided-certificate.ts';
-import { sentCertificates } from './secure-context.ts';
+import { NEWEST, sentCertificates } from './secure-context.ts';
 import type { SecureContext } from './secure-context.ts';
 
 type ServerHello = Handshake & { readonly kind: 'server-hello' };
@@ -23,8 +23,6 @@ export interface ClientOptions {
   /** Finds a key that the server has, too. Null: there is none, or the client has given up. */
   readonly sharedKey: ((hint: string | null) => SharedKey | null) | null;
 }
-
-const NEWEST = 3;
 
 /** The client's part of a handshake. */
 export class ClientHandshake implements Negotiator {
@@ -111,8 +109,9 @@ export class ClientHandshake implements Negotiator {
 
   private problemOf([own, ...issuers]: readonly X509Certificate[]): Error | null {
     if (own === undefined) return chainError('UNABLE_TO_GET_ISSUER_CERT');
-    const authorities = this.context.authorities ?? machineAuthorities();
-    const problem = chainProblem([own, ...issuers], authorities, 'server', program().kernel.milliseconds);
-    return problem === null ? null : chainError(problem, authorities.length === 0 ? TRUST_REMEDY : '');
+    const problem = chainProblem([own, ...issuers], this.context, 'server', program().kernel.milliseconds);
+    return problem === null
+      ? null
+      : chainError(problem, this.context.trusted.length === 0 ? TRUST_REMEDY : '');
   }
 }

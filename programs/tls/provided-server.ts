@@ -12,10 +12,12 @@ import { SecureContext } from './secure-context.ts';
 export function whenItSpeaks(socket: Socket, hear: (end: Socket) => void): void {
   socket.on('error', () => {});
   socket.once('data', (data: Buffer) => {
-    const end = isHandshake(data) ? encrypted(socket) : socket;
+    const isSecure = isHandshake(data);
+    if (isSecure) socket.unshift(data);
+    const end = isSecure ? encrypted(socket) : socket;
     end.on('error', () => {});
     hear(end);
-    socket.emit('data', data);
+    if (!isSecure) socket.emit('data', data);
   });
 }
 

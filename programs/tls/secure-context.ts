@@ -4,13 +4,19 @@ import tls from 'node:tls';
 import type { SecureContextOptions, SecureVersion } from 'node:tls';
 import { invalidType } from '../node/argument-errors.ts';
 import { unsupported } from '../unsupported/unsupported.ts';
-import { certificatesIn, sentCertificate } from './certificate-chain.ts';
+import { machineAuthorities } from './authorities.ts';
+import { certificatesIn, sentCertificate, withIssuers } from './certificate-chain.ts';
 import { ciphersIn } from './ciphers.ts';
 import { defaults } from './defaults.ts';
 import { bitsOfPrime, curvesIn } from './key-exchange.ts';
+import { revocationListsIn } from './revocation.ts';
+import type { RevocationList } from './revocation.ts';
 
 /** From the oldest to the newest. */
 const VERSIONS = ['TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3'] as const satisfies readonly SecureVersion[];
+
+/** The number of the last one. */
+export const NEWEST = VERSIONS.length - 1;
 
 /** What forbids each of them. */
 const FORBIDDING = [
@@ -33,6 +39,7 @@ const ENGINES: Readonly<Record<string, string>> = {
 interface Native {
   getCertificate(): Buffer | null;
   getIssuer(): Buffer | null;
+  addCACert(certificate: unknown): void;
 }
 
 const byNative = new WeakMap<object, SecureContext>();
@@ -44,7 +51,10 @@ export class SecureContext {
   /** The same for keys of other kinds: the cipher decides which are shown. */
   readonly others: readonly (readonly X509Certificate[])[];
   /** Null: the machine's own. */
-  readonly authorities: readonly X509Certificate[] | null;
+  authorities: readonly X509Certificate[] | null;
+  readonly revocations: readonly RevocationList[];
+  /** Whether a server needs no memory for clients to continue their sessions. */
+  readonly hasTickets: boolean;
   /** The oldest and the newest version that it speaks, by their number. */
   readonly versions: readonly [oldest: number, newest: number];
   /** Those that it speaks. Null: all. */
@@ -67,12 +77,6 @@ export class SecureContext {
     for (const [name, remedy] of Object.entries(ENGINES))
       if (typeof Reflect.get(options, name) === 'string' && isNamed(options))
         unsupported(`the option ${name} of tls`, remedy, createSecureContext);
-    if (typeof options.crl === 'string' || (typeof options.crl === 'object' && Boolean(options.crl)))
-      unsupported(
-        'the option crl of tls',
-        'Revocation is not simulated: leave the certificate out of ca.',
-        createSecureContext,
-      );
     // Node's own finds what is wrong. To make one takes time.
     const isChecked = made !== null || !Object.keys(options).some((name) => isGiven(options, name));
     this.native = isChecked ? made : nativeOf(options);
@@ -89,20 +93,39 @@ export class SecureContext {
     );
     this.certificates = own;
     this.others = others;
-    this.ciphers = ciphersIn(ciphers);
+    const usual = defaults().DEFAULT_CIPHERS;
+    this.ciphers = ciphersIn(ciphers ?? (usual === tls.DEFAULT_CIPHERS ? null : String(usual)));
     this.hasOwnOrder = options.honorCipherOrder === true;
     this.curves = curvesIn(ecdhCurve ?? String(defaults().DEFAULT_ECDH_CURVE));
     this.primeBits = bitsOfPrime(options.dhparam);
     this.authorities = Boolean(ca) ? givenCertificates(ca) : null;
+    if (Boolean(pfx)) this.trust([own, ...others].flatMap((chain) => chain.slice(1)));
+    this.revocations = Boolean(options.crl) ? revocationListsIn(options.crl) : [];
+    this.hasTickets = ((options.secureOptions ?? 0) & constants.SSL_OP_NO_TICKET) === 0;
     this.versions = versionsIn(options);
     this.sessionTimeout = sessionTimeout ?? SESSION_TIMEOUT;
-    if (this.native !== null) byNative.set(this.native, this);
+    if (this.native !== null) this.adopt(this.native);
+  }
+
+  /** The authorities that count. */
+  get trusted(): readonly X509Certificate[] {
+    return this.authorities ?? machineAuthorities();
+  }
+
+  private trust(more: readonly X509Certificate[]): void {
+    if (more.length > 0) this.authorities = [...this.trusted, ...more];
+  }
+
+  /** Programs give Node's own in the place of this one, and add authorities there. */
+  private adopt(native: Native): void {
+    byNative.set(native, this);
+    native.addCACert = (certificate) => this.trust(givenCertificates(certificate));
   }
 
   get context(): object {
     if (this.native === null) {
       this.native = nativeOf(this.options);
-      byNative.set(this.native, this);
+      this.adopt(this.native);
     }
     return this.native;
   }
@@ -185,9 +208,15 @@ function versionsIn({
     const only = versionOf(`TLSv1${minor.replace('_', '.')}`);
     return [only, only];
   }
+  const isAny = /^TLS_/.test(secureProtocol ?? '');
+  const isOlder = /^SSLv23_/.test(secureProtocol ?? '');
   const isForbidden = (version: number): boolean => (secureOptions & (FORBIDDING[version] ?? 0)) !== 0;
-  let oldest = versionOf(minVersion ?? defaults().DEFAULT_MIN_VERSION);
-  let newest = versionOf(maxVersion ?? defaults().DEFAULT_MAX_VERSION);
+  let oldest = isAny ? 0 : versionOf(minVersion ?? defaults().DEFAULT_MIN_VERSION);
+  let newest = isAny
+    ? NEWEST
+    : isOlder
+      ? NEWEST - 1
+      : versionOf(maxVersion ?? defaults().DEFAULT_MAX_VERSION);
   while (oldest <= newest && isForbidden(oldest)) oldest += 1;
   while (oldest <= newest && isForbidden(newest)) newest -= 1;
   return [oldest, newest];
@@ -205,7 +234,8 @@ export function commonVersion(
 /** Certificates in the forms in which they can be given. */
 export function givenCertificates(given: unknown): readonly X509Certificate[] {
   if (Array.isArray(given)) return given.flatMap(givenCertificates);
-  if (given instanceof Uint8Array) return certificatesIn(Buffer.from(given).toString());
+  if (ArrayBuffer.isView(given))
+    return certificatesIn(Buffer.from(given.buffer, given.byteOffset, given.byteLength).toString());
   return typeof given === 'string' ? certificatesIn(given) : [];
 }
 
@@ -217,12 +247,6 @@ export function sentCertificates(
   { certificates: own, authorities }: SecureContext,
   certificates = own,
 ): readonly string[] {
-  const sent = [...certificates];
-  const known = certificates.length === 1 ? (authorities ?? []) : [];
-  for (let last = sent[0]; last !== undefined;) {
-    const issued = last;
-    last = known.find((each) => !sent.includes(each) && issued.checkIssued(each));
-    if (last !== undefined) sent.push(last);
-  }
+  const sent = withIssuers(certificates, certificates.length === 1 ? (authorities ?? []) : []);
   return sent.map(({ raw }) => raw.toString('base64'));
 }

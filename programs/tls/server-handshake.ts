@@ -2,7 +2,6 @@ import type { X509Certificate } from 'node:crypto';
 import type { SecureVersion } from 'node:tls';
 import { program } from '../current.ts';
 import type { SecureEnd } from './agreement.ts';
-import { machineAuthorities } from './authorities.ts';
 import { chainError, chainProblem, sentCertificate } from './certificate-chain.ts';
 import type { Channel, Negotiator } from './channel.ts';
 import { commonCipher, suits } from './ciphers.ts';
@@ -11,8 +10,8 @@ import type { Reason } from './errors.ts';
 import type { Alert, Handshake, SharedKey } from './handshake.ts';
 import { commonCurve } from './key-exchange.ts';
 import type { KeyExchange } from './key-exchange.ts';
-import { proofOf, uniqueText } from './secrets.ts';
-import { commonVersion, sentCertificates } from './secure-context.ts';
+import { proofOf, secretOf, uniqueText } from './secrets.ts';
+import { NEWEST, commonVersion, sentCertificates } from './secure-context.ts';
 import type { SecureContext } from './secure-context.ts';
 import { isContinued, newTicket } from './tickets.ts';
 
@@ -32,6 +31,11 @@ export interface ServerOptions {
   chooseProtocol(offered: readonly string[], servername: string | false): string | null | undefined;
   /** What the server can say of its certificate. */
   findStatus(context: SecureContext, found: (status: Buffer | null) => void): void;
+  /** Where the program keeps sessions; null: it does not. */
+  readonly sessions: {
+    keep(id: Buffer, session: Buffer, kept: () => void): void;
+    find(id: Buffer, found: (session: Buffer | null) => void): void;
+  } | null;
   /** The key of a client; null: the server knows none. Absent: clients need none. */
   readonly keyOf: ((identity: string) => Uint8Array | null) | null;
 }
@@ -53,6 +57,9 @@ interface Settled {
 /** The ciphers of ends that have a key in common. */
 const SHARED = 'ECDHE-PSK-CHACHA20-POLY1305';
 const SHARED_NEWEST = 'TLS_CHACHA20_POLY1305_SHA256';
+
+/** By which a server finds the session of a ticket. */
+const idOf = (ticket: string): Buffer => secretOf(ticket, 'session id', 32);
 
 /** The certificate of a key, and those of its issuers. */
 type Chain = readonly X509Certificate[];
@@ -86,7 +93,10 @@ export class ServerHandshake implements Negotiator {
     if (message.kind === 'client-hello') {
       const version = commonVersion(message.versions, this.context.versions);
       if (version === null) this.refuse(['unsupported protocol', 'tlsv1 alert protocol version'], channel);
-      else this.choose(message, () => this.answer(message, version, channel));
+      else
+        this.recall(message, version, (hello) =>
+          this.choose(hello, () => this.answer(hello, version, channel)),
+        );
     } else if (message.kind === 'client-finished' && this.settled !== null) {
       this.finish(this.settled, message.certificates.map(sentCertificate), message.shared, channel);
     } else if (message.kind === 'alert') {
@@ -97,6 +107,28 @@ export class ServerHandshake implements Negotiator {
   foreign(data: Buffer): void {
     const isRequest = /^[A-Z]{3,7} /.test(data.toString('latin1', 0, 8));
     this.end.refused(sslError(isRequest ? 'http request' : 'wrong version number'));
+  }
+
+  /** A server that gives no tickets continues only the sessions that its program finds. It asks for whatever id a client has sent. */
+  private recall(hello: ClientHello, version: SecureVersion, goOn: (hello: ClientHello) => void): void {
+    const { ticket, versions } = hello;
+    const { sessions } = this.options;
+    const isTicket = ticket !== null && version !== 'TLSv1.3' && this.context.hasTickets;
+    const told = (session: Buffer | null): void => {
+      const isKnown = this.context.hasTickets || session?.toString('base64') === ticket;
+      goOn(isKnown ? hello : { ...hello, ticket: null });
+    };
+    if (sessions === null || isTicket || (ticket === null && versions[1] < NEWEST)) told(null);
+    else sessions.find(idOf(ticket ?? uniqueText()), told);
+  }
+
+  /** Has the program keep the sessions that are new, and goes on when it has done so. */
+  private keep(tickets: readonly string[], version: SecureVersion, goOn: () => void): void {
+    const { sessions } = this.options;
+    const [first, ...others] = tickets;
+    if (sessions === null || first === undefined || (version !== 'TLSv1.3' && this.context.hasTickets))
+      goOn();
+    else sessions.keep(idOf(first), Buffer.from(first, 'base64'), () => this.keep(others, version, goOn));
   }
 
   /** Finds the certificate for the name that the client has asked for. */
@@ -229,18 +261,24 @@ export class ServerHandshake implements Negotiator {
       this.refuse(['peer did not return a certificate', alert], channel);
       return;
     }
-    channel.open();
-    channel.saysLast(() => channel.send({ kind: 'server-finished', tickets: this.newTickets(settled) }));
-    this.end.secured({
-      ...settled,
-      protocol: settled.protocol ?? false,
-      servername: settled.servername ?? false,
-      certificates,
-      problem: isChecked ? this.problemOf(certificates) : null,
-      status: null,
-    });
-    // The client learns only that the connection has ended.
-    if (!this.end.destroyed) channel.secure();
+    const tickets = this.newTickets(settled);
+    const secure = (): void => {
+      channel.open();
+      channel.saysLast(() => channel.send({ kind: 'server-finished', tickets }));
+      this.end.secured({
+        ...settled,
+        protocol: settled.protocol ?? false,
+        servername: settled.servername ?? false,
+        certificates,
+        problem: isChecked ? this.problemOf(certificates) : null,
+        status: null,
+      });
+      // The client learns only that the connection has ended.
+      if (!this.end.destroyed) channel.secure();
+    };
+    // In the newest version, the client may have sent data by now.
+    if (isNewest) secure();
+    this.keep(tickets, settled.version, isNewest ? () => {} : secure);
   }
 
   /** As many as OpenSSL gives. */
@@ -255,8 +293,7 @@ export class ServerHandshake implements Negotiator {
 
   private problemOf([own, ...issuers]: readonly X509Certificate[]): Error | null {
     if (own === undefined) return chainError('UNABLE_TO_GET_ISSUER_CERT');
-    const authorities = this.context.authorities ?? machineAuthorities();
-    const problem = chainProblem([own, ...issuers], authorities, 'client', program().kernel.milliseconds);
+    const problem = chainProblem([own, ...issuers], this.context, 'client', program().kernel.milliseconds);
     return problem === null ? null : chainError(problem);
   }
 }

@@ -1,0 +1,154 @@
+/** The kinds of records that can be asked for, by their numbers in a message of DNS. */
+const TYPES = {
+  A: 1,
+  NS: 2,
+  CNAME: 5,
+  SOA: 6,
+  PTR: 12,
+  MX: 15,
+  TXT: 16,
+  AAAA: 28,
+  SRV: 33,
+  ANY: 255,
+  CAA: 257,
+};
+
+/** The same by what Node calls a query for them. */
+export const typeOf = (syscall: string): number | undefined =>
+  Reflect.get(TYPES, syscall === 'getHostByAddr' ? 'PTR' : syscall.slice('query'.length).toUpperCase()) as
+    number | undefined;
+
+/** What a server says is wrong, by its number, in the words of Node. */
+const FAILURES = [null, 'EFORMERR', 'ESERVFAIL', 'ENOTFOUND', 'ENOTIMP', 'EREFUSED'];
+
+const HEAD = 12;
+const WANTS_RECURSION = 0x100;
+const INTERNET = 1;
+/** From here on, the length of a label says where the rest of the name is. */
+const POINTER = 0xc0;
+
+const words = (...values: readonly number[]): Buffer =>
+  Buffer.from(values.flatMap((value) => [value >> 8, value & 0xff]));
+
+/** A question to a server. */
+export function question(id: number, name: string, type: number): Buffer {
+  const labels = [...name.split('.').filter((label) => label !== ''), ''].map((label) => Buffer.from(label));
+  const text = labels.flatMap((label) => [Buffer.from([label.length]), label]);
+  return Buffer.concat([words(id, WANTS_RECURSION, 1, 0, 0, 0), ...text, words(type, INTERNET)]);
+}
+
+/** Reads a message from its beginning. Each method throws at its end. */
+class Reader {
+  at: number;
+  private readonly message: Buffer;
+
+  constructor(message: Buffer, at: number) {
+    this.message = message;
+    this.at = at;
+  }
+
+  number(bytes: number): number {
+    return this.message.readUIntBE((this.at += bytes) - bytes, bytes);
+  }
+
+  text(length = this.number(1)): string {
+    return this.message.toString('utf8', this.at, (this.at += length));
+  }
+
+  /** `before`: a name that leads to a later place could lead in a circle. */
+  name(before = this.at): string {
+    const labels: string[] = [];
+    for (let length = this.number(1); length > 0; length = this.number(1)) {
+      if (length < POINTER) labels.push(this.text(length));
+      else {
+        const rest = ((length - POINTER) << 8) + this.number(1);
+        if (rest >= before) throw new RangeError('the name has no end');
+        return [...labels, new Reader(this.message, rest).name()].join('.');
+      }
+    }
+    return labels.join('.');
+  }
+}
+
+type Content = (reader: Reader, end: number) => unknown;
+
+/** What Node makes of a record of each kind. */
+const CONTENTS: Readonly<Record<string, Content>> = {
+  A: (reader) => Array.from({ length: 4 }, () => reader.number(1)).join('.'),
+  AAAA(reader) {
+    const groups = Array.from({ length: 8 }, () => reader.number(2).toString(16));
+    return new URL(`http://[${groups.join(':')}]`).hostname.slice(1, -1);
+  },
+  CAA: (reader, end) => ({ critical: reader.number(1), [reader.text()]: reader.text(end - reader.at) }),
+  CNAME: (reader) => reader.name(),
+  MX: (reader) => ({ priority: reader.number(2), exchange: reader.name() }),
+  NS: (reader) => reader.name(),
+  PTR: (reader) => reader.name(),
+  SOA: (reader) => ({
+    ...{ nsname: reader.name(), hostmaster: reader.name() },
+    ...Object.fromEntries(
+      ['serial', 'refresh', 'retry', 'expire', 'minttl'].map((key) => [key, reader.number(4)]),
+    ),
+  }),
+  SRV: (reader) => ({
+    ...{ priority: reader.number(2), weight: reader.number(2), port: reader.number(2) },
+    name: reader.name(),
+  }),
+  TXT(reader, end) {
+    const parts: string[] = [];
+    while (reader.at < end) parts.push(reader.text());
+    return parts;
+  },
+};
+
+interface NameRecord {
+  readonly type: string;
+  /** For how many seconds it counts. */
+  readonly ttl: number;
+  readonly content: unknown;
+}
+
+function recordsIn(message: Buffer): readonly NameRecord[] {
+  const reader = new Reader(message, HEAD);
+  for (let left = message.readUInt16BE(4); left > 0; left -= 1) {
+    reader.name();
+    reader.number(4);
+  }
+  return Array.from({ length: message.readUInt16BE(6) }).flatMap(() => {
+    reader.name();
+    const [number, , ttl = 0, length = 0] = [2, 2, 4, 2].map((bytes) => reader.number(bytes));
+    const end = reader.at + length;
+    const [type = ''] = Object.entries(TYPES).find(([, each]) => each === number) ?? [];
+    const content = CONTENTS[type]?.(reader, end);
+    reader.at = end;
+    return content === undefined ? [] : [{ type, ttl, content }];
+  });
+}
+
+/** A record among those of all kinds. */
+function withType({ type, ttl, content }: NameRecord): object {
+  if (type === 'A' || type === 'AAAA') return { address: content, ttl, type };
+  if (type === 'TXT') return { entries: content, type };
+  return { ...(typeof content === 'string' ? { value: content } : (content as object)), type };
+}
+
+/** What a server has found, and for how long addresses count; or the code of an error. */
+export type Answer = readonly [found: unknown, ages?: readonly number[]] | string;
+
+/** The answer to a question for records of this kind. */
+export function answerIn(message: Buffer, asked: number): Answer {
+  try {
+    const failure = FAILURES[message.readUInt8(3) & 0xf];
+    if (failure !== null) return failure ?? 'EBADRESP';
+    const records = recordsIn(message).filter(({ type }) =>
+      [Reflect.get(TYPES, type), TYPES.ANY].includes(asked),
+    );
+    const [first] = records;
+    if (first === undefined) return 'ENODATA';
+    if (asked === TYPES.ANY) return [records.map(withType)];
+    if (asked === TYPES.SOA) return [first.content];
+    return [records.map(({ content }) => content), records.map(({ ttl }) => ttl)];
+  } catch {
+    return 'EBADRESP';
+  }
+}

@@ -1,0 +1,42 @@
+import type { X509Certificate } from 'node:crypto';
+import { SEQUENCE, elementAt, elementsIn } from '../crypto/der.ts';
+
+/** What an authority says of the certificates that it has taken back. */
+export interface RevocationList {
+  /** Its name, in DER. */
+  readonly issuer: Buffer;
+  readonly serialNumbers: readonly Buffer[];
+}
+
+/** The lists in the option `crl`, which Node has found to be well formed. */
+export function revocationListsIn(given: unknown): readonly RevocationList[] {
+  return [given].flat().map((each) => {
+    const pem = typeof each === 'string' ? each : Buffer.from(each as Uint8Array).toString();
+    const [, content = ''] = /-----BEGIN X509 CRL-----([^-]*)/.exec(pem) ?? [];
+    const fields = elementsIn(elementAt(Buffer.from(content, 'base64'), 0, 0).content);
+    const [, issuer, revoked] = fields.filter(({ tag }) => tag === SEQUENCE);
+    const entries = revoked === undefined ? [] : elementsIn(revoked.content);
+    return {
+      issuer: issuer?.whole ?? Buffer.alloc(0),
+      serialNumbers: entries.map((entry) => elementAt(entry.content, 0).content),
+    };
+  });
+}
+
+/** The kind of the element that has the version of a certificate, which the oldest ones lack. */
+const VERSION = 0xa0;
+
+/** Who has any list asks for one from each authority of a chain. The dates and signatures of lists are not checked. */
+export function revocationProblem(
+  chain: readonly X509Certificate[],
+  lists: readonly RevocationList[],
+): 'CERT_REVOKED' | 'UNABLE_TO_GET_CRL' | null {
+  const problems = (lists.length === 0 ? [] : chain).map(({ raw }) => {
+    const [serial, , issuer] = elementsIn(elementAt(raw, 0, 0).content).filter(({ tag }) => tag !== VERSION);
+    const own = lists.filter((list) => issuer?.whole.equals(list.issuer));
+    if (own.length === 0) return 'UNABLE_TO_GET_CRL';
+    const numbers = own.flatMap(({ serialNumbers }) => serialNumbers);
+    return numbers.some((each) => serial?.content.equals(each)) ? 'CERT_REVOKED' : null;
+  });
+  return problems.findLast((each) => each !== null) ?? null;
+}
