@@ -26,7 +26,7 @@ describe.each(foundBugs())('$folder', { timeout: 600_000 }, (bug) => {
     const options = ['--seeds', bug.seeds, '--until-failure', '--no-shrink', '--jobs', '1', '--json'];
     const command = [resolve('cli/launch.mjs'), 'sim', '--system', './system.ts', ...options];
     const { status, stdout } = spawnSync(node, command, { cwd, encoding: 'utf8' });
-    expect(JSON.parse(stdout)).toMatchObject({ failures: [{ property: bug.property }] });
+    expect(JSON.parse(stdout)).toMatchObject({ failures: [{ violation: { property: bug.property } }] });
     expect(status).toBe(1);
   });
 

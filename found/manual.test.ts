@@ -13,7 +13,7 @@ function rowOf({ folder, package: name, version, summary, downloads, report }: F
   const cells = [
     `[${name} ${version}](../found/${folder}/README.md)`,
     summary,
-    Number(downloads.toPrecision(2)).toLocaleString('en'),
+    downloads === null ? 'not known' : Number(downloads.toPrecision(2)).toLocaleString('en'),
     report === null ? 'none found' : `[report](${report})`,
   ];
   return `| ${cells.join(' | ')} |`;
@@ -21,7 +21,7 @@ function rowOf({ folder, package: name, version, summary, downloads, report }: F
 
 it('the manual lists each bug; `-u` renews its table', async () => {
   const page = readFileSync(PAGE, 'utf8');
-  const rows = bugs.toSorted((a, b) => b.downloads - a.downloads).map(rowOf);
+  const rows = bugs.toSorted((a, b) => (b.downloads ?? 0) - (a.downloads ?? 0)).map(rowOf);
   const table = ['| package | bug | downloads a month | earlier report |', '| - | - | -: | - |', ...rows];
   const renewed = page.replace(/(?<=^## The bugs\n\n)(?:\|.*\n)*/m, () => `${table.join('\n')}\n`);
   const options = { ...(await prettier.resolveConfig(PAGE)), parser: 'markdown' };

@@ -10,8 +10,8 @@ export interface FoundBug {
   /** The id of the property that it violates, and seeds among which one shows it. */
   readonly property: string;
   readonly seeds: string;
-  /** In a month. */
-  readonly downloads: number;
+  /** In a month; null: not known. */
+  readonly downloads: number | null;
   /** An earlier public report; null: a search has found none. */
   readonly report: string | null;
   /** The version of Node that the package needs. Absent: any. */

@@ -1,0 +1,8 @@
+import { SECOND, confirmedIsKept, defineSystem, program } from 'lockstep';
+
+export default defineSystem({
+  nodes: { app: program('./app.ts') },
+  chaos: 5 * SECOND,
+  faults: [],
+  properties: [confirmedIsKept({ write: 'log', read: { call: 'read' } })],
+});
