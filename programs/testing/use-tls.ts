@@ -38,6 +38,12 @@ const CASES: Readonly<Record<string, readonly [TlsOptions, ConnectionOptions]>> 
   'signed by what is no authority': [identity('server'), { ca: pem('alone') }],
   expired: [identity('expired'), { ca }],
   'expired, of an unknown authority': [identity('expired'), {}],
+  revoked: [server, { ca, crl: pem('revoked') }],
+  'not revoked': [identity('other'), { ca, crl: pem('revoked'), servername: 'other.example' }],
+  'of an authority without a list of what is revoked': [
+    identity('chained', 'intermediate'),
+    { ca, crl: pem('revoked') },
+  ],
   'not yet valid': [identity('future'), { ca }],
   'for another name': [identity('other'), { ca }],
   'for another name, which is asked for': [identity('other'), { ca, servername: 'other.example' }],

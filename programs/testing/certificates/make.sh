@@ -48,3 +48,8 @@ certificate alone server $early $late self "$names"
 certificate client ann $early $late authority 'extendedKeyUsage=clientAuth'
 # Ends a minute after the start of each run, which is at noon.
 certificate short server $early 20260101120100Z authority "$names"
+
+# The authority takes the server's certificate back.
+signer=(-config "$work/ca.conf" -cert authority.pem -keyfile authority.pem)
+openssl ca "${signer[@]}" -revoke server.pem 2> /dev/null
+openssl ca "${signer[@]}" -gencrl -crl_lastupdate $early -crl_nextupdate $late -out revoked.pem 2> /dev/null
