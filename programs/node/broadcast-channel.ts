@@ -65,7 +65,8 @@ export class BroadcastChannel extends EventTarget {
   }
 
   ref(): this {
-    own(this).#waiting ??= this.#owner.kernel.after(FOR_EVER, () => undefined, {
+    if (!own(this).#channels.has(this)) return this;
+    this.#waiting ??= this.#owner.kernel.after(FOR_EVER, () => undefined, {
       hasRef: () => true,
       resource: 'MessagePort',
     });

@@ -50,6 +50,8 @@ await pause();
 console.log(one instanceof EventTarget, inspect(one), Object.prototype.toString.call(one));
 console.log(outcomeOf(() => BroadcastChannel.prototype.name));
 for (const each of [one, two]) each.close();
+// One that is closed keeps no program running.
+one.ref();
 
 const nothing = { *[Symbol.iterator]() {} };
 for (const options of [
