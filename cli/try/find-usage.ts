@@ -1,4 +1,4 @@
-import type { Exported, Probe } from './probe.ts';
+import type { Exported, Outcome, Probe } from './probe.ts';
 import type { Keeps, PackageKind } from './package-kinds.ts';
 import { subjectsOf } from './subjects.ts';
 import type { Usage } from './usage.ts';
@@ -7,8 +7,8 @@ import type { Usage } from './usage.ts';
 export interface FoundUsage {
   readonly kind: PackageKind;
   readonly usage: Usage;
-  /** Null: it is a guess, with which the package did not work. */
-  readonly keeps: Keeps | null;
+  /** An error: it is a guess, with which the package did not work. */
+  readonly outcome: Outcome<Keeps>;
 }
 
 /** What is known before the search. */
@@ -43,10 +43,13 @@ export async function findUsage({
     )) {
       for (const { setup, functions } of kind.usages(callsOf(subject.methods) ?? [])) {
         const usage = { setup: [subject.made, ...setup, ...subject.starts], functions };
-        const keeps = await probe.tried(usage, (bench) => kind.experiment(bench));
-        if (keeps === 'files') return { kind, usage, keeps };
-        if (best === null || (best.keeps === null && keeps !== null)) best = { kind, usage, keeps };
-        if (keeps !== null) break;
+        const outcome = await probe.tried(usage, (bench) => kind.experiment(bench));
+        const found = { kind, usage, outcome };
+        best ??= found;
+        if ('error' in outcome) continue;
+        if (outcome.result !== 'memory') return found;
+        if ('error' in best.outcome) best = found;
+        break;
       }
     }
   }

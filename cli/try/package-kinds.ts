@@ -1,8 +1,8 @@
 import type { Bench } from './probe.ts';
 import type { Usage } from './usage.ts';
 
-/** Where a package keeps what it knows. Only `files` outlive a process, and are shared by several. */
-export type Keeps = 'memory' | 'files';
+/** Where a package keeps what it knows. Only `files` outlive a kill, and are shared by several processes; `later`: it answers first, and writes them then. */
+export type Keeps = 'memory' | 'files' | 'later';
 
 /** How a kind of package is tested. */
 export interface PackageKind {
@@ -17,8 +17,8 @@ export interface PackageKind {
   readonly processes: number;
   /** The ways in which these methods of `subject` may be meant to be called. */
   usages(calls: readonly string[]): readonly Usage[];
-  /** Uses it without faults. Null: it does not work like that. */
-  experiment(bench: Bench): Promise<Keeps | null>;
+  /** Uses it without faults. It is rejected if the package does not work like that. */
+  experiment(bench: Bench): Promise<Keeps>;
 }
 
 /** A method as it is, and as one that takes a callback. */
@@ -54,10 +54,16 @@ const STORE: PackageKind = {
       JSON.stringify(await process.call('get', key)).includes(value);
     await process.call('set', 'key1', 'value1');
     await process.call('set', 'key2', 'value2');
-    if (!(await has('key1', 'value1')) || !(await has('key2', 'value2'))) return null;
+    if (!(await has('key1', 'value1')) || !(await has('key2', 'value2')))
+      throw new Error(`a read after a write returns ${JSON.stringify(await process.call('get', 'key1'))}`);
+    const outlives = async (key: string, value: string): Promise<boolean> => {
+      await process.restart();
+      return has(key, value).catch(() => false);
+    };
     await sleep('10s');
-    await process.restart();
-    return (await has('key1', 'value1').catch(() => false)) ? 'files' : 'memory';
+    if (!(await outlives('key1', 'value1'))) return 'memory';
+    await process.callAndDie('set', 'key3', 'value3');
+    return (await outlives('key3', 'value3')) ? 'files' : 'later';
   },
 };
 
@@ -124,7 +130,8 @@ const LOCK: PackageKind = {
     };
     await one.call('work');
     await one.call('work');
-    if ((await one.recorded()).owned.length !== 2 || !(await excludes(one, one))) return null;
+    if ((await one.recorded()).owned.length !== 2) throw new Error('two calls do not take it twice');
+    if (!(await excludes(one, one))) throw new Error('two callers get it at once');
     return (await excludes(one, other)) ? 'files' : 'memory';
   },
 };
@@ -152,7 +159,7 @@ const QUEUE: PackageKind = {
     await process.call('submit', 'job1');
     await sleep('20s');
     const { done, hasWritten } = await process.recorded();
-    if (done.join() !== 'job1') return null;
+    if (done.join() !== 'job1') throw new Error(`one job is handled ${done.length} times`);
     return hasWritten ? 'files' : 'memory';
   },
 };

@@ -27,6 +27,8 @@ export interface Recorded {
 export interface Probed {
   /** Calls one of the functions of the usage. */
   call(name: string, ...values: readonly unknown[]): Promise<unknown>;
+  /** The same, and the process is killed as soon as the call has returned. */
+  callAndDie(name: string, ...values: readonly unknown[]): Promise<void>;
   recorded(): Promise<Recorded>;
   /** Kills it, and runs the setup in its next start. */
   restart(): Promise<void>;
@@ -38,6 +40,9 @@ export interface Bench {
   start(this: void): Promise<Probed>;
   readonly sleep: ScriptWorld['sleep'];
 }
+
+/** What came of an experiment. */
+export type Outcome<R> = { readonly result: R } | { readonly error: unknown };
 
 const HELPERS = Object.values(IMPORTS).flat();
 
@@ -77,6 +82,7 @@ export async function open(code) {
   functions = await run(pkg, methodsOf, ${HELPERS.join(', ')});
 }
 export const call = async (name, ...values) => JSON.stringify(await functions[name](...values));
+export const callAndDie = (...given) => void call(...given).then(() => process.kill(process.pid, 'SIGKILL'), () => {});
 export const recorded = () => ({ ...seen, hasWritten: readdirSync('.').join() !== before });
 `;
 }
@@ -106,9 +112,9 @@ export class Probe {
     return outcome.result;
   }
 
-  /** What an experiment with this usage returns; null if anything fails. */
-  async tried<R>(usage: Usage, experiment: (bench: Bench) => Promise<R>): Promise<R | null> {
-    const outcome = await this.script((world) => {
+  /** What an experiment with this usage returns, or why it has failed. */
+  tried<R>(usage: Usage, experiment: (bench: Bench) => Promise<R>): Promise<Outcome<R>> {
+    return this.script((world) => {
       let started = 0;
       const start = async (): Promise<Probed> => {
         const name = `probe${(started += 1)}`;
@@ -122,6 +128,10 @@ export class Probe {
         return {
           call: async (...given) =>
             JSON.parse(((await call('call', ...given)) as string | undefined) ?? 'null') as unknown,
+          async callAndDie(...given) {
+            await Promise.race([world.call(name, 'callAndDie', ...given), world.sleep(PATIENCE)]);
+            await world.sleep(PATIENCE);
+          },
           recorded: async () => (await call('recorded')) as Recorded,
           async restart() {
             await world.kill(name, 'SIGKILL');
@@ -132,13 +142,10 @@ export class Probe {
       };
       return experiment({ start, sleep: (time) => world.sleep(time) });
     });
-    return 'error' in outcome ? null : outcome.result;
   }
 
-  private async script<R>(
-    steps: (world: ScriptWorld) => Promise<R>,
-  ): Promise<{ readonly result: R } | { readonly error: unknown }> {
-    let outcome: { readonly result: R } | { readonly error: unknown } = {
+  private async script<R>(steps: (world: ScriptWorld) => Promise<R>): Promise<Outcome<R>> {
+    let outcome: Outcome<R> = {
       error: new Error('it has not ended'),
     };
     try {

@@ -13,8 +13,9 @@ const STARTS = ['init', 'initialize', 'open', 'load', 'connect', 'start', 'ready
 
 /** Functions that are likely to return such an object. */
 const FACTORY = /\.(?:default|create|open|make|init|load|build|new)\w*$/;
+const CONSTRUCTOR = /\.(?:default|[A-Z]\w*)$/;
 
-/** All ways to such an object that do not fail, the plainest first. `fits`: whether its methods are the wanted ones. */
+/** All ways to such an object, the plainest first. `fits`: whether its methods are the wanted ones. */
 export async function* subjectsOf(
   probe: Probe,
   exported: readonly Exported[],
@@ -24,6 +25,7 @@ export async function* subjectsOf(
   const places = [
     '',
     "'data'",
+    '1',
     ...pathOptions.map((option) => `{ ${option}: '${/file/i.test(option) ? 'data.json' : 'data'}' }`),
   ];
   /** `free`: whether it has not been told yet where its files are. */
@@ -37,18 +39,29 @@ export async function* subjectsOf(
   for (const { path, methods } of exported) if (fits(methods)) yield* started(path, methods, true);
   for (const { path, isFunction, instanceMethods } of exported) {
     const isClass = instanceMethods.length > 0;
-    if (!isFunction || (isClass ? !fits(instanceMethods) : !FACTORY.test(path))) continue;
-    for (const place of places) {
-      const made = `${isClass ? 'new' : 'await'} ${path}(${place})`;
-      const usage = {
-        setup: [`const subject = ${made};`],
-        functions: { methods: '() => methodsOf(subject)' },
-      };
-      const methods = await probe.tried(
-        usage,
-        async (bench) => (await (await bench.start()).call('methods')) as string[],
-      );
-      if (methods !== null && fits(methods)) yield* started(made, methods, place === '');
-    }
+    if (!isFunction || (isClass && !fits(instanceMethods))) continue;
+    // A constructor may give each object its methods.
+    const ways = isClass
+      ? ['new']
+      : [...(FACTORY.test(path) ? ['await'] : []), ...(CONSTRUCTOR.test(path) ? ['new'] : [])];
+    let isMade = false;
+    for (const way of ways)
+      for (const place of places) {
+        const made = `${way} ${path}(${place})`;
+        const usage = {
+          setup: [`const subject = ${made};`],
+          functions: { methods: '() => methodsOf(subject)' },
+        };
+        const outcome = await probe.tried(
+          usage,
+          async (bench) => (await (await bench.start()).call('methods')) as string[],
+        );
+        if ('error' in outcome || !fits(outcome.result)) continue;
+        isMade = true;
+        yield* started(made, outcome.result, place === '');
+      }
+    // It needs something else: its error will say what.
+    if (isClass && !isMade)
+      yield { made: `const subject = new ${path}();`, starts: [], methods: instanceMethods };
   }
 }

@@ -29,7 +29,7 @@ it('finds in the types of a store how it is told of its file, and shows what it 
   expect(await tried('hasty-store', '--property', 'confirmedIsKept', '--call', 'keep,find')).toBe(1);
   expect(sandbox.stdout).toContain('hasty-store 1.2.3 works as a store on files');
   expect(sandbox.stdout).toContain('confirmed-is-kept');
-  expect(written('hasty-store-confirmed-is-kept/app.mjs')).toContain(
+  expect(written('hasty-store-confirmed-is-kept.app.mjs')).toContain(
     "new pkg.Store({ journalFile: 'data.json' })",
   );
   expect(readdirSync(sandbox.directory).sort()).toEqual([
@@ -43,8 +43,13 @@ it('finds in the types of a store how it is told of its file, and shows what it 
 it('does not kill a store that has no files, and gives a program one document', async () => {
   expect(await tried('memory-store', '--seeds', '1..3', '--json')).toBe(0);
   expect(JSON.parse(sandbox.stdout)).toMatchObject({ verdict: 'passed' });
-  expect(written('memory-store-confirmed-is-kept/app.mjs')).toContain('promisify(');
-  expect(written('memory-store-confirmed-is-kept/system.ts')).not.toContain('kill');
+  expect(written('memory-store-confirmed-is-kept.app.mjs')).toContain('promisify(');
+  expect(written('memory-store-confirmed-is-kept.ts')).not.toContain('kill');
+});
+
+it('does not kill a store that answers first by design', async () => {
+  expect(await tried('lazy-store', '--seeds', '1..10')).toBe(0);
+  expect(sandbox.stdout).toContain('writes its files after it has answered');
 });
 
 it('has several processes of one machine take a lock', async () => {
@@ -59,8 +64,8 @@ it('hands jobs to a queue', async () => {
 
 it('leaves its best guess to the user, and does not replace what they have made of it', async () => {
   expect(await tried('secret-store')).toBe(2);
-  expect(sandbox.stderr).toContain('does not work as a store');
-  const file = 'secret-store-confirmed-is-kept/app.mjs';
+  expect(sandbox.stderr).toMatch(/does not work as a store.*\n.*log in first/);
+  const file = 'secret-store-confirmed-is-kept.app.mjs';
   const changed = `// mine\n${written(file)}`;
   writeFileSync(join(sandbox.directory, 'lockstep', file), changed);
   expect(await tried('secret-store')).toBe(2);
@@ -73,6 +78,7 @@ it.each([
   [['../secret-store'], 'takes the name of a package'],
   [["a';b"], 'takes the name of a package'],
   [['broken-package'], 'does not load in the simulation: Uncaught Error: no settings'],
+  [['picky-store'], 'max is needed'],
   [['hasty-store'], 'new pkg.Store: keep, find'],
   [['hasty-store', '--call', 'keep(),find'], '--call takes the names of methods'],
   [['hasty-store', '--property', 'confirmedIsKept', '--call', 'keep'], 'WRITE,READ'],

@@ -23,6 +23,7 @@ import type { PackageFacts } from './package-facts.ts';
 import { Probe, probeText } from './probe.ts';
 import type { Exported } from './probe.ts';
 import { PACKAGE_KINDS } from './package-kinds.ts';
+import type { Keeps } from './package-kinds.ts';
 import { asModule } from './usage.ts';
 
 /** A package to write a system around. */
@@ -39,6 +40,13 @@ const PROPERTIES = PACKAGE_KINDS.flatMap(({ properties }) => Object.keys(propert
 
 const DEFAULT_SEEDS = '1..300';
 
+const KEEPING: Readonly<Record<Keeps, string>> = {
+  files: 'on files, so its processes are killed',
+  later:
+    'that writes its files after it has answered: a kill would always lose the last writes, so there is none',
+  memory: 'in memory, so its process is not killed',
+};
+
 async function tryPackage(
   request: TryRequest,
   show: Show,
@@ -48,21 +56,30 @@ async function tryPackage(
   const facts = packageFacts(request.specifier, host.directory);
   const found = await usageOf(facts, request, host);
   const property = request.property ?? Object.keys(found.kind.properties)[0] ?? '';
-  const folder = `lockstep/${propertyIdOf(`${facts.specifier} ${property.replace(/[A-Z]/g, ' $&')}`)}`;
-  const [app, system] = [`${folder}/app.mjs`, `./${folder}/system.ts`];
-  writeNew({ [app]: asModule(found.usage, facts.specifier), [system]: systemText(found, property) }, host);
-  const again = asCalled(`npm run sim -- --system ${system} --seeds ${DEFAULT_SEEDS}`);
-  const kind = found.kind.name;
-  if (found.keeps === null)
+  const name = propertyIdOf(`${facts.specifier} ${property.replace(/[A-Z]/g, ' $&')}`);
+  // Reports are called by the system's file.
+  const [app, system] = [`lockstep/${name}.app.mjs`, `./lockstep/${name}.ts`];
+  writeNew(
+    { [app]: asModule(found.usage, facts.specifier), [system]: systemText(found, property, name) },
+    host,
+  );
+  const { kind, outcome } = found;
+  if ('error' in outcome) {
+    const again = asCalled(`npm run sim -- --system ${system} --seeds ${DEFAULT_SEEDS}`);
+    const [reason] = messageOf(outcome.error).split('\n', 1);
     throw new CommandError(
       'system',
-      `${facts.specifier} does not work as a ${kind} in any of the ways that were tried`,
+      `${facts.specifier} does not work as a ${kind.name} in any of the ways that were tried`,
       {
-        notes: [`${app} has the first of them. Correct it as the package's manual says, and run: ${again}`],
+        notes: [
+          `${app} has the first of them, which fails: ${reason ?? ''}`,
+          `Correct it as the package's manual says, and run: ${again}`,
+        ],
       },
     );
+  }
   show.notes([
-    `${facts.specifier} ${facts.version} works as a ${kind} ${found.keeps === 'files' ? 'on files, so its processes are killed' : 'in memory, so its process is not killed'}.`,
+    `${facts.specifier} ${facts.version} works as a ${kind.name} ${KEEPING[outcome.result]}.`,
     `Compare ${app} with the package's manual: a failure counts only if it is used as it is meant to be.`,
     '',
   ]);
@@ -99,7 +116,7 @@ async function usageOf(
     throw new CommandError('system', `nothing was found in ${specifier} that has ${wanted}`, {
       notes: [
         ...exported.flatMap(inWords),
-        `Name the methods with --property and --call (${kinds.map(({ name: kind, calls: names }) => `a ${kind}: ${names}`).join('; ')}), or write the system as docs/ready-made.md shows.`,
+        `Name the methods with --property and --call (${kinds.map(({ name: kind, calls: names }) => `a ${kind}: ${names}`).join('; ')}). A package that takes functions, or has no methods, needs a system by hand: see docs/ready-made.md.`,
       ],
     });
   } finally {
@@ -117,16 +134,17 @@ function inWords({ path, methods, instanceMethods }: Exported): readonly string[
     : [`  ${what}: ${names.slice(0, LISTED).join(', ')}${names.length > LISTED ? ', …' : ''}`];
 }
 
-function systemText({ kind, keeps }: FoundUsage, property: string): string {
-  const isShared = keeps !== 'memory' && kind.processes > 1;
+function systemText({ kind, outcome }: FoundUsage, property: string, name: string): string {
+  const isKilled = 'error' in outcome || outcome.result === 'files';
+  const isShared = isKilled && kind.processes > 1;
   const names = isShared ? ['ann', 'bob', 'eve'].slice(0, kind.processes) : ['app'];
   return `import { ${['defineSystem', 'program', property].toSorted().join(', ')} } from 'lockstep';
 
-const app = () => program('./app.mjs', { ${isShared ? "machine: 'host', " : ''}restart: '1s' });
+const app = () => program('./${name}.app.mjs', { ${isShared ? "machine: 'host', " : ''}restart: '1s' });
 
 export default defineSystem({
-  nodes: { ${names.map((name) => `${name}: app()`).join(', ')} },
-  faults: [${keeps === 'memory' ? "'pause'" : "'kill'"}],
+  nodes: { ${names.map((node) => `${node}: app()`).join(', ')} },
+  faults: [${isKilled ? "'kill'" : "'pause'"}],
   properties: [${property}(${kind.properties[property] ?? ''})],
 });
 `;
@@ -140,7 +158,7 @@ function writeNew(files: Readonly<Record<string, string>>, { directory }: Host):
     throw new CommandError('output', `try replaces no file, and there is already ${taken.path}`, {
       notes: [
         asCalled(
-          `Remove its folder, or run what it has: npm run sim -- --system ${all.at(-1)?.path ?? ''} --seeds ${DEFAULT_SEEDS}`,
+          `Remove it, or run what is there: npm run sim -- --system ${all.at(-1)?.path ?? ''} --seeds ${DEFAULT_SEEDS}`,
         ),
       ],
     });
@@ -169,7 +187,7 @@ Examples:
   npm run sim -- try node-persist --property confirmedIsKept --call setItem,getItem
   npm run sim -- try proper-lockfile --property oneOwner --call lock
 
-The system is written to a folder in lockstep/, where it can be changed and run again. The package runs only in the
+The system is written to the folder lockstep/, where it can be changed and run again. The package runs only in the
 simulation. Exit codes are those of a campaign.
 `),
   read({ words: [specifier = ''], own, raw }) {

@@ -1,20 +1,35 @@
 /** Small packages as they are found on npm, each with its files. */
 export const PACKAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  // A class, whose option only its types tell. It answers before it has saved.
+  // A class, whose option only its types tell. It writes its file in place.
   'hasty-store': {
     'index.d.ts': 'export class Store { constructor(options: { journalFile: string }) }',
     'index.js': `const fs = require('node:fs');
       exports.Store = class {
         constructor({ journalFile } = {}) {
           this.file = journalFile;
-          this.values = journalFile && fs.existsSync(journalFile) ? JSON.parse(fs.readFileSync(journalFile, 'utf8')) : {};
+          this.values = journalFile && fs.existsSync(journalFile) ? JSON.parse(fs.readFileSync(journalFile, 'utf8') || '{}') : {};
         }
         keep(key, value) {
           this.values[key] = value;
-          if (this.file) setTimeout(() => fs.writeFileSync(this.file, JSON.stringify(this.values)), 2000);
+          if (this.file) fs.writeFileSync(this.file, JSON.stringify(this.values));
         }
         find(key) { return this.values[key]; }
       };`,
+  },
+  // A constructor that gives each object its methods. It writes later by design.
+  'lazy-store': {
+    'index.js': `const fs = require('node:fs');
+      exports.Store = function () {
+        const values = fs.existsSync('values') ? JSON.parse(fs.readFileSync('values', 'utf8')) : {};
+        this.get = (key) => values[key];
+        this.put = (key, value) => {
+          values[key] = value;
+          setImmediate(() => fs.writeFileSync('values', JSON.stringify(values)));
+        };
+      };`,
+  },
+  'picky-store': {
+    'index.js': `module.exports = class { constructor() { throw new Error('max is needed'); } set() {} get() {} };`,
   },
   // A factory, with callbacks.
   'memory-store': {
