@@ -27,6 +27,7 @@ export async function habitsOf(system: DefinedSystem): Promise<ProgramHabits> {
   const delays = new Set<number>();
   const syncing: string[] = [];
   const changing: string[] = [];
+  const functions = new Map<string, readonly string[]>();
   for (const [node, { name, process }] of spec.system.nodes.entries()) {
     const state = world.view.state(node);
     if (state === undefined || !isProgram(process)) continue;
@@ -34,8 +35,15 @@ export async function habitsOf(system: DefinedSystem): Promise<ProgramHabits> {
     for (const delay of habits.delays) delays.add(delay);
     if (habits.syncsFiles) syncing.push(name);
     if (habits.changesFiles === true) changing.push(name);
+    if (habits.functions !== undefined) functions.set(name, habits.functions);
   }
   const silent = spec.system.nodes.filter((_, node) => !senders.has(node)).map(({ name }) => name);
   const usual = [...delays].filter((ms) => ms >= DELAYS_MS.least && ms <= DELAYS_MS.most);
-  return { delays: usual.sort((a, b) => a - b).map((ms) => ms * MILLISECOND), syncing, changing, silent };
+  return {
+    delays: usual.sort((a, b) => a - b).map((ms) => ms * MILLISECOND),
+    syncing,
+    changing,
+    silent,
+    functions,
+  };
 }

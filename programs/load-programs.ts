@@ -9,6 +9,8 @@ export interface Habits {
   readonly delays: readonly number[];
   readonly syncsFiles: boolean;
   readonly changesFiles?: boolean;
+  /** The names of the functions that its module exports. Absent: it has not run to its end. */
+  readonly functions?: readonly string[];
 }
 
 /** A process that runs a program. */

@@ -12,6 +12,7 @@ import type { Invocation } from './node/process.ts';
 import { answersTo, isServed } from './properties/answers.ts';
 import { SIGNALS } from './signals.ts';
 import { assertionsHold } from './properties/assertions.ts';
+import { functionsIn } from './requests.ts';
 import { RunningProgram } from './running-program.ts';
 import { digestOfSegment } from './tcp/digest.ts';
 import type { Segment } from './tcp/segment.ts';
@@ -111,12 +112,13 @@ export function processOf(
       return code.digest;
     },
     habits(state) {
-      const { timerLists, files, kernel } = runningOf(state);
+      const { timerLists, files, kernel, hasLoaded, exports } = runningOf(state);
       code?.project?.leaveOut(files.written);
       return {
         delays: [...timerLists.delays],
         syncsFiles: kernel.hasSynced,
         changesFiles: kernel.hasChanged,
+        ...(hasLoaded && { functions: functionsIn(exports) }),
       };
     },
     hasLoaded(state) {

@@ -129,7 +129,8 @@ function expectMeant(request: unknown): void {
   if (isFetch(request) && request.timeout !== undefined && typeof request.timeout !== 'number')
     throw new TypeError(`timeout is a number of milliseconds, and not ${JSON.stringify(request.timeout)}`);
   // While a module still runs, it may not have said yet what it exports.
-  if (isCall(request) && program().hasLoaded) exported(request.call);
+  // What waits for the module is a ready-made property's, which finds out in a first run who exports it.
+  if (isCall(request) && request.whenLoaded !== true && program().hasLoaded) exported(request.call);
 }
 
 async function called({ call, with: values = [], whenLoaded = false }: CallRequest): Promise<unknown> {
@@ -137,12 +138,18 @@ async function called({ call, with: values = [], whenLoaded = false }: CallReque
   return await exported(call)(...values);
 }
 
+/** The names of the functions among what a module exports. */
+export function functionsIn(exports: unknown): readonly string[] {
+  const all = Object(exports) as Readonly<Record<string, unknown>>;
+  return Object.keys(all).filter((name) => isFunction(all[name]));
+}
+
 /** The function of that name. */
 function exported(call: string): AnyFunction {
   const exports = program().exports as Readonly<Record<string, unknown>>;
   const action = exports[call];
   if (isFunction(action)) return action;
-  const names = Object.keys(exports).filter((name) => isFunction(exports[name]));
+  const names = functionsIn(exports);
   throw new TypeError(`the program exports no function '${call}'; it exports: ${names.join(', ') || 'none'}`);
 }
 

@@ -4,7 +4,7 @@ import { expectKnown } from '../program.ts';
 import { isServed } from '../properties/answers.ts';
 import { targetInWords } from '../requests.ts';
 import { runsAfter } from '../termination.ts';
-import { askedInWords, eventsOf, inWords, isAnswered, operations } from './operations.ts';
+import { askedInWords, eventsOf, hasSucceeded, inWords, operations } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { repeatedRequest } from './repeated-request.ts';
 import { RequestTemplate } from './request-template.ts';
@@ -30,7 +30,7 @@ function kindOf(request: unknown): string {
 
 /**
  * No failure lasts: each call returns, and what was served once is served again in the end. It assumes that no call waits for another
- * request, and that only a broken system answers each request of a kind with an error or a status from 500 on.
+ * request, and that only a broken system answers each request of a kind with an error, `false` or a status from 500 on.
  *
  * ```ts
  * properties: [answersInTheEnd()],
@@ -115,7 +115,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
           } else time.disturb();
           return () => {
             open.delete(operation);
-            if (isServed(operation.answer) === true) served.set(kind, operation);
+            if (hasSucceeded(operation)) served.set(kind, operation);
           };
         }),
         onNote(node, note) {
@@ -141,7 +141,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
             const earlier = failed && served.get(kindOf(failed.request));
             if (failed === undefined || earlier === undefined) continue;
             report.exercise(ID);
-            if (tries.some((each) => isAnswered(each) && isServed(each.answer) !== false)) continue;
+            if (tries.some((each) => hasSucceeded(each) || isServed(each.answer) === null)) continue;
             const expected = `${askedInWords(failed)} is served as before, after ${quiet.words} without faults and requests`;
             violate('What was served before is not served any more.', expected, failed, earlier);
           }

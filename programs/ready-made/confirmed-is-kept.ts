@@ -2,6 +2,7 @@ import type { PropertyWithWorkload } from '../../sim/index.ts';
 import { expectKnown } from '../program.ts';
 import { isServed } from '../properties/answers.ts';
 import {
+  Interruptions,
   askedInWords,
   contentOf,
   eventsOf,
@@ -70,6 +71,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
     recovery: quiet.recovery,
     monitor(view, report) {
       const time = new QuietTime(view, report, quiet);
+      const interruptions = new Interruptions(view);
       /** By key, in the order in which they were made. */
       const writes = new Map<string, Write[]>();
       const unanswered = new Map<Operation, string | undefined>();
@@ -101,7 +103,10 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           message: isRead ? 'A confirmed write is lost.' : 'A confirmed write cannot be read.',
           expected: `${lost.value.replace(/-+$/, '')}, since ${askedInWords(lost.operation)} was confirmed`,
           seen: inWords(reading),
-          evidence: eventsOf(...found.slice(0, 1).map(({ operation }) => operation), lost.operation, reading),
+          evidence: [
+            ...eventsOf(...found.slice(0, 1).map(({ operation }) => operation), lost.operation, reading),
+            ...interruptions.since(lost.operation),
+          ],
           ...(hasLostPower && {
             remedy:
               "If the program promises nothing about a loss of power, end only its process: faults: ['kill'].",
@@ -116,6 +121,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       };
 
       return {
+        parts: [interruptions],
         ...operations(view, (operation) => {
           const written = write.fieldsOf(operation.request);
           if (written !== null) {

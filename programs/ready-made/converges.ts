@@ -4,11 +4,12 @@ import type { Monitor, ProcessTypes, PropertyWithWorkload, Reporter, WorldView }
 import { expectKnown } from '../program.ts';
 import { isServed } from '../properties/answers.ts';
 import { short } from '../short-text.ts';
-import { contentOf, eventsOf, inWords, operations } from './operations.ts';
+import { contentOf, eventsOf, inWords, isConfirmed, operations } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
 import { storeWorkload } from './store-workload.ts';
+import type { StoreUse } from './store-workload.ts';
 import { Quiet, QuietTime } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
@@ -46,15 +47,17 @@ export function converges(options: ConvergesOptions = {}): PropertyWithWorkload 
       ? null
       : new RequestTemplate('converges: read', options.read, write === null ? [] : ['key']);
   const quiet = new Quiet('converges', options.quiet);
+  const sentence =
+    read === null
+      ? "All nodes have the same state in the end, which programs show by their option 'state'."
+      : 'All nodes give the same answer in the end.';
   return {
     name: ID,
-    properties: [
-      { id: ID, sentence: 'All nodes have the same in the end.', requirements: [], kind: 'eventually' },
-    ],
+    properties: [{ id: ID, sentence, requirements: [], kind: 'eventually' }],
     ...(read !== null && { workload: storeWorkload({ write, read, at, quiet }) }),
     recovery: quiet.recovery,
     monitor: (view, report) =>
-      read === null ? sameStates(view, report, quiet, at) : sameAnswers(view, report, quiet, read),
+      read === null ? sameStates(view, report, quiet, at) : sameAnswers(view, report, quiet, { write, read }),
   };
 }
 
@@ -71,8 +74,10 @@ function sameAnswers(
   view: WorldView<ProcessTypes>,
   report: Reporter,
   quiet: Quiet,
-  read: RequestTemplate,
+  { write, read }: Pick<StoreUse, 'write' | 'read'>,
 ): Monitor<ProcessTypes> {
+  /** Nodes that know of no write agree without having done anything. */
+  let isWritten = write === null;
   const time = new QuietTime(view, report, quiet);
   /** By key, the first read since the quiet time. */
   const firsts = new Map<string | undefined, Operation>();
@@ -83,14 +88,17 @@ function sameAnswers(
   return operations(view, (operation) => {
     const asked = read.fieldsOf(operation.request);
     if (asked === null && !time.isOver) time.disturb();
-    if (asked === null || !time.isOver) return null;
+    if (asked === null)
+      return () => (isWritten ||= write?.fieldsOf(operation.request) !== null && isConfirmed(operation));
+    if (!time.isOver) return null;
     return () => {
       // A node that does not answer is for other properties to find.
       if (isServed(operation.answer) !== true) return;
       const first = firsts.get(asked.key) ?? operation;
       firsts.set(asked.key, first);
       if (first.node === operation.node) return;
-      report.exercise(ID);
+      // Two refusals are the same, too, as of a wrong URL.
+      if (isWritten && (isConfirmed(first) || isConfirmed(operation))) report.exercise(ID);
       if (isDeepStrictEqual(valueOf(first), valueOf(operation))) return;
       report.violate(ID, {
         ...differing(quiet),

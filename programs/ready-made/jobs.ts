@@ -1,7 +1,7 @@
 import type { PropertyWithWorkload, Workload } from '../../sim/index.ts';
 import { expectKnown } from '../program.ts';
 import { assertionNote } from '../properties/notes.ts';
-import { askedInWords, eventsOf, isConfirmed, operations } from './operations.ts';
+import { Interruptions, askedInWords, eventsOf, isConfirmed, operations } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
@@ -56,9 +56,11 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
     recovery: quiet.recovery,
     monitor(view, report) {
       const time = new QuietTime(view, report, quiet);
+      const interruptions = new Interruptions(view);
       const submitted = new Map<string, Operation>();
       const done = new Set<string>();
       return {
+        parts: [interruptions],
         ...operations(view, (operation) => {
           const job = submit.fieldsOf(operation.request)?.job;
           if (job === undefined) return null;
@@ -83,7 +85,7 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
             message: 'A job that was accepted is not done.',
             expected: `${job} is done, since ${askedInWords(operation)} was confirmed`,
             seen: `not done after ${quiet.words} without faults and new jobs`,
-            evidence: eventsOf(operation),
+            evidence: [...eventsOf(operation), ...interruptions.since(operation)],
             remedy: `${unreported}${quiet.remedy}`,
           });
         },
@@ -108,7 +110,14 @@ export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithW
   const { submit, at } = options;
   return {
     name: id,
-    properties: [{ id, sentence: 'No job is done twice.', requirements: [], kind: 'always' }],
+    properties: [
+      {
+        id,
+        sentence: 'No job is done twice, as programs tell by done() of lockstep/assert.',
+        requirements: [],
+        kind: 'always',
+      },
+    ],
     ...(submit !== undefined && {
       workload: jobWorkload(new RequestTemplate('doneAtMostOnce: submit', submit, ['job']).expect('job'), at),
     }),

@@ -40,7 +40,12 @@ export function oneOwner(options: OneOwnerOptions = {}): PropertyWithWorkload {
   return {
     name: ID,
     properties: [
-      { id: ID, sentence: `Nothing has more than ${allowed} at a time.`, requirements: [], kind: 'always' },
+      {
+        id: ID,
+        sentence: `Nothing has more than ${allowed} at a time, as programs tell by owning() of lockstep/assert.`,
+        requirements: [],
+        kind: 'always',
+      },
     ],
     ...(ask !== undefined && { workload: repeatedRequest('oneOwner: ask', ask, at) }),
     monitor(view, report) {

@@ -1,7 +1,10 @@
 import type { Micros, Monitor, NodeIndex, ProcessTypes, WorldView } from '../../sim/index.ts';
+import type { LostNote } from '../disk/lost-files.ts';
+import { isServed } from '../properties/answers.ts';
 import { requestInWords } from '../requests.ts';
 import type { HttpResponse } from '../requests.ts';
 import { short } from '../short-text.ts';
+import { runsAfter } from '../termination.ts';
 
 /** A request of the plan in a run. Events are counted, so their numbers say what came first. */
 export interface Operation {
@@ -45,6 +48,38 @@ export function isAnswered({ answeredIn }: Operation): boolean {
 export function isConfirmed(operation: Operation): boolean {
   const { status = 200, error, result } = outcomeOf(operation);
   return isAnswered(operation) && error === undefined && status < 300 && result !== false;
+}
+
+/** Whether it was answered without a failure: an error, a status from 500 on, or a function that has returned `false`. */
+export function hasSucceeded(operation: Operation): boolean {
+  return (
+    isAnswered(operation) && isServed(operation.answer) === true && outcomeOf(operation).result !== false
+  );
+}
+
+/** The events at which programs were ended, or have found that a loss of power took something. */
+export class Interruptions implements Monitor<ProcessTypes> {
+  private readonly view: WorldView<ProcessTypes>;
+  private readonly ends: number[] = [];
+  private readonly losses: number[] = [];
+
+  constructor(view: WorldView<ProcessTypes>) {
+    this.view = view;
+  }
+
+  onNote(_node: NodeIndex, note: unknown): void {
+    if (runsAfter(note) === false) this.ends.push(this.view.events);
+    if ((note as LostNote | null)?.kind === 'lost') this.losses.push(this.view.events);
+  }
+
+  onStop(): void {
+    this.ends.push(this.view.events);
+  }
+
+  /** The first of each kind since a request. No chain of messages leads from these to what is missing in the end. */
+  since({ askedIn }: Operation): readonly number[] {
+    return [this.ends, this.losses].flatMap((events) => events.find((event) => event >= askedIn) ?? []);
+  }
 }
 
 /** What the answer holds, as JSON: a result, or a body. */

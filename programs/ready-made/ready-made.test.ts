@@ -112,6 +112,7 @@ describe('a lock', () => {
     ['none', 'kill', 'passes'],
     ['lost-wakeup', 'pause', 'A request is never answered.'],
     ['stale', 'kill', 'What was served before is not served any more.'],
+    ['stale-and-polite', 'kill', 'What was served before is not served any more.'],
   ] as const)('with the bug %s answers in the end after a %s: %s', async (bug, fault, verdict) => {
     const properties = [answersInTheEnd({ ask: 'work' })];
     expect(await verdictOf({ nodes: lock(bug), faults: [fault], properties })).toBe(verdict);
@@ -173,6 +174,12 @@ describe.each([
   });
 });
 
+it('replicas have shown nothing where all reads are refused', async () => {
+  const nodes = { a: program('./testing/store.ts'), b: program('./testing/store.ts') };
+  const properties = [converges({ write: 'set', read: { url: '/wrong/{key}' } })];
+  expect(await verdictOf({ nodes, faults: [], properties })).toBe('never exercised');
+});
+
 describe('options', () => {
   const app = program('./testing/lock.ts');
 
@@ -188,6 +195,24 @@ describe('options', () => {
     ],
   ])('are refused where they make no sense, %#', (make, message) => {
     expect(make).toThrow(message);
+  });
+
+  it('have those programs called that export the function, and name what they export where none does', async () => {
+    const nodes = { app, store: program('./testing/store.ts', { restart: '1s' }) };
+    const partsWith = (read: string) => ({
+      nodes,
+      faults: [],
+      properties: [confirmedIsKept({ write: 'set', read })],
+    });
+    expect(await verdictOf(partsWith('get'))).toBe('passes');
+    await expect(verdictOf(partsWith('gett'))).rejects.toThrow(
+      "read calls 'gett', which no program exports: app exports work; store exports get, set",
+    );
+  });
+
+  it('are refused where a machine has the name of a node that is not on it', () => {
+    const nodes = { ann: app, bob: program('./testing/lock.ts', { machine: 'ann' }) };
+    expect(() => defineSystem({ nodes, properties: [oneOwner()] })).toThrow('give both the same machine');
   });
 
   it('change nothing in the plan of a system that has no such property', () => {

@@ -67,11 +67,12 @@ export class RequestTemplate {
   }
 
   /**
-   * The nodes that are asked: those of `at`, or else all clients where a URL names its host, and all programs otherwise.
+   * The nodes that are asked: those of `at`, or else all clients where a URL names its host, and all programs otherwise. A call
+   * goes to those of them that export its function.
    *
    * @throws {TypeError} if there are none, or one of `at` is no node
    */
-  nodesAmong({ nodes }: WorkloadRun, at: readonly string[] | undefined): readonly string[] {
+  nodesAmong({ nodes, habits }: WorkloadRun, at: readonly string[] | undefined): readonly string[] {
     const names = nodes.map(({ name }) => name);
     const unknown = at?.find((name) => !names.includes(name));
     if (unknown !== undefined)
@@ -85,7 +86,14 @@ export class RequestTemplate {
     const clients = 'url' in this.request && !this.request.url.startsWith('/') ? those('isClient') : [];
     const asked = at ?? (clients.length > 0 ? clients : those('takesCalls'));
     if (asked.length === 0) throw new TypeError(`${this.option} needs a program() or an httpClient() to ask`);
-    return asked;
+    if (!('call' in this.request)) return asked;
+    const { call } = this.request;
+    const exporting = asked.filter((name) => habits.functions?.get(name)?.includes(call) ?? true);
+    if (exporting.length > 0) return exporting;
+    const others = asked.map(
+      (name) => `${name} exports ${habits.functions?.get(name)?.join(', ') || 'no function'}`,
+    );
+    throw new TypeError(`${this.option} calls '${call}', which no program exports: ${others.join('; ')}`);
   }
 }
 

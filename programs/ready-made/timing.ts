@@ -88,7 +88,10 @@ export class QuietTime {
  * The times of requests while faults happen, in bursts of one to four. Most races need a request that comes while another one is under
  * way: within the same system call, the same write to a disk, or just when a timer that the other one has set is due.
  */
-export function bursts(random: Stream, { chaos, delays }: WorkloadRun): readonly (readonly Micros[])[] {
+export function bursts(
+  random: Stream,
+  { chaos, habits: { delays } }: WorkloadRun,
+): readonly (readonly Micros[])[] {
   if (chaos === 0) return [];
   const gap = (): Micros => {
     const short = random.int(0, random.pick([0, 300, 3000, 30_000, 300_000]));

@@ -104,6 +104,7 @@ function complaintAbout(definition: SettledDefinition): string | null {
   if (!isRecord(nodes) || Object.keys(nodes).length === 0) return 'nodes must name at least one node';
   const named = entriesAsWritten<unknown>(nodes);
   let stated = Object.keys(objectives).length;
+  const machines = new Map<string, unknown>();
   for (const [name, given] of named) {
     if (looksLikeInteger(name))
       return `a node cannot be named '${name}': it would not keep its place; name it node${name}`;
@@ -116,8 +117,12 @@ function complaintAbout(definition: SettledDefinition): string | null {
     }
     if (!Array.isArray(process['timers']))
       return `the process of '${name}' has no list of timers; without any, write timers: []`;
+    machines.set(name, process['machine']);
     if (Array.isArray(process['invariants'])) stated += process['invariants'].length;
   }
+  for (const [name, machine] of machines)
+    if (typeof machine === 'string' && machines.has(machine) && machines.get(machine) !== machine)
+      return `'${name}' is on the machine '${machine}', and the node '${machine}' is not: give both the same machine`;
   if (!Array.isArray(properties) || properties.length + stated === 0)
     return 'properties must hold at least one property, or objectives one objective: a run that checks nothing shows nothing';
   if (!Array.isArray(faults)) return 'faults must be a list of kinds of fault';

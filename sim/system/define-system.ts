@@ -250,7 +250,7 @@ export function defineSystem(
     const input = {
       ...withWorkloads(generateInput(seed, choices), properties, {
         nodes: system.nodes,
-        delays: habits.delays,
+        habits,
       }),
       ...(definition.settings !== undefined && { settings: values }),
       ...(objectives !== undefined && { objectives }),

@@ -11,6 +11,8 @@ export interface ProgramHabits {
   readonly syncing: readonly string[];
   /** The nodes that send nothing: a fault that waits for their next message would never strike. Absent: none. */
   readonly silent?: readonly string[];
+  /** By node, the functions that a plan can call, where that is known. Absent: nowhere. */
+  readonly functions?: ReadonlyMap<string, readonly string[]>;
   /** The nodes whose programs change files. Absent: none. */
   readonly changing?: readonly string[];
 }

@@ -4,6 +4,7 @@ import type { Process, ProcessTypes } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
 import type { Stream } from '../random/stream.ts';
 import { streams } from '../random/streams.ts';
+import type { ProgramHabits } from './program-faults.ts';
 import type { SystemInput } from './system-input.ts';
 
 /** What is known of a run when a workload draws its requests. */
@@ -11,8 +12,8 @@ export interface WorkloadRun {
   readonly nodes: readonly { readonly name: string; readonly process: Process<ProcessTypes> }[];
   /** How long faults happen. */
   readonly chaos: Micros;
-  /** For how long the programs are known to wait for something. */
-  readonly delays: readonly Micros[];
+  /** What is known of the programs; nothing before they are loaded. */
+  readonly habits: ProgramHabits;
   /** The requests that the system and the workloads before this one have planned. */
   readonly planned: readonly TimedRequest[];
 }
@@ -43,7 +44,7 @@ export function recoveryNeededBy(properties: readonly PropertyWithWorkload[]): M
 export function withWorkloads(
   input: SystemInput,
   properties: readonly PropertyWithWorkload[],
-  run: Pick<WorkloadRun, 'nodes' | 'delays'>,
+  run: Pick<WorkloadRun, 'nodes' | 'habits'>,
 ): SystemInput {
   const all = properties.flatMap(({ workload }) => workload ?? []);
   const needsQuiet = recoveryNeededBy(properties) > 0;

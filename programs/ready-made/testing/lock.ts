@@ -1,4 +1,4 @@
-import { mkdirSync, rmdirSync } from 'node:fs';
+import { existsSync, mkdirSync, rmdirSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { owning } from 'lockstep/assert';
 
@@ -9,24 +9,26 @@ let isHeld = false;
 
 async function acquire(): Promise<void> {
   // Nobody removes that of a process that was killed.
-  if (bug === 'stale') mkdirSync('lock');
+  if (bug?.startsWith('stale')) mkdirSync('lock');
   else if (isHeld) await new Promise<void>((resolve) => waiting.push(resolve));
   if (bug === 'late-claim') await setTimeout(1);
   isHeld = true;
 }
 
 function release(): void {
-  if (bug === 'stale') rmdirSync('lock');
+  if (bug?.startsWith('stale')) rmdirSync('lock');
   const next = waiting.shift();
   if (bug === 'lost-wakeup') waiting.length = 0;
   isHeld = next !== undefined;
   next?.();
 }
 
-export async function work(): Promise<void> {
+export async function work(): Promise<boolean> {
+  if (bug === 'stale-and-polite' && existsSync('lock')) return false;
   await acquire();
   const owned = owning();
   await setTimeout(200);
   owned.end();
   release();
+  return true;
 }
