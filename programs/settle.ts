@@ -1,5 +1,6 @@
 import type { RunningProgram } from './running-program.ts';
 import { running, takeStarted, uncaught } from './current.ts';
+import { setLineEnds } from './line-ends.ts';
 import { isWaitedFor, whenDone } from './real-work.ts';
 import { setWarnings } from './own-warnings.ts';
 import { setStreams } from './same-streams.ts';
@@ -35,7 +36,7 @@ export class Settling {
    */
   advance(events: number): Promise<boolean> {
     const errors = (this.errors ??= catchErrors());
-    if (this.restore.length === 0) this.restore = [setStreams(), setWarnings()];
+    if (this.restore.length === 0) this.restore = [setStreams(), setLineEnds(), setWarnings()];
     const { run } = this;
     return new Promise((resolve, reject) => {
       let left = events;
