@@ -1,5 +1,5 @@
 import { always, defineSystem, program } from 'lockstep';
-import type { DefinedSystem, ProgramNode } from 'lockstep';
+import type { DefinedSystem, NodeDefinition } from 'lockstep';
 
 /*
  * A queue of jobs over WebSockets, with a bug: it acknowledges a job that is written, and not yet on the disk. A crash then
@@ -14,11 +14,14 @@ interface Seen {
   readonly acknowledged?: readonly string[];
 }
 
-const client = (name: string): ProgramNode =>
-  program('./client.ts', {
+/** It stands outside of what is tested, so that more of the faults strike the server. */
+const client = (name: string): NodeDefinition => ({
+  group: 'service',
+  process: program('./client.ts', {
     args: [name],
     state: ({ acknowledged = [] }: Seen): Seen => ({ acknowledged }),
-  });
+  }),
+});
 
 /** The queue with two clients. `syncsFirst`: whether a job is on the disk before it is acknowledged. */
 export function jobQueue({ syncsFirst }: { syncsFirst: boolean }): DefinedSystem {
