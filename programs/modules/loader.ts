@@ -4,7 +4,8 @@ import { posix } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { program } from '../current.ts';
 import { invalidType } from '../node/argument-errors.ts';
-import { sync } from '../node/fs/sync.ts';
+import { calls } from '../node/fs/calls.ts';
+import { exists } from '../node/fs/exists.ts';
 import type { ProjectFiles } from '../project-files.ts';
 import { moduleClass } from './module-class.ts';
 import type { Module, ModuleClass, ModuleSource } from './module-class.ts';
@@ -21,6 +22,11 @@ export interface LaterModule {
 }
 
 const ENDINGS = ['', '.js', '.json', '.ts', '/index.js', '/index.ts'];
+
+// Loading takes no time, as for the modules of the bundle. Packages look for optional ones in some versions of Node and not in others,
+// and the runs of these would differ otherwise.
+const isFile = (path: string): boolean => exists(path)() && calls.stat(path)()?.isFile() === true;
+const textAt = (path: string): string => String(calls.readFile(path)());
 
 /** What a module is told about itself. */
 export interface ModulePlace {
@@ -60,7 +66,7 @@ export class Loader {
       runBundled: (module, filename) => this.runBundled(module, filename),
       read(filename) {
         const real = project.packageFile(filename);
-        return real === null ? String(sync.readFileSync(filename)) : readFileSync(real, 'utf8');
+        return real === null ? textAt(filename) : readFileSync(real, 'utf8');
       },
       run: (module, content, filename) => this.run(module, content, filename),
     };
@@ -175,14 +181,12 @@ export class Loader {
   private onDisk(request: string, from: string): string | null {
     const folder = posix.dirname(from);
     const folders = isPath(request) ? [folder] : this.Module._nodeModulePaths(folder);
-    const isFile = (path: string): boolean =>
-      sync.statSync(path, { throwIfNoEntry: false })?.isFile() === true;
     const endings = ['', ...Object.keys(this.Module._extensions)];
     const at = (path: string): string | undefined => endings.map((ending) => path + ending).find(isFile);
     for (const path of folders.map((each) => pathFrom(each, request))) {
       const about = posix.join(path, 'package.json');
       const { main = 'index' } = isFile(about)
-        ? (JSON.parse(String(sync.readFileSync(about))) as { readonly main?: string })
+        ? (JSON.parse(textAt(about)) as { readonly main?: string })
         : {};
       const found =
         at(path) ??
@@ -227,8 +231,7 @@ export class Loader {
     const isInstalled = path.startsWith('/node_modules/');
     if (path === '' || isInstalled || this.project.packageFile(from) !== null)
       return this.project.packageAt(from, isInstalled && !name.startsWith('.') ? path : name);
-    const isThere = (each: string): boolean =>
-      each in this.later || (sync.existsSync(each) && sync.statSync(each)?.isFile() === true);
+    const isThere = (each: string): boolean => each in this.later || isFile(each);
     return ENDINGS.map((ending) => path + ending).find(isThere) ?? null;
   }
 
