@@ -25,7 +25,7 @@ const tried = (...argv: string[]): Promise<number> =>
   sandbox.run(createBackend(sandbox.host()), 'try', ...argv, '--jobs', '1', '--no-shrink');
 const written = (path: string): string => readFileSync(join(sandbox.directory, 'lockstep', path), 'utf8');
 
-it('finds in the types of a store how it is told of its file, and shows what it loses', async () => {
+it("finds the option for a store's file in its types, and shows what the store loses", async () => {
   expect(await tried('hasty-store', '--property', 'confirmedIsKept', '--call', 'keep,find')).toBe(1);
   expect(sandbox.stdout).toContain('hasty-store 1.2.3 works as a store on files');
   expect(sandbox.stdout).toContain('confirmed-is-kept');

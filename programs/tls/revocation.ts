@@ -26,7 +26,7 @@ export function revocationListsIn(given: unknown): readonly RevocationList[] {
 /** The kind of the element that has the version of a certificate, which the oldest ones lack. */
 const VERSION = 0xa0;
 
-/** Who has any list asks for one from each authority of a chain. The dates and signatures of lists are not checked. */
+/** Once any revocation list is given, each authority of a chain needs one. Their dates and signatures are not checked. */
 export function revocationProblem(
   chain: readonly X509Certificate[],
   lists: readonly RevocationList[],
