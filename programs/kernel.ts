@@ -231,6 +231,12 @@ export class Kernel {
     this.ports.closeAll();
   }
 
+  /** The run is over. */
+  dispose(): void {
+    this.timers = new TimerQueue();
+    this.ports.dispose();
+  }
+
   /** The world has woken the program: the next timer that is due is called. The others have steps of their own. */
   wake(): void {
     this.wakeAt = null;

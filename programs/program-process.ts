@@ -170,6 +170,7 @@ export function processOf(
       try {
         program.companions.settle(exitCode !== null || hasFinished);
         program.settle();
+        if (seen === null && isAsAtStart(program)) return state;
         // What properties see may come from the program's files, its database or its clock.
         return program.kernel.losesPower ? state : observed(program, () => stateOf(program, state));
       } finally {
@@ -177,6 +178,11 @@ export function processOf(
       }
     },
   };
+}
+
+/** Whether a program that shows properties nothing runs, as it did when they last saw it. */
+function isAsAtStart({ termination, seen }: RunningProgram): boolean {
+  return termination.exitCode === null && !termination.hasFinished && seen === '{}';
 }
 
 /** Runs code of a program for a property that looks at it: that takes no time, and the trace is not told of it. */

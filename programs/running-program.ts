@@ -129,11 +129,17 @@ export class RunningProgram {
     return termination.exitCode !== null || termination.hasFinished || kernel.host.losses !== this.boot;
   }
 
-  /** The run is over: Node's parsers of HTTP are given back, which it would keep for as long as their connections are open. */
+  /**
+   * The run is over: Node's parsers of HTTP are given back, which it would keep for as long as their connections are open. The program
+   * lets go of the rest, too: V8 keeps each getter and class until its next full collection, and would copy all that they lead to.
+   */
   dispose(): void {
     for (const socket of this.sockets) socket.dispose();
     this.sockets.clear();
     this.release?.();
+    this.kernel.dispose();
+    this.agents = new Agents(this.kernel);
+    this.measured.length = 0;
   }
 
   /** The next operation of a client has this number. */

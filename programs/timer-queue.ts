@@ -80,7 +80,7 @@ export class TimerQueue {
   /** The next timer, if it is due. */
   due(now: Micros): Timer | null {
     this.dropCancelled();
-    const [first] = this.heap;
+    const first = this.heap[0];
     return first === undefined || first.due > now ? null : first;
   }
 

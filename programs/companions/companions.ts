@@ -34,7 +34,7 @@ export class Companions {
     if (this.all.length === 0) return main;
     const programs = [main, ...this.all.map(({ program }) => program)];
     if (input.kind === 'receive') {
-      const ports = main.kernel.ports.receiverOf(input.from, input.message as Segment);
+      const ports = main.kernel.ports.receiverOf(input.message as Segment);
       return programs.find(({ kernel }) => kernel.ports === ports) ?? main;
     }
     if (input.kind !== 'timer' || isSignal(input.name)) return main;

@@ -2,6 +2,9 @@ import { HTTPParser } from 'http-parser-js';
 import type { Bytes, FailureCode, Transport, User } from '../tcp/connection.ts';
 import { headerOf } from './header-of.ts';
 import { ResponseBody } from './response-body.ts';
+import type { BodySource } from './response-body.ts';
+import { wholeResponse } from './whole-response.ts';
+import type { ResponseHead } from './whole-response.ts';
 
 /** The beginning of a response, and what follows it. */
 export interface ClientResponse {
@@ -33,14 +36,22 @@ export interface ConnectionOwner {
   failure(code: FailureCode, isConnecting: boolean): Error;
 }
 
+type Parser = InstanceType<typeof HTTPParser>;
+
+/** Whether a parser has nothing of a response, not even a part of a line. */
+function isAtRest(parser: Parser): boolean {
+  return Reflect.get(parser, 'state') === 'RESPONSE_LINE' && Reflect.get(parser, 'line') === '';
+}
+
 // Header values may have any byte.
 HTTPParser.encoding = 'latin1';
 
 /** A connection to a server of HTTP/1.1, for one request after the other. */
-export class ClientConnection implements User {
+export class ClientConnection implements User, BodySource {
   private readonly owner: ConnectionOwner;
   private readonly connection: Transport;
-  private readonly parser = new HTTPParser(HTTPParser.RESPONSE);
+  /** Null between two responses. */
+  private parser: Parser | null = null;
   private exchange: Exchange | null = null;
   private body: ResponseBody | null = null;
   private isConnecting = true;
@@ -52,11 +63,6 @@ export class ClientConnection implements User {
     this.owner = owner;
     this.connection = connection;
     connection.use(this);
-    this.parser[HTTPParser.kOnHeadersComplete] = (response) => this.begun(response);
-    this.parser[HTTPParser.kOnBody] = (chunk, offset, length) => {
-      this.hasRoom = this.body?.add(chunk.subarray(offset, offset + length)) ?? true;
-    };
-    this.parser[HTTPParser.kOnMessageComplete] = () => this.completed();
   }
 
   send(exchange: Exchange): void {
@@ -74,15 +80,32 @@ export class ClientConnection implements User {
     this.owner.gone(this);
   }
 
+  resume(): void {
+    this.connection.resume();
+  }
+
   connected(): void {
     this.isConnecting = false;
   }
 
   received(data: Buffer): boolean {
     this.hasRoom = true;
-    const result = this.parser.execute(data);
+    const parser = (this.parser ??= this.newParser());
+    const result = parser.execute(data);
     if (result instanceof Error) this.fail(result);
+    else if (isAtRest(parser)) this.parser = null;
     return this.hasRoom;
+  }
+
+  receivedText(data: string): boolean {
+    const { exchange, parser } = this;
+    const whole =
+      parser === null && exchange !== null && exchange.method !== 'HEAD' ? wholeResponse(data) : null;
+    if (whole === null) return this.received(Buffer.from(data, 'latin1'));
+    this.begun(whole);
+    const hasRoom = whole.body === '' || (this.body?.add(Buffer.from(whole.body, 'latin1')) ?? true);
+    this.completed();
+    return hasRoom;
   }
 
   ended(): void {
@@ -92,7 +115,7 @@ export class ClientConnection implements User {
       return;
     }
     // A response without a length ends with the connection: then this completes it.
-    this.parser.finish();
+    this.parser?.finish();
     if (this.exchange === exchange) this.fail(closedByServer());
   }
 
@@ -109,13 +132,17 @@ export class ClientConnection implements User {
     return this.exchange !== null || this.body !== null;
   }
 
-  private begun(response: {
-    readonly statusCode: number;
-    readonly statusMessage: string;
-    readonly versionMinor: number;
-    readonly headers: readonly string[];
-    readonly shouldKeepAlive: boolean;
-  }): number {
+  private newParser(): Parser {
+    const parser = new HTTPParser(HTTPParser.RESPONSE);
+    parser[HTTPParser.kOnHeadersComplete] = (response) => this.begun(response);
+    parser[HTTPParser.kOnBody] = (chunk, offset, length) => {
+      this.hasRoom = this.body?.add(chunk.subarray(offset, offset + length)) ?? true;
+    };
+    parser[HTTPParser.kOnMessageComplete] = () => this.completed();
+    return parser;
+  }
+
+  private begun(response: ResponseHead): number {
     const { exchange } = this;
     const { statusCode: status, statusMessage: statusText, headers } = response;
     // 100 and its like announce another response.
@@ -125,11 +152,8 @@ export class ClientConnection implements User {
     const closes = headerOf(headers, 'connection')?.toLowerCase() === 'close';
     this.staysOpen = response.shouldKeepAlive || (isHead && response.versionMinor > 0 && !closes);
     this.keepFor = secondsToKeep(headers);
-    this.body = new ResponseBody({
-      resume: () => this.connection.resume(),
-      cancel: () => this.close(),
-    });
-    exchange.responded({ status, statusText, headers: [...headers], body: this.body });
+    this.body = new ResponseBody(this);
+    exchange.responded({ status, statusText, headers, body: this.body });
     return isHead ? 1 : 0;
   }
 
@@ -164,6 +188,6 @@ function closedByServer(): Error {
 
 /** `Keep-Alive: timeout=5` */
 function secondsToKeep(headers: readonly string[]): number | null {
-  const [, seconds] = /timeout=(\d+)/.exec(headerOf(headers, 'keep-alive') ?? '') ?? [];
+  const seconds = /timeout=(\d+)/.exec(headerOf(headers, 'keep-alive') ?? '')?.[1];
   return seconds === undefined ? null : Number(seconds);
 }

@@ -8,7 +8,7 @@ export interface BodySource {
   /** There is room for more. */
   resume(): void;
   /** Nobody reads the rest. */
-  cancel(): void;
+  close(): void;
 }
 
 /** Who reads a body. */
@@ -73,7 +73,7 @@ export class ResponseBody {
     const stream = new Readable({
       read: () => this.source.resume(),
       destroy: (error, done) => {
-        if (!isOver) this.source.cancel();
+        if (!isOver) this.source.close();
         done(error);
       },
     });

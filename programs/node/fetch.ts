@@ -78,8 +78,22 @@ function check({ url, method, body }: Sent): void {
     throw new TypeError('Request with GET/HEAD method cannot have body.');
 }
 
+/** The addresses that were asked for last, which programs never get to see: most are asked for again. */
+const urls = new Map<string, URL>();
+const MOST_URLS = 256;
+
 function urlOf(input: string | URL): URL {
   if (input instanceof URL) return input;
+  if (typeof input !== 'string') return parsed(input);
+  const known = urls.get(input);
+  if (known !== undefined) return known;
+  const url = parsed(input);
+  if (urls.size === MOST_URLS) urls.clear();
+  urls.set(input, url);
+  return url;
+}
+
+function parsed(input: string): URL {
   try {
     return new URL(input);
   } catch (error) {

@@ -82,8 +82,8 @@ class Resources {
 const resources = new WeakMap<RunningProgram, Resources>();
 
 function resourcesOf(own: RunningProgram): Resources {
-  const known = resources.get(own) ?? new Resources();
-  resources.set(own, known);
+  let known = resources.get(own);
+  if (known === undefined) resources.set(own, (known = new Resources()));
   return known;
 }
 

@@ -12,15 +12,15 @@ export class Asked {
   received(data: string): void {
     const line = this.begun + data;
     this.begun = line.includes('\r\n') ? '' : line;
-    const [, request] = REQUEST.exec(line) ?? REQUEST.exec(data) ?? [];
+    const request = (REQUEST.exec(line) ?? REQUEST.exec(data))?.[1];
     if (request !== undefined) this.open.push(request);
   }
 
   /** The request that this data begins to answer; undefined if it does not begin a response. */
   answeredBy(data: string): string | undefined {
     if (this.open.length === 0 || !LAST_ANSWER.test(data)) return undefined;
-    const [request, ...others] = this.open;
+    if (this.open.length === 1) return this.open.pop();
     this.open = [];
-    return others.length === 0 ? request : undefined;
+    return undefined;
   }
 }

@@ -269,8 +269,13 @@ export class Connection implements Transport, Way {
     const { id: connection, otherSide: to } = this;
     const { room } = this.receiving;
     const request = this.side === 'server' ? this.asked.answeredBy(data) : undefined;
-    const segment = { kind: 'data', connection, to, received: this.received(), room, at, data } as const;
-    this.link.send(this.peer, request === undefined ? segment : { ...segment, request });
+    const received = this.received();
+    this.link.send(
+      this.peer,
+      request === undefined
+        ? { kind: 'data', connection, to, received, room, at, data }
+        : { kind: 'data', connection, to, received, room, at, data, request },
+    );
   }
 
   sendEnd(at: number): void {

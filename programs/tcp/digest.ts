@@ -1,18 +1,28 @@
 import { continuedDigest, digestOfPayload, digestOfText } from '../../sim/index.ts';
 import { isSegment } from './segment.ts';
 
-/** A number that depends on all that a segment says. Anything else that nodes send each other has the ordinary one. */
+/**
+ * A number that depends on all that a segment says: the digest of its fields with spaces between them. That text is never put together,
+ * since this happens at every message. Anything else that nodes send each other has the ordinary digest.
+ */
 export function digestOfSegment(payload: unknown): number {
   if (!isSegment(payload)) return digestOfPayload(payload);
-  const { kind, connection } = payload;
-  const about = `${kind} ${connection}`;
-  if (kind === 'syn') return digestOfText(`${about} ${payload.port}`);
+  const { kind } = payload;
+  const about = withText(digestOfText(kind), payload.connection);
+  if (kind === 'syn') return withText(about, String(payload.port));
   if (kind === 'datagram')
-    return continuedDigest(digestOfText(`${about} ${payload.port} ${payload.sender} `), payload.data);
-  if (kind === 'syn-ack' || kind === 'rst') return digestOfText(`${about} ${payload.to}`);
-  const received = digestOfText(`${about} ${payload.to} ${payload.received} ${payload.room}`);
+    return withText(withNumber(withNumber(about, payload.port), payload.sender), payload.data);
+  const to = withText(about, payload.to);
+  if (kind === 'syn-ack' || kind === 'rst') return to;
+  const received = withNumber(withNumber(to, payload.received), payload.room);
   if (kind === 'ack') return received;
-  const head = continuedDigest(received, ` ${payload.at} `);
-  // The data is not copied into a longer text: this happens at every message.
-  return kind === 'data' ? continuedDigest(head, payload.data) : head;
+  return withText(withNumber(received, payload.at), kind === 'data' ? payload.data : '');
+}
+
+function withText(before: number, text: string): number {
+  return continuedDigest(continuedDigest(before, ' '), text);
+}
+
+function withNumber(before: number, value: number): number {
+  return withText(before, String(value));
 }

@@ -3,7 +3,7 @@ import type { Kernel } from '../kernel.ts';
 import type { Timer } from '../timer-queue.ts';
 import { Connection } from './connection.ts';
 import type { Link, User } from './connection.ts';
-import type { Datagram, Segment } from './segment.ts';
+import type { Datagram, Segment, Side } from './segment.ts';
 
 /** A message to oneself does not leave the machine. */
 const LOOPBACK_MICROS = 20;
@@ -14,10 +14,13 @@ const LAST_PORT = 60_999;
 export class Ports implements Link {
   private readonly kernel: Kernel;
   private readonly listeners = new Map<number | string, (connection: Connection) => void>();
-  private readonly connections = new Map<string, Connection>();
-  /** Those that are broken: what comes late for them opens no new one. */
+  private readonly connections = new Set<Connection>();
+  /** The same by side and id, which has the start of the client's program in it: no two have the same. */
+  private readonly byId = { client: new Map<string, Connection>(), server: new Map<string, Connection>() };
+  /** The ids of servers' ends that are broken: what comes late for them opens no new one. */
   private readonly past = new Set<string>();
-  private readonly owing = new Set<Connection>();
+  /** Those that have something left to do at the end of the step. */
+  private readonly owing: Connection[] = [];
   /** Those on which other programs of the machine listen, too: each gets a connection in turn. */
   private readonly shared = new Set<number | string>();
   private turn = 0;
@@ -59,7 +62,7 @@ export class Ports implements Link {
       kernel.send(to, segment);
       return;
     }
-    const target = family.length === 1 ? this : (this.receiverOf(to, segment) ?? this);
+    const target = family.length === 1 ? this : (this.receiverOf(segment) ?? this);
     target.kernel.after(LOOPBACK_MICROS, () => target.take(to, segment));
   }
 
@@ -70,32 +73,40 @@ export class Ports implements Link {
   }
 
   /** Which program of the machine a segment is for. Of those that share a port, each takes a turn. */
-  receiverOf(from: NodeIndex, segment: Segment): Ports | undefined {
-    const found = this.family.filter((each) => each.expects(from, segment));
+  receiverOf(segment: Segment): Ports | undefined {
+    const found = this.family.filter((each) => each.expects(segment));
     if (segment.kind !== 'syn' || found.length < 2) return found[0];
-    const key = keyOf(from, segment.connection, 'server');
-    const asked = found.find(({ connections }) => connections.has(key));
+    const asked = found.find(({ byId }) => byId.server.has(segment.connection));
     if (asked !== undefined) return asked;
     const next = found.reduce((first, each) => (each.turn < first.turn ? each : first));
     next.turn = 1 + Math.max(...found.map(({ turn }) => turn));
     return next;
   }
 
-  private expects(from: NodeIndex, segment: Segment): boolean {
+  private expects(segment: Segment): boolean {
     if (segment.kind === 'datagram') return this.datagrams.has(segment.port);
     return segment.kind === 'syn'
       ? this.listeners.has(segment.port)
-      : this.connections.has(keyOf(from, segment.connection, segment.to));
+      : this.endsOn(segment.to).has(segment.connection);
   }
 
   settleLater(connection: Connection): void {
-    this.owing.add(connection);
+    if (!this.owing.includes(connection)) this.owing.push(connection);
   }
 
   forget(connection: Connection): void {
-    const key = keyOf(connection.peer, connection.id, connection.side);
-    this.connections.delete(key);
-    if (connection.side === 'server') this.past.add(key);
+    this.connections.delete(connection);
+    this.endsOn(connection.side).delete(connection.id);
+    if (connection.side === 'server') this.past.add(connection.id);
+  }
+
+  private endsOn(side: Side): Map<string, Connection> {
+    return side === 'client' ? this.byId.client : this.byId.server;
+  }
+
+  private add(connection: Connection): void {
+    this.connections.add(connection);
+    this.endsOn(connection.side).set(connection.id, connection);
   }
 
   /**
@@ -164,14 +175,14 @@ export class Ports implements Link {
 
   /** So many connections keep the program running. */
   get openConnections(): number {
-    return [...this.connections.values()].filter(({ isAwaited }) => isAwaited).length;
+    return [...this.connections].filter(({ isAwaited }) => isAwaited).length;
   }
 
   /** Whether a port or a connection keeps the program running. */
   get areAwaited(): boolean {
     if (this.hasKnown) return true;
     this.awaited = undefined;
-    for (const connection of this.connections.values()) if (connection.isAwaited) this.awaited = connection;
+    for (const connection of this.connections) if (connection.isAwaited) this.awaited = connection;
     return this.awaited !== undefined;
   }
 
@@ -200,7 +211,7 @@ export class Ports implements Link {
     const id = `${incarnation}-${this.opened}`;
     const sender = own ?? FIRST_PORT + ((incarnation + this.opened) % (LAST_PORT - FIRST_PORT + 1));
     const connection = new Connection(this, { id, side: 'client', peer, port, sender });
-    this.connections.set(keyOf(peer, id, 'client'), connection);
+    this.add(connection);
     connection.open();
     return connection;
   }
@@ -217,7 +228,7 @@ export class Ports implements Link {
       return false;
     }
     const { connection: id, to } = segment;
-    const connection = this.connections.get(keyOf(from, id, to));
+    const connection = this.endsOn(to).get(id);
     if (connection !== undefined) return connection.take(segment);
     if (segment.kind !== 'rst') this.refuse(from, id, to === 'client' ? 'server' : 'client');
     return false;
@@ -225,9 +236,9 @@ export class Ports implements Link {
 
   /** The step is over. */
   settle(): void {
-    if (this.owing.size === 0) return;
+    if (this.owing.length === 0) return;
     for (const connection of this.owing) connection.settle();
-    this.owing.clear();
+    this.owing.length = 0;
   }
 
   /** The program has ended: the system closes what it has left open. */
@@ -235,37 +246,42 @@ export class Ports implements Link {
     this.listeners.clear();
     this.datagrams.clear();
     this.unawaited.clear();
-    for (const connection of [...this.connections.values()]) connection.leaveTo(this);
+    for (const connection of [...this.connections]) connection.leaveTo(this);
+  }
+
+  /** The run is over: nothing comes any more. */
+  dispose(): void {
+    for (const each of [this.connections, this.byId.client, this.byId.server, this.listeners]) each.clear();
+    this.awaited = undefined;
   }
 
   /** Goes on with what the program has left that ran on this machine before. */
   inherit({ connections, past }: Ports): void {
-    for (const [key, connection] of connections) {
-      this.connections.set(key, connection);
+    for (const connection of connections) {
+      this.add(connection);
       connection.leaveTo(this);
     }
-    for (const key of past) this.past.add(key);
+    for (const id of past) this.past.add(id);
   }
 
   private accept(from: NodeIndex, { connection: id, port, sender }: Segment & { kind: 'syn' }): void {
-    const key = keyOf(from, id, 'server');
-    if (this.past.has(key)) return;
+    if (this.past.has(id)) return;
     const listener = this.listeners.get(port);
     if (listener === undefined) {
       this.refuse(from, id, 'client');
       return;
     }
     // A repeated one means that the answer was lost.
-    const opened = this.connections.get(key);
+    const opened = this.byId.server.get(id);
     if (opened !== undefined) opened.askedAgain();
     else {
       const connection = new Connection(this, { id, side: 'server', peer: from, port, sender });
-      this.connections.set(key, connection);
+      this.add(connection);
       connection.use({ ...NOBODY, connected: () => listener(connection) });
     }
     this.send(from, { kind: 'syn-ack', connection: id, to: 'client' });
     // Within a machine, the system has them agree by itself, and a server hears of it first.
-    if (from === this.kernel.self && opened === undefined) this.connections.get(key)?.agreed();
+    if (from === this.kernel.self && opened === undefined) this.byId.server.get(id)?.agreed();
   }
 
   private refuse(from: NodeIndex, id: string, to: 'client' | 'server'): void {
@@ -282,7 +298,3 @@ const NOBODY: User = {
   failed() {},
   hasRef: () => true,
 };
-
-function keyOf(peer: NodeIndex, id: string, side: 'client' | 'server'): string {
-  return `${peer}/${id}/${side}`;
-}

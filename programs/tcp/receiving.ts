@@ -8,6 +8,8 @@ const MOST_UNREAD = 4 * 2 ** 20;
 export interface Reader {
   /** Returns whether more is welcome; otherwise {@link Receiving.resume} is called later. */
   received(data: Buffer): boolean;
+  /** The same for a reader that needs no buffer: the text has a character for each byte. */
+  receivedText?(data: string): boolean;
   /** Nothing more comes. */
   ended(): void;
 }
@@ -20,9 +22,9 @@ export class Receiving {
   hasEnded = false;
   reader: Reader | null = null;
   private endAt: number | null = null;
-  /** What came before its turn, by its position. */
-  private readonly early = new Map<number, string>();
-  private unread: Buffer[] = [];
+  /** What came before its turn, by its position. Null: nothing has yet. */
+  private early: Map<number, string> | null = null;
+  private unread: string[] = [];
   private unreadBytes = 0;
   private isWelcome = true;
   /** Nobody reads: the end is not noticed either. */
@@ -41,19 +43,25 @@ export class Receiving {
     if (this.unreadBytes >= MOST_UNREAD) return;
     if (at > this.count) {
       // What is sent again may hold more than the first time.
+      this.early ??= new Map();
       if (data.length > (this.early.get(at)?.length ?? 0)) this.early.set(at, data);
       return;
     }
     const before = this.count;
     this.append(at, data);
     if (this.count === before) return;
-    for (;;) {
-      const next = [...this.early.keys()].find((position) => position <= this.count);
-      if (next === undefined) break;
-      this.append(next, this.early.get(next) ?? '');
-      this.early.delete(next);
-    }
+    if (this.early !== null) this.appendEarly(this.early);
     this.handEnd();
+  }
+
+  /** Takes what has come before its turn, as far as that is now. */
+  private appendEarly(early: Map<number, string>): void {
+    while (early.size > 0) {
+      const next = [...early.keys()].find((position) => position <= this.count);
+      if (next === undefined) break;
+      this.append(next, early.get(next) ?? '');
+      early.delete(next);
+    }
   }
 
   /** Takes of this data what has not come yet. */
@@ -61,7 +69,7 @@ export class Receiving {
     if (at + data.length <= this.count) return;
     const fresh = at === this.count ? data : data.slice(this.count - at);
     this.count += fresh.length;
-    this.hand(Buffer.from(fresh, 'latin1'));
+    this.hand(fresh);
   }
 
   /** So many bytes come in all. */
@@ -90,9 +98,10 @@ export class Receiving {
     return wasShort;
   }
 
-  private hand(data: Buffer): void {
-    if (this.isWelcome && this.reader !== null) {
-      this.isWelcome = this.reader.received(data);
+  private hand(data: string): void {
+    const { reader } = this;
+    if (this.isWelcome && reader !== null) {
+      this.isWelcome = reader.receivedText?.(data) ?? reader.received(Buffer.from(data, 'latin1'));
       return;
     }
     this.unread.push(data);

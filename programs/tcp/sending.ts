@@ -27,6 +27,10 @@ interface Part {
   resent: boolean;
 }
 
+/** How many bytes go before what follows a part. */
+const endOf = (part: Part | undefined): number =>
+  part === undefined ? Infinity : part.at + part.data.length;
+
 /** Most bytes in one segment between machines. Within one, a program reads as much at once as there is. */
 const MOST_BYTES = 16_384;
 /** One write in so many is cut in two. */
@@ -43,7 +47,7 @@ export class Sending {
   private readonly way: Way;
   private readonly patience = new Patience();
   /** What is not acknowledged yet, sent or not, in order. */
-  private parts: Part[] = [];
+  private readonly parts: Part[] = [];
   private written = 0;
   private sent = 0;
   private acknowledged = 0;
@@ -176,16 +180,16 @@ export class Sending {
 
   /** Whether several segments are under way. */
   private get areSeveral(): boolean {
-    const [, second] = this.parts;
+    const second = this.parts[1];
     return second !== undefined && second.at < this.sent;
   }
 
   private progress(bytes: number): void {
     const hadRoom = this.hasRoom;
-    const last = this.parts.findLast(({ at, data }) => at + data.length <= bytes);
+    let last: Part | undefined;
+    while (endOf(this.parts[0]) <= bytes) last = this.parts.shift();
     // Of what was sent twice, nobody knows which one was answered.
     if (last !== undefined && last.sentAt !== null && !last.resent) this.measure(this.way.now - last.sentAt);
-    this.parts = this.parts.filter(({ at, data }) => at + data.length > bytes);
     this.acknowledged = bytes;
     this.tries = 0;
     this.isBlocked = false;
@@ -196,7 +200,7 @@ export class Sending {
 
   /** Sends again the first of what the other end has not acknowledged: as much as one segment holds. */
   private resend(): void {
-    const [first] = this.parts;
+    const first = this.parts[0];
     if (first === undefined || first.at >= this.sent) {
       if (this.endIsSent && !this.isOver) this.way.sendEnd(this.written);
       return;

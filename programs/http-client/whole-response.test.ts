@@ -1,0 +1,63 @@
+import fc from 'fast-check';
+import { HTTPParser } from 'http-parser-js';
+import { describe, expect, it } from 'vitest';
+import { wholeResponse } from './whole-response.ts';
+
+HTTPParser.encoding = 'latin1';
+
+/** The responses that the parser finds in a text. */
+function parsed(text: string): readonly object[] {
+  const parser = new HTTPParser(HTTPParser.RESPONSE);
+  const found: object[] = [];
+  let head = {};
+  let body = '';
+  parser[HTTPParser.kOnHeadersComplete] = ({
+    statusCode,
+    statusMessage,
+    versionMinor,
+    headers,
+    shouldKeepAlive,
+  }) => {
+    head = { statusCode, statusMessage, versionMinor, headers, shouldKeepAlive };
+  };
+  parser[HTTPParser.kOnBody] = (chunk) => {
+    body += chunk.toString('latin1');
+  };
+  parser[HTTPParser.kOnMessageComplete] = () => void found.push({ ...head, body });
+  parser.execute(Buffer.from(text, 'latin1'));
+  return found;
+}
+
+const firstLine = fc.constantFrom(
+  ...[
+    '1.1 200 OK',
+    '1.1 404 Not Found',
+    '1.1 500 ',
+    '1.1 200',
+    '1.0 200 OK',
+    '1.1 204 No Content',
+    '1.1 100 Continue',
+  ],
+);
+const header = fc.constantFrom(
+  ...[
+    'Content-Length: 2',
+    'content-length: 0',
+    'Content-Length: 3',
+    'Connection: Close',
+    'Connection: keep-alive',
+  ],
+  ...['Transfer-Encoding: chunked', 'Date: 00:00', 'A:b', 'A: b ', 'A:  b', 'A: ', ' folded', 'A: \u00e9'],
+);
+const response = fc
+  .tuple(firstLine, fc.array(header, { maxLength: 3 }), fc.constantFrom('', 'ok', '\r\n', 'ok\u00ff'))
+  .map(([first, headers, body]) => [`HTTP/${first}`, ...headers, '', body].join('\r\n'));
+
+describe('a response that has come in one piece', () => {
+  it('is read as the parser reads it, or is left to the parser', () => {
+    const texts = fc.sample(response, { seed: 1, numRuns: 10_000 });
+    const read = texts.filter((text) => wholeResponse(text) !== null);
+    expect(read.length).toBeGreaterThan(50);
+    for (const text of read) expect([wholeResponse(text)], JSON.stringify(text)).toEqual(parsed(text));
+  });
+});

@@ -1,0 +1,58 @@
+import { isNamed } from './header-of.ts';
+
+/** What the first line and the headers of a response say. */
+export interface ResponseHead {
+  readonly statusCode: number;
+  readonly statusMessage: string;
+  readonly versionMinor: number;
+  /** Names and values in turn. */
+  readonly headers: readonly string[];
+  readonly shouldKeepAlive: boolean;
+}
+
+/** A response with its body, which has a character for each byte. */
+export interface WholeResponse extends ResponseHead {
+  readonly body: string;
+}
+
+/** The head of a response that may have a body, as servers usually write it: in ASCII, with one space before each value. */
+const USUAL_HEAD = /HTTP\/1\.1 (?!204|304)[2-5]\d\d [ -~]*\r\n(?:[\w-]+: [!-~][ -~]*(?<! )\r\n)+\r\n/y;
+
+const STATUS_AT = 'HTTP/1.1 '.length;
+const MESSAGE_AT = 'HTTP/1.1 200 '.length;
+
+/**
+ * The response, if this text is exactly one, in the usual form and with its length in a header. Most are, and the parser takes several
+ * times as long for them. Null: the parser has to read it.
+ */
+export function wholeResponse(text: string): WholeResponse | null {
+  USUAL_HEAD.lastIndex = 0;
+  if (!USUAL_HEAD.test(text)) return null;
+  const bodyAt = USUAL_HEAD.lastIndex;
+  const firstEnd = text.indexOf('\r');
+  const headers: string[] = [];
+  let hasLength = false;
+  let shouldKeepAlive = true;
+  for (let at = firstEnd + 2; at < bodyAt - 2;) {
+    const colon = text.indexOf(':', at);
+    const end = text.indexOf('\r', colon);
+    const name = text.slice(at, colon);
+    const value = text.slice(colon + 2, end);
+    headers.push(name, value);
+    at = end + 2;
+    if (isNamed(name, 'content-length')) {
+      if (value !== String(text.length - bodyAt)) return null;
+      hasLength = true;
+    } else if (isNamed(name, 'connection')) shouldKeepAlive &&= !value.toLowerCase().includes('close');
+    else if (isNamed(name, 'transfer-encoding')) return null;
+  }
+  if (!hasLength) return null;
+  return {
+    statusCode: Number(text.slice(STATUS_AT, MESSAGE_AT - 1)),
+    statusMessage: text.slice(MESSAGE_AT, firstEnd),
+    versionMinor: 1,
+    headers,
+    shouldKeepAlive,
+    body: text.slice(bodyAt),
+  };
+}
