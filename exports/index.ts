@@ -54,6 +54,9 @@ export type {
 
 // Ordinary Node programs as nodes.
 export { httpClient, program } from '../programs/program.ts';
+export { migration } from '../programs/deployment/migration.ts';
+export type { MigrationOptions } from '../programs/deployment/migration.ts';
+export type { DeploymentSteps } from '../sim/index.ts';
 export { sharedDisk } from '../programs/machines/shared-disk.ts';
 export type { SharedDiskOptions } from '../programs/machines/shared-disk.ts';
 export { postgres } from '../programs/databases/postgres.ts';

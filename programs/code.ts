@@ -46,6 +46,19 @@ export interface Code {
   readonly start: () => unknown;
   /** What its machine has besides. Absent: nothing. */
   readonly project?: ProjectFiles;
+  /** What an upgrade puts in its place, and where that lies on the machine. Absent: it has one version. */
+  readonly next?: { readonly code: Code; readonly file: string; readonly isMigration?: true };
+}
+
+/** The old code of a program with its next version. */
+export function withNext(old: Code, next: NonNullable<Code['next']>): Code {
+  return {
+    ...old,
+    digest: `${old.digest} ${next.code.digest}`,
+    hasAssertions: old.hasAssertions || next.code.hasAssertions,
+    sources: [...(old.sources ?? []), ...(next.code.sources ?? [])],
+    next,
+  };
 }
 
 /** Whether a debugger can attach to this process. Node may be built without that. */

@@ -17,6 +17,8 @@ export interface Habits {
 export interface ProgramProcess extends SettlingProcess<ProcessTypes> {
   /** There if it is a shared disk: what is on that at first. */
   readonly sharedFiles?: InitialFiles;
+  /** There if it is a database, once it is loaded: the paths of the files that have made its tables. */
+  schemaFiles?(): readonly string[];
   /** Loads the code. Returns a digest of it. Called before any run. */
   load(folderOf?: FolderOf): Promise<string>;
   /** What the program with this state does, as far as it matters to faults. */

@@ -1,4 +1,5 @@
 import { HiddenState, UnseenState } from '../sim/index.ts';
+import type { NodeVersion } from '../sim/index.ts';
 import type { Code } from './code.ts';
 import { hasStarted, setProgram } from './current.ts';
 import type { Disk } from './disk/disk.ts';
@@ -81,16 +82,25 @@ export function processOf(
     }
   };
 
-  const launched = (start: () => unknown, kernel: Kernel, disk: Disk): RunningProgram => {
+  /** The version that the node runs. */
+  const runBy = ({ out }: Kernel): Code => {
+    if (code === null) throw new Error(`${invocation.file} is not loaded`);
+    return (out.version?.running === 'next' ? code.next?.code : undefined) ?? code;
+  };
+
+  const launched = (kernel: Kernel, disk: Disk): RunningProgram => {
+    const own = runBy(kernel);
+    disk.project = own.project ?? null;
     const files = new Files(disk, mounted(mounts, kernel, statedAt));
     kernel.sharesFiles = machine !== undefined || files.mounts.size > 0;
     const program = new RunningProgram(kernel, files, {
       ...invocation,
+      ...(own === code?.next?.code && { file: code.next.file }),
       pid: kernel.host.nextPid(kernel.self),
     });
     hasStarted(program);
     begin(program, () => {
-      program.exports = start();
+      program.exports = own.start();
     });
     return program;
   };
@@ -101,6 +111,10 @@ export function processOf(
     ...(machine !== undefined && { machine }),
     words: programWords,
     digestOf: digestOfSegment,
+    change() {
+      if (code?.next === undefined) return null;
+      return code.next.isMigration === true ? 'migration' : 'upgrade';
+    },
     sources: () => code?.sources ?? [],
     // Until the code is loaded, it may have some.
     properties: () => (code?.hasAssertions === false ? [] : [assertionsHold]),
@@ -113,7 +127,7 @@ export function processOf(
     },
     habits(state) {
       const { timerLists, files, kernel, hasLoaded, exports } = runningOf(state);
-      code?.project?.leaveOut(files.written);
+      for (const each of [code, code?.next?.code]) each?.project?.leaveOut(files.written);
       return {
         delays: [...timerLists.delays],
         syncsFiles: kernel.hasSynced,
@@ -126,12 +140,9 @@ export function processOf(
       return hasLoaded || termination.exitCode !== null;
     },
     start(self, found, incarnation, now, out) {
-      if (code === null) throw new Error(`${invocation.file} is not loaded`);
-      const { start } = code;
       const kernel = new Kernel(hostFor(self, machine ?? null, out), self, incarnation, now, out);
       const disk = kernel.host.start(kernel, found, Object.keys(mounts), invocation.files);
-      disk.project = code.project ?? null;
-      return stateFor(launched(start, kernel, disk), seen === null ? new HiddenState() : {});
+      return stateFor(launched(kernel, disk), seen === null ? new HiddenState() : {});
     },
     step(state, input, now, out) {
       const program = runningOf(state);
@@ -141,16 +152,19 @@ export function processOf(
       const active = companions.programFor(program, input);
       if (active !== program) kernel.hasWoken();
       files.disk.begin(active.kernel);
-      files.disk.project = code?.project ?? null;
+      files.disk.project = runBy(kernel).project ?? null;
       const handled = active.kernel.admit(input);
       program.takesPart = handled !== null;
+      const { version = null } = out;
       begin(active, () => {
         if (handled === null) return;
-        if (handled.kind === 'timer') active.wake(handled.name);
+        if (handled.kind === 'timer' && handled.name === 'SIGTERM' && isOutdated(version))
+          program.termination.replace(program.process);
+        else if (handled.kind === 'timer') active.wake(handled.name);
         else if (handled.kind === 'request') active.answer(handled.id, handled.body);
         else program.takesPart = active.kernel.ports.take(handled.from, handled.message as Segment);
       });
-      if (program.termination.startsAgain && code !== null) {
+      if (program.termination.startsAgain) {
         // The machine has been running meanwhile: the disk is as it was.
         const next = new Kernel(kernel.host, kernel.self, kernel.random.int(1, 2 ** 52), now, out);
         next.ports.inherit(kernel.ports);
@@ -158,8 +172,8 @@ export function processOf(
         next.hasChanged = kernel.hasChanged;
         files.disk.begin(next);
         files.disk.handOver(kernel, next);
-        next.note({ kind: 'start' } satisfies StartNote);
-        running.set(state as object, launched(code.start, next, files.disk));
+        next.note(started(version));
+        running.set(state as object, launched(next, files.disk));
       }
       return state;
     },
@@ -183,6 +197,19 @@ export function processOf(
 /** Whether a program that shows properties nothing runs, as it did when they last saw it. */
 function isAsAtStart({ termination, seen }: RunningProgram): boolean {
   return termination.exitCode === null && !termination.hasFinished && seen === '{}';
+}
+
+/** Whether the process that runs has to make way. A migration under way gets signals as any other program. */
+function isOutdated(version: NodeVersion | null): boolean {
+  return version !== null && (version.isMigration ? version.running === 'old' : version.isChanging);
+}
+
+/** A program starts again, with the version that is installed. */
+function started(version: NodeVersion | null): StartNote {
+  if (version === null) return { kind: 'start' };
+  version.running = version.installed;
+  version.isChanging &&= version.isMigration;
+  return { kind: 'start', version: version.isMigration ? 'migration' : version.running };
 }
 
 /** Runs code of a program for a property that looks at it: that takes no time, and the trace is not told of it. */

@@ -1,6 +1,6 @@
 import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { codeOf } from './code.ts';
+import { codeOf, withNext } from './code.ts';
 import type { Code } from './code.ts';
 import type { InitialFiles } from './disk/initial-files.ts';
 import type { FolderOf, ProgramProcess } from './load-programs.ts';
@@ -12,6 +12,8 @@ import type { RunningProgram } from './running-program.ts';
 
 /** How a program is started. */
 export interface ProgramOptions {
+  /** The file of its next version: seeds then upgrade the node to that, on the disk that it has, and take it back. */
+  readonly next?: string;
   /** What follows the file's name on its command line. */
   readonly args?: readonly string[];
   /** Its environment variables: these and no others. */
@@ -57,10 +59,12 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     'restart',
     'machine',
     'mounts',
+    'next',
   ]);
   const calledHere = new Error('called here');
-  const pathOf = (folderOf: FolderOf = folderInStack): string =>
-    file.startsWith('file:') ? fileURLToPath(file) : resolve(folderOf(calledHere) ?? '', file);
+  const { next } = options;
+  if (next !== undefined && typeof next !== 'string')
+    throw new TypeError("program: next must be the file of the next version, such as './next/server.ts'");
   const { args = [], env = {}, envFile = [], files = {}, restart, state, machine, mounts = {} } = options;
   restartDelay(restart);
   if (machine !== undefined && (typeof machine !== 'string' || machine === ''))
@@ -88,7 +92,12 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     restart,
     ...placement,
   };
-  const load = (folderOf?: FolderOf): Promise<Code> => codeOf(pathOf(folderOf));
+  const load = async (folderOf: FolderOf = folderInStack): Promise<Code> => {
+    const folder = folderOf(calledHere);
+    const old = await codeOf(pathOf(file, folder));
+    if (next === undefined) return old;
+    return withNext(old, { code: await codeOf(pathOf(next, folder)), file: `/${basename(next)}` });
+  };
   return { ...processOf(load, invocation, state === undefined ? null : seen), takesCalls: true };
 }
 
@@ -125,6 +134,11 @@ export function expectKnown(caller: string, options: object, names: readonly str
   const unknown = Object.keys(options).find((name) => !names.includes(name));
   if (unknown !== undefined)
     throw new TypeError(`${caller}: there is no option '${unknown}'; there are ${names.join(', ')}`);
+}
+
+/** The path of a file that a module in a folder names. */
+export function pathOf(path: string, folder = ''): string {
+  return path.startsWith('file:') ? fileURLToPath(path) : resolve(folder, path);
 }
 
 /** The folder of the module that has called {@link program}, by the error that was made there. */

@@ -76,7 +76,7 @@ export class RunningProgram {
   /** Whether the program is about to be told that nothing is left to do. */
   private isEnding = false;
   /** Whether a plan can call what its module exports; null: that has not mattered yet. */
-  private canBeCalled: boolean | null = null;
+  canBeCalled: boolean | null = null;
 
   /** The other programs on its machine. */
   readonly companions: Companions;

@@ -1,5 +1,5 @@
 import { format } from 'node:util';
-import type { ProgramRecord } from '../sim/index.ts';
+import type { ProgramRecord, Version } from '../sim/index.ts';
 import { ExitError, running } from './current.ts';
 import type { Ending } from './companions/companions.ts';
 import type { Files } from './disk/files.ts';
@@ -23,6 +23,8 @@ export interface EndNote {
 /** A machine that runs has started its program again. */
 export interface StartNote {
   readonly kind: 'start';
+  /** Absent: it has one version. */
+  readonly version?: Version | 'migration';
 }
 
 /** Whether a program can be asked for something after this note; undefined if it is about something else. */
@@ -37,6 +39,9 @@ export function runsAfter(note: unknown): boolean | undefined {
 const NEVER_LOADED = 13;
 /** and one in which a handler for uncaught errors has failed itself. */
 const HANDLER_FAILED = 7;
+
+/** So long a program has after SIGTERM until it is killed for its other version, as with `docker stop`. */
+const GRACE_MICROS = 10_000_000;
 
 /** How a program ends, by itself, by an error or by a signal, and whether its machine starts it again. */
 export class Termination {
@@ -57,6 +62,8 @@ export class Termination {
   private readonly restart: Restart;
   /** Whether it is told that it ends. */
   isExiting = false;
+  /** Whether it has to make way for its other version. */
+  private isReplaced = false;
   private signalled: string | null = null;
   private lastError: EndNote['error'] = null;
   private failure: { readonly error: unknown } | null = null;
@@ -151,6 +158,22 @@ export class Termination {
     this.end(128 + number);
   }
 
+  /** Ends the program for its other version, which then starts however this one has ended. */
+  replace(process: SimulatedProcess): void {
+    if (this.exitCode !== null || this.hasFinished) {
+      this.startsAgain = true;
+      return;
+    }
+    if (!this.isReplaced) this.kernel.after(GRACE_MICROS, () => this.signal(process, 'SIGKILL'));
+    this.isReplaced = true;
+    this.signal(process, 'SIGTERM');
+  }
+
+  /** Whether it has ended by itself, and without an error. */
+  get hasSucceeded(): boolean {
+    return this.exitCode === 0 && this.signalled === null;
+  }
+
   /** The run cannot go on, whatever the program makes of the error. */
   refuse(error: Error): void {
     this.failure = { error };
@@ -208,7 +231,8 @@ export class Termination {
     this.kernel.note({ kind: 'end', exitCode: code, signal, error: lastError } satisfies EndNote);
     this.kernel.end();
     this.files.disk.handOver(this.kernel, this.kernel);
-    const delay = code === 0 && signal === null ? null : restartDelay(this.restart);
+    const restart = this.isReplaced && this.restart === false ? undefined : this.restart;
+    const delay = code === 0 && signal === null ? null : restartDelay(restart);
     if (delay === null) return;
     this.kernel.after(delay, () => {
       this.startsAgain = true;

@@ -2,7 +2,12 @@ import type { SystemWords } from '../sim/index.ts';
 import { exchangeInWords } from './databases/redis/command-action.ts';
 import { rowsInWords } from './databases/invariants.ts';
 import type { InvariantNote } from './databases/invariants.ts';
-import { conversationInWords, isStatementAction, statementInWords } from './databases/statement-action.ts';
+import {
+  conversationInWords,
+  isRejected,
+  isStatementAction,
+  statementInWords,
+} from './databases/statement-action.ts';
 import type { StatementAction } from './databases/statement-action.ts';
 import { fileActionInWords } from './disk/file-action.ts';
 import type { FileAction } from './disk/file-action.ts';
@@ -52,6 +57,7 @@ export const programWords: SystemWords = {
     isStatementAction(action as FileAction | StatementAction)
       ? statementInWords(action as StatementAction)
       : fileActionInWords(action as FileAction),
+  hasFailed: (action) => isRejected(action as FileAction | StatementAction),
   // The machine has one timer for all that a program waits for.
   timer: (name) => (isSignal(name) ? `receives ${name}` : 'goes on after a wait'),
   note(note: unknown) {
@@ -67,7 +73,8 @@ export const programWords: SystemWords = {
       | null;
     switch (told?.kind) {
       case 'start':
-        return 'starts again';
+        if (told.version === undefined) return 'starts again';
+        return told.version === 'migration' ? 'begins to migrate' : `starts the ${told.version} version`;
       case 'end':
         if (told.signal !== null) return `ends by ${told.signal}`;
         return told.error === null

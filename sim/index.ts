@@ -38,8 +38,14 @@ export type {
   TimedFault,
   TimedRequest,
 } from './plan/fault-plan.ts';
-export { FAULT_KINDS, faultName } from './plan/fault-name.ts';
-export type { FaultName } from './plan/fault-name.ts';
+export { FAULT_KINDS, faultName, faultWord } from './plan/fault-name.ts';
+export type { FaultName, FaultWord } from './plan/fault-name.ts';
+export type { Version } from './plan/fault-plan.ts';
+export type { NodeVersion } from './process/process.ts';
+export { DEPLOYMENT_COMPLETES } from './system/deployment-steps.ts';
+export type { DeploymentSteps } from './system/deployment-steps.ts';
+export { withProcesses } from './world/system.ts';
+export type { VersionState } from './world/world-view.ts';
 export { mapNodes, nodesOfFault } from './plan/map-nodes.ts';
 export type {
   ClockProfile,

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { ImpureProcessError, LocatedError, isSettling } from '../../sim/index.ts';
+import { ImpureProcessError, LocatedError, isSettling, withProcesses } from '../../sim/index.ts';
 import type { Process, ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { placeInWords } from './stack-places.ts';
 import type { StackOf, StackPlace } from './stack-places.ts';
@@ -11,7 +11,7 @@ const MOST_PLACES = 4;
 export function located<T extends ProcessTypes>(spec: RunSpec<T>, stackOf: StackOf): RunSpec<T> {
   const { system } = spec;
   const nodes = system.nodes.map((node) =>
-    isSettling(node.process) ? node : { ...node, process: locatedProcess(node.process, stackOf) },
+    isSettling(node.process) ? node : withProcesses(node, (process) => locatedProcess(process, stackOf)),
   );
   return { ...spec, system: { ...system, nodes } };
 }

@@ -5,6 +5,7 @@ import { nearestWord } from '../../format/yaml/nearest-word.ts';
 import { ASSERTIONS_HOLD } from '../../programs/properties/assertions.ts';
 import {
   BUILT_IN,
+  DEPLOYMENT_COMPLETES,
   REQUESTS_DELIVERED,
   inputShrinker,
   kindOfFailure,
@@ -65,6 +66,8 @@ export function plainForm(
       const { requests = [], generate = [] } = scenario;
       if (scenario !== plainest && requests.length === 0 && !generate.includes('requests'))
         notRequired.add(REQUESTS_DELIVERED);
+      // One that lists its faults may well stop half-way.
+      if (scenario !== plainest && !generate.includes('faults')) notRequired.add(DEPLOYMENT_COMPLETES);
       // Of a system of one's own every property is there for a reason: one that was never exercised has shown nothing.
       return this.propertiesOf(scenario)
         .map(({ id }) => id)

@@ -1,6 +1,7 @@
 import { isMap } from 'yaml';
 import { groupsOf, nodeShape } from '../../format/faults/node-name-shapes.ts';
 import { faultVariants } from '../../format/faults/fault-shapes.ts';
+import { versionVariants } from '../../format/faults/version-shapes.ts';
 import { LONGEST_RUN, SCENARIO_DEFAULTS } from '../../format/scenario-defaults.ts';
 import {
   MACHINE_FIELDS,
@@ -25,7 +26,7 @@ import { optional, record, required } from '../../format/yaml/record.ts';
 import { oneOf, text } from '../../format/yaml/scalars.ts';
 import type { Plain, Shape, ValueOf } from '../../format/yaml/shape.ts';
 import { readYaml } from '../../format/yaml/yaml-source.ts';
-import { drawnFrom, faultName, objectiveProperties, objectivesOf, streams } from '../../sim/index.ts';
+import { drawnFrom, faultWord, objectiveProperties, objectivesOf, streams } from '../../sim/index.ts';
 import type {
   DefinedSystem,
   Objectives,
@@ -71,14 +72,17 @@ const FIELDS = [
     listOf(
       keyedUnion<TimedFault>({
         noun: 'fault',
-        variants: faultVariants({
-          member: anyNode,
-          anyNode,
-          groups: groupsOf(anyNode, '[[a, b], [c]]'),
-          message: line,
-        }),
+        variants: [
+          ...faultVariants({
+            member: anyNode,
+            anyNode,
+            groups: groupsOf(anyNode, '[[a, b], [c]]'),
+            message: line,
+          }),
+          ...versionVariants({ member: anyNode }),
+        ],
         common: ['at', 'for'],
-        wordOf: ({ fault }) => faultName(fault),
+        wordOf: ({ fault }) => faultWord(fault),
       }),
       'faults',
     ),

@@ -1,5 +1,5 @@
-import { MILLISECOND, faultName } from '../../sim/index.ts';
-import type { Fault, FaultName, Micros, TimedFault } from '../../sim/index.ts';
+import { MILLISECOND, faultWord } from '../../sim/index.ts';
+import type { Fault, FaultWord, Micros, TimedFault } from '../../sim/index.ts';
 import type { Variant } from '../yaml/keyed-union.ts';
 import { durationRange, durations, single } from '../yaml/quantity.ts';
 import { optional, required } from '../yaml/record.ts';
@@ -35,10 +35,16 @@ export const lasting: Field<'for', Micros, true> = optional(
 export const limited: Field<'for', Micros, false> = required('for', span, 'How long it lasts.');
 
 /** A fault that goes by this word. */
-type FaultOf<W extends FaultName> = Extract<Fault, { readonly kind: W extends 'suspend' ? 'pause' : W }>;
+type FaultOf<W extends FaultWord> = Extract<Fault, { readonly kind: KindOf<W> }>;
+
+type KindOf<W extends FaultWord> = W extends 'suspend'
+  ? 'pause'
+  : W extends 'upgrade' | 'downgrade'
+    ? 'restart'
+    : W;
 
 /** One kind of fault: how it is written, and what it is in a plan. */
-export function variant<K extends FaultName, R extends { readonly at: Micros }>(
+export function variant<K extends FaultWord, R extends { readonly at: Micros }>(
   word: K,
   shape: Shape<R>,
   to: (record: R) => FaultOf<K>,
@@ -57,8 +63,8 @@ export function variant<K extends FaultName, R extends { readonly at: Micros }>(
   };
 }
 
-function isOf<K extends FaultName>(fault: Fault, word: K): fault is FaultOf<K> {
-  return faultName(fault) === word;
+function isOf<K extends FaultWord>(fault: Fault, word: K): fault is FaultOf<K> {
+  return faultWord(fault) === word;
 }
 
 /** `{ key: value }`, or nothing at all where there is no value. */

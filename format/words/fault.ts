@@ -1,4 +1,4 @@
-import { faultName } from '../../sim/index.ts';
+import { faultWord } from '../../sim/index.ts';
 import type { StrikePoint, Fault, LinkRef, MicrosRange, NodeRef } from '../../sim/index.ts';
 import { durationOfMicros, percentage } from './number-format.ts';
 
@@ -32,11 +32,11 @@ export function faultInWords(fault: Fault): string {
         return `send ${fault.signal} to ${fault.node}${whenInWords(fault.when)}`;
       return `crash ${fault.node}${whenInWords(fault.when)}${downTime(fault.for)}`;
     case 'restart':
-      return `restart ${fault.node}`;
+      return `${faultWord(fault)} ${fault.node}`;
     case 'start':
       return `start ${fault.node}`;
     case 'pause':
-      return `${faultName(fault)} ${fault.node}${forTime(fault.for)}`;
+      return `${faultWord(fault)} ${fault.node}${forTime(fault.for)}`;
     case 'drift':
       return `let the clock of ${fault.node} run ${Math.abs(fault.ppm)} ppm too ${fault.ppm < 0 ? 'slow' : 'fast'}`;
     case 'diskSlow':

@@ -1,7 +1,5 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { Code } from '../code.ts';
 import { program as current } from '../current.ts';
 import type { Disk } from '../disk/disk.ts';
@@ -9,7 +7,7 @@ import type { FolderOf, ProgramProcess } from '../load-programs.ts';
 import { Server as Listener } from '../node/net.ts';
 import { ProgramError } from '../program-error.ts';
 import { processOf } from '../program-process.ts';
-import { expectKnown, folderInStack } from '../program.ts';
+import { expectKnown, folderInStack, pathOf } from '../program.ts';
 import { awake, waitedFor } from '../real-work.ts';
 import type { RunningProgram } from '../running-program.ts';
 import { DatabaseData, DatabaseMachine } from './machine.ts';
@@ -99,12 +97,14 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
     return machine;
   };
 
+  let inSchema: readonly string[] = [];
   const load = async (folderOf: FolderOf = folderInStack): Promise<Code> => {
     const folder = folderOf(calledHere);
     const files = {
       schema: schemaFiles([schema ?? []].flat().map((path) => pathOf(path, folder))),
       migrate: migrate === undefined ? null : pathOf(migrate, folder),
     };
+    inSchema = files.schema.map(({ file }) => file);
     const digest = await digestOf(files);
     const template = await awake(() => templateOf({ ...files, watched: { state, invariants } }, digest));
     return {
@@ -137,12 +137,9 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
   return {
     ...processOf(load, { file: '/postgres', args: [], env: {}, files: {} }, seen, () => undefined),
     properties: () => [],
+    schemaFiles: () => inSchema,
     invariants: Object.keys(invariants).map(invariant),
   };
-}
-
-function pathOf(path: string, folder = ''): string {
-  return path.startsWith('file:') ? fileURLToPath(path) : resolve(folder, path);
 }
 
 async function templateOf(beginning: Beginning, digest: string): Promise<Template> {

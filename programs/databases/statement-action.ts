@@ -26,6 +26,11 @@ export function isStatementAction(action: object): action is StatementAction {
   return 'kind' in action && action.kind === 'statement';
 }
 
+/** Whether it is a statement that the server has answered with an error. */
+export function isRejected(action: object): boolean {
+  return isStatementAction(action) && action.result.startsWith('the error ');
+}
+
 /** What the server says if no row met the condition of a change. */
 const UNCHANGED = /^(?:INSERT 0|UPDATE|DELETE|MERGE) 0$/;
 

@@ -11,7 +11,7 @@ interface Uses {
 }
 
 const CHANGED =
-  /(?:\binsert\s+into|\bdelete\s+from|\bmerge\s+into|\btruncate(?:\s+table)?|\bcopy(?=\s+[\w.]+\s*(?:\([^)]*\)\s*)?from\b)|(?<!\b(?:for|key|do)\s+)\bupdate)\s+(?:only\s+)?([\w.]+)/g;
+  /(?:\binsert\s+into|\bdelete\s+from|\bmerge\s+into|\b(?:alter|drop)\s+table(?:\s+if\s+exists)?|\btruncate(?:\s+table)?|\bcopy(?=\s+[\w.]+\s*(?:\([^)]*\)\s*)?from\b)|(?<!\b(?:for|key|do)\s+)\bupdate)\s+(?:only\s+)?([\w.]+)/g;
 const READ =
   /(?:(?<!\bdelete\s+)\b(?:from(?!\s+stdin\b)|join)|\bcopy(?=\s+[\w.]+\s*(?:\([^)]*\)\s*)?to\b))\s+(?:only\s+)?([\w.]+)/g;
 

@@ -1,5 +1,5 @@
 import { HiddenState, MILLISECOND, UnseenState } from '../../sim/index.ts';
-import type { Fault, Micros } from '../../sim/index.ts';
+import type { Fault, Micros, Version, VersionState } from '../../sim/index.ts';
 import { isStepOf, program } from '../current.ts';
 import { microsOf } from '../duration.ts';
 import type { Duration } from '../duration.ts';
@@ -118,6 +118,14 @@ export class RunningScript implements ScriptWorld {
     return this.inject({ kind: 'crash', node, signal });
   }
 
+  upgrade(node: string): Promise<void> {
+    return this.change(node, 'next');
+  }
+
+  downgrade(node: string): Promise<void> {
+    return this.change(node, 'old');
+  }
+
   pause(node: string, time: Duration): Promise<void> {
     return this.inject({ kind: 'pause', node, for: microsFrom(time) });
   }
@@ -141,6 +149,18 @@ export class RunningScript implements ScriptWorld {
   private names(): string[] {
     const { view } = this.run.world;
     return Array.from({ length: view.nodeCount }, (_, index) => view.name(index));
+  }
+
+  private async change(node: string, version: Version): Promise<void> {
+    const now = (): VersionState | undefined => this.run.world.view.version?.(this.run.indexOf(node));
+    const before = now();
+    if (before === undefined)
+      throw new Error(`${node} has one version: name the other with program(file, { next })`);
+    const isMigration = before !== 'old' && before !== 'next';
+    if (isMigration && version === 'old') throw new Error(`${node} is a migration, which is not taken back`);
+    await this.inject({ kind: 'restart', node, version });
+    while (now() !== (isMigration ? 'migrated' : version)) await this.wait(LOOK_MICROS);
+    await this.loaded(node);
   }
 
   private async loaded(node: string): Promise<void> {

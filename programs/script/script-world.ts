@@ -52,6 +52,10 @@ export interface ScriptWorld {
   restart(node: string): Promise<void>;
   /** Sends a signal to the program of a node. Its machine runs on, and starts it again. */
   kill(node: string, signal?: Signal): Promise<void>;
+  /** Restarts a program with its `next` version, or runs a migration. Resolves when that has started, or has succeeded. */
+  upgrade(node: string): Promise<void>;
+  /** Restarts a program with its old version. */
+  downgrade(node: string): Promise<void>;
   /** A node does nothing for a while, as in a long garbage collection. */
   pause(node: string, time: Duration): Promise<void>;
   /** Any other fault: `{ kind: 'slow', target: 'server', latency: [SECOND, 2 * SECOND] }`. */

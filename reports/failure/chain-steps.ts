@@ -30,7 +30,7 @@ export interface ChainStep {
   readonly words: string;
   /** The violation is known to need it: a short account leaves others out first. */
   readonly isNeeded?: true;
-  /** The property names it as what shows the violation: it is left out last. */
+  /** The property names it as what shows the violation, or it is the last action that has failed: it is left out last. */
   readonly isEvidence?: true;
   /** A node has noted something, or it is about what several steps change, such as a file: others are left out first. */
   readonly isAction?: true;
@@ -83,6 +83,9 @@ export function chainSteps(
   const last = chain.at(-1);
   const ending = new Set(last === undefined ? [] : wholesOf(last));
   const isOfEnd = (event: TraceEvent): boolean => wholesOf(event).some((each) => ending.has(each));
+  const failed = chain.findLast((event) =>
+    effectsOf(event).some((effect) => 'did' in effect && vocabulary.hasFailed?.(effect['did']) === true),
+  );
   let first = 0;
   for (const [i, ended] of chain.entries()) {
     const after = chain.slice(i + 1);
@@ -109,6 +112,7 @@ export function chainSteps(
           ...(changes.has(ended.n) || isOfEnd(ended) || (isShrunk && isOfPlan(ended))
             ? { isNeeded: true }
             : {}),
+          ...(ended === failed ? { isEvidence: true } : {}),
           ...(isTurn(ended, change, after, changeOf !== undefined) ? { isAction: true } : {}),
         });
       first = i + 1;

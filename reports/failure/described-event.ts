@@ -88,7 +88,7 @@ export function cause(event: TraceEvent, vocabulary: Vocabulary): string {
     case 'durable':
       return 'save is durable';
     case 'start':
-      return `starts, disk ${diskInWords(text('disk'))}`;
+      return `starts${'version' in event ? ` the ${text('version')} version` : ''}, disk ${diskInWords(text('disk'))}`;
     case 'drop': {
       const why = event['why'] === 'down' ? 'as it is down' : 'as the link is cut';
       return event['from'] === null

@@ -83,6 +83,7 @@ export interface ViolationDocument {
   readonly atMs: number;
   readonly node: string | null;
   readonly message: string;
+  readonly versions?: NonNullable<Violation['versions']>;
 }
 
 /** The size of a fault plan: the plan itself stands in the trace's header. */
@@ -164,6 +165,12 @@ export function shrunkDocument(shrunk: ShrunkReport): ShrunkDocument {
 }
 
 /** A violation as runs and campaigns show it. */
-export function violationDocument({ property, atMicros, node, message }: Violation): ViolationDocument {
-  return { property, atMs: atMicros / 1000, node, message };
+export function violationDocument({
+  property,
+  atMicros,
+  node,
+  message,
+  versions,
+}: Violation): ViolationDocument {
+  return { property, atMs: atMicros / 1000, node, message, ...(versions && { versions }) };
 }

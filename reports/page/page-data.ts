@@ -52,6 +52,8 @@ export interface PageViolation {
   /** Number of the event after which it was seen. */
   readonly event: number;
   readonly waitingFor: string | null;
+  /** What the nodes ran, in words. Absent: they have one version. */
+  readonly versions?: string;
 }
 
 /** A node of a run. */

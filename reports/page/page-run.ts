@@ -9,6 +9,7 @@ import { mostUsefulFirst } from '../terminal/attention-summary.ts';
 import { replayOf } from '../terminal/failure-summary.ts';
 import { checkedLines } from '../terminal/summary-facts.ts';
 import { STEPS_MAX } from './story.ts';
+import { versionsInWords } from '../words/versions.ts';
 import { violationTexts } from '../words/violation-texts.ts';
 import type { PageRun, PageViolation } from './page-data.ts';
 
@@ -78,10 +79,12 @@ function violationOf({ result, properties }: PagedRun): PageViolation | null {
   const { violation, waitingFor } = result;
   if (violation === null) return null;
   const { property, node, others, event } = violation;
+  const versions = versionsInWords(violation);
   return {
     property,
     sentence: properties.find(({ id }) => id === property)?.sentence ?? '',
     ...violationTexts(violation),
+    ...(versions !== null && { versions }),
     nodes: [...new Set(node === null ? others : [node, ...others])],
     event,
     waitingFor,

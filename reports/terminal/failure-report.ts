@@ -13,6 +13,7 @@ import { operatorReport } from './operator-section.ts';
 import type { Ink, Paint } from './paint.ts';
 import { capital, count, counted, moment } from '../../format/words/number-format.ts';
 import { speed } from './speed.ts';
+import { versionsInWords } from '../words/versions.ts';
 import { violationTexts } from '../words/violation-texts.ts';
 
 /** The report of a run that violated a property: what, where, what led there, and how to see it again. */
@@ -62,12 +63,14 @@ function matter(report: RunReport, violation: Violation, paint: Paint): string[]
   const when = `${moment(violation.atMicros)}, event ${count(violation.event)}`;
   const nodes = [violation.node, ...violation.others].filter((node) => node !== null);
   const { message, expected, seen } = violationTexts(violation);
+  const versions = versionsInWords(violation);
   const rows: Fact[] = [
     ...(sentence === undefined ? [] : [['property', sentence] satisfies Fact]),
     ['found', message],
     ['expected', expected],
     ['actual', seen],
     ...(nodes.length === 0 ? [] : [['nodes', [...new Set(nodes)].join(', ')] satisfies Fact]),
+    ...(versions === null ? [] : [['versions', versions] satisfies Fact]),
     ['when', when],
     ['run', where],
     ...(skipped === null ? [] : [['skipped', skipped] satisfies Fact]),

@@ -7,6 +7,7 @@ import { CHAIN_LINES, chainLines } from './chain-lines.ts';
 import { headed, wrappedInto } from './columns.ts';
 import type { Paint } from './paint.ts';
 import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
+import { versionsInWords } from '../words/versions.ts';
 import { violationTexts } from '../words/violation-texts.ts';
 
 /** Most lines of one text; the report has it whole. */
@@ -66,6 +67,7 @@ export function violationLines(
         ['found', text(message === seen ? null : message, LINES_FOUND)],
         ['expected', text(expected)],
         ['actual', text(seen)],
+        ['versions', text(versionsInWords(violation))],
         ['waits for', text(waitingFor)],
         ['remedy', text(violation.remedy)],
       ],

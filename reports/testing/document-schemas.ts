@@ -26,6 +26,7 @@ const violation = z.strictObject({
   atMs: z.number().min(0),
   node: z.string().nullable(),
   message: z.string(),
+  versions: z.record(z.string(), z.enum(['old', 'next', 'unmigrated', 'migrating', 'migrated'])).optional(),
 });
 const plan = z.strictObject({ faults: count, shrunkFaults: count.optional(), skipped: count.optional() });
 const files = z.strictObject({

@@ -18,6 +18,8 @@ const NOUNS = new Map<string, readonly [one: string, many: string]>([
   ['diskFull', ['full disk', 'full disks']],
   ['diskWipe', ['wiped disk', 'wiped disks']],
   ['diskCorrupt', ['corrupt disk', 'corrupt disks']],
+  ['upgrade', ['upgrade', 'upgrades']],
+  ['downgrade', ['downgrade', 'downgrades']],
   ['start', ['start', 'starts']],
   ['restart', ['restart', 'restarts']],
   ['heal', ['healing', 'healings']],

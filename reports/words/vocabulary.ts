@@ -13,6 +13,8 @@ export interface Vocabulary {
   note(note: unknown): string;
   /** What a process did on its own machine, following the node's name. Absent: it is not told. */
   readonly action?: (action: unknown) => string | undefined;
+  /** Whether such an action has failed. Absent: none has. */
+  readonly hasFailed?: (action: unknown) => boolean;
   /** What it means that a timer fires, following the node's name. Absent: its name is shown. */
   readonly timer?: (name: string) => string | undefined;
 }
@@ -37,6 +39,7 @@ export function vocabularyOf(words: SystemWords = {}): Vocabulary {
       const did = words.action?.(action);
       return did === undefined ? undefined : withRunTimes(did);
     },
+    hasFailed: (action) => words.hasFailed?.(action) === true,
     timer: (name) => words.timer?.(name),
   };
 }

@@ -1,4 +1,5 @@
-import type { Fault } from '../plan/fault-plan.ts';
+import { faultWord } from '../plan/fault-name.ts';
+import type { FaultWord } from '../plan/fault-name.ts';
 import type { ClientTerms } from '../service/client-waits.ts';
 import { lengthOf } from '../service/client-waits.ts';
 import { baselineOf, disturbancesIn, firstServed } from './baseline.ts';
@@ -20,7 +21,7 @@ const LEAST_SHARE = 0.2;
 const RUNS_IN_TURN = 60;
 
 /** Faults that put right what others have done, and belong to these. */
-const REPAIRS: ReadonlySet<Fault['kind']> = new Set(['start', 'restart', 'heal']);
+const REPAIRS: ReadonlySet<FaultWord> = new Set(['start', 'restart', 'heal']);
 
 /** Finds out by experiment why clients waited in a run. What it knows can be read at any time. */
 export class Explainer {
@@ -92,7 +93,7 @@ export class Explainer {
     const served = firstServed(actual.waits);
     const { faults, requests } = this.explained.input.plan;
     const struck = faults.flatMap(({ at, fault }, position): Part[] =>
-      REPAIRS.has(fault.kind) ? [] : [{ kind: 'fault', position, at }],
+      REPAIRS.has(faultWord(fault)) ? [] : [{ kind: 'fault', position, at }],
     );
     // What is asked for before anybody is served sets the system up.
     const asked = requests.flatMap(({ at, body }, position): Part[] =>

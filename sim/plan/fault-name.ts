@@ -9,12 +9,21 @@ import type { Fault } from './fault-plan.ts';
  */
 export type FaultName = Fault['kind'] | 'suspend';
 
+/** The same, where a restart with another version has a name of its own. */
+export type FaultWord = FaultName | 'upgrade' | 'downgrade';
+
 /** What a seed can draw: `kill` is a crash of a program's process alone, by SIGKILL, and any other crash where no program runs. */
-export type DrawnFault = FaultName | 'kill';
+export type DrawnFault = FaultWord | 'kill';
 
 /** The name of a fault. */
 export function faultName(fault: Fault): FaultName {
   return fault.kind === 'pause' && fault.clock === 'stopped' ? 'suspend' : fault.kind;
+}
+
+/** The name of a fault in scenario files and reports. */
+export function faultWord(fault: Fault): FaultWord {
+  if (fault.kind !== 'restart' || fault.version === undefined) return faultName(fault);
+  return fault.version === 'next' ? 'upgrade' : 'downgrade';
 }
 
 /**

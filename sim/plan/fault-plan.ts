@@ -12,6 +12,9 @@ export interface LinkRef {
   readonly to: NodeRef;
 }
 
+/** One of the two versions of a node. A run begins with the old one. */
+export type Version = 'old' | 'next';
+
 /** An inclusive range of durations in microseconds. */
 export type MicrosRange = readonly [min: Micros, max: Micros];
 
@@ -93,7 +96,11 @@ export type Fault =
       readonly when?: StrikePoint;
       readonly for?: Micros;
     }
-  | { readonly kind: 'restart'; readonly node: NodeRef }
+  /**
+   * Starts a node that is down. With `version`, it is an upgrade or a downgrade instead: the node ends, and starts with that
+   * version on the disk that it has. It waits for its turn in the deployment.
+   */
+  | { readonly kind: 'restart'; readonly node: NodeRef; readonly version?: Version }
   /** Powers on a node that has never run, or restarts one that is down. */
   | { readonly kind: 'start'; readonly node: NodeRef }
   /**

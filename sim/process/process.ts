@@ -1,5 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
-import type { MicrosRange } from '../plan/fault-plan.ts';
+import type { MicrosRange, Version } from '../plan/fault-plan.ts';
 import type { PropertyFamily } from '../property/property.ts';
 import type { SystemWords } from '../system/system-words.ts';
 
@@ -99,6 +99,8 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
   readonly isClient?: boolean;
   /** Whether it runs a module of the user's, whose functions a plan can call. Absent: no. */
   readonly takesCalls?: boolean;
+  /** What a deployment does with it, once its code is loaded: see {@link HostOutbox.version}. Null or absent: nothing. */
+  change?(this: void): 'upgrade' | 'migration' | null;
   /** What reports say of its messages and notes, and what is checked of every system that has such a process. */
   readonly words?: SystemWords;
   /** As {@link System.digestOf}, where it can be had quicker than from all fields. */
@@ -176,6 +178,18 @@ export interface PeerCondition<T extends ProcessTypes> {
 /** What a process does with its disk, and a fault can wait for. */
 export type DiskMoment = 'save' | 'saved' | 'change';
 
+/** The versions of a node that a deployment changes. It lasts through crashes. */
+export interface NodeVersion {
+  /** Whether its old version does nothing, and its next one runs until it has succeeded once. */
+  readonly isMigration: boolean;
+  /** What it starts with from now on. */
+  installed: Version;
+  /** What it has started with last. */
+  running: Version;
+  /** Whether the installed version has yet to start, or a migration to succeed: other nodes wait for that. */
+  isChanging: boolean;
+}
+
 /** An outbox that knows the nodes, and the disk of its own. */
 export interface HostOutbox<T extends ProcessTypes> extends NamedOutbox<T> {
   /** The names of all nodes, by their position. */
@@ -188,6 +202,11 @@ export interface HostOutbox<T extends ProcessTypes> extends NamedOutbox<T> {
   keep(durable: T['Durable'], moment?: 'save' | 'saved'): void;
   /** How often its machine has lost power. */
   readonly powerLosses?: number;
+  /**
+   * Null or absent: its node has one version. A program gets SIGTERM when another one is installed. It starts again by itself, and
+   * writes down here what it runs and when the change is over.
+   */
+  readonly version?: NodeVersion | null;
   /** Has the first timer of another node on its machine fire at once. */
   wake?(node: NodeIndex): void;
   /** For a process that uses the disk of another node without messages. */

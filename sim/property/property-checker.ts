@@ -150,6 +150,10 @@ export class PropertyChecker<T extends ProcessTypes> {
       throw new Error(`a monitor reports on a property that no family has: ${property}`);
     const { view } = this;
     const detail = { ...found, ...found.more?.() };
+    const versions = Array.from({ length: view.nodeCount }, (_, node) => node).flatMap((node) => {
+      const version = view.version?.(node);
+      return version === undefined ? [] : [[view.name(node), version] as const];
+    });
     this.found = {
       property,
       atMicros: view.now,
@@ -163,6 +167,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       ...(detail.remedy === undefined ? {} : { remedy: detail.remedy }),
       ...(detail.pattern === undefined ? {} : { pattern: detail.pattern }),
       ...(detail.evidence === undefined ? {} : { evidence: detail.evidence }),
+      ...(versions.length === 0 ? {} : { versions: Object.fromEntries(versions) }),
     };
   }
 

@@ -7,6 +7,7 @@ import type { PropertyFamily, PropertyInfo } from '../property/property.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { SystemDefinition, SystemTemplate } from './define-system.ts';
 import { REQUESTS_DELIVERED } from './delivery.ts';
+import { complaintAboutDeployment, complaintAboutNext } from './deployment-steps.ts';
 import { findNoJson } from './plain-json.ts';
 import { complaintAboutFunction } from './pure-process.ts';
 import { complaintAboutSettings } from './settings.ts';
@@ -40,6 +41,8 @@ const FAULTS: Readonly<Record<DrawnFault, true>> = {
   diskWipe: true,
   diskCorrupt: true,
   start: true,
+  upgrade: true,
+  downgrade: true,
 };
 
 const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
@@ -59,6 +62,7 @@ const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   knownBugs: true,
   isServed: true,
   objectives: true,
+  deployment: true,
 };
 
 /** The keys that the scenario files of every system have. */
@@ -117,6 +121,8 @@ function complaintAbout(definition: SettledDefinition): string | null {
     }
     if (!Array.isArray(process['timers']))
       return `the process of '${name}' has no list of timers; without any, write timers: []`;
+    const ofNext = complaintAboutNext(name, given);
+    if (ofNext !== null) return ofNext;
     machines.set(name, process['machine']);
     if (Array.isArray(process['invariants'])) stated += process['invariants'].length;
   }
@@ -136,6 +142,7 @@ function complaintAbout(definition: SettledDefinition): string | null {
   return (
     complaintAboutProperties(properties, objectives) ??
     complaintAboutWords(words) ??
+    complaintAboutDeployment(definition.deployment, [...machines.keys()]) ??
     complaintAboutRequests(
       requests,
       named.map(([name]) => name),

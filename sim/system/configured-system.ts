@@ -16,6 +16,8 @@ import type { Given, SystemTemplate } from './define-system.ts';
 /** The parts of a system with the settings of a run. */
 export interface ConfiguredSystem {
   readonly nodes: readonly { readonly name: string; readonly process: Process<ProcessTypes> }[];
+  readonly specs: readonly NodeSpec<ProcessTypes>[];
+  readonly deployment: readonly (readonly string[])[];
   readonly names: readonly string[];
   readonly members: readonly string[];
   readonly programs: readonly SettlingProcess<ProcessTypes>[];
@@ -51,12 +53,15 @@ function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
   const { requests = {}, properties, messageKinds = [] } = definition;
   const nodes = nodesOf(definition);
   const programs = nodes.map(({ process }) => process).filter((process) => isSettling(process));
+  const deployment = (definition.deployment ?? []).map((step) => [step].flat());
   const digestOf = programs[0]?.digestOf ?? digestOfPayload;
   return {
     nodes: entriesAsWritten(definition.nodes).map(([name, given]) => ({
       name,
       process: 'process' in given ? given.process : given,
     })),
+    specs: nodes,
+    deployment,
     names: nodes.map(({ name }) => name),
     members: nodes.filter(({ group }) => group === 'member').map(({ name }) => name),
     programs,
@@ -64,6 +69,7 @@ function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
     properties,
     systemFor: ({ plan }) => ({
       ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...kindsAwaited(plan)])]),
+      ...(deployment.length > 0 && { deployment }),
       sources: () => sourcesOf(definition),
     }),
   };
@@ -92,11 +98,13 @@ function nodesOf({ nodes }: SettledDefinition): readonly NodeSpec<ProcessTypes>[
   return entriesAsWritten(nodes).map(([name, given]) => {
     const {
       process,
+      next,
       group = 'member',
       disk = { kind: 'blank' },
       autostart = true,
     } = 'process' in given ? given : { process: given };
-    return { name, group, process: pureProcess(name, process), disk, autostart };
+    const versions = { process: pureProcess(name, process), ...(next && { next: pureProcess(name, next) }) };
+    return { name, group, ...versions, disk, autostart };
   });
 }
 

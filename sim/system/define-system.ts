@@ -14,12 +14,16 @@ import { objectiveFamily } from '../service/objective-family.ts';
 import { objectiveProperties, objectivesOf, readObjectives } from '../service/objectives.ts';
 import type { Objectives, StatedObjectives } from '../service/objectives.ts';
 import { streams } from '../random/streams.ts';
+import { changeOf } from '../world/machine.ts';
 import type { RunSpec } from '../world/run-spec.ts';
 import type { NodeSpec } from '../world/system.ts';
 import type { WorldView } from '../world/world-view.ts';
 import type { Finding } from './finding.ts';
 import { checkSettings } from './check-definition.ts';
 import { deliveryOfRequests } from './delivery.ts';
+import { completionOfDeployment } from './deployment-steps.ts';
+import type { DeploymentSteps } from './deployment-steps.ts';
+import { withDeployment } from './generate-deployment.ts';
 import { generateInput } from './generate-input.ts';
 import { withKnownHooks } from './known-hooks.ts';
 import type { InputParts } from './input-parts.ts';
@@ -46,6 +50,8 @@ import type { ConfiguredSystem } from './configured-system.ts';
  */
 export interface NodeDefinition {
   readonly process: Process<ProcessTypes>;
+  /** The next version of a pure process: seeds then upgrade the node to that, on the disk that it has, and take it back. */
+  readonly next?: Process<ProcessTypes>;
   /**
    * `member`: a node of the cluster (if nothing is said). `client`: stands outside; what it sends to a member arrives there
    * as a request, and the member's response comes back as a message. `service`: stands outside, too, and is talked to as
@@ -82,6 +88,8 @@ export interface SystemTemplate<S extends Settings = Settings> {
   readonly requests?: Given<S, Readonly<Record<string, readonly unknown[]>>>;
   /** The kinds of fault that a seed draws from. Absent: all that a protocol can be expected to bear, see `docs/systems.md`. */
   readonly faults?: readonly DrawnFault[];
+  /** The order in which nodes get their next version and migrations run: `['expand', ['a', 'b'], 'contract']`. Absent: any. */
+  readonly deployment?: DeploymentSteps;
   /** How long faults happen, in microseconds: a minute if nothing is said. */
   readonly chaos?: Micros;
   /** How long the run goes on after all faults have ended: 10 s if nothing is said, or what its properties need. */
@@ -248,7 +256,7 @@ export function defineSystem(
     const habitsOrNone = programs.length > 0 ? habits : null;
     const choices = { nodes, members, faults, requests, span, programs: habitsOrNone };
     const input = {
-      ...withWorkloads(generateInput(seed, choices), properties, {
+      ...withWorkloads(withDeployment(generateInput(seed, choices), system, faults), properties, {
         nodes: system.nodes,
         habits,
       }),
@@ -261,11 +269,12 @@ export function defineSystem(
   const ofRequests =
     asked.length > 0 ? [...(program?.requestProperties?.(asked) ?? []), deliveryOfRequests] : [];
   // Some depend on the code of the programs, which is loaded later.
-  const familiesOf = ({ properties }: ConfiguredSystem): readonly PropertyFamily<ProcessTypes>[] => [
+  const familiesOf = ({ properties, specs }: ConfiguredSystem): readonly PropertyFamily<ProcessTypes>[] => [
     ...properties,
     ...programs.flatMap(({ invariants = [] }) => invariants),
     ...new Set(programs.flatMap((process) => process.properties?.() ?? [])),
     ...ofRequests,
+    ...(specs.some((spec) => changeOf(spec) !== null) ? [completionOfDeployment] : []),
   ];
   const words = { ...program?.words, ...definition.words };
   const { scenarios, knownBugs } = definition;

@@ -79,6 +79,10 @@ export function generateFault(
     case 'restart':
     case 'start':
       return { kind, node };
+    // A deployment is drawn as a whole.
+    case 'upgrade':
+    case 'downgrade':
+      return null;
     case 'heal':
       return { kind, target: stream.pick(['all', node]) };
   }

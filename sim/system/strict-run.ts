@@ -9,6 +9,7 @@ import type {
   ProcessTypes,
 } from '../process/process.ts';
 import type { RunSpec } from '../world/run-spec.ts';
+import { withProcesses } from '../world/system.ts';
 import { DeepFreeze, isFrozenWrite } from './deep-freeze.ts';
 import { kindOfPayload } from './payloads.ts';
 
@@ -41,8 +42,9 @@ export function strictly<T extends ProcessTypes>(
   const nodes = system.nodes.map((node) => {
     // A program is no pure function, and may do what it likes with its own values.
     if (isSettling(node.process)) return node;
-    const process = strictProcess(node.process, { node: node.name, names, freeze, observe });
-    return { ...node, process };
+    return withProcesses(node, (process) =>
+      strictProcess(process, { node: node.name, names, freeze, observe }),
+    );
   });
   return { ...spec, system: { ...system, nodes } };
 }

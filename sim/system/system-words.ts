@@ -26,6 +26,8 @@ export interface SystemWords {
   note?(note: unknown): string | undefined;
   /** What a process did on its own machine ({@link ToldAction.did}): `writes /orders.json`. It follows the node's name. */
   action?(action: unknown): string | undefined;
+  /** Whether such an action has failed, as a statement that a database rejects: a short account keeps the last one. */
+  hasFailed?(action: unknown): boolean;
   /** What it means that a timer fires: `looks for a leader`. It follows the node's name. */
   timer?(name: string): string | undefined;
   /**

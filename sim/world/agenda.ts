@@ -1,6 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import type { Fault, FaultPlan, TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
+import { TURN_MICROS } from './deployment.ts';
 import type { WorldState } from './world-state.ts';
 import { FAULT, PLAN_REQUEST, RECOVERY } from './world-event.ts';
 
@@ -39,6 +40,13 @@ export class Agenda<T extends ProcessTypes> {
   add(fault: Fault): void {
     const at = this.world.now;
     this.push(at, FAULT, this.faults.push({ at, fault }) - 1);
+  }
+
+  /** Puts a fault off a little. False: the chaos is over by then. */
+  putOff(position: number, chaos: Micros): boolean {
+    const at = this.world.now + TURN_MICROS;
+    if (at < chaos) this.push(at, FAULT, position);
+    return at < chaos;
   }
 
   /** From now on, nothing happens that was planned so far, but for what is kept. */

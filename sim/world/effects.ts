@@ -4,6 +4,7 @@ import type {
   DiskMoment,
   HostOutbox,
   NodeIndex,
+  NodeVersion,
   PeerCondition,
   ProcessTypes,
   ToldAction,
@@ -101,6 +102,7 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   /** The faults that wait for its node; likewise. */
   armed: readonly ArmedFault[] = [];
   powerLosses = 0;
+  version: NodeVersion | null = null;
   event = 0;
   /** The node that takes the step. */
   node: NodeIndex = 0;

@@ -148,8 +148,18 @@ export class EventDispatcher<T extends ProcessTypes> {
     machine.starts += 1;
     machine.downForRoom = false;
     const incarnation = this.nextIncarnation();
+    const { version } = machine;
+    if (version !== null) {
+      version.running = version.installed;
+      version.isChanging &&= version.isMigration;
+    }
     if (world.recorder !== null) {
-      world.recorder.begin('start', { node: machine.name, disk: machine.disk.kind, incarnation });
+      world.recorder.begin('start', {
+        node: machine.name,
+        disk: machine.disk.kind,
+        incarnation,
+        ...(version?.isMigration === false && { version: version.running }),
+      });
     }
     this.observer.nodeStarted();
     world.hooks.start(machine.index, machine.disk);
@@ -235,6 +245,7 @@ export class EventDispatcher<T extends ProcessTypes> {
       outbox.node = machine.index;
       outbox.powerLosses = machine.host.powerLosses;
       outbox.armed = machine.armed;
+      outbox.version = machine.version;
       outbox.event = this.world.events;
     }
     return outbox;

@@ -1,7 +1,8 @@
 import type { Micros } from '../clock/micros.ts';
 import type { ArmableFault, Fault, StrikePoint } from '../plan/fault-plan.ts';
-import { faultName } from '../plan/fault-name.ts';
+import { faultWord } from '../plan/fault-name.ts';
 import type { Disk, ProcessTypes } from '../process/process.ts';
+import { Deployment } from './deployment.ts';
 import { DiskFaults } from './disk-faults.ts';
 import type { FaultResolver } from './fault-resolver.ts';
 import type { LinkFaults } from './link-faults.ts';
@@ -31,6 +32,7 @@ export class FaultInjector<T extends ProcessTypes> {
   private readonly resolver: FaultResolver<T>;
   private readonly links: LinkFaults<T>;
   private readonly disks: DiskFaults<T>;
+  private readonly deployment: Deployment<T>;
   private serial = 0;
   /** By position in the plan, in the order in which they came. */
   private readonly struck = new Map<number, Struck>();
@@ -48,6 +50,14 @@ export class FaultInjector<T extends ProcessTypes> {
     this.resolver = resolver;
     this.links = links;
     this.disks = new DiskFaults<T>(world, power);
+    this.deployment = new Deployment<T>(world, power);
+  }
+
+  /** Whether a fault is a change of version whose turn has not come. */
+  mustWait(planned: Fault): boolean {
+    if (planned.kind !== 'restart' || planned.version === undefined) return false;
+    const fault = this.resolver.resolve(planned);
+    return fault?.kind === 'restart' && this.deployment.mustWait(this.machine(fault.node), planned.version);
   }
 
   /** A fault of the plan is due: `position` is its place in the plan. */
@@ -67,7 +77,7 @@ export class FaultInjector<T extends ProcessTypes> {
       world.hooks.armed(fault, planned);
       return;
     }
-    const name = faultName(fault);
+    const name = faultWord(fault);
     world.counts.faults.set(name, (world.counts.faults.get(name) ?? 0) + 1);
     world.hooks.fault(fault, false);
     world.conditionsChanged();
@@ -187,6 +197,8 @@ export class FaultInjector<T extends ProcessTypes> {
       case 'restart':
       case 'start': {
         const machine = this.machine(fault.node);
+        if ('version' in fault && fault.version !== undefined)
+          return this.deployment.change(machine, fault.version);
         if (machine.up) return false;
         this.power.scheduleStart(machine, this.world.now);
         return true;

@@ -7,6 +7,7 @@ import type {
   DiskCondition,
   Input,
   NodeIndex,
+  NodeVersion,
   Process,
   ProcessTypes,
   SettlingProcess,
@@ -54,7 +55,11 @@ export class Machine<T extends ProcessTypes> {
   readonly member: boolean;
   /** What it sends to a member arrives there as a request. */
   readonly asks: boolean;
-  readonly process: Process<T>;
+  readonly spec: NodeSpec<T>;
+  /** Of the version that is installed, as its timers are. */
+  process: Process<T>;
+  /** Null: it has one version. */
+  readonly version: NodeVersion | null;
   /** The process, if its steps go on after the call: null for pure ones. */
   readonly program: SettlingProcess<T> | null;
   readonly host: Host<T>;
@@ -62,7 +67,7 @@ export class Machine<T extends ProcessTypes> {
   readonly clock: NodeClock;
   /** The rate error that the profile gave it, to which the recovery returns. */
   readonly ownPpm: number;
-  readonly timers: readonly TimerSlot<T>[];
+  timers: readonly TimerSlot<T>[];
   readonly diskStream: Stream;
 
   up = false;
@@ -124,7 +129,13 @@ export class Machine<T extends ProcessTypes> {
     this.name = spec.name;
     this.member = spec.group === 'member';
     this.asks = spec.group === 'client';
+    this.spec = spec;
     this.process = spec.process;
+    const change = changeOf(spec);
+    this.version =
+      change === null
+        ? null
+        : { isMigration: change === 'migration', installed: 'old', running: 'old', isChanging: false };
     this.program = isSettling(spec.process) ? spec.process : null;
     this.host = mate?.host ?? { nodes: [], powerLosses: 0 };
     this.host.nodes.push(this);
@@ -157,6 +168,15 @@ export class Machine<T extends ProcessTypes> {
     event.next = null;
     return event;
   }
+}
+
+/** What a deployment does with a node; null: nothing. */
+export function changeOf<T extends ProcessTypes>({
+  process,
+  next,
+}: NodeSpec<T>): 'upgrade' | 'migration' | null {
+  if (isSettling(process)) return process.change?.() ?? null;
+  return next === undefined ? null : 'upgrade';
 }
 
 /** How long a save takes at present. `usual`: without a fault. */

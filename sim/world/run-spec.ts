@@ -3,6 +3,7 @@ import type { FaultPlan } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { Measure, PropertyFamily, PropertyKind, Watch } from '../property/property.ts';
 import type { RunSpan, System, WorldProfile } from './system.ts';
+import type { VersionState } from './world-view.ts';
 
 /** Everything that decides a run. The same spec gives the same run, event by event, everywhere. */
 export interface RunSpec<T extends ProcessTypes> {
@@ -64,6 +65,8 @@ export interface Violation {
   readonly event: number;
   /** Numbers of earlier events that show it. Absent: it follows from the nodes' states. */
   readonly evidence?: readonly number[];
+  /** What the nodes that a deployment changes ran then, by name. Absent: there are none. */
+  readonly versions?: Readonly<Record<string, VersionState>>;
 }
 
 /** What happened in the world, counted. */

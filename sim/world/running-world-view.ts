@@ -3,7 +3,7 @@ import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import { durableOf } from './machine.ts';
 import type { Network } from './network.ts';
 import type { WorldState } from './world-state.ts';
-import type { LinkView, WorldView } from './world-view.ts';
+import type { LinkView, VersionState, WorldView } from './world-view.ts';
 
 /** {@link WorldView} over a running world. */
 export class RunningWorldView<T extends ProcessTypes> implements WorldView<T> {
@@ -75,6 +75,13 @@ export class RunningWorldView<T extends ProcessTypes> implements WorldView<T> {
 
   starts(node: NodeIndex): number {
     return this.world.machine(node).starts;
+  }
+
+  version(node: NodeIndex): VersionState | undefined {
+    const { version } = this.world.machine(node);
+    if (version?.isMigration !== true) return version?.running;
+    if (version.installed === 'old') return 'unmigrated';
+    return version.isChanging ? 'migrating' : 'migrated';
   }
 
   sources(): readonly string[] {

@@ -77,6 +77,9 @@ export function checkFault(path: string, fault: Fault, known: Known): void {
   if ('for' in fault && fault.for !== undefined) duration(`${path}.for`, fault.for, 1);
   switch (fault.kind) {
     case 'restart':
+      node(`${path}.node`, fault.node, known);
+      if (fault.version !== undefined) version(`${path}.version`, fault.version);
+      break;
     case 'start':
     case 'diskFull':
     case 'diskWipe':
@@ -201,6 +204,11 @@ function rate(path: string, value: number): void {
 function signal(path: string, name: string): void {
   if (name !== 'SIGTERM' && name !== 'SIGKILL')
     throw new SpecError(path, `must be "SIGTERM", "SIGKILL" or absent, found ${JSON.stringify(name)}`);
+}
+
+function version(path: string, name: string): void {
+  if (name !== 'next' && name !== 'old')
+    throw new SpecError(path, `must be "next", "old" or absent, found ${JSON.stringify(name)}`);
 }
 
 function stopped(path: string, clock: string): void {

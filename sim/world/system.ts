@@ -14,10 +14,20 @@ export interface NodeSpec<T extends ProcessTypes> {
    */
   readonly group: 'member' | 'client' | 'service';
   readonly process: Process<T>;
+  /** The process after an upgrade. Absent: there is none, or it is a program that has both versions. */
+  readonly next?: Process<T>;
   /** What its disk holds before the first start. */
   readonly disk: Disk<T>;
   /** Whether it is powered on at the start of the run; otherwise a `start` fault does it. */
   readonly autostart: boolean;
+}
+
+/** The node with another process in the place of each of its versions. */
+export function withProcesses<T extends ProcessTypes>(
+  node: NodeSpec<T>,
+  changed: (process: Process<T>) => Process<T>,
+): NodeSpec<T> {
+  return { ...node, process: changed(node.process), ...(node.next && { next: changed(node.next) }) };
 }
 
 /** How the network behaves where no fault says otherwise. Rates are fractions from 0 to 1. */
@@ -59,6 +69,8 @@ export interface WorldProfile {
  */
 export interface System<T extends ProcessTypes> {
   readonly nodes: readonly NodeSpec<T>[];
+  /** The names of nodes, step by step, in the order in which they are upgraded. Others, or all if it is absent: in any order. */
+  readonly deployment?: readonly (readonly string[])[];
   /** The kinds of message, request and response, each with random streams of its own on every link. */
   readonly messageKinds: readonly string[];
   /** Position in {@link messageKinds} of what goes over the network: a message, a request or a response. */

@@ -1,5 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
-import type { MicrosRange } from '../plan/fault-plan.ts';
+import type { MicrosRange, Version } from '../plan/fault-plan.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 
 /**
@@ -35,6 +35,8 @@ export interface WorldView<T extends ProcessTypes> {
   driftPpm(node: NodeIndex): number;
   /** How often the node has been started. */
   starts(node: NodeIndex): number;
+  /** The version that the node has started last, or how far it is as a migration. Undefined: it has one version. */
+  version?(node: NodeIndex): VersionState | undefined;
   /** See {@link System.sources}. */
   sources?(): readonly string[];
   /** The link's present condition. */
@@ -49,6 +51,9 @@ export interface WorldView<T extends ProcessTypes> {
   /** True time from which on no planned fault strikes any more (everything has been healed by then). */
   readonly recoveryFrom: Micros;
 }
+
+/** How far a deployment has come at a node. */
+export type VersionState = Version | 'unmigrated' | 'migrating' | 'migrated';
 
 /** A directed link's present condition. */
 export interface LinkView {

@@ -233,6 +233,7 @@ export class World<T extends ProcessTypes> {
     this.world.pool.release(event);
     const planned = this.agenda.fault(position);
     if (planned === undefined) return false;
+    if (this.injector.mustWait(planned) && this.agenda.putOff(position, this.spec.span.chaos)) return false;
     this.injector.strike(planned, position);
     return true;
   }

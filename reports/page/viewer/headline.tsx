@@ -31,7 +31,7 @@ export function Headline({
       </header>
     );
   }
-  const { property, sentence, message, expected, seen, waitingFor } = violation;
+  const { property, sentence, message, expected, seen, waitingFor, versions } = violation;
   return (
     <header class="headline">
       <p class="about">
@@ -52,6 +52,12 @@ export function Headline({
           <div class="actual">
             <dt>Actual</dt>
             <dd>{seen}</dd>
+          </div>
+        )}
+        {versions !== undefined && (
+          <div>
+            <dt>Versions</dt>
+            <dd>{versions}</dd>
           </div>
         )}
         {waitingFor !== null && (

@@ -1,0 +1,2 @@
+alter table customers drop column name;
+drop function copy_name cascade;

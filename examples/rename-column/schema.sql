@@ -1,0 +1,4 @@
+create table customers (
+  id serial primary key,
+  name text not null
+);

@@ -1,0 +1,18 @@
+import { runSystem } from 'lockstep';
+import { expect, it } from 'vitest';
+import wrongOrder, { RIGHT_ORDER, renaming } from './system.ts';
+
+it('finds an old server on the new schema if the old column goes too soon', async () => {
+  const { violation } = await runSystem(wrongOrder, 1);
+  expect(violation).toMatchObject({
+    property: 'each-statement-fits-the-schema',
+    versions: { a: 'old', expand: 'migrated' },
+  });
+  expect(violation?.message).toMatch(/http:\/\/a:8080.* column "name"/);
+});
+
+it('serves throughout if the old column goes last', async () => {
+  const { violation, counts } = await runSystem(renaming(RIGHT_ORDER), 1);
+  expect(violation).toBeNull();
+  expect(counts.faults['upgrade']).toBeGreaterThanOrEqual(4);
+});

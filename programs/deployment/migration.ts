@@ -1,0 +1,70 @@
+import { basename } from 'node:path';
+import { codeOf, withNext } from '../code.ts';
+import type { Code } from '../code.ts';
+import { program as current } from '../current.ts';
+import { schemaFiles } from '../databases/schema-files.ts';
+import type { FolderOf, ProgramProcess } from '../load-programs.ts';
+import { processOf } from '../program-process.ts';
+import { expectKnown, folderInStack, pathOf } from '../program.ts';
+import type { ProgramOptions } from '../program.ts';
+import { migrationSucceeds } from './migration-succeeds.ts';
+import { databaseAt, sqlMigrator } from './sql-migrator.ts';
+
+/** How a migration is started. SQL needs `DATABASE_URL` in `env`, and nothing else. */
+export type MigrationOptions = Pick<ProgramOptions, 'args' | 'env' | 'envFile' | 'files'>;
+
+/**
+ * A step of a deployment that changes a database, as a node. It does nothing until its turn has come, and then runs until it has
+ * succeeded once: after an error or a crash it starts again. `path` is a Node program, a file of SQL for PostgreSQL, or a folder of
+ * such files, from the folder of the module that calls this.
+ *
+ * ```ts
+ * nodes: { db, a: server, b: server, expand: migration('./expand.sql', { env: { DATABASE_URL } }) },
+ * deployment: ['expand', ['a', 'b']],
+ * ```
+ */
+export function migration(path: string, options: MigrationOptions = {}): ProgramProcess {
+  expectKnown('migration', options, ['args', 'env', 'envFile', 'files']);
+  const calledHere = new Error('called here');
+  const { args = [], env = {}, envFile = [], files = {} } = options;
+  const database = /\.[cm]?[jt]s$/.test(path) ? null : databaseAt(env['DATABASE_URL']);
+  const file = `/${basename(path)}`;
+  const load = async (folderOf: FolderOf = folderInStack): Promise<Code> => {
+    const real = pathOf(path, folderOf(calledHere));
+    const code = database === null ? await codeOf(real) : sqlMigrator(schemaFiles([real]), database);
+    return withNext(IDLE, { code: once(code), file, isMigration: true });
+  };
+  const invocation = { file, args, env, envFiles: [envFile].flat(), files, restart: '1s' } as const;
+  const process = processOf(load, invocation, null);
+  return { ...process, properties: () => [...(process.properties?.() ?? []), migrationSucceeds] };
+}
+
+const IDLE: Code = {
+  digest: '',
+  hasAssertions: false,
+  start() {
+    const program = current();
+    program.hasLoaded = true;
+    program.termination.hasFinished = true;
+    return {};
+  },
+};
+
+/** The code, which is not started any more after it has succeeded. */
+function once(code: Code): Code {
+  return {
+    ...code,
+    start() {
+      const program = current();
+      const { termination, kernel } = program;
+      const { version } = kernel.out;
+      if (version?.isChanging !== true) return IDLE.start();
+      // It ends when its work is done, whatever its module exports.
+      program.canBeCalled = false;
+      termination.atEnd.add(() => {
+        if (termination.hasSucceeded) version.isChanging = false;
+      });
+      return code.start();
+    },
+  };
+}

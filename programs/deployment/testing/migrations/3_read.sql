@@ -1,0 +1,1 @@
+alter table notes add column is_read boolean not null default false;

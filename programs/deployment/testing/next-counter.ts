@@ -1,0 +1,3 @@
+import { serve } from './counter.ts';
+
+serve('next', 'total');

@@ -1,0 +1,104 @@
+import { describe, expect, it } from 'vitest';
+import { SECOND, always, createWorld, defineSystem } from '../../sim/index.ts';
+import type { DefinedSystem, RunResult, TimedFault } from '../../sim/index.ts';
+import { loadPrograms } from '../load-programs.ts';
+import { httpClient, program } from '../program.ts';
+import type { ProgramOptions } from '../program.ts';
+import { runSystem } from '../run-system.ts';
+import { simulate } from '../script/simulate.ts';
+import { runToEnd } from '../settle.ts';
+import { migration } from './migration.ts';
+
+const counter = (options: ProgramOptions = {}): ReturnType<typeof program> =>
+  program('./testing/old-counter.ts', { next: './testing/next-counter.ts', ...options });
+
+describe('a program with a next version', () => {
+  it('ends gracefully, and goes on with the other code on the same disk', async () => {
+    await simulate(1, async (world) => {
+      await world.start('server', counter({ restart: false }));
+      const ask = async (): Promise<string> => (await world.fetch('http://server:8080')).text();
+      expect(await ask()).toBe('old 1');
+      await world.upgrade('server');
+      expect(world.now).toBeLessThan(3 * SECOND);
+      expect(await ask()).toBe('next 2');
+      await world.restart('server');
+      expect(await ask()).toMatch(/^next/);
+      await world.downgrade('server');
+      expect(await ask()).toMatch(/^old/);
+      expect(world.logs('server')).toEqual(['old is told to end', 'next is told to end']);
+    });
+  });
+
+  it('is killed ten seconds after SIGTERM', async () => {
+    await simulate(1, async (world) => {
+      await world.start('server', counter({ env: { STAYS: 'yes' } }));
+      await world.upgrade('server');
+      expect(Math.round(world.now / SECOND)).toBe(11);
+    });
+  });
+
+  const counting = (env: Record<string, string>): DefinedSystem =>
+    defineSystem({
+      nodes: { server: counter({ env }), ann: httpClient() },
+      requests: { ann: [{ url: 'http://server:8080' }] },
+      faults: [],
+      chaos: 10 * SECOND,
+      properties: [
+        always<unknown, { body?: string }>('no number is given twice', ({ responses }) => {
+          const numbers = responses.flatMap(({ response }) => response.body?.split(' ')[1] ?? []);
+          return new Set(numbers).size === numbers.length;
+        }),
+      ],
+    });
+
+  it('is found out by seeds if it forgets the old data, and only then', async () => {
+    const [forgetful, right] = [counting({ FORGETS: 'yes' }), counting({})];
+    expect((await runSystem(forgetful, 1)).violation?.versions).toEqual({ server: 'next' });
+    for (const seed of [1, 2, 3]) expect((await runSystem(right, seed)).violation).toBeNull();
+  });
+});
+
+describe('a program as a migration', () => {
+  it('runs when it is its turn, again after a crash, and not after it has succeeded', async () => {
+    await simulate(1, async (world) => {
+      await world.start('job', migration('./testing/make-folder.ts', { env: { AGAIN: 'yes' } }));
+      await world.sleep('2s');
+      expect(world.logs('job')).toEqual([]);
+      await world.inject({ kind: 'restart', node: 'job', version: 'next' });
+      await world.sleep('500ms');
+      await world.restart('job');
+      await world.upgrade('job');
+      await world.restart('job');
+      await world.sleep('3s');
+      expect(world.logs('job')).toEqual(['begins', 'begins']);
+    });
+  });
+
+  async function interrupted(again: string): Promise<RunResult> {
+    const system = defineSystem({
+      nodes: { job: migration('./testing/make-folder.ts', { env: { AGAIN: again } }), server: counter() },
+      deployment: ['job', 'server'],
+      properties: [always('nothing else', () => true)],
+    });
+    await loadPrograms(system);
+    const faults: TimedFault[] = [
+      { at: SECOND, fault: { kind: 'restart', node: 'job', version: 'next' } },
+      { at: SECOND, fault: { kind: 'restart', node: 'server', version: 'next' } },
+      { at: 1.5 * SECOND, fault: { kind: 'crash', node: 'job', signal: 'SIGKILL' } },
+    ];
+    const world = createWorld(system.build({ ...system.generate(1), plan: { faults, requests: [] } }));
+    await runToEnd(world);
+    return world.result();
+  }
+
+  it('holds up the servers, and fails the run, if it cannot be repeated', async () => {
+    const { violation } = await interrupted('no');
+    expect(violation).toMatchObject({
+      property: 'migration-succeeds',
+      versions: { job: 'migrating', server: 'old' },
+    });
+    expect(violation?.message).toMatch(/^job fails again and again: .*EEXIST/);
+    const { properties } = await interrupted('yes');
+    expect(properties.find(({ id }) => id === 'deployment-completes')?.status).toBe('held');
+  });
+});
