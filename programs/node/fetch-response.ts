@@ -137,7 +137,8 @@ function streamOf(source: Readable): ReadableStream<Uint8Array> {
       source.resume();
     },
     cancel() {
-      source.destroy();
+      // What has arrived already would still be told.
+      source.removeAllListeners('data').removeAllListeners('end').destroy();
     },
   });
 }

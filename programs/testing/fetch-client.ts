@@ -29,6 +29,7 @@ async function main(): Promise<void> {
   const { body } = await ask('long');
   if (body !== null) for await (const chunk of body) streamed += (chunk as Uint8Array).length;
   seen['streamed'] = streamed;
+  await (await ask('headers')).body?.cancel();
   const form = new FormData();
   form.set('name', 'ü');
   seen['form'] = await (await ask('form', { method: 'POST', body: form })).text();
