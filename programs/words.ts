@@ -18,13 +18,15 @@ import { readableLine } from './log-lines.ts';
 import type { LogNote } from './node/console.ts';
 import { framesInWords } from './http2/frames-in-words.ts';
 import { answerInWords, requestInWords } from './requests.ts';
+import { isMishap } from './services/mishaps.ts';
+import type { ServiceNote } from './services/mishaps.ts';
 import { short, shortContent } from './short-text.ts';
 import { isSignal } from './signals.ts';
 import type { EndNote, StartNote } from './termination.ts';
 import type { UnreachedNote } from './tcp/failures.ts';
 import { isSegment } from './tcp/segment.ts';
 import type { Segment, Side } from './tcp/segment.ts';
-import { isHandshake } from './tls/handshake.ts';
+import { afterHandshake, isHandshake } from './tls/handshake.ts';
 
 const SEGMENTS: Readonly<Record<Exclude<Segment['kind'], 'data' | 'datagram'>, string>> = {
   syn: 'a connection request',
@@ -52,6 +54,7 @@ export const programWords: SystemWords = {
   },
   isAnswer: (payload: unknown) =>
     isSegment(payload) && payload.kind === 'data' && payload.data.startsWith('HTTP/1.'),
+  isFault: isMishap,
   joined,
   action: (action) =>
     isStatementAction(action as FileAction | StatementAction)
@@ -70,6 +73,7 @@ export const programWords: SystemWords = {
       | EndNote
       | StartNote
       | UnreachedNote
+      | ServiceNote
       | null;
     switch (told?.kind) {
       case 'start':
@@ -82,6 +86,9 @@ export const programWords: SystemWords = {
           : `ends with ${quoted(told.error.message)}`;
       case 'unreached':
         return `reaches no server: ${short(told.message)}`;
+      case 'mishap':
+      case 'service':
+        return told.text;
       case 'log':
         return `logs ${quoted(readableLine(told.text))}`;
       case 'fsync':
@@ -149,8 +156,12 @@ function joined(messages: readonly unknown[]): readonly unknown[] {
 function dataInWords(bytes: string, to: Side, answered?: string): string {
   const frame = textOfFrame(Buffer.from(bytes, 'latin1'));
   if (frame !== null) return `a WebSocket message ${quoted(frame)}`;
-  if (isHandshake(Buffer.from(bytes.slice(0, 8), 'latin1'))) return 'a TLS handshake';
   const sent = Buffer.from(bytes, 'latin1');
+  if (isHandshake(sent)) {
+    // The first request travels with the end of the handshake.
+    const request = afterHandshake(sent);
+    return request.length === 0 ? 'a TLS handshake' : dataInWords(request.toString('latin1'), to, answered);
+  }
   const said = conversationInWords(sent) ?? exchangeInWords(sent, to);
   if (said !== null) return short(said);
   const framed = framesInWords(sent);

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
+import { paymentService, program, simulate } from 'lockstep';
 import * as prettier from 'prettier';
 import { simulatedModules } from '../node/modules.ts';
 import { remedies } from '../unsupported/modules.ts';
@@ -56,4 +57,16 @@ it('the table of packages is as programs find them', { timeout: 1_800_000 }, asy
     parser: 'markdown',
   });
   await expect(text).toMatchFileSnapshot(DOCUMENT);
+});
+
+it('stripe charges once although answers are lost', async () => {
+  await simulate(1, async (world) => {
+    await world.start('payments', paymentService({ mishaps: [] }));
+    await world.start('shop', program(join(INSTALLED, 'libraries/stripe-payment.mjs')));
+    for (const [at, mishap] of ['lostAnswer', 'lostAnswer', 'error', 'lostAnswer'].entries()) {
+      await world.call('payments', 'mishap', mishap);
+      expect(await world.call('shop', 'pay')).toBe(`ch_${at + 1}`);
+    }
+    expect(world.state('payments')).toMatchObject({ charges: { length: 4 } });
+  });
 });

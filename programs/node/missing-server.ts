@@ -17,6 +17,8 @@ const REAL: Readonly<Record<number, string>> = { 5432: 'postgres()', 6379: 'redi
 
 /** What to do about a host that there is not. `port`: absent for a mere query. */
 export function missingHost(host: string, port?: number): string {
+  if (host.includes('.') && (port === 443 || port === 80))
+    return `no node has this name: add a stand-in for that service, nodes: { api: httpService({ host: '${host}', … }) }`;
   const key = /^\w+$/.test(host) ? host : `'${host}'`;
   return `no node has this name: ${added(port, key, host.replace(/\..*/, ''))}`;
 }

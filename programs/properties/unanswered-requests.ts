@@ -2,6 +2,7 @@ import type { Micros, ProcessTypes, RunObserver } from '../../sim/index.ts';
 import { answerKind } from './answers.ts';
 import { NOT_MADE } from '../../format/words/measure-name.ts';
 import { isFetch, targetInWords } from '../requests.ts';
+import { isMishap } from '../services/mishaps.ts';
 
 /**
  * Counts the requests of the plan that no fault can have hindered and that had no answer all the same: those before the first fault, and
@@ -19,6 +20,9 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
         return {
           onFault(_fault, ended) {
             if (!ended) hasStruck = true;
+          },
+          onNote(_node, note) {
+            if (isMishap(note)) hasStruck = true;
           },
           onRequest(node, id, body, origin, sentAt) {
             if (origin < 0 && isFetch(body)) open.set(`${node} ${id}`, { body, at: sentAt });

@@ -92,3 +92,8 @@ export function isHandshake(data: Buffer): boolean {
   const seen = data.subarray(0, MARK.length);
   return seen.equals(MARK.subarray(0, seen.length));
 }
+
+/** What follows the first message of a handshake; nothing if that is not whole. */
+export function afterHandshake(data: Buffer): Buffer {
+  return data.subarray(data.length < HEAD ? data.length : HEAD + data.readUInt32BE(MARK.length));
+}

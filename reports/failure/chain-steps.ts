@@ -206,7 +206,10 @@ interface Step {
 function wordsOf({ began, ended, before, after, client }: Step, vocabulary: Vocabulary): string[] {
   const node = nodeOf(ended);
   const notes = effectsOf(ended).filter(
-    (effect) => isNote(effect) && vocabulary.isRoutine?.(effect['note']) !== true,
+    (effect) =>
+      isNote(effect) &&
+      vocabulary.isRoutine?.(effect['note']) !== true &&
+      vocabulary.isFault?.(effect['note']) !== true,
   );
   const shown = [...effectsOf(ended).filter((effect) => 'did' in effect), ...notes.slice(0, NOTES)];
   // That code goes on after a wait, or with the rest of a message, is worth a word only where it does nothing else.

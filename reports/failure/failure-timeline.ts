@@ -118,6 +118,7 @@ export class FailureTimeline {
       ),
       ...leftSteps(left, { events, chain, nodes }, this.vocabulary),
       ...lostSteps(losses, events, this.vocabulary),
+      ...notedFaults(chain, isShrunk ? events : [], this.vocabulary),
     ].sort((a, b) => a.n - b.n);
     const faults = this.faults.slice(-FAULTS_SHOWN).map((event) => describeEvent(event, this.vocabulary));
     const late = next === null ? [] : chainSteps([next], this.vocabulary);
@@ -166,6 +167,26 @@ function matters(event: DescribedEvent, nodes: readonly string[], chosen: number
     case 'routine':
       return own && chosen < LAST_SHOWN;
   }
+}
+
+/** The faults that processes have made on purpose: those in the chain, and the last of these other events. */
+function notedFaults(
+  chain: readonly TraceEvent[],
+  others: readonly TraceEvent[],
+  vocabulary: Vocabulary,
+): readonly ChainStep[] {
+  const stepsOf = (event: TraceEvent): readonly ChainStep[] =>
+    effectsOf(event)
+      .filter(({ note }) => note !== undefined && vocabulary.isFault?.(note) === true)
+      .map(({ note }) => ({
+        n: event.n,
+        at: event.t,
+        node: null,
+        words: `${nodeOf(event) ?? ''} ${vocabulary.note(note)}`,
+      }));
+  const told = new Set(chain.map(({ n }) => n));
+  const last = others.flatMap((event) => (told.has(event.n) ? [] : stepsOf(event))).slice(-FAULTS_SHOWN);
+  return [...chain.flatMap(stepsOf), ...last];
 }
 
 /** The messages that had to be lost, in words: each is told like a fault. */

@@ -7,6 +7,8 @@ export interface Vocabulary {
   payload(payload: unknown): string;
   /** Whether a message only serves others: accounts leave it out. Absent: none does. */
   readonly isRoutine?: (payload: unknown) => boolean;
+  /** Whether a note tells of a fault that its process has made on purpose. Absent: none does. */
+  readonly isFault?: (note: unknown) => boolean;
   /** Whether a message answers another one. Absent: none does. */
   readonly isAnswer?: (payload: unknown) => boolean;
   /** What a process observed about itself, following the node's name: `becomes leader of term 7`. */
@@ -32,6 +34,7 @@ export const plainVocabulary: Vocabulary = {
 export function vocabularyOf(words: SystemWords = {}): Vocabulary {
   return {
     payload: (payload) => withRunTimes(words.message?.(payload) ?? plainVocabulary.payload(payload)),
+    isFault: (note) => words.isFault?.(note) === true,
     isRoutine: (payload) => words.isRoutine?.(payload) === true,
     isAnswer: (payload) => words.isAnswer?.(payload) === true,
     note: (note) => withRunTimes(words.note?.(note) ?? plainVocabulary.note(note)),

@@ -207,6 +207,8 @@ export interface HostOutbox<T extends ProcessTypes> extends NamedOutbox<T> {
    * writes down here what it runs and when the change is over.
    */
   readonly version?: NodeVersion | null;
+  /** Whether the time of faults is over. */
+  isRecovering?(): boolean;
   /** Has the first timer of another node on its machine fire at once. */
   wake?(node: NodeIndex): void;
   /** For a process that uses the disk of another node without messages. */

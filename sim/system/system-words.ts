@@ -24,6 +24,8 @@ export interface SystemWords {
   joined?(messages: readonly unknown[]): readonly unknown[];
   /** An observation of a process about itself. It follows the node's name: `becomes leader of term 7`. */
   note?(note: unknown): string | undefined;
+  /** Whether a note tells of a fault that the process has made on purpose: reports show it as one. Absent: none does. */
+  isFault?(note: unknown): boolean;
   /** What a process did on its own machine ({@link ToldAction.did}): `writes /orders.json`. It follows the node's name. */
   action?(action: unknown): string | undefined;
   /** Whether such an action has failed, as a statement that a database rejects: a short account keeps the last one. */

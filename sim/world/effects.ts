@@ -108,6 +108,7 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   node: NodeIndex = 0;
   /** What one node finds at another; null: nothing is known of that. */
   peers: ((node: NodeIndex, other: NodeIndex) => PeerCondition<T>) | null = null;
+  isRecovering = (): boolean => false;
   private readonly isTraced: boolean;
 
   constructor(list: EffectList<T>, nodes: readonly string[], isTraced = false) {

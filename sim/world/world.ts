@@ -84,6 +84,7 @@ export class World<T extends ProcessTypes> {
     const lists = new EffectListPool<T>();
     const outbox = new RecordingOutbox<T>(lists.take(), names, recorder !== null);
     outbox.peers = (node, other) => peerOf(world, network, node, other);
+    outbox.isRecovering = () => world.now >= spec.span.chaos;
     const readyList = new ReadyList<T>();
     const power = new NodePower<T>(world, lists);
     const isolate = (fault: ArmableFault & { readonly kind: 'isolate' }): void => {

@@ -1,15 +1,20 @@
 import { readFileSync } from 'node:fs';
-import { SECOND, defineSystem, postgres, program, redis } from 'lockstep';
+import { SECOND, defineSystem, paymentService, postgres, program, redis, storageService } from 'lockstep';
 import type { DefinedSystem, ProcessTypes, PropertyFamily } from 'lockstep';
 import { certificateFiles as files } from '../../testing/certificates.ts';
 
-/** The databases that a program can name in its source, by the variable that it finds them by: as in production. */
-const DATABASES = {
+/** The databases and services that a program can name in its source, by the variable that it finds them by: as in production. */
+const NEIGHBOURS = {
   DATABASE_URL: {
-    url: 'postgres://shop:secret@db/shop?sslmode=require',
+    value: 'postgres://shop:secret@db/shop?sslmode=require',
     nodes: { db: postgres({ schema: './items.sql' }) },
   },
-  REDIS_URL: { url: 'rediss://:secret@redis', nodes: { redis: redis() } },
+  REDIS_URL: { value: 'rediss://:secret@redis', nodes: { redis: redis() } },
+  STRIPE_SECRET_KEY: {
+    value: 'sk_test_lockstep',
+    nodes: { payments: paymentService({ webhooks: 'http://server:8080', mishaps: [] }) },
+  },
+  AWS_REGION: { value: 'eu-central-1', nodes: { s3: storageService({ mishaps: [] }) } },
 };
 
 const ANSWERED = 'the-client-is-answered';
@@ -39,14 +44,14 @@ const answered: PropertyFamily<ProcessTypes> = {
 /** A server and a client that are written with a library, as `libraries/exchange.mjs` says. `file`: the program. */
 export function exchangeSystem(file: string): DefinedSystem {
   const text = readFileSync(file, 'utf8');
-  const databases = Object.entries(DATABASES).filter(([name]) => text.includes(name));
-  const env = Object.fromEntries(databases.map(([name, { url }]) => [name, url]));
+  const neighbours = Object.entries(NEIGHBOURS).filter(([name]) => text.includes(name));
+  const env = Object.fromEntries(neighbours.map(([name, { value }]) => [name, value]));
   const state = ({ outcome }: { outcome: object }): object => outcome;
   return defineSystem({
     nodes: {
       server: program(file, { args: ['server'], files, env }),
       client: program(file, { files, env, state }),
-      ...Object.fromEntries(databases.flatMap(([, { nodes }]) => Object.entries(nodes))),
+      ...Object.fromEntries(neighbours.flatMap(([, { nodes }]) => Object.entries(nodes))),
     },
     faults: [],
     // The library is judged, not its patience: the first message that is lost costs a second.

@@ -1,0 +1,54 @@
+import type { ServiceAnswer } from './routes.ts';
+
+/** An answer as it is sent. */
+export interface SentAnswer {
+  readonly status: number;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly bytes: Buffer;
+}
+
+/** Later changes of the state no longer change it. */
+export function asSent({ status = 200, headers = {}, body }: ServiceAnswer): SentAnswer {
+  const own = Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
+  const sent = (type: string, bytes: Buffer): SentAnswer => ({
+    status,
+    headers: { 'content-type': type, ...own },
+    bytes,
+  });
+  if (body === undefined) return { status, headers: own, bytes: Buffer.alloc(0) };
+  if (body instanceof Uint8Array) return sent('application/octet-stream', Buffer.from(body));
+  if (typeof body === 'string') return sent('text/plain; charset=utf-8', Buffer.from(body));
+  return sent('application/json', Buffer.from(JSON.stringify(body)));
+}
+
+/** What a request says: JSON, a form, or else a text. What is no JSON although its type says so is a text, too. */
+export function contentOf(bytes: Buffer, type = ''): unknown {
+  const text = bytes.toString();
+  if (type.startsWith('application/x-www-form-urlencoded')) return formOf(text);
+  if (!/[/+]json\b/.test(type)) return text;
+  try {
+    return JSON.parse(text) as unknown;
+  } catch {
+    return text;
+  }
+}
+
+/** `metadata[order]=7` is a field within a field, and `items[0]=a` or `items[]=a` an item of a list. */
+function formOf(text: string): object {
+  const form = {};
+  for (const [name, value] of new URLSearchParams(text)) {
+    const path = name.replaceAll(']', '').split('[');
+    if (path.includes('__proto__')) continue;
+    let within: object = form;
+    for (const [at, part] of path.entries()) {
+      const key = Array.isArray(within) && part === '' ? within.length : part;
+      const next = path[at + 1];
+      const known: unknown = Object.hasOwn(within, key) ? Reflect.get(within, key) : undefined;
+      const inner =
+        typeof known === 'object' && known !== null ? known : next === '' || next === '0' ? [] : {};
+      Reflect.set(within, key, next === undefined ? value : inner);
+      within = inner;
+    }
+  }
+  return form;
+}

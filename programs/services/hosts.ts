@@ -1,0 +1,36 @@
+import type { HostOutbox, NodeIndex, ProcessTypes } from '../../sim/index.ts';
+
+/** A process that programs also find by other names than that of its node. */
+export interface Hosted {
+  isAt(host: string): boolean;
+}
+
+/** The first node that stands in for a host; null: none does. */
+export function serviceAt(out: HostOutbox<ProcessTypes>, host: string): NodeIndex | null {
+  const node = out.nodes.findIndex((_, at) =>
+    (out.peer?.(at).process as Partial<Hosted> | undefined)?.isAt?.(host),
+  );
+  return node < 0 ? null : node;
+}
+
+/** Where a service is reached. */
+export class Hosts {
+  /** On each of them, clients may encrypt their connections or not. */
+  readonly ports = new Set([80, 443]);
+  private readonly names: RegExp[] = [];
+
+  /** `hosts`: names such as `api.example.com`, `*.example.com` or `minio:9000`. @throws {TypeError} if one is none */
+  constructor(hosts: readonly string[]) {
+    for (const host of hosts) {
+      const [, name, port] = /^([\w*-]+(?:\.[\w*-]+)*)(?::(\d{1,5}))?$/.exec(host) ?? [];
+      if (name === undefined || Number(port ?? 1) < 1 || Number(port) > 65_535)
+        throw new TypeError(`host is a name such as 'api.example.com' or 'minio:9000', and not '${host}'`);
+      if (port !== undefined) this.ports.add(Number(port));
+      this.names.push(new RegExp(`^${name.replaceAll('.', '\\.').replaceAll('*', '.+')}\\.?$`, 'i'));
+    }
+  }
+
+  has(host: string): boolean {
+    return this.names.some((name) => name.test(host));
+  }
+}

@@ -1,0 +1,142 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { unescape } from 'node:querystring';
+import { placeOfPath, readPlainData } from '../../../format/yaml/plain-data.ts';
+import { ProgramError } from '../../program-error.ts';
+
+interface Source {
+  readonly file: string;
+  readonly text: string;
+  readonly value: unknown;
+}
+
+/** The files of an OpenAPI description: the first one, and those that it refers to. */
+export class Description {
+  private readonly sources = new Map<string, Source>();
+
+  /** Changes with what has been read. */
+  get digest(): string {
+    const values = [...this.sources.values()].map(({ value }) => value);
+    return createHash('sha256').update(JSON.stringify(values)).digest('hex').slice(0, 16);
+  }
+
+  /** All that a file holds. `from`: what refers to it. @throws {ProgramError} if it cannot be read */
+  open(file: string, from?: Part): Part {
+    const source = this.sources.get(file) ?? sourceOf(file, from);
+    this.sources.set(file, source);
+    return new Part(this, source, [], source.value);
+  }
+}
+
+function sourceOf(file: string, from?: Part): Source {
+  let bytes: Buffer;
+  try {
+    bytes = readFileSync(file);
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    const why = code === 'ENOENT' ? 'there is no such file' : `the file cannot be read (${String(code)})`;
+    throw from?.mistake(`${why}: ${file}`) ?? new ProgramError(why, { file });
+  }
+  const text = textOf(bytes);
+  const data = readPlainData(text);
+  if ('value' in data) return { file, text, value: data.value };
+  // What cannot be seen is often the mistake.
+  const line = (text.split('\n')[data.line - 1] ?? '').slice(Math.max(0, data.column - 20), data.column + 40);
+  const shown = JSON.stringify(line).replaceAll('\u00a0', '\\u00a0');
+  throw new ProgramError(`this is no YAML or JSON, at ${shown}: ${data.mistake}`, {
+    file,
+    line: data.line,
+    column: data.column,
+  });
+}
+
+/** Editors on Windows also write UTF-16, and their own code page. */
+function textOf(bytes: Buffer): string {
+  const mark = bytes.subarray(0, 2).toString('hex');
+  const encoding = mark === 'fffe' ? 'utf-16le' : mark === 'feff' ? 'utf-16be' : 'utf-8';
+  let text: string;
+  try {
+    text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    text = new TextDecoder('windows-1252').decode(bytes);
+  }
+  return text.replace(/\r\n?/g, '\n');
+}
+
+/** A value of a description, which knows its place. */
+export class Part {
+  readonly value: unknown;
+  private readonly description: Description;
+  private readonly source: Source;
+  private readonly path: readonly string[];
+
+  constructor(description: Description, source: Source, path: readonly string[], value: unknown) {
+    this.description = description;
+    this.source = source;
+    this.path = path;
+    this.value = value;
+  }
+
+  get isAbsent(): boolean {
+    return this.value === undefined;
+  }
+
+  /** A field or an item of it, which may be absent. */
+  at(key: string): Part {
+    const { value } = this;
+    const has = typeof value === 'object' && value !== null && Object.hasOwn(value, key);
+    return new Part(
+      this.description,
+      this.source,
+      [...this.path, key],
+      has ? Reflect.get(value, key) : undefined,
+    );
+  }
+
+  /** Its fields; none if it is absent or empty. */
+  fields(): readonly (readonly [string, Part])[] {
+    const value = this.value ?? {};
+    if (typeof value !== 'object' || Array.isArray(value)) throw this.expected('an object');
+    return Object.keys(value).map((key) => [key, this.at(key)]);
+  }
+
+  /** Its items; none if it is absent or empty. */
+  items(): readonly Part[] {
+    const value = this.value ?? [];
+    if (!Array.isArray(value)) throw this.expected('a list');
+    return value.map((_, at) => this.at(String(at)));
+  }
+
+  text(): string {
+    if (typeof this.value !== 'string') throw this.expected('a text');
+    return this.value;
+  }
+
+  /** What its `$ref` leads to; itself if it has none. */
+  followed(passed: readonly unknown[] = []): Part {
+    const reference = this.at('$ref');
+    if (reference.isAbsent) return this;
+    const text = reference.text();
+    if (passed.includes(this.value)) throw reference.mistake(`${text} leads back to itself`);
+    if (/^[a-z]+:\/\//i.test(text))
+      throw reference.mistake(`${text} is not fetched: save it beside this file, and refer to that`);
+    const [file = '', pointer = ''] = text.split('#').map((part) => unescape(part));
+    const own = this.source.file;
+    let target = this.description.open(file === '' ? own : resolve(dirname(own), file), reference);
+    for (const step of pointer.split('/').slice(1))
+      target = target.at(step.replaceAll('~1', '/').replaceAll('~0', '~'));
+    if (target.isAbsent || /^[^/]/.test(pointer)) throw reference.mistake(`there is nothing at ${text}`);
+    return target.followed([...passed, this.value]);
+  }
+
+  expected(what: string): ProgramError {
+    const found = this.isAbsent ? 'is missing' : `is ${JSON.stringify(this.value).slice(0, 40)}`;
+    return this.mistake(`${this.path.at(-1) ?? 'the file'} must be ${what}, and ${found}`);
+  }
+
+  mistake(message: string): ProgramError {
+    const { file, text } = this.source;
+    return new ProgramError(message, { file, ...placeOfPath(text, this.path) });
+  }
+}

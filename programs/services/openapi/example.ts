@@ -1,0 +1,137 @@
+import type { Part } from './description.ts';
+
+const TYPES = ['object', 'array', 'string', 'integer', 'number', 'boolean', 'null'];
+
+const FORMATS: Readonly<Record<string, string>> = {
+  'date-time': '2026-01-01T12:00:00Z',
+  date: '2026-01-01',
+  time: '12:00:00Z',
+  duration: 'PT1S',
+  email: 'user@example.com',
+  hostname: 'example.com',
+  uri: 'https://example.com/',
+  url: 'https://example.com/',
+  uuid: '00000000-0000-4000-8000-000000000000',
+  ipv4: '192.0.2.1',
+  ipv6: '2001:db8::1',
+  byte: 'dGV4dA==',
+};
+
+/** From this depth on, objects have only the fields that they must have, and lists only such items. */
+const FULL_DEPTH = 4;
+/** No list or text is made longer. */
+const LONGEST = 1000;
+
+/** The example of a media type or a header, or else a value that its schema allows; undefined if it has neither. */
+export function exampleOf(content: Part): unknown {
+  content.fields();
+  if (!content.at('example').isAbsent) return content.at('example').value;
+  for (const [, example] of content.at('examples').fields()) {
+    const value = example.followed().at('value');
+    if (!value.isAbsent) return value.value;
+  }
+  return content.at('schema').isAbsent ? undefined : valueOf(content.at('schema'), [], 0);
+}
+
+/** `within`: the schemas on the way here. Undefined: it is one of them, and would have no end. */
+function valueOf(given: Part, within: readonly unknown[], depth: number): unknown {
+  if (!given.at('example').isAbsent) return given.at('example').value;
+  const schema = given.followed();
+  if (typeof schema.value === 'boolean') return null;
+  schema.fields();
+  if (within.includes(schema.value)) return undefined;
+  const stated = [
+    schema.at('example'),
+    schema.at('examples').at('0'),
+    schema.at('const'),
+    schema.at('default'),
+  ];
+  const first = [...stated, ...schema.at('enum').items()].find(({ isAbsent }) => !isAbsent);
+  if (first !== undefined) return first.value;
+  const inner = [...within, schema.value];
+  const parts = schema
+    .at('allOf')
+    .items()
+    .map((part) => valueOf(part, inner, depth));
+  const choices = [...schema.at('oneOf').items(), ...schema.at('anyOf').items()];
+  let chosen: unknown;
+  for (const choice of choices) chosen ??= valueOf(choice, inner, depth);
+  const own = ownValue(schema, inner, depth);
+  const values = [own, ...parts, chosen].filter((value) => value !== undefined && value !== null);
+  if (values.length > 0) return values.every(isRecord) ? Object.assign({}, ...values) : values.at(-1);
+  return chosen !== null && parts.length + choices.length > 0 ? undefined : null;
+}
+
+function ownValue(schema: Part, within: readonly unknown[], depth: number): unknown {
+  const number = (name: string): number | undefined => {
+    const part = schema.at(name);
+    if (part.isAbsent || typeof part.value === 'boolean') return undefined;
+    const value =
+      typeof part.value === 'string' && part.value.trim() !== '' ? Number(part.value) : part.value;
+    if (typeof value !== 'number' || !Number.isFinite(value)) throw part.expected('a number');
+    return value;
+  };
+  switch (typeOf(schema)) {
+    case 'object': {
+      const required = [schema.at('required').value].flat();
+      const fields = schema
+        .at('properties')
+        .fields()
+        .filter(
+          ([name, field]) =>
+            field.at('writeOnly').value !== true && (depth < FULL_DEPTH || required.includes(name)),
+        )
+        .map(([name, field]) => [
+          name,
+          valueOf(field, within, depth + 1) ?? (required.includes(name) ? null : undefined),
+        ]);
+      return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
+    }
+    case 'array': {
+      const usual = Math.min(depth < FULL_DEPTH ? 1 : 0, number('maxItems') ?? 1);
+      const length = Math.min(LONGEST, Math.max(usual, number('minItems') ?? 0));
+      const items = schema.at('items');
+      const item = length === 0 || items.isAbsent ? undefined : valueOf(items, within, depth + 1);
+      return item === undefined ? [] : Array.from({ length }, () => item);
+    }
+    case 'string': {
+      const format = String(schema.at('format').value);
+      if (Object.hasOwn(FORMATS, format)) return FORMATS[format];
+      return 'text'.padEnd(Math.min(LONGEST, number('minLength') ?? 0), 't').slice(0, number('maxLength'));
+    }
+    case 'integer':
+    case 'number': {
+      // OpenAPI 3.0 says by a flag that a bound is left out, and 3.1 by the bound.
+      const bound = (name: string, open: string, inwards: number): number => {
+        const value = number(open) ?? number(name) ?? -inwards * Infinity;
+        return (schema.at(open).value ?? false) === false ? value : value + inwards * grain;
+      };
+      const grain = number('multipleOf') ?? (typeOf(schema) === 'integer' ? 1 : 1 / 64);
+      const [least, most] = [
+        bound('minimum', 'exclusiveMinimum', 1),
+        bound('maximum', 'exclusiveMaximum', -1),
+      ];
+      const value = Math.ceil(Math.max(least, 1) / grain) * grain;
+      return value <= most ? value : Math.floor(most / grain) * grain;
+    }
+    case 'boolean':
+      return true;
+    default:
+      return null;
+  }
+}
+
+function typeOf(schema: Part): string {
+  const type = schema.at('type');
+  if (type.isAbsent)
+    return !schema.at('properties').isAbsent ? 'object' : schema.at('items').isAbsent ? 'null' : 'array';
+  // YAML reads null without quotes as no text.
+  const types = [type.value].flat().map(String);
+  if (!types.every((each) => TYPES.includes(each))) throw type.expected(`one of ${TYPES.join(', ')}`);
+  return types.find((each) => each !== 'null') ?? 'null';
+}
+
+/** Whether a value of JSON has fields. */
+export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

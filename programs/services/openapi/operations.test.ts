@@ -1,0 +1,98 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { readPlainData } from '../../../format/yaml/plain-data.ts';
+import type { ProgramError } from '../../program-error.ts';
+import { httpService } from '../http-service.ts';
+import { post, withService } from '../testing/with-service.ts';
+import { describedBy } from './operations.ts';
+
+const URL = 'https://us.parcels.example/v2/parcels';
+const TEXT = readFileSync(join(import.meta.dirname, '../testing/parcels.yaml'), 'utf8');
+
+const folder = mkdtempSync(join(tmpdir(), 'lockstep-openapi-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function written(content: string | Buffer, name = 'api.yaml'): string {
+  writeFileSync(join(folder, name), content);
+  return join(folder, name);
+}
+
+it('answers with examples, fitted to the request, and shows what it has carried out', async () => {
+  await withService(httpService({ openapi: '../testing/parcels.yaml', mishaps: [] }), async (ask, world) => {
+    const first = post({ to: 'ann' }, { 'X-Idempotency-Key': 'k' });
+    for (let times = 0; times < 2; times += 1)
+      expect(await ask(URL, first)).toMatchObject({
+        status: 201,
+        body: { id: 'par_001', to: 'ann', state: 'booked' },
+      });
+    expect((await ask(URL, post({}))).body).toEqual({ id: 'par_002', to: 'Zoë', state: 'booked' });
+    expect(await ask(`${URL}/par_001`, { method: 'DELETE' })).toMatchObject({ status: 204 });
+    await world.call('api', 'mishap', 'rateLimit');
+    expect(await ask(URL, post({}))).toMatchObject({ status: 429, body: { code: 'slow_down' } });
+    expect(world.state('api')).toEqual({
+      calls: [
+        { operation: 'sendParcel', path: '/v2/parcels', body: { to: 'ann' } },
+        { operation: 'sendParcel', path: '/v2/parcels', body: {} },
+        { operation: 'DELETE /parcels/{parcel}', path: '/v2/parcels/par_001', body: '' },
+      ],
+    });
+  });
+});
+
+it('answers by the schema where there is no example, and by a route where there is one', async () => {
+  const json = JSON.stringify((readPlainData(TEXT) as { value: unknown }).value);
+  const routes = { 'POST /v2/parcels': () => ({ status: 402 }) };
+  await withService(httpService({ openapi: written(json, 'api.json'), routes, mishaps: [] }), async (ask) => {
+    expect((await ask(`${URL}/p7`)).body).toEqual({
+      id: 'p7',
+      made: '2026-01-01T12:00:00Z',
+      state: 'booked',
+      grams: 101,
+      parts: [],
+      stops: ['Ulm'],
+    });
+    expect((await ask(URL, post({}))).status).toBe(402);
+  });
+});
+
+it.each([
+  ['UTF-16', Buffer.from(`\ufeff${TEXT.replaceAll('\n', '\r\n')}`, 'utf16le')],
+  ['UTF-8 with a mark', Buffer.from(`\ufeff${TEXT}`)],
+  ['Windows-1252', Buffer.from(TEXT, 'latin1')],
+])('reads %s', (_, bytes) => {
+  expect(describedBy(written(bytes)).digest).toBe(describedBy(written(TEXT)).digest);
+});
+
+it.each([
+  ["schemas/Thing'", "schemas/Thng'", 43, 'there is nothing at #/components/schemas/Thng'],
+  ["'#/components/schemas/Thing'", 'https://example.com/a.yaml', 43, 'is not fetched'],
+  ["'#/components/schemas/Thing'", './none.yaml', 43, 'there is no such file'],
+  ['type: integer, min', 'type: int, min', 46, 'type must be one of object,'],
+  ['minimum: 100', 'minimum: n/a', 46, 'minimum must be a number, and is "n/a"'],
+  ['    delete:', '    remove:', 31, "a path has no 'remove'"],
+  ["'204'", 'gone', 33, "a response is named by its status, and not 'gone'"],
+  ['  /parcels:', '  parcels:', 7, 'a path begins with a slash'],
+  ['      operationId', '\toperationId', 9, 'this is no YAML or JSON'],
+  ['openapi: 3.0.3', "swagger: '2.0'", 1, 'this is Swagger 2'],
+  ['{ default: v2 }', '{}', 4, 'the variable version has no default'],
+])('names the line where %s has become %s', (right, wrong, line, message) => {
+  const file = written(TEXT.replace(right, wrong));
+  let found: ProgramError | undefined;
+  try {
+    describedBy(file);
+  } catch (error) {
+    found = error as ProgramError;
+  }
+  expect(found?.message).toContain(message);
+  expect(found?.position).toMatchObject({ file, line });
+});
+
+it('follows a reference into another file, and names a mistake there', () => {
+  const other = written('Thing:\n  type: thing\n', 'things.yaml');
+  const file = written(TEXT.replace('#/components/schemas/Thing', 'things.yaml#/Thing'));
+  expect(() => describedBy(file)).toThrow(
+    expect.objectContaining({ position: { file: other, line: 2, column: 3 } }),
+  );
+});

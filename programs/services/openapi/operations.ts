@@ -1,0 +1,186 @@
+import { Router } from '../routes.ts';
+import type { Route, Routes, ServiceAnswer, ServiceRequest } from '../routes.ts';
+import { Description } from './description.ts';
+import type { Part } from './description.ts';
+import { exampleOf, isRecord } from './example.ts';
+
+/** What properties see of a service that a file describes. */
+export interface OpenApiState {
+  /** The requests that it has carried out, except those that only read. `operation`: its `operationId`, or else its route. */
+  readonly calls: {
+    readonly operation: string;
+    readonly path: string;
+    readonly body: ServiceRequest['body'];
+  }[];
+}
+
+/** What a file says of a service. */
+export interface Described {
+  readonly digest: string;
+  readonly hosts: readonly string[];
+  readonly routes: Routes<OpenApiState>;
+  /** The header of an operation's idempotency key, in lower case; null: it has none. */
+  readonly keyHeader: (method: string, path: string) => string | null;
+  /** The first answer of the file with this status; null: it has none. */
+  readonly refusal: (status: number) => ServiceAnswer | null;
+}
+
+const READING = ['get', 'head', 'options', 'trace'];
+const METHODS = [...READING, 'post', 'put', 'patch', 'delete'];
+const OF_PATHS = [...METHODS, 'summary', 'description', 'servers', 'parameters'];
+
+/** Reads a file of OpenAPI 3. @throws {ProgramError} with the place of what is wrong in it */
+export function describedBy(file: string): Described {
+  const description = new Description();
+  const root = description.open(file);
+  expectVersion(root);
+  const hosts = new Set<string>();
+  const routes: Record<string, Route<OpenApiState>> = {};
+  const keyHeaders = new Map<unknown, string>();
+  const refusals = new Map<string, ServiceAnswer>();
+  for (const { method, path, item, operation } of operationsIn(root)) {
+    const responses = operation
+      .at('responses')
+      .fields()
+      .filter(([status]) => !status.startsWith('x-'));
+    const wrong = responses.find(([status]) => !/^([1-5](\d\d|XX)|default)$/i.test(status));
+    if (wrong !== undefined)
+      throw wrong[1].mistake(`a response is named by its status, and not '${wrong[0]}'`);
+    for (const [status, response] of responses)
+      if (/^(429|5..|default)$/.test(status) && !refusals.has(status.toUpperCase()))
+        refusals.set(status.toUpperCase(), answerOf(response.followed()));
+    const [status, response] =
+      [/^2/, /^3/, /^default/, /./].flatMap((kind) => responses.filter(([name]) => kind.test(name)))[0] ?? [];
+    if (status === undefined || response === undefined)
+      throw operation.mistake(`${method.toUpperCase()} ${path} has no responses`);
+    const answer = { ...answerOf(response.followed()), status: Number(status.replace(/XX/i, '00')) || 200 };
+    const id = operation.at('operationId');
+    const name = id.isAbsent ? `${method.toUpperCase()} ${path}` : id.text();
+    const route: Route<OpenApiState> = (request) => {
+      if (!READING.includes(method))
+        request.state.calls.push({ operation: name, path: request.path, body: request.body as unknown });
+      return { ...answer, body: fitted(answer.body, request, path) };
+    };
+    const key = [...item.at('parameters').items(), ...operation.at('parameters').items()]
+      .map((parameter) => parameter.followed())
+      .filter((parameter) => parameter.at('in').value === 'header')
+      .map((parameter) => parameter.at('name').text().toLowerCase())
+      .find((header) => header.includes('idempotency'));
+    if (key !== undefined) keyHeaders.set(route, key);
+    const [servers = []] = [operation, item, root]
+      .map((part) => part.at('servers').items())
+      .filter(({ length }) => length > 0);
+    for (const { host, base } of servers.length === 0 ? [{ host: null, base: '' }] : servers.map(serverOf)) {
+      if (host !== null) hosts.add(host);
+      routes[`${method.toUpperCase()} ${base}${path}`] = route;
+    }
+  }
+  if (Object.keys(routes).length === 0)
+    throw root.at('paths').mistake('the file has no operation under paths');
+  const router = new Router(routes);
+  return {
+    digest: description.digest,
+    hosts: [...hosts],
+    routes,
+    keyHeader: (method, path) => keyHeaders.get(router.find(method, path)?.route) ?? null,
+    refusal: (status) =>
+      refusals.get(String(status)) ??
+      (status >= 500 ? (refusals.get('5XX') ?? refusals.get('DEFAULT')) : null) ??
+      null,
+  };
+}
+
+function expectVersion(root: Part): void {
+  if (!root.at('swagger').isAbsent)
+    throw root.at('swagger').mistake('this is Swagger 2: convert it to OpenAPI 3');
+  const version = root.at('openapi');
+  if (version.isAbsent) throw root.mistake("this is no OpenAPI file: it has no field 'openapi'");
+  if (!/^3(\.|$)/.test(String(version.value))) throw version.expected('a version from 3.0 on, and before 4');
+}
+
+function* operationsIn(root: Part): Iterable<{ method: string; path: string; item: Part; operation: Part }> {
+  for (const [path, given] of root.at('paths').fields()) {
+    if (path.startsWith('x-')) continue;
+    if (!path.startsWith('/')) throw given.mistake(`a path begins with a slash, and '${path}' does not`);
+    const item = given.followed();
+    for (const [method, operation] of item.fields()) {
+      if (METHODS.includes(method)) yield { method, path, item, operation: operation.followed() };
+      else if (!OF_PATHS.includes(method) && !method.startsWith('x-'))
+        throw operation.mistake(`a path has no '${method}'; there are ${OF_PATHS.join(', ')}`);
+    }
+  }
+}
+
+/** `host`: null if the address is relative. A variable in it stands for any name. */
+function serverOf(server: Part): { host: string | null; base: string } {
+  const url = server.at('url');
+  const filled = (text: string): string =>
+    text.replace(/\{(.*?)\}/g, (_, name: string) => {
+      const value = server.at('variables').at(name).at('default');
+      if (value.isAbsent) throw url.mistake(`the variable ${name} has no default`);
+      return String(value.value);
+    });
+  const [, host, base = ''] =
+    /^(?:(?:[^/]*:)?\/\/([^/]*))?(.*?)\/*$/s.exec(
+      filled(url.text().replace(/(?<=\/\/[^/]*)\{[^{}]*\}(?=[\w-]*\.)/g, '*')),
+    ) ?? [];
+  if ((host !== undefined && !/^[\w*-]+(\.[\w*-]+)*(:[1-9]\d{0,4})?$/.test(host)) || /^[^/]/.test(base))
+    throw url.expected("an address such as 'https://api.example.com/v1' or '/v1'");
+  return { host: host ?? null, base };
+}
+
+/** JSON is preferred to other types. */
+function answerOf(response: Part): ServiceAnswer {
+  response.fields();
+  const headers: Record<string, string> = {};
+  for (const [name, header] of response.at('headers').fields()) {
+    const value = exampleOf(header.followed());
+    // These say how a message travels.
+    if (/^(content-(length|encoding|type)|transfer-encoding|connection)$/i.test(name)) continue;
+    if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
+      headers[name] = String(value).trim();
+  }
+  const contents = response.at('content').fields();
+  const [type, content] = contents.find(([name]) => /json|^\*\/\*/.test(name)) ?? contents[0] ?? [];
+  if (type === undefined || content === undefined) return { headers };
+  const value = exampleOf(content);
+  const isJson = /json|^\*\/\*/.test(type);
+  const body = isJson && typeof value === 'string' ? asJson(value) : value;
+  return { headers: { ...headers, 'content-type': type.includes('*') ? 'application/json' : type }, body };
+}
+
+/** Many files have their examples of JSON as texts. */
+function asJson(text: string): unknown {
+  try {
+    const value: unknown = JSON.parse(text);
+    if (typeof value === 'object') return value;
+  } catch {
+    // Then the text itself is the example.
+  }
+  return JSON.stringify(text);
+}
+
+/** The example, with the values that the request has for its fields, and with an id of its own for what is made. */
+function fitted(example: unknown, { method, params, body, id }: ServiceRequest, route: string): unknown {
+  if (!isRecord(example)) return example;
+  const [, last] = /\{([^{}]+)\}$/.exec(route) ?? [];
+  const named = { ...params, ...(last !== undefined && { id: params[last] }) };
+  const given: Readonly<Record<string, unknown>> = { ...(isRecord(body) && body), ...named };
+  const isNew = method === 'POST' && !('id' in given);
+  const fields = Object.entries(example).map(([name, value]) => {
+    if (name === 'id' && isNew) return [name, numbered(value, id())];
+    const other = Object.hasOwn(given, name) ? given[name] : undefined;
+    if (typeof value === 'number' && typeof other === 'string' && /^\d+$/.test(other))
+      return [name, Number(other)];
+    return [name, typeof other === typeof value ? other : value];
+  });
+  return Object.fromEntries(fields);
+}
+
+/** An id of the same form, which ends in this number. */
+function numbered(example: unknown, number: string): unknown {
+  if (typeof example === 'number') return Number(number);
+  if (typeof example !== 'string') return example;
+  const isUuid = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(example);
+  return example.replace(isUuid ? /.{12}$/ : /\d*$/, (end) => number.padStart(end.length, '0'));
+}

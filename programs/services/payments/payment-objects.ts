@@ -1,0 +1,66 @@
+/** What programs attach to an object, such as the number of an order. */
+export type Metadata = Readonly<Record<string, string>>;
+
+interface Made {
+  readonly id: string;
+  /** In seconds since 1970. */
+  readonly created: number;
+  readonly metadata: Metadata;
+}
+
+interface Sum extends Made {
+  /** In the smallest unit of the currency. */
+  readonly amount: number;
+  readonly currency: string;
+}
+
+/** Who pays. */
+export interface Customer extends Made {
+  readonly object: 'customer';
+  readonly email: string | null;
+  readonly name: string | null;
+}
+
+/** One attempt to take money from a card. */
+export interface Charge extends Sum {
+  readonly object: 'charge';
+  readonly status: 'succeeded' | 'failed';
+  readonly paid: boolean;
+  readonly customer: string | null;
+  readonly description: string | null;
+  readonly payment_intent: string | null;
+  captured: boolean;
+  amount_captured: number;
+  amount_refunded: number;
+  refunded: boolean;
+}
+
+/** A payment, from its beginning to the charge that succeeds. */
+export interface PaymentIntent extends Sum {
+  readonly object: 'payment_intent';
+  readonly client_secret: string;
+  readonly capture_method: string;
+  readonly customer: string | null;
+  readonly description: string | null;
+  status: 'requires_payment_method' | 'requires_confirmation' | 'requires_capture' | 'succeeded' | 'canceled';
+  payment_method: string | null;
+  amount_received: number;
+  latest_charge: string | null;
+}
+
+/** Money that goes back. */
+export interface Refund extends Sum {
+  readonly object: 'refund';
+  readonly status: 'succeeded';
+  readonly charge: string;
+  readonly payment_intent: string | null;
+}
+
+/** What properties see of a payment service: its objects as its API shows them, the oldest first. */
+export interface PaymentState {
+  readonly customers: Customer[];
+  readonly paymentIntents: PaymentIntent[];
+  /** Also those that a card has declined, whose `paid` is false. */
+  readonly charges: Charge[];
+  readonly refunds: Refund[];
+}

@@ -1,0 +1,58 @@
+import { createHmac } from 'node:crypto';
+import type { ProgramProcess } from '../../load-programs.ts';
+import { expectKnown } from '../../program.ts';
+import { COMMON_OPTIONS, serviceNode } from '../http-service.ts';
+import type { CommonServiceOptions } from '../http-service.ts';
+import type { ServiceAnswer } from '../routes.ts';
+import type { Refusal } from '../service.ts';
+import type { PaymentState } from './payment-objects.ts';
+import { PAYMENT_ROUTES } from './payment-routes.ts';
+
+/** How a payment service is set up. */
+export interface PaymentServiceOptions extends CommonServiceOptions {
+  /** Where its events go: `'http://shop:8080/hooks'`. Absent: nowhere. */
+  readonly webhooks?: string;
+  /** What it signs them with. Absent: `whsec_test`. */
+  readonly webhookSecret?: string;
+}
+
+/**
+ * A payment service at `api.stripe.com`, for programs that use the package `stripe` or its API: customers, payment intents, charges
+ * and refunds, with idempotency keys and signed webhooks.
+ *
+ * ```ts
+ * nodes: { payments: paymentService({ webhooks: 'http://shop:8080/hooks' }), shop: program('./shop.ts') },
+ * ```
+ */
+export function paymentService(options: PaymentServiceOptions = {}): ProgramProcess {
+  expectKnown('paymentService', options, [...COMMON_OPTIONS, 'webhooks', 'webhookSecret']);
+  const { webhookSecret = 'whsec_test', ...common } = options;
+  return serviceNode<PaymentState>('paymentService', {
+    host: 'api.stripe.com',
+    ...common,
+    state: { customers: [], paymentIntents: [], charges: [], refunds: [] },
+    routes: PAYMENT_ROUTES,
+    idempotencyKey: 'Idempotency-Key',
+    refusal,
+    webhookHeaders(body, now) {
+      const time = Math.floor(now / 1000);
+      const signature = createHmac('sha256', webhookSecret).update(`${time}.${body}`).digest('hex');
+      return { 'stripe-signature': `t=${time},v1=${signature}` };
+    },
+  });
+}
+
+function refusal({ reason, message }: Refusal): ServiceAnswer {
+  switch (reason) {
+    case 'rateLimit':
+      return { body: { error: { type: 'invalid_request_error', code: 'rate_limit', message } } };
+    case 'error':
+      return { body: { error: { type: 'api_error', message } } };
+    case 'noRoute':
+      return { body: { error: { type: 'invalid_request_error', message } } };
+    case 'keyInUse':
+      return { body: { error: { type: 'invalid_request_error', code: 'idempotency_key_in_use', message } } };
+    case 'keyOfAnother':
+      return { status: 400, body: { error: { type: 'idempotency_error', message } } };
+  }
+}

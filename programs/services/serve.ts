@@ -1,0 +1,45 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { program } from '../current.ts';
+import { Server } from '../node/http.ts';
+import { Server as Listener } from '../node/net.ts';
+import type { Socket } from '../node/socket.ts';
+import { whenItSpeaks } from '../tls/provided-server.ts';
+import type { Arrived, Outcome } from './service.ts';
+
+/** Speaks HTTP on these ports of the program's machine, with TLS for the clients that begin with it. */
+export function serve(ports: Iterable<number>, handle: (request: Arrived) => Outcome): void {
+  const { kernel } = program();
+  /** The connections below those that are encrypted. */
+  const connections = new WeakMap<object, Socket>();
+  const server = new Server((request: IncomingMessage, response: ServerResponse) => {
+    const chunks: Buffer[] = [];
+    request.on('data', (chunk: Buffer) => chunks.push(chunk));
+    request.on('end', () => {
+      const { method = '', url: target = '' } = request;
+      const headers = request.headers as Readonly<Record<string, string>>;
+      const { answer, after } = handle({ method, target, headers, bytes: Buffer.concat(chunks) });
+      const send = (): void => {
+        const connection = connections.get(request.socket);
+        if (connection?.destroyed !== false) return;
+        if (answer === null) {
+          connection.resetAndDestroy();
+          return;
+        }
+        response.statusCode = answer.status;
+        for (const [name, value] of Object.entries(answer.headers)) response.setHeader(name, value);
+        response.end(answer.bytes);
+      };
+      if (after === 0) send();
+      else kernel.after(after, send);
+    });
+  });
+  // It closes no connection by itself, so that answers are lost only as mishaps.
+  server.keepAliveTimeout = 0;
+  const accept = (socket: Socket): void => {
+    whenItSpeaks(socket, (end) => {
+      connections.set(end, socket);
+      server.emit('connection', end);
+    });
+  };
+  for (const port of ports) new Listener(accept).listen(port);
+}

@@ -1,0 +1,214 @@
+import { createHash } from 'node:crypto';
+import { durationOfMicros } from '../../format/words/number-format.ts';
+import { MILLISECOND, SECOND } from '../../sim/index.ts';
+import type { Micros, Stream } from '../../sim/index.ts';
+import { program } from '../current.ts';
+import { short } from '../short-text.ts';
+import { asSent, contentOf } from './content.ts';
+import type { SentAnswer } from './content.ts';
+import { Mishaps, OF_REQUESTS, areOver, tell } from './mishaps.ts';
+import type { Mishap } from './mishaps.ts';
+import type { Router, ServiceAnswer } from './routes.ts';
+import { Webhooks } from './webhooks.ts';
+import type { WebhookHeaders } from './webhooks.ts';
+
+/** Why a service does not carry out a request. */
+export interface Refusal {
+  readonly reason: 'rateLimit' | 'error' | 'noRoute' | 'keyInUse' | 'keyOfAnother';
+  readonly status: number;
+  readonly message: string;
+}
+
+/** All that is settled of a service before a run. */
+export interface ServiceDefinition<State> {
+  readonly state: State;
+  readonly router: Router<State>;
+  readonly mishaps: readonly Mishap[];
+  readonly quota: { readonly requests: number; readonly per: Micros } | null;
+  /** The header, in lower case, by which a request can be repeated without a second effect; null: there is none. */
+  readonly keyHeader: (method: string, path: string) => string | null;
+  readonly webhooks: string | null;
+  readonly webhookHeaders: WebhookHeaders;
+  readonly refusal: (refusal: Refusal) => ServiceAnswer;
+}
+
+/** A request that has arrived as a whole. */
+export interface Arrived {
+  readonly method: string;
+  /** The path with the query. */
+  readonly target: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly bytes: Buffer;
+}
+
+/** What the client gets, and when. */
+export interface Outcome {
+  /** Null: its connection is reset. */
+  readonly answer: SentAnswer | null;
+  readonly after: Micros;
+}
+
+/** What is kept of a request with an idempotency key. */
+interface Remembered {
+  readonly digest: string;
+  readonly answer: SentAnswer;
+  /** Until then it counts as being under way. */
+  readonly doneAt: Micros;
+}
+
+/** So long a service that has lost its answer keeps the connection open, at most. */
+const SILENCE = 30 * SECOND;
+
+/** One service throughout a run: a crash of its node is an outage, and it forgets nothing. */
+export class Service<State> {
+  readonly state: State;
+  readonly mishaps: Mishaps;
+  readonly webhooks: Webhooks;
+  private readonly definition: ServiceDefinition<State>;
+  private readonly remembered = new Map<string, Remembered>();
+  private readonly ids = new Map<string, number>();
+  /** When the requests came that count against the quota. */
+  private admitted: Micros[] = [];
+  private limitedUntil = -Infinity;
+
+  constructor(definition: ServiceDefinition<State>, random: Stream) {
+    this.definition = definition;
+    this.state = structuredClone(definition.state);
+    this.mishaps = new Mishaps(definition.mishaps, random);
+    this.webhooks = new Webhooks(this.mishaps, definition.webhookHeaders);
+  }
+
+  handle(request: Arrived): Outcome {
+    const { random } = this.mishaps;
+    const { now } = program().kernel;
+    const name = `${request.method} ${short(request.target)}`;
+    if (now < this.limitedUntil && !areOver())
+      return this.limited(name, this.limitedUntil - now, 'rateLimit');
+    const wait = this.waitForQuota(now);
+    if (wait > 0) return this.limited(name, wait);
+    const mishap = this.mishaps.next(OF_REQUESTS);
+    switch (mishap) {
+      case null:
+        return { answer: this.once(request, name, now), after: 0 };
+      case 'rateLimit':
+        this.limitedUntil = now + random.int(1, 2) * SECOND;
+        return this.limited(name, this.limitedUntil - now, mishap);
+      case 'error': {
+        const status = random.pick([500, 503]);
+        tell(`fails ${name} with ${status}, without any effect`, mishap);
+        const message = 'The service has failed. Try again.';
+        return { answer: this.refused({ reason: 'error', status, message }), after: 0 };
+      }
+      case 'slowAnswer': {
+        const after = random.pick([100, 500]) * random.int(2, 20) * MILLISECOND;
+        const answer = this.once(request, name, now + after);
+        tell(`has handled ${name}, and delays its answer by ${durationOfMicros(after)}`, mishap);
+        return { answer, after };
+      }
+      case 'lostAnswer': {
+        this.once(request, name, now);
+        const [how, outcome] = random.pick<readonly [string, Outcome]>([
+          ['the connection is reset', { answer: null, after: 0 }],
+          ['the connection stays silent', { answer: null, after: SILENCE }],
+          ['its gateway answers 504', { answer: asSent({ status: 504, body: 'Gateway Timeout' }), after: 0 }],
+        ]);
+        tell(`has handled ${name}, and loses its answer: ${how}`, mishap);
+        return outcome;
+      }
+    }
+  }
+
+  /** How long it takes until the quota has room for a request; 0: it has, and this one counts. */
+  private waitForQuota(now: Micros): Micros {
+    const { quota } = this.definition;
+    if (quota === null) return 0;
+    this.admitted = this.admitted.filter((at) => at > now - quota.per);
+    const [oldest = now] = this.admitted;
+    if (this.admitted.length >= quota.requests) return oldest + quota.per - now;
+    this.admitted.push(now);
+    return 0;
+  }
+
+  private limited(name: string, wait: Micros, mishap?: Mishap): Outcome {
+    const seconds = Math.ceil(wait / SECOND);
+    const why = mishap === undefined ? 'the quota is used up' : 'other clients have used up the quota';
+    tell(`refuses ${name} for ${seconds} s: ${why}`, mishap);
+    const answer = this.refused({ reason: 'rateLimit', status: 429, message: 'Too many requests.' });
+    return {
+      answer: { ...answer, headers: { ...answer.headers, 'retry-after': String(seconds) } },
+      after: 0,
+    };
+  }
+
+  private refused(refusal: Refusal): SentAnswer {
+    return asSent({ status: refusal.status, ...this.definition.refusal(refusal) });
+  }
+
+  /** Carries out a request, unless it has been with the same idempotency key. */
+  private once(request: Arrived, name: string, doneAt: Micros): SentAnswer {
+    const { method, target, headers, bytes } = request;
+    const header = this.definition.keyHeader(method, target.replace(/\?.*/s, ''));
+    const key = header === null || method === 'GET' ? undefined : headers[header];
+    if (key === undefined || key === '') return this.carriedOut(request, name);
+    const digest = createHash('sha256').update(`${method} ${target} `).update(bytes).digest('hex');
+    const known = this.remembered.get(key);
+    if (known === undefined) {
+      const answer = this.carriedOut(request, name);
+      this.remembered.set(key, { digest, answer, doneAt });
+      return answer;
+    }
+    if (known.digest !== digest) {
+      tell(`refuses ${name}: the idempotency key ${short(key)} belongs to another request`);
+      const message = 'This idempotency key was used for another request.';
+      return this.refused({ reason: 'keyOfAnother', status: 422, message });
+    }
+    if (program().kernel.now < known.doneAt) {
+      tell(`refuses ${name}: the request with the idempotency key ${short(key)} is still under way`);
+      const message = 'A request with this idempotency key is still under way.';
+      return this.refused({ reason: 'keyInUse', status: 409, message });
+    }
+    tell(`knows the idempotency key ${short(key)}, and repeats its answer to ${name}`);
+    return { ...known.answer, headers: { ...known.answer.headers, 'idempotent-replayed': 'true' } };
+  }
+
+  private carriedOut({ method, target, headers, bytes }: Arrived, name: string): SentAnswer {
+    const [path = '', ...query] = target.split('?');
+    const found = this.definition.router.find(method, path);
+    if (found === null) {
+      tell(`has no route for ${name}`);
+      return this.refused({
+        reason: 'noRoute',
+        status: 404,
+        message: `There is no route for ${method} ${path}.`,
+      });
+    }
+    const answer: unknown = found.route({
+      method,
+      path,
+      params: found.params,
+      query: Object.fromEntries(new URLSearchParams(query.join('?'))),
+      headers,
+      body: contentOf(bytes, headers['content-type']),
+      bytes,
+      state: this.state,
+      now: Math.floor(program().kernel.milliseconds),
+      id: (prefix = '') => {
+        const number = (this.ids.get(prefix) ?? 0) + 1;
+        this.ids.set(prefix, number);
+        return `${prefix}${number}`;
+      },
+      webhook: (event, url) => {
+        const to = url ?? this.definition.webhooks;
+        if (to !== null) this.webhooks.add(to, event);
+      },
+    });
+    if (!isAnswer(answer))
+      throw new TypeError(`the route for ${name} must return { status, headers, body }, and no promise`);
+    return asSent(answer);
+  }
+}
+
+function isAnswer(answer: unknown): answer is ServiceAnswer {
+  if (typeof answer !== 'object' || answer === null || 'then' in answer) return false;
+  return Object.keys(answer).every((part) => ['status', 'headers', 'body'].includes(part));
+}

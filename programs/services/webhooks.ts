@@ -1,0 +1,170 @@
+import { durationOfMicros } from '../../format/words/number-format.ts';
+import { MILLISECOND, SECOND } from '../../sim/index.ts';
+import type { Micros } from '../../sim/index.ts';
+import { program } from '../current.ts';
+import { fetch } from '../node/fetch.ts';
+import { short } from '../short-text.ts';
+import { OF_WEBHOOKS, areOver, tell } from './mishaps.ts';
+import type { Mishaps } from './mishaps.ts';
+
+/** The headers of a webhook, such as its signature. `now`: milliseconds since 1970. */
+export type WebhookHeaders = (body: string, now: number) => Readonly<Record<string, string>>;
+
+/** So long the receiver has for its answer. */
+const PATIENCE = 5 * SECOND;
+/** The pause after a failed attempt doubles from a second up to this. */
+const LONGEST_PAUSE = 4 * SECOND;
+/** So long a webhook waits for a later one that is to overtake it. */
+const LONGEST_HELD = 10 * SECOND;
+
+/** A webhook that its receiver has not confirmed yet. */
+interface Delivery {
+  readonly url: string;
+  readonly body: string;
+  /** What reports call it. */
+  readonly name: string;
+  readonly serial: number;
+  /** How long it waits before its next attempt. */
+  wait: Micros;
+  /** Why it waits. Only a pause after a failure outlasts the faults of the run. */
+  reason: 'late' | 'overtaken' | 'failed';
+  failures: number;
+  isRepeated: boolean;
+  /** Ends its wait; null: it does not wait. */
+  goOn: (() => void) | null;
+}
+
+/** Delivers each webhook at least once: it is sent until its receiver answers with a status below 300, also after a crash. */
+export class Webhooks {
+  private readonly mishaps: Mishaps;
+  private readonly headers: WebhookHeaders;
+  private readonly open: Delivery[] = [];
+  /** Those that this start of the service has taken up. */
+  private readonly begun = new Set<Delivery>();
+  private made = 0;
+
+  constructor(mishaps: Mishaps, headers: WebhookHeaders) {
+    this.mishaps = mishaps;
+    this.headers = headers;
+  }
+
+  /** A service that keeps their order has one under way at a time. */
+  private get isInOrder(): boolean {
+    return !this.mishaps.allows('reorderedWebhook');
+  }
+
+  add(url: string, event: unknown): void {
+    const { mishaps } = this;
+    const body = JSON.stringify(event);
+    const mishap = mishaps.next(OF_WEBHOOKS);
+    this.made += 1;
+    const delivery: Delivery = {
+      url,
+      body,
+      name: `the webhook ${nameOf(event) || short(body)}`,
+      serial: this.made,
+      wait: 0,
+      reason: 'late',
+      failures: 0,
+      isRepeated: mishap === 'repeatedWebhook',
+      goOn: null,
+    };
+    if (mishap === 'lateWebhook') {
+      delivery.wait = mishaps.random.pick([100, 1000]) * mishaps.random.int(2, 30) * MILLISECOND;
+      tell(`delays ${delivery.name} by ${durationOfMicros(delivery.wait)}`, mishap);
+    } else if (mishap === 'reorderedWebhook') {
+      delivery.wait = LONGEST_HELD;
+      delivery.reason = 'overtaken';
+      tell(`holds back ${delivery.name}, so that a later one comes first`, mishap);
+    }
+    this.open.push(delivery);
+    this.proceed();
+  }
+
+  /** The service has started again. */
+  resume(): void {
+    this.begun.clear();
+    this.proceed();
+  }
+
+  private proceed(): void {
+    for (const delivery of this.open) {
+      if (!this.begun.has(delivery)) {
+        this.begun.add(delivery);
+        void this.deliver(delivery);
+      }
+      if (this.isInOrder && delivery.reason !== 'overtaken') return;
+    }
+  }
+
+  private async deliver(delivery: Delivery): Promise<void> {
+    const { random } = this.mishaps;
+    for (;;) {
+      await waitOf(delivery);
+      const failure = await this.attempt(delivery);
+      if (failure !== null) {
+        delivery.wait = Math.min(LONGEST_PAUSE, SECOND * 2 ** delivery.failures);
+        delivery.reason = 'failed';
+        delivery.failures += 1;
+        tell(`will send ${delivery.name} again: ${failure}`);
+      } else if (delivery.isRepeated && !areOver()) {
+        delivery.wait = random.pick([1, 100]) * random.int(1, 30) * MILLISECOND;
+        delivery.reason = 'late';
+        delivery.isRepeated = false;
+        tell(`will send ${delivery.name} a second time, although it was confirmed`, 'repeatedWebhook');
+      } else break;
+    }
+    this.open.splice(this.open.indexOf(delivery), 1);
+    this.begun.delete(delivery);
+    for (const other of this.open)
+      if (other.reason === 'overtaken' && other.serial < delivery.serial) other.goOn?.();
+    this.proceed();
+  }
+
+  /** Returns why it has failed; null: it has not. */
+  private async attempt({ url, body }: Delivery): Promise<string | null> {
+    const { kernel } = program();
+    const headers = { 'content-type': 'application/json', ...this.headers(body, kernel.milliseconds) };
+    const controller = new AbortController();
+    const timer = kernel.after(PATIENCE, () => controller.abort(new Error('there was no answer')));
+    try {
+      const response = await fetch(url, {
+        method: 'POST',
+        headers,
+        body,
+        redirect: 'manual',
+        signal: controller.signal,
+      });
+      await response.text();
+      return response.ok ? null : `the answer was ${response.status}`;
+    } catch (error) {
+      const { cause, message } = error as Error;
+      return cause instanceof Error ? cause.message : message;
+    } finally {
+      timer.callback = null;
+    }
+  }
+}
+
+/** Waits a second at a time, to see whether the faults of the run are over. */
+async function waitOf(delivery: Delivery): Promise<void> {
+  const { kernel } = program();
+  while (delivery.wait > 0 && (delivery.reason === 'failed' || !areOver())) {
+    const part = delivery.reason === 'failed' ? delivery.wait : Math.min(delivery.wait, SECOND);
+    const isOver = await new Promise<boolean>((resolve) => {
+      const timer = kernel.after(part, () => resolve(false));
+      delivery.goOn = () => {
+        timer.callback = null;
+        resolve(true);
+      };
+    });
+    delivery.goOn = null;
+    delivery.wait = isOver ? 0 : delivery.wait - part;
+  }
+}
+
+/** `charge.succeeded evt_3`; empty if the event has neither a type nor an id. */
+function nameOf(event: unknown): string {
+  const { type, id } = Object(event) as { readonly type?: unknown; readonly id?: unknown };
+  return [type, id].filter((part) => typeof part === 'string' || typeof part === 'number').join(' ');
+}
