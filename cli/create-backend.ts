@@ -26,7 +26,7 @@ export function createBackend(host: Host): SimulationBackend {
   const { loaded, form, catalogue, properties } = DEFAULT_SYSTEM;
   const { knownBugs } = loaded.system;
   const bench: SimulationBackend = {
-    backendFor: (nameOrPath, mutant) => backendFor(nameOrPath, mutant, bench, host),
+    backendFor: (nameOrPath, mutant, upgradeFrom) => backendFor(nameOrPath, mutant, bench, host, upgradeFrom),
     scenarios: () => catalogue.list(),
     // With all that scenarios can promise clients.
     properties: () => [...properties, ...objectiveProperties()],
@@ -66,13 +66,14 @@ export function createBackend(host: Host): SimulationBackend {
 /** Opens the trace of a user's system: its module is loaded from where it was, as it is now. */
 async function openTraceOfModule(
   trace: Trace,
-  { module, moduleDigest }: SystemConfiguration,
+  { module, moduleDigest, upgradeFrom }: SystemConfiguration,
   file: string,
   mutant: string | null,
   host: Host,
 ): Promise<OpenTrace> {
   expectUneditedHeader(trace, file);
-  const loaded = await loadSystem(module, host.directory, mutant).catch((error: unknown) => {
+  const from = upgradeFrom === undefined ? undefined : { ref: upgradeFrom, host };
+  const loaded = await loadSystem(module, host.directory, mutant, from).catch((error: unknown) => {
     const note = `${file} is the trace of a run of ${module}, as seen from where it was made.`;
     throw error instanceof CommandError ? error.withNote(note) : error;
   });

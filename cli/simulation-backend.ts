@@ -34,11 +34,12 @@ import type { YieldNow } from './run/slices.ts';
 export interface SimulationBackend {
   /**
    * The backend for what is named: another one if that is a module which defines a system, or a scenario of such a system. It has
-   * the known bug in it that is named, of its own. Absent: this one knows no others.
+   * the known bug in it that is named, of its own, and its programs begin with the release `upgradeFrom`. Absent: this one knows
+   * no others.
    *
    * @throws {CommandError} of kind `system` if the module is wrong
    */
-  backendFor?(nameOrPath: string, mutant: string | null): Promise<SimulationBackend>;
+  backendFor?(nameOrPath: string, mutant: string | null, upgradeFrom?: string): Promise<SimulationBackend>;
   /** The scenarios that come with Lockstep. */
   scenarios(): readonly CatalogueEntry[];
   /** The known bugs that a bundle may be made with. */
@@ -81,8 +82,9 @@ export async function backendFor(
   nameOrPath: string,
   backend: SimulationBackend,
   mutant: string | null = null,
+  upgradeFrom?: string,
 ): Promise<SimulationBackend> {
-  return backend.backendFor === undefined ? backend : backend.backendFor(nameOrPath, mutant);
+  return backend.backendFor === undefined ? backend : backend.backendFor(nameOrPath, mutant, upgradeFrom);
 }
 
 /** What the options change about a scenario. */

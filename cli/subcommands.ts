@@ -68,11 +68,11 @@ export const RUNS: { readonly run: Action<RunRequest>; readonly campaign: Action
 
 /** The backend for what is to be run, and the machine that says which known bug the code has in it. */
 async function openedFor(
-  { scenario, mutant }: RunRequest | CampaignRequest,
+  { scenario, mutant, upgradeFrom }: RunRequest | CampaignRequest,
   host: Host,
   backend: SimulationBackend,
 ): Promise<{ readonly opened: SimulationBackend; readonly machine: Host }> {
-  const opened = await backendFor(scenario, backend, mutant);
+  const opened = await backendFor(scenario, backend, mutant, upgradeFrom);
   if (opened !== backend && mutant !== null) return { opened, machine: { ...host, mutant } };
   expectBundledWith(mutant, host, backend);
   return { opened, machine: host };

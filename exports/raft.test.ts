@@ -1,9 +1,10 @@
 import { MILLISECOND, SECOND, always, defineSystem, run } from 'lockstep';
-import type { NodeDefinition, PropertyFamily, RunResult } from 'lockstep';
+import type { NodeDefinition, PropertyFamily, RunResult, Violation } from 'lockstep';
 import { RAFT_DEFAULTS, initialDurable, isLeader, keyValueMachine, raft } from 'lockstep/raft';
 import type {
   Durable,
   KeyValue,
+  Machine,
   RaftMessage,
   RaftNote,
   RaftRequest,
@@ -106,4 +107,52 @@ it('can be a node of a system that is defined in one go, which freezes its state
   const { verdict, properties } = run(system.build(system.generate(1)));
   expect(verdict).toBe('passed');
   expect(properties.find(({ id }) => id === 'a-member-leads')?.exercised).toBeGreaterThan(0);
+});
+
+it('shows that members diverge in a rolling upgrade whose next version applies a command otherwise', () => {
+  const stricter: Machine<KeyValue> = {
+    ...keyValueMachine,
+    apply: (state, command) =>
+      keyValueMachine.apply(
+        state,
+        command.kind === 'put' ? { ...command, value: Math.min(command.value, 5) } : command,
+      ),
+  };
+  const agree = always<Cluster['State']>('members that have applied the same agree', (world) => {
+    const replicas = NAMES.flatMap((name) => world.state(name)?.replica ?? []);
+    return replicas.every(({ applied, machine }) =>
+      replicas.every(
+        (other) => other.applied !== applied || JSON.stringify(other.machine) === JSON.stringify(machine),
+      ),
+    );
+  });
+  const violationsWith = (next: Machine<KeyValue>): readonly Violation[] => {
+    const nodes = NAMES.map((name, id): [string, NodeDefinition] => {
+      const disk = { kind: 'durable', durable: initialDurable(MEMBERS, id + 1, keyValueMachine) } as const;
+      return [name, { process: raft(RAFT_DEFAULTS, keyValueMachine), next: raft(RAFT_DEFAULTS, next), disk }];
+    });
+    // The leader opens a session each second. One has the index of its entry, and the third entry is one of these.
+    const requests = Array.from({ length: 60 }, (_, key) => key).flatMap((key) => {
+      const put = {
+        kind: 'command',
+        tag: 2,
+        session: 3,
+        sequence: key + 1,
+        command: { kind: 'put', key, value: 7 },
+      };
+      return NAMES.flatMap((node) =>
+        [{ kind: 'open-session', tag: 1 }, put].map((body) => ({ at: key * SECOND, node, body })),
+      );
+    });
+    const system = defineSystem({
+      nodes: Object.fromEntries(nodes),
+      properties: [agree],
+      faults: [],
+      generate: () => ({ requests }),
+    });
+    return [1, 2, 3].flatMap((seed) => run(system.build(system.generate(seed))).violation ?? []);
+  };
+  expect(violationsWith(keyValueMachine)).toEqual([]);
+  const [{ versions = {} } = {}] = violationsWith(stricter);
+  expect(new Set(Object.values(versions))).toEqual(new Set(['old', 'next']));
 });

@@ -5,7 +5,7 @@ import { hasStarted, setProgram } from './current.ts';
 import type { Disk } from './disk/disk.ts';
 import { Files } from './disk/files.ts';
 import { Kernel } from './kernel.ts';
-import type { FolderOf, ProgramProcess } from './load-programs.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess } from './load-programs.ts';
 import { hostFor } from './machines/host.ts';
 import { mounted } from './machines/mounts.ts';
 import type { Mounts } from './machines/mounts.ts';
@@ -38,7 +38,7 @@ export interface Placement {
  * what they see while it has ended.
  */
 export function processOf(
-  load: (folderOf?: FolderOf) => Promise<Code>,
+  load: (folderOf?: FolderOf, earlier?: EarlierRelease) => Promise<Code>,
   invocation: Invocation & Placement,
   seen: ((program: RunningProgram) => unknown) | null,
   seenAtEnd: (exitCode: number) => unknown = (exitCode) => ({ exitCode }),
@@ -121,8 +121,8 @@ export function processOf(
     isServed,
     runsAfter,
     requestProperties: answersTo,
-    async load(folderOf) {
-      code ??= await load(folderOf);
+    async load(folderOf, earlier) {
+      code ??= await load(folderOf, earlier);
       return code.digest;
     },
     habits(state) {

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { codeOf, withNext } from './code.ts';
 import type { Code } from './code.ts';
 import type { InitialFiles } from './disk/initial-files.ts';
-import type { FolderOf, ProgramProcess } from './load-programs.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess } from './load-programs.ts';
 import { checkedMounts } from './machines/mounts.ts';
 import { processOf } from './program-process.ts';
 import { restartDelay } from './restart.ts';
@@ -92,11 +92,13 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     restart,
     ...placement,
   };
-  const load = async (folderOf: FolderOf = folderInStack): Promise<Code> => {
+  const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
     const folder = folderOf(calledHere);
-    const old = await codeOf(pathOf(file, folder));
-    if (next === undefined) return old;
-    return withNext(old, { code: await codeOf(pathOf(next, folder)), file: `/${basename(next)}` });
+    const released = (await earlier?.program(pathOf(file, folder))) ?? null;
+    const old = await codeOf(released ?? pathOf(file, folder));
+    if (next === undefined && released === null) return old;
+    const present = next ?? file;
+    return withNext(old, { code: await codeOf(pathOf(present, folder)), file: `/${basename(present)}` });
   };
   return { ...processOf(load, invocation, state === undefined ? null : seen), takesCalls: true };
 }

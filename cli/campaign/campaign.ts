@@ -123,6 +123,7 @@ async function carriedOut(
     changes: changesOf(request),
     digest: scenario.digest,
     ...(request.mutant !== null && { mutant: request.mutant }),
+    ...(request.upgradeFrom !== undefined && { upgradeFrom: request.upgradeFrom }),
     out: request.out,
     rerun,
   };

@@ -46,7 +46,7 @@ async function explain(
 ): Promise<ExitCode> {
   const { trace, run, mutant, forMs, page } = request;
   if (trace !== null) return explainTrace({ ...request, file: trace }, show, host, backend);
-  const opened = await backendFor(run.scenario, backend, mutant);
+  const opened = await backendFor(run.scenario, backend, mutant, run.upgradeFrom);
   if (opened === backend) expectBundledWith(mutant, host, backend);
   const machine = opened === backend ? host : { ...host, mutant };
   if (page) return runOnce({ ...run, page, explainMs: forMs }, show, machine, opened);
@@ -115,14 +115,15 @@ export const EXPLAIN: Subcommand<ExplainRequest> = {
     'duration',
     'config',
     'mutant',
+    'upgradeFrom',
     'for',
     'explainFor',
     'out',
     'report',
   ],
-  help: asCalled(`Also accepted: --seed, --scenario, --system, --nodes, --duration, --config and --mutant, as for a run;
---for or --explain-for (the time that it may take; default: 30s), --report (write the page of the run, with
-what it waited for), --out, --json, --quiet.
+  help: asCalled(`Also accepted: --seed, --scenario, --system, --nodes, --duration, --config, --mutant and --upgrade-from,
+as for a run; --for or --explain-for (the time that it may take; default: 30s), --report (write the page
+of the run, with what it waited for), --out, --json, --quiet.
 
 Examples:
   npm run sim -- explain --seed 42
@@ -138,6 +139,8 @@ for: with these alone they wait again, and without them they do not.
       throw new CommandError('usage', `explain takes one run: ${word}, or what --scenario or --system names`);
     if (isTrace && raw.seed !== undefined)
       throw new CommandError('usage', '--seed does not go with a trace: it holds its seed');
+    if (isTrace && raw.upgradeFrom !== undefined)
+      throw new CommandError('usage', '--upgrade-from does not go with a trace: it holds its commit');
     if (isTrace && raw.out !== undefined)
       throw new CommandError('usage', '--out does not go with a trace: its page is written beside it');
     const { for: given, explainFor, report, ...options } = raw;

@@ -31,6 +31,8 @@ export interface RunOptions extends ShowOptions, JunitOptions {
   readonly properties: readonly string[] | null;
   /** The known bug that the code is to have in it, or null. */
   readonly mutant: string | null;
+  /** The tag or commit of the project that the programs begin with; absent: they begin with the working tree. */
+  readonly upgradeFrom?: string;
   /** Directory for traces and reports. */
   readonly out: string;
   /** Real time that the search for a smaller run of a failure may take, in milliseconds; 0: there is none. */

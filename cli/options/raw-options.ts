@@ -32,6 +32,7 @@ export interface RawOptions {
   readonly properties?: string;
   readonly config?: string;
   readonly mutant?: string;
+  readonly upgradeFrom?: string;
   readonly trace?: true;
   readonly report?: true;
   readonly out?: string;

@@ -38,6 +38,10 @@ export function runOptions(): Option[] {
       '--system <FILE>',
       'a system of your own: a module such as ./lock.ts (see docs/systems.md; docs/programs.md for an ordinary server)',
     ),
+    new Option(
+      '--upgrade-from <REF>',
+      "begin with the programs of this git tag or commit, and upgrade them to the working tree's (see docs/upgrades.md)",
+    ),
     new Option('--nodes <N>', "size of the cluster, instead of the scenario's"),
     new Option(
       '--duration <TIME>',
@@ -94,6 +98,7 @@ export function runOrCampaign(raw: RawOptions): RunRequest | CampaignRequest {
     config: raw.config === undefined ? null : pathValue('--config', raw.config),
     properties: raw.properties === undefined ? null : wordListValue('--properties', raw.properties),
     mutant: raw.mutant ?? null,
+    ...(raw.upgradeFrom === undefined ? {} : { upgradeFrom: raw.upgradeFrom }),
     out: outOf(raw),
     shrinkMs: shrinkTimeOf(raw),
     ...(raw.shrinkFor === undefined ? {} : { shrinksAgain: true }),

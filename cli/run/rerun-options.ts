@@ -8,6 +8,7 @@ export function rerunOptions(request: RunOptions): string[] {
   if (isSystemPath(request.scenario)) options.push('--system', request.scenario);
   else if (request.scenario !== DEFAULT_SYSTEM.catalogue.standard)
     options.push('--scenario', request.scenario);
+  if (request.upgradeFrom !== undefined) options.push('--upgrade-from', request.upgradeFrom);
   if (request.nodes !== null) options.push('--nodes', String(request.nodes));
   if (request.durationMicros !== null) options.push('--duration', durationOption(request.durationMicros));
   if (request.config !== null) options.push('--config', request.config);

@@ -8,12 +8,16 @@ import * as lockstep from '../../exports/index.ts';
 import * as raft from '../../exports/raft.ts';
 import { ProgramError } from '../../programs/program-error.ts';
 import { loadPrograms } from '../../programs/load-programs.ts';
+import type { FolderOf } from '../../programs/load-programs.ts';
 import { isDefinedSystem } from '../../sim/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../command-error.ts';
 import type { FilePosition } from '../command-error.ts';
 import type { ExternalInputs } from '../campaign/external-inputs.ts';
 import { expectMutants } from '../mutants/expect-mutants.ts';
+import { Release } from '../upgrade/release.ts';
+import type { UpgradeFrom } from '../upgrade/release.ts';
+import { upgradedNodes } from '../upgrade/upgraded-nodes.ts';
 import { mutantsOf } from './own-files.ts';
 import { ModulePlaces } from './module-places.ts';
 import { MODULE_META, metaOf, moduleMeta } from './module-meta.ts';
@@ -39,6 +43,8 @@ export interface LoadedSystem {
   readonly inputs?: () => ExternalInputs;
   /** Finds the places of errors in the user's code. */
   readonly stackOf: StackOf;
+  /** The commit that its programs begin with, and a line that says which do. Absent: they begin with the working tree. */
+  readonly upgrade?: { readonly commit: string; readonly note: string };
   /** It comes with Lockstep, whose own tests hold it to what is looked for in the code of others. Absent: it does not. */
   readonly isShipped?: true;
 }
@@ -52,6 +58,7 @@ const PROVIDED: ReadonlyMap<string, unknown> = new Map<string, unknown>([
 /**
  * Loads the system that a module of TypeScript or JavaScript exports by default. It is bundled in memory: nothing is
  * written, and the packages that it imports are found from where it is. `mutant`: the id of a known bug that it is to have.
+ * `from`: the release that its programs begin with.
  *
  * @throws {CommandError} of kind `system` with the place in the user's code
  */
@@ -59,6 +66,7 @@ export async function loadSystem(
   path: string,
   directory: string,
   mutant: string | null = null,
+  from?: UpgradeFrom,
 ): Promise<LoadedSystem> {
   const file = resolve(directory, path);
   if (!existsSync(file)) throw fault(`there is no such file (looked for ${file})`, { file: path });
@@ -70,10 +78,12 @@ export async function loadSystem(
   const inputs = new RecordedInputs(directory, (at) => places.isOwnCode(at));
   const load = (): DefinedSystem => exported(code, { file, path, places, inputs });
   const system = load();
-  const programs = await loadPrograms(system, (error) => {
+  const release = from === undefined ? undefined : await Release.of(from, dirname(file));
+  const folderOf: FolderOf = (error) => {
     const [place] = places.stackOf(error);
     return place === undefined ? undefined : dirname(resolve(directory, place.position.file));
-  }).catch((error: unknown) => {
+  };
+  const programs = await loadPrograms(system, folderOf, release).catch((error: unknown) => {
     if (!(error instanceof ProgramError)) throw error;
     const { message, position } = error;
     if (position === null) throw fault(message, { file: path });
@@ -84,6 +94,7 @@ export async function loadSystem(
     name: parse(file).name,
     digest: createHash('sha256').update(code).update(programs).digest('hex').slice(0, 16),
     system,
+    ...(release && { upgrade: { commit: release.commit.id, note: upgradedNodes(system, release) } }),
     reload: load,
     inputs: () => inputs.all,
     stackOf(error) {

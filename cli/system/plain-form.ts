@@ -41,6 +41,7 @@ export function plainForm(
     ...system.properties.filter(({ id }) => !promises.has(id)),
     ...objectiveProperties(objectives),
   ];
+  const upgraded = loaded.upgrade && { upgradeFrom: loaded.upgrade.commit };
   const plainest: SystemScenario = { name: loaded.name, summary: '', system: path };
   return {
     plainest,
@@ -83,6 +84,7 @@ export function plainForm(
       const title = {
         ...shrunkTitle(scenario.name, input.seed, violation),
         system: pathFrom(folder, resolve(directory, path)),
+        ...upgraded,
         properties: [violation.property],
       };
       const kindOf = (failure: Violation): string =>
@@ -107,6 +109,7 @@ export function plainForm(
     configurationOf({ input: { profile, span, settings, objectives }, selected }) {
       return {
         ...{ system: MODULE, module: path, moduleDigest: loaded.digest, profile, span, selected },
+        ...upgraded,
         ...(settings !== undefined && { settings }),
         ...(objectives !== undefined && { objectives }),
       };
@@ -138,6 +141,8 @@ export interface SystemConfiguration {
   /** Path of the module, from the directory in which the command was given. */
   readonly module: string;
   readonly moduleDigest: string;
+  /** The commit that its programs begin with. Absent: they begin with the working tree. */
+  readonly upgradeFrom?: string;
   readonly profile: SystemInput['profile'];
   readonly span: SystemInput['span'];
   readonly selected: readonly string[] | null;
@@ -150,13 +155,21 @@ export interface SystemConfiguration {
 /** Whether a header's configuration is that of a user's system. */
 export function isSystemConfiguration(value: unknown): value is SystemConfiguration {
   if (typeof value !== 'object' || value === null) return false;
-  const { system, module, moduleDigest, profile, span, selected, objectives } = value as Partial<
-    Record<keyof SystemConfiguration, unknown>
-  >;
+  const {
+    system,
+    module,
+    moduleDigest,
+    upgradeFrom = '',
+    profile,
+    span,
+    selected,
+    objectives,
+  } = value as Partial<Record<keyof SystemConfiguration, unknown>>;
   return (
     system === MODULE &&
     typeof module === 'string' &&
     typeof moduleDigest === 'string' &&
+    typeof upgradeFrom === 'string' &&
     [profile, span].every((part) => typeof part === 'object' && part !== null) &&
     (objectives === undefined || typeof readObjectives(objectives) === 'object') &&
     (selected === null || (Array.isArray(selected) && selected.every((id) => typeof id === 'string')))

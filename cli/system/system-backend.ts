@@ -16,7 +16,7 @@ import { mutantsOf, scenariosOf } from './own-files.ts';
 import { isSystemPath, pathFromScenario } from './system-path.ts';
 import { blamed, formOf, observerOf, specOf, systemRun } from './system-run.ts';
 import type { RunRecipe } from './system-run.ts';
-import { moduleNamedIn } from './system-scenario.ts';
+import { moduleNamedIn, releaseNamedIn } from './system-scenario.ts';
 
 /** A system, and what is to be run of it. */
 interface OpenedSystem {
@@ -36,8 +36,11 @@ export async function backendFor(
   mutant: string | null,
   shipped: SimulationBackend,
   host: Host,
+  upgradeFrom?: string,
 ): Promise<SimulationBackend> {
-  const opened = await openedSystem(nameOrPath, mutant, host);
+  const opened = await openedSystem(nameOrPath, mutant, host, upgradeFrom);
+  if (opened === null && upgradeFrom !== undefined)
+    throw new CommandError('usage', '--upgrade-from goes with a system of your own: name it with --system');
   if (opened === null) return shipped;
   const { loaded } = opened;
   const form = formOf(loaded, host);
@@ -58,16 +61,17 @@ async function openedSystem(
   nameOrPath: string,
   mutant: string | null,
   host: Host,
+  upgradeFrom: string | undefined,
 ): Promise<OpenedSystem | null> {
-  const { directory } = host;
-  if (isSystemPath(nameOrPath))
-    return { loaded: await loadSystem(nameOrPath, directory, mutant), scenario: null };
+  const load = (path: string, ref: string | undefined): Promise<LoadedSystem> =>
+    loadSystem(path, host.directory, mutant, ref === undefined ? undefined : { ref, host });
+  if (isSystemPath(nameOrPath)) return { loaded: await load(nameOrPath, upgradeFrom), scenario: null };
   if (!isScenarioPath(nameOrPath)) return null;
-  const text = textOf('scenario', nameOrPath, resolve(directory, nameOrPath));
+  const text = textOf('scenario', nameOrPath, resolve(host.directory, nameOrPath));
   const module = moduleNamedIn(text);
   if (module === null) return null;
   try {
-    const loaded = await loadSystem(pathFromScenario(nameOrPath, module), directory, mutant);
+    const loaded = await load(pathFromScenario(nameOrPath, module), upgradeFrom ?? releaseNamedIn(text));
     return { loaded, scenario: scenarioIn(nameOrPath, text, formOf(loaded, host)) };
   } catch (error) {
     if (!(error instanceof CommandError) || error.kind === 'scenario') throw error;
@@ -104,6 +108,7 @@ export function openSystem(
     name,
     digest: createHash('sha256').update(said).digest('hex').slice(0, 16),
     ...(loaded.inputs === undefined ? {} : { inputs: loaded.inputs }),
+    ...(loaded.upgrade && { notes: [loaded.upgrade.note] }),
     properties,
     required: form.required(scenario, changes.properties).filter((id) => checked.has(id)),
     ...(stated === null ? {} : { seeds: seedsOfScenario(stated) }),

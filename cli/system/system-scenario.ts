@@ -1,4 +1,4 @@
-import { isMap } from 'yaml';
+import { isMap, isScalar } from 'yaml';
 import { groupsOf, nodeShape } from '../../format/faults/node-name-shapes.ts';
 import { faultVariants } from '../../format/faults/fault-shapes.ts';
 import { versionVariants } from '../../format/faults/version-shapes.ts';
@@ -18,6 +18,7 @@ import { settingField, statedValue } from '../../format/scenario/setting-shape.t
 import type { Seed } from '../../format/seed.ts';
 import { keyedUnion } from '../../format/yaml/keyed-union.ts';
 import { listOf } from '../../format/yaml/list-shape.ts';
+import { writtenText } from '../../format/yaml/place.ts';
 import { printInLines } from '../../format/yaml/print-in-lines.ts';
 import type { Problem } from '../../format/yaml/problem.ts';
 import { durationRange, durations, single } from '../../format/yaml/quantity.ts';
@@ -58,6 +59,7 @@ const FIELDS = [
   required('name', line, 'What it is called.'),
   SUMMARY,
   required('system', line, 'The module that defines the system, from the folder of this file.'),
+  optional('upgradeFrom', line, 'The release that its programs begin with, as for --upgrade-from.'),
   SEED,
   optional(
     'network',
@@ -131,6 +133,13 @@ export function moduleNamedIn(content: string): string | null {
   const named: unknown = 'root' in source && isMap(source.root) ? source.root.get('system') : null;
   // The clusters that ship have plain names, so whatever has a folder in it was meant as a path.
   return typeof named === 'string' && (isSystemPath(named) || /[/\\]/.test(named)) ? named : null;
+}
+
+/** The release from which a scenario's text has its system upgraded: that has to be known before the system is loaded. */
+export function releaseNamedIn(content: string): string | undefined {
+  const source = readYaml('', content, DOCUMENT);
+  const named = 'root' in source && isMap(source.root) ? source.root.get('upgradeFrom', true) : null;
+  return (isScalar(named) ? writtenText(named) : null) ?? undefined;
 }
 
 /** Reads such a file, or finds everything that is wrong with it. */
@@ -237,15 +246,16 @@ function alone(value: number): Range {
 
 /** The scenario that gives an input, with its seed; defaults are left out. */
 export function scenarioOf(
-  title: Pick<SystemScenario, 'name' | 'summary' | 'system' | 'properties'>,
+  title: Pick<SystemScenario, 'name' | 'summary' | 'system' | 'upgradeFrom' | 'properties'>,
   { seed, profile, plan, span, settings = {}, objectives }: SystemInput,
 ): SystemScenario {
   const { network, disk, clocks } = profile;
-  const { name, summary, system, properties } = title;
+  const { name, summary, system, upgradeFrom, properties } = title;
   return {
     name,
     summary,
     system,
+    ...(upgradeFrom === undefined ? {} : { upgradeFrom }),
     seed,
     network: {
       latency: network.latency,

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import type { Code } from '../code.ts';
 import { program as current } from '../current.ts';
 import type { Disk } from '../disk/disk.ts';
-import type { FolderOf, ProgramProcess } from '../load-programs.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess } from '../load-programs.ts';
 import { Server as Listener } from '../node/net.ts';
 import { ProgramError } from '../program-error.ts';
 import { processOf } from '../program-process.ts';
@@ -98,11 +98,13 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
   };
 
   let inSchema: readonly string[] = [];
-  const load = async (folderOf: FolderOf = folderInStack): Promise<Code> => {
+  const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
     const folder = folderOf(calledHere);
+    const paths = [schema ?? []].flat().map((path) => pathOf(path, folder));
+    const maker = migrate === undefined ? null : pathOf(migrate, folder);
     const files = {
-      schema: schemaFiles([schema ?? []].flat().map((path) => pathOf(path, folder))),
-      migrate: migrate === undefined ? null : pathOf(migrate, folder),
+      schema: schemaFiles(await Promise.all(paths.map(async (path) => (await earlier?.files(path)) ?? path))),
+      migrate: maker === null ? null : ((await earlier?.program(maker)) ?? maker),
     };
     inSchema = files.schema.map(({ file }) => file);
     const digest = await digestOf(files);

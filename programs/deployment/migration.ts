@@ -3,7 +3,8 @@ import { codeOf, withNext } from '../code.ts';
 import type { Code } from '../code.ts';
 import { program as current } from '../current.ts';
 import { schemaFiles } from '../databases/schema-files.ts';
-import type { FolderOf, ProgramProcess } from '../load-programs.ts';
+import type { SchemaFile } from '../databases/schema-files.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess } from '../load-programs.ts';
 import { processOf } from '../program-process.ts';
 import { expectKnown, folderInStack, pathOf } from '../program.ts';
 import type { ProgramOptions } from '../program.ts';
@@ -29,14 +30,22 @@ export function migration(path: string, options: MigrationOptions = {}): Program
   const { args = [], env = {}, envFile = [], files = {} } = options;
   const database = /\.[cm]?[jt]s$/.test(path) ? null : databaseAt(env['DATABASE_URL']);
   const file = `/${basename(path)}`;
-  const load = async (folderOf: FolderOf = folderInStack): Promise<Code> => {
+  const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
     const real = pathOf(path, folderOf(calledHere));
-    const code = database === null ? await codeOf(real) : sqlMigrator(schemaFiles([real]), database);
+    const code =
+      database === null ? await codeOf(real) : sqlMigrator(await newFiles(real, earlier), database);
     return withNext(IDLE, { code: once(code), file, isMigration: true });
   };
   const invocation = { file, args, env, envFiles: [envFile].flat(), files, restart: '1s' } as const;
   const process = processOf(load, invocation, null);
   return { ...process, properties: () => [...(process.properties?.() ?? []), migrationSucceeds] };
+}
+
+/** The files of SQL at a path, without those that the earlier release has had. */
+async function newFiles(path: string, earlier?: EarlierRelease): Promise<readonly SchemaFile[]> {
+  const files = schemaFiles([path]);
+  const released = await Promise.all(files.map(async ({ file }) => (await earlier?.files(file)) ?? null));
+  return files.filter((_, at) => released[at] === null);
 }
 
 const IDLE: Code = {

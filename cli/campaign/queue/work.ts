@@ -115,8 +115,8 @@ async function expectSame(
       `it was started with other code of Lockstep (${code}) than this worker has (${host.programDigest})`,
       { notes: ['Install the same version on both machines.'] },
     );
-  const { scenario: path, changes, digest, mutant } = setup;
-  const scenario = (await backendFor(path, backend, mutant)).open(path, changes);
+  const { scenario: path, changes, digest, mutant, upgradeFrom } = setup;
+  const scenario = (await backendFor(path, backend, mutant, upgradeFrom)).open(path, changes);
   const notes = [`Copy the files of the campaign to this machine, and start ${COMMAND} worker again.`];
   if (scenario.digest !== digest)
     throw new CommandError(

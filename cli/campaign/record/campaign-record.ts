@@ -183,6 +183,7 @@ export function optionsOf(request: CampaignRequest): Record<string, string> {
     '--config': optionText(config),
     '--properties': optionText(properties),
     '--mutant': optionText(mutant),
+    ...(request.upgradeFrom === undefined ? {} : { '--upgrade-from': request.upgradeFrom }),
   };
 }
 

@@ -45,7 +45,7 @@ export function threadWorker(
   backend: SimulationBackend,
 ): (task: ThreadTask) => Promise<ThreadAnswer> {
   takeOver(received ?? new Map());
-  const { mutant = null } = setup;
+  const { mutant = null, upgradeFrom } = setup;
   const host = mutant === null ? machine : { ...machine, mutant };
   // This flag is the thread's only input, so there is nothing to wait for.
   const yieldNow: YieldNow = (reach) =>
@@ -54,7 +54,12 @@ export function threadWorker(
   let ranges: RangeRuns | null = null;
   return async (task) => {
     try {
-      opened ??= new WorkerTasks(setup, host, await backendFor(setup.scenario, backend, mutant), yieldNow);
+      opened ??= new WorkerTasks(
+        setup,
+        host,
+        await backendFor(setup.scenario, backend, mutant, upgradeFrom),
+        yieldNow,
+      );
       if (task.kind === 'files') return { runs: [], files: await opened.files(task.run), fault: null };
       if (task.kind === 'smallest') {
         const smallest = await opened.smallest(task.failure, () => Atomics.load(stop, 0) !== 0);

@@ -20,6 +20,8 @@ export interface CampaignSetup {
   readonly digest: string;
   /** The known bug that a system of the user's own is loaded with. Absent: none, or it is in this program. */
   readonly mutant?: string;
+  /** The release that its programs begin with. Absent: none, or the scenario names it. */
+  readonly upgradeFrom?: string;
   /** Directory for traces and reports, as given. */
   readonly out: string;
   /** What, beside the seed, makes one of the runs again. */

@@ -1,0 +1,27 @@
+import { isProgram } from '../../programs/load-programs.ts';
+import type { DefinedSystem } from '../../sim/index.ts';
+import type { Release } from './release.ts';
+import { upgradeError } from './repository.ts';
+
+/**
+ * Says which nodes of a loaded system begin with the release, and which programs do not: a file that has moved would go unnoticed.
+ *
+ * @throws {CommandError} if none does
+ */
+export function upgradedNodes(system: DefinedSystem, { ref, commit, hasProgram }: Release): string {
+  if (!hasProgram)
+    throw upgradeError(`${ref} has none of the programs that are to be upgraded`, [
+      "Each is looked for at the path that it has now. One that has moved needs both: program('./old.ts', { next: './new.ts' })",
+    ]);
+  const { nodes } = system.build(system.generate(0), true).system;
+  const named = (change: 'upgrade' | null): string =>
+    nodes
+      .filter(
+        ({ process }) => isProgram(process) && process.takesCalls === true && process.change?.() === change,
+      )
+      .map(({ name }) => name)
+      .join(', ');
+  const from = commit.id.startsWith(ref) ? commit.id.slice(0, 7) : `${ref} (${commit.id.slice(0, 7)})`;
+  const others = named(null) === '' ? '' : `; with the present code throughout: ${named(null)}`;
+  return `upgraded from ${from}: ${named('upgrade')}${others}`;
+}
