@@ -152,8 +152,9 @@ function prune(prefix, current) {
   const superfluous = bundles.sort((a, b) => b.mtimeMs - a.mtimeMs).slice(BUNDLES_KEPT);
   const unfinished = old.filter(({ name }) => name.endsWith('.tmp'));
   for (const { name } of [...superfluous, ...unfinished]) {
-    rmSync(join(BUILD, name), { force: true });
-    rmSync(join(BUILD, `${name}.map`), { force: true });
+    // A bundle has a script, a map and caches beside it.
+    for (const each of files.filter((file) => file.startsWith(name)))
+      rmSync(join(BUILD, each), { force: true });
   }
 }
 

@@ -49,8 +49,8 @@ export function allSources() {
  *
  * @param {string} main the source file to begin with, as a path from the root
  * @param {Setting} setting
- * @returns {Promise<{ path: string, contents: Uint8Array }[]>} the bundle's map and the bundle, in the order in which they
- *   are to be written: a bundle never appears without its map
+ * @returns {Promise<{ path: string, contents: string }[]>} the bundle's map, its script and the bundle, in the order in
+ *   which they are to be written: a bundle never appears without the others
  */
 export async function bundled(main, { file, mutant, imported, command }) {
   const esbuild = await import('esbuild');
@@ -66,17 +66,18 @@ export async function bundled(main, { file, mutant, imported, command }) {
       platform: 'node',
       format: 'esm',
       target: 'node20.19',
-      sourcemap: 'linked',
+      sourcemap: 'external',
+      metafile: true,
+      // A script whose compiled code is kept cannot import.
+      supported: { 'dynamic-import': false },
       sourcesContent: false,
       legalComments: 'none',
       ...(imported === 'all' ? { packages: 'external' } : { external: IMPORTED }),
       logLevel: 'silent',
-      // Packages of the CommonJS kind call `require`, which a module has not.
-      banner: {
-        js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
-      },
+      banner: { js: "(async function (lockstep_import_meta, require, lockstep_default) { 'use strict';" },
       plugins: [withViewer(), ...(mutant === null ? [] : [mutating(mutant.sources)])],
       define: {
+        'import.meta': 'lockstep_import_meta',
         // With a bug in it, it is other code.
         __LOCKSTEP_CODE_DIGEST__: JSON.stringify(
           digestOf([...CODE_MODULES.flatMap(sourcesOf), ...description]),
@@ -93,7 +94,46 @@ export async function bundled(main, { file, mutant, imported, command }) {
       error.stack = error.message; // the path into esbuild does not help
       throw error;
     });
-  return result.outputFiles.sort((a) => (a.path.endsWith('.map') ? -1 : 1));
+  const textOf = (/** @type {string} */ path) =>
+    result.outputFiles.find((each) => each.path === path)?.text ?? '';
+  const imports = Object.values(result.metafile.outputs).flatMap((output) => output.imports);
+  const statements = imports.filter(({ kind }) => kind === 'import-statement').length;
+  return [
+    { path: `${file}.map`, contents: textOf(`${file}.map`) },
+    { path: `${file}.js`, contents: asScript(textOf(file), statements) },
+    { path: file, contents: MODULE },
+  ];
+}
+
+/** What Node imports. Bundles lie one folder below the root. */
+const MODULE = `import { loadBundle } from '../cli/load-bundle.mjs';
+export default await loadBundle(import.meta);
+`;
+
+/** An import and the export as esbuild writes them. */
+const IMPORT = /^import (?:(\w+),? )?(?:\* as (\w+) |(\{[\w\s,$]*\}) )?(?:from )?("[^"]+");$/gm;
+const EXPORT = /^export \{\s*(?:(\w+) as default\s*)?\};\n$(?![^])/m;
+
+/**
+ * The module as the rest of the function that the banner begins, with every line in its place. Unlike a bundle of CommonJS, it can
+ * await at the top level, and keeps the functions of Node that it has imported, whatever users' code puts in their place.
+ *
+ * @param {string} module
+ * @param {number} statements how many imports it has
+ */
+function asScript(module, statements) {
+  let replaced = 0;
+  const script = module.replace(IMPORT, (_, first, whole, names, path) => {
+    replaced += 1;
+    return [
+      first === undefined ? '' : `var ${first} = lockstep_default(require(${path}));`,
+      whole === undefined ? '' : `var ${whole} = require(${path});`,
+      `var ${String(names ?? '{}').replaceAll(' as ', ': ')} = require(${path});`,
+    ].join('');
+  });
+  if (replaced !== statements)
+    throw new Error(`the bundle has ${statements} imports, and ${replaced} were found`);
+  return `${script.replace(EXPORT, 'return $1;\n')}})\n`;
 }
 
 /** The script that shows runs in a browser, for the pages that the command writes. */

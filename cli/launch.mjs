@@ -7,7 +7,6 @@ import { setFlagsFromString } from 'node:v8';
  * package has one bundle, which was built with it, and no sources. What goes wrong before the entry runs, and what it does
  * not catch itself, is a fault in Lockstep: exit code 5.
  */
-process.setSourceMapsEnabled(true);
 // Node 20 has one optimising compiler, and it is slow: without these limits it takes most of the time of the first hundred runs.
 if (process.versions.node.startsWith('20.'))
   for (const option of [

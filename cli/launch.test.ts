@@ -48,6 +48,37 @@ describe('the launcher', () => {
     expect(bundles()).toHaveLength(2);
   });
 
+  test('keeps compiled code, and uses none that is damaged or of other code', async () => {
+    repository.write('cli/main.ts', says('one'));
+    await sim();
+    const build = join(repository.path, 'build');
+    const [cache = ''] = readdirSync(build).filter((name) => name.endsWith('.cache'));
+    const kept = readFileSync(join(build, cache));
+    // V8 would take the code of any script that is as long.
+    const script = join(build, `${bundles().join()}.js`);
+    const source = readFileSync(script, 'utf8');
+    writeFileSync(script, source.replace('"one"', '"two"'));
+    expect((await sim()).stdout).toBe('two');
+    writeFileSync(script, source);
+    expect(kept.includes('one')).toBe(true);
+    const changed = Buffer.from(kept.toString('latin1').replaceAll('one', 'two'), 'latin1');
+    for (const damaged of [changed, kept.subarray(0, 100), '']) {
+      writeFileSync(join(build, cache), damaged);
+      expect(await sim()).toMatchObject({ status: 0, stdout: 'one', stderr: '' });
+      expect(statSync(join(build, cache)).size).toBeGreaterThan(100);
+    }
+  });
+
+  test('gives the bundle what it imports, in each form', async () => {
+    repository.write(
+      'cli/main.ts',
+      "import path, { sep as mark } from 'node:path';\nimport * as os from 'node:os';\nimport 'node:fs';\n" +
+        "const { format } = await import('node:util');\n" +
+        "process.stdout.write(format('%s', path.join('a', 'b'), mark, os.EOL.length, import.meta.url.endsWith('.mjs')));\n",
+    );
+    expect((await sim()).stdout).toBe('a/b / 1 true');
+  });
+
   test('has a known bug in the bundle that the arguments ask for, and leaves the sources alone', async () => {
     repository.write('core/vote.ts', "export const votes = 'once';\n");
     repository.write(
@@ -120,7 +151,7 @@ describe('the launcher', () => {
   test('removes bundles that are old and many, and what a killed build has left', async () => {
     const anHourAgo = Date.now() / 1000 - 3600;
     for (let i = 0; i < 9; i++) {
-      for (const name of [`sim-${i}.mjs`, `sim-${i}.mjs.map`, `sim-${i}.mjs.77.tmp`]) {
+      for (const name of [`sim-${i}.mjs`, `sim-${i}.mjs.1.cache`, `sim-${i}.mjs.77.tmp`]) {
         repository.write(`build/${name}`, '');
         utimesSync(join(repository.path, 'build', name), anHourAgo + i, anHourAgo + i);
       }
@@ -135,7 +166,7 @@ describe('the launcher', () => {
       .sort();
     expect(left.filter((name) => !/^sim-[0-9a-f]{16}\.mjs/.test(name))).toEqual([
       'bench-1.mjs',
-      ...[5, 6, 7, 8].flatMap((i) => [`sim-${i}.mjs`, `sim-${i}.mjs.map`]),
+      ...[5, 6, 7, 8].flatMap((i) => [`sim-${i}.mjs`, `sim-${i}.mjs.1.cache`]),
       'sim.json',
     ]);
   });

@@ -14,7 +14,7 @@ const bench = createBackend(machine);
 if (isMainThread) {
   process.exitCode = await command(process.argv.slice(2), machine, bench);
   endWithoutLeftovers();
-} else process.setSourceMapsEnabled(true);
+}
 
 /** What a thread of a campaign does; nothing in the command itself. */
 export default isMainThread ? null : threadWorker(workerData as ThreadSetup, machine, bench);

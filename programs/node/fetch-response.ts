@@ -8,6 +8,8 @@ const WITHOUT_BODY: ReadonlySet<number> = new Set([101, 204, 205, 304]);
 
 const UTF_8 = new TextDecoder();
 
+let isResponse = false;
+
 /** Where an answer came from. */
 interface Origin {
   readonly url: string;
@@ -30,6 +32,9 @@ export class FetchResponse implements Response {
   private stream: ReadableStream<Uint8Array> | null = null;
 
   constructor(response: ClientResponse, { url, redirected }: Origin) {
+    // For `response instanceof Response`. Not sooner: Node loads its whole client for that name.
+    if (!isResponse) Object.setPrototypeOf(FetchResponse.prototype, Response.prototype);
+    isResponse = true;
     this.url = url;
     this.redirected = redirected;
     this.status = response.status;
@@ -101,9 +106,6 @@ export class FetchResponse implements Response {
     return isPlain ? this.response.body.whole() : all(decoded(this.response));
   }
 }
-
-// For `response instanceof Response`.
-Object.setPrototypeOf(FetchResponse.prototype, Response.prototype);
 
 function decoded({ headers, body }: ClientResponse): Readable {
   const encoding = headerOf(headers, 'content-encoding');

@@ -58,6 +58,7 @@ export function setIndependent(next: boolean): void {
 /** `de-DE` for `de_DE.UTF-8`. */
 function languageOf({ LC_ALL, LC_MESSAGES, LANG }: Variables): string {
   const [name = ''] = (LC_ALL || LC_MESSAGES || LANG || '').split(/[.@]/);
+  if (name === '') return ENGLISH;
   try {
     return Collator.supportedLocalesOf(name.replaceAll('_', '-'))[0] ?? ENGLISH;
   } catch {

@@ -14,19 +14,20 @@ const MOST_OFFSETS = 10_000;
 export class TimeZone {
   readonly name: string;
   readonly isUtc: boolean;
-  private readonly format: Intl.DateTimeFormat;
+  /** Null for UTC, which needs none: the first one takes long to make. */
+  private readonly format: Intl.DateTimeFormat | null;
   private readonly offsets = new Map<number, number>();
 
   /** `name`: as the variable `TZ` has it. One that nobody knows is UTC, as on Linux. */
   constructor(name: string) {
-    this.format = formatIn(name.replace(/^:/, '')) ?? new DateTimeFormat('en-US', optionsFor('UTC'));
-    this.name = this.format.resolvedOptions().timeZone;
+    this.format = name === 'UTC' ? null : formatIn(name.replace(/^:/, ''));
+    this.name = this.format?.resolvedOptions().timeZone ?? 'UTC';
     this.isUtc = this.name === 'UTC';
   }
 
   /** How far the clocks are ahead of UTC. */
   offsetAt(time: number): number {
-    if (this.isUtc || !(Math.abs(time) <= LAST)) return 0;
+    if (this.isUtc || this.format === null || !(Math.abs(time) <= LAST)) return 0;
     const step = Math.floor(time / STEP_MS);
     const known = this.offsets.get(step);
     if (known !== undefined) return known;

@@ -28,7 +28,9 @@ const TOOLING = [
   ...['tsconfig.package.json', 'cli/build-package.mjs', 'cli/build.mjs', 'cli/bundle.mjs', 'cli/launch.mjs'],
   ...[
     'reports/page/viewer-build.json',
+    'cli/load-bundle.mjs',
     'cli/lockstep.mjs',
+    'cli/source-stacks.mjs',
     'cli/mutate.mjs',
     ...MODULES.map((module) => `${module}/tsconfig.json`),
   ],

@@ -1,0 +1,93 @@
+import { readFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+
+/**
+ * Has stack traces name the sources in the place of a bundle. Node's own support of source maps reads the map at each start, and
+ * is slow to unpack it for the first stack, which every system of a user asks for.
+ *
+ * @param {string} script what stack traces call the bundle
+ * @param {string} mapFile
+ */
+export function showSourcesInStacks(script, mapFile) {
+  const usual = Reflect.get(Error, 'prepareStackTrace');
+  const places = new RegExp(`${script.replace(/[^\w/]/g, '\\$&')}:(\\d+):(\\d+)`, 'g');
+  /** @type {SourceMap | undefined} */
+  let map;
+  Error.prepareStackTrace = (error, frames) => {
+    const stack = String(usual(error, frames));
+    try {
+      return stack.replace(
+        places,
+        (place, line, column) => placeOf((map ??= mapIn(mapFile)), line - 1, column - 1) ?? place,
+      );
+    } catch {
+      return stack; // without its map
+    }
+  };
+}
+
+const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+const VALUES = new Int8Array(128).map((_, code) => DIGITS.indexOf(String.fromCharCode(code)));
+const NEXT_SEGMENT = ','.charCodeAt(0);
+const NEXT_LINE = ';'.charCodeAt(0);
+
+/**
+ * A source map (ECMA-426), unpacked. Lines and columns count from 0.
+ *
+ * @typedef {object} SourceMap
+ * @property {string} folder
+ * @property {readonly string[]} sources as paths from that folder
+ * @property {Int32Array} segments four numbers for each: its column in the bundle, and its source, line and column
+ * @property {readonly number[]} lines where the segments of each line of the bundle begin
+ */
+
+/**
+ * @param {string} file
+ * @returns {SourceMap}
+ */
+function mapIn(file) {
+  /** @type {{ sources: string[], mappings: string }} */
+  const { sources, mappings } = JSON.parse(readFileSync(file, 'utf8'));
+  // Each number has a digit at least, and is the difference to the same one of the segment before.
+  const segments = new Int32Array(mappings.length);
+  const sums = new Int32Array(4);
+  const lines = [0];
+  let length = 0;
+  for (let at = 0, field = 0, value = 0, shift = 0; at < mappings.length; at += 1) {
+    const code = mappings.charCodeAt(at);
+    if (code === NEXT_LINE) {
+      lines.push(length);
+      sums[0] = 0;
+    }
+    if (code === NEXT_LINE || code === NEXT_SEGMENT) {
+      field = 0;
+      continue;
+    }
+    const digit = VALUES[code] ?? 0;
+    value |= (digit & 31) << shift;
+    shift += 5;
+    if (digit >= 32) continue;
+    // A fifth one stands for a name.
+    if (field < 4)
+      segments[length++] = sums[field] = (sums[field] ?? 0) + (value & 1 ? -(value >> 1) : value >> 1);
+    field += 1;
+    value = shift = 0;
+  }
+  lines.push(length);
+  return { folder: dirname(file), sources, segments, lines };
+}
+
+/**
+ * @param {SourceMap} map
+ * @param {number} line
+ * @param {number} column
+ * @returns {string | null} as a stack trace has it; null if no source has this place
+ */
+function placeOf({ folder, sources, segments, lines }, line, column) {
+  for (let at = (lines[line + 1] ?? 0) - 4; at >= (lines[line] ?? 0); at -= 4) {
+    const [from = 0, source = 0, sourceLine = 0, sourceColumn = 0] = segments.subarray(at, at + 4);
+    if (from <= column)
+      return `${resolve(folder, sources[source] ?? '')}:${sourceLine + 1}:${sourceColumn + 1}`;
+  }
+  return null;
+}
