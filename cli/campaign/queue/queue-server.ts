@@ -30,7 +30,8 @@ export class QueueServer {
   private isLost = false;
   private isClosed = false;
 
-  private constructor(address: QueueAddress, bullmq: typeof BullMq, say: (line: string) => void) {
+  /** `bullmq`: the package. */
+  constructor(address: QueueAddress, bullmq: typeof BullMq, say: (line: string) => void) {
     this.address = address;
     this.bullmq = bullmq;
     this.WaitingError = bullmq.WaitingError;

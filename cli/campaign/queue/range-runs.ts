@@ -10,7 +10,7 @@ import { asCommandError } from '../workers/worker-tasks.ts';
 import { packed } from './range-result.ts';
 
 /** No part takes much longer: that is how often progress is seen, and what is lost with a worker. */
-const LONGEST_MS = 10_000;
+export const LONGEST_MS = 10_000;
 
 /** Makes runs in this thread, and adds them up here: only what they come to has to be passed on. */
 export class RangeRuns {
@@ -54,12 +54,13 @@ export class RangeRuns {
       fault = asCommandError(error);
       if (fault.kind === 'interrupted') throw fault;
     }
-    const text = await packed({
+    const text = packed({
       state: tally.state(),
       hashes,
       slowest: slowest.list(),
       inputs: tasks.scenario.inputs?.() ?? {},
       fault: fault === null ? null : serializeError(fault),
+      realMs: host.clock() - start,
     });
     return { runs: hashes.length, hasFault: fault !== null, text };
   }

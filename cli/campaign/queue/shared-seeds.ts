@@ -1,4 +1,4 @@
-import type { NewJob, Queue } from 'bullmq';
+import type { Job, NewJob, Queue } from 'bullmq';
 import { CommandError } from '../../command-error.ts';
 import type { SeedRange } from '../workers/worker-pool.ts';
 import type { QueueServer } from './queue-server.ts';
@@ -6,10 +6,16 @@ import type { QueuedCampaign } from './queued-campaign.ts';
 import { CAMPAIGNS, queueOf } from './queued-campaign.ts';
 import type { RangeResult } from './range-result.ts';
 import { unpacked } from './range-result.ts';
-import { rangeFrom } from './seed-ranges.ts';
+import { SeedRanges } from './seed-ranges.ts';
 
-/** So many ranges are in the queue at most, done or not: what is done and cannot be counted yet is kept there. */
-const MOST_AHEAD = 256;
+/** So many ranges wait in the queue at least, and as many as are under way: more workers may come, and none is to wait for the start. */
+const FEWEST_WAITING = 128;
+
+/** The queue has at most so many times as many, done or not: what is done and cannot be counted yet is kept there. */
+const MOST_AHEAD = 16;
+
+/** So many ranges are asked for at once: the start would otherwise wait for the server at each. */
+const ASKED_AT_ONCE = 64;
 
 /** Where a worker has failed, which is no fault of the runs, others try it. */
 const ATTEMPTS = 3;
@@ -20,10 +26,13 @@ export class SharedSeeds {
   private readonly campaigns: Queue;
   private readonly queue: Queue;
   private readonly seeds: SeedRange;
+  private readonly ranges: SeedRanges;
   /** The first seed that is not counted yet. */
   private due: number;
   /** The ranges in the queue, in order. */
   private ahead: SeedRange[] = [];
+  /** Those of them that are known to be done, by their first seed. */
+  private readonly done = new Map<number, Job>();
   /** Whether the queue may have ranges that are not in that list, of a campaign that was stopped. */
   private mayHaveMore = true;
   /** How many workers have said that they do not take part. */
@@ -37,6 +46,7 @@ export class SharedSeeds {
     this.campaigns = server.queue(CAMPAIGNS);
     this.queue = server.queue(queueOf(campaign));
     this.seeds = seeds;
+    this.ranges = new SeedRanges(seeds.to);
     this.due = due;
   }
 
@@ -52,23 +62,39 @@ export class SharedSeeds {
    * @throws {CommandError} of kind `internal` if workers keep dying of them
    */
   async take(): Promise<RangeResult | null> {
-    await this.fill();
-    const id = idOf(this.due);
-    const job = await this.queue.getJob(id);
+    const job = this.done.get(this.due) ?? (await this.askForDue());
     if (job === undefined) {
       // The server has lost its data, or a worker the rest of a range.
       this.ahead = [];
+      this.done.clear();
       this.mayHaveMore = true;
       await this.announce();
       return null;
     }
     if (job.finishedOn === undefined) return null;
     if (typeof job.returnvalue !== 'string') throw givenUp(job.data as SeedRange, job.failedReason);
-    const result = await unpacked(job.returnvalue);
-    this.counted.push(id);
+    const result = unpacked(job.returnvalue);
+    this.ranges.learn(result.hashes.length, result.realMs);
+    this.done.delete(this.due);
+    this.counted.push(idOf(this.due));
     this.due += result.hashes.length;
-    this.ahead = this.ahead.filter(({ to }) => to >= this.due);
+    while ((this.ahead[0]?.to ?? Infinity) < this.due) this.ahead.shift();
     return result;
+  }
+
+  /** The job of the seeds that are due; undefined if there is none. Those after it are noted if they are done. */
+  private async askForDue(): Promise<Job | undefined> {
+    await this.fill();
+    const next = this.ahead
+      .slice(0, ASKED_AT_ONCE)
+      .map(({ from }) => from)
+      .filter((from) => from > this.due && !this.done.has(from));
+    const [due, ...jobs] = await Promise.all(
+      [this.due, ...next].map((from) => this.queue.getJob(idOf(from))),
+    );
+    for (const job of jobs)
+      if (job?.finishedOn !== undefined) this.done.set((job.data as SeedRange).from, job);
+    return due;
   }
 
   /** About how many runs are done that are not counted yet. */
@@ -108,21 +134,26 @@ export class SharedSeeds {
     await this.queue.obliterate({ force: true });
   }
 
-  /** Puts as many ranges into the queue as it may have. */
+  /** Finds the ranges that the queue has from before, and adds as many as it should have. */
   private async fill(): Promise<void> {
-    const ahead = [...this.ahead];
+    const { waiting = 0, active = 0 } = await this.queue.getJobCounts('waiting', 'active');
+    const wanted = Math.max(FEWEST_WAITING, active);
+    const added: SeedRange[] = [];
     const jobs: NewJob[] = [];
     for (;;) {
-      const next = (ahead.at(-1)?.to ?? this.due - 1) + 1;
-      if (ahead.length >= MOST_AHEAD || next > this.seeds.to) break;
+      const next = ((added.at(-1) ?? this.ahead.at(-1))?.to ?? this.due - 1) + 1;
+      const count = this.ahead.length + added.length;
+      // Whatever else waits, the seeds that are due must be there.
+      const isFull = count > 0 && (waiting + jobs.length >= wanted || count >= MOST_AHEAD * wanted);
+      if (next > this.seeds.to || (isFull && !this.mayHaveMore)) break;
       const known = this.mayHaveMore ? await this.queue.getJob(idOf(next)) : undefined;
       this.mayHaveMore = known !== undefined;
-      const range = known === undefined ? rangeFrom(next, this.seeds) : (known.data as SeedRange);
+      const range = known === undefined ? this.ranges.rangeFrom(next, active) : (known.data as SeedRange);
       if (known === undefined) jobs.push(jobOf(range));
-      ahead.push(range);
+      added.push(range);
     }
     if (jobs.length > 0) await this.queue.addBulk(jobs);
-    this.ahead = ahead;
+    this.ahead = this.ahead.concat(added);
   }
 }
 

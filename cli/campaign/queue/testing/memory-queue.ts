@@ -1,0 +1,141 @@
+import type * as BullMq from 'bullmq';
+import { pause } from '../until-pressed.ts';
+
+/** How long the server takes to answer. */
+const ROUND_TRIP_MS = 2;
+
+interface NewJob {
+  readonly name: string;
+  readonly data: unknown;
+  readonly opts: { readonly jobId: string; readonly lifo?: boolean };
+}
+
+interface Stored extends Omit<NewJob, 'opts'> {
+  returnvalue: unknown;
+  finishedOn?: number;
+  moveToWait(): Promise<void>;
+}
+
+type Process = (job: Stored) => Promise<unknown>;
+
+class WaitingError extends Error {}
+
+/** The jobs of one queue. */
+class Jobs {
+  readonly byId = new Map<string, Stored>();
+  /** The first one is next. */
+  readonly waiting: Stored[] = [];
+  readonly counts = { active: 0, completed: 0, workers: 0 };
+  /** Workers that have room for a job. */
+  private readonly takers: ((job: Stored) => boolean)[] = [];
+
+  add(job: Stored, isNext: boolean): void {
+    // One that has gone does not take it.
+    while (this.takers.length > 0) if (this.takers.shift()?.(job) === true) return;
+    if (isNext) this.waiting.unshift(job);
+    else this.waiting.push(job);
+  }
+
+  ask(taker: (job: Stored) => boolean): void {
+    const [job] = this.waiting;
+    if (job === undefined) this.takers.push(taker);
+    else if (taker(job)) this.waiting.shift();
+  }
+}
+
+async function answered<R>(action: () => R): Promise<R> {
+  await pause(ROUND_TRIP_MS);
+  return action();
+}
+
+/** A server for queues in memory, with as much of BullMQ as sharing out seeds needs. */
+export class MemoryQueues {
+  private readonly queues = new Map<string, Jobs>();
+
+  /** The package, for one machine. Once that `isLost`, nothing that it does arrives, and its jobs go to others when their locks end. */
+  client(isLost: () => boolean = () => false): typeof BullMq {
+    const jobsOf = (name: string): Jobs => {
+      const jobs = this.queues.get(name) ?? new Jobs();
+      this.queues.set(name, jobs);
+      return jobs;
+    };
+    const connection = { on: () => undefined, disconnect: () => Promise.resolve() };
+    function Queue(name: string): object {
+      return { ...connection, ...queueEnd(jobsOf(name), isLost) };
+    }
+    function Worker(name: string, process: Process, settings: WorkerSettings): object {
+      return { ...connection, ...workerEnd(jobsOf(name), process, settings, isLost) };
+    }
+    return { Queue, Worker, WaitingError } as unknown as typeof BullMq;
+  }
+}
+
+function queueEnd(jobs: Jobs, isLost: () => boolean): object {
+  const add = ({ name, data, opts }: NewJob): void => {
+    if (jobs.byId.has(opts.jobId) || isLost()) return;
+    const job: Stored = { name, data, returnvalue: null, moveToWait: () => Promise.resolve() };
+    jobs.byId.set(opts.jobId, job);
+    jobs.add(job, opts.lifo === true);
+  };
+  return {
+    addBulk: (added: readonly NewJob[]) => answered(() => added.forEach(add)),
+    getJob: (id: string) =>
+      answered(() => {
+        const job = jobs.byId.get(id);
+        return job && { ...job };
+      }),
+    getJobCounts: () => answered(() => ({ ...jobs.counts, waiting: jobs.waiting.length })),
+    getWorkersCount: () => answered(() => jobs.counts.workers),
+    getJobLogs: () => answered(() => ({ logs: [] })),
+    remove: (id: string) =>
+      answered(() => {
+        if (jobs.byId.get(id)?.finishedOn !== undefined) jobs.counts.completed -= 1;
+        return Number(jobs.byId.delete(id));
+      }),
+  };
+}
+
+interface WorkerSettings {
+  readonly concurrency: number;
+  readonly lockDuration: number;
+  readonly stalledInterval: number;
+}
+
+function workerEnd(
+  jobs: Jobs,
+  process: Process,
+  { concurrency, lockDuration, stalledInterval }: WorkerSettings,
+  isLost: () => boolean,
+): object {
+  let isClosed = false;
+  const work = async (job: Stored): Promise<void> => {
+    await pause(ROUND_TRIP_MS);
+    const returnvalue = await process(job).catch((error: unknown) => {
+      if (!(error instanceof WaitingError)) throw error;
+    });
+    // As late as BullMQ can notice it.
+    if (isLost()) await pause(lockDuration + 2 * stalledInterval);
+    jobs.counts.active -= 1;
+    if (isLost() || returnvalue === undefined) jobs.add(job, true);
+    else {
+      Object.assign(job, { returnvalue, finishedOn: 1 });
+      jobs.counts.completed += 1;
+    }
+    jobs.ask(take);
+  };
+  const take = (job: Stored): boolean => {
+    if (isClosed || isLost()) return false;
+    jobs.counts.active += 1;
+    void work(job);
+    return true;
+  };
+  jobs.counts.workers += 1;
+  for (let slot = 0; slot < concurrency; slot += 1) jobs.ask(take);
+  return {
+    close() {
+      isClosed = true;
+      jobs.counts.workers -= 1;
+      return Promise.resolve();
+    },
+  };
+}
