@@ -7,6 +7,7 @@ const DEFAULTS = {
     json: false,
     history: false,
     programs: false,
+    ratios: false,
     pages: false,
     bugs: false,
     mutant: null,

@@ -8,6 +8,8 @@ export interface BenchOptions {
   readonly history: boolean;
   /** Measure how fast ordinary programs run, and nothing else. */
   readonly programs: boolean;
+  /** Measure the ratios that users notice, and nothing else. */
+  readonly ratios: boolean;
   /** Measure how fast the pages of runs open and move, and nothing else. */
   readonly pages: boolean;
   /** Measure how long clients are without service when a real leader fails, and nothing else. */
@@ -42,8 +44,8 @@ const QUICK_SEARCHES = 2;
 const FULL_FAILOVERS = 50;
 const QUICK_FAILOVERS = 10;
 
-/** Three members start anew in each round. */
-const FULL_LIVE_ROUNDS = 5;
+/** Whole processes start anew in each round. */
+const FULL_PROCESS_ROUNDS = 5;
 
 /** Reads the arguments after the command's name. */
 export function parseOptions(args: readonly string[]): ParsedOptions {
@@ -53,6 +55,7 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
     .option('--json', 'print one JSON document and nothing else (with npm run -s)')
     .option('--history', 'how fast histories are checked for linearizability, and nothing else')
     .option('--programs', 'how fast ordinary programs run, and nothing else')
+    .option('--ratios', 'what requests, starts, jobs and fleets cost beside their floors, and nothing else')
     .option('--pages', 'how fast the pages of runs open and move in Chromium, and nothing else')
     .option('--failovers', 'how long clients are without service when real leaders fail, and nothing else')
     .option('--live', 'how fast three members acknowledge writes, beside etcd, and nothing else')
@@ -79,6 +82,7 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
         json: given.json ?? false,
         history: given.history ?? false,
         programs: given.programs ?? false,
+        ratios: given.ratios ?? false,
         pages: given.pages ?? false,
         failovers: given.failovers ?? false,
         live: given.live ?? false,
@@ -94,9 +98,9 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
   }
 }
 
-function roundsOf({ quick, bugs, failovers, live }: Partial<BenchOptions>): number {
+function roundsOf({ quick, bugs, failovers, live, ratios }: Partial<BenchOptions>): number {
   if (failovers) return quick ? QUICK_FAILOVERS : FULL_FAILOVERS;
-  if (live) return quick ? 1 : FULL_LIVE_ROUNDS;
+  if (live || ratios) return quick ? 1 : FULL_PROCESS_ROUNDS;
   if (bugs) return quick ? QUICK_SEARCHES : FULL_SEARCHES;
   return quick ? QUICK_ROUNDS : FULL_ROUNDS;
 }

@@ -13,6 +13,7 @@ import { serveOrders } from './own-thread.ts';
 import { progressOn } from './benchmark-progress.ts';
 import { pageSamples, pageTable } from './page-benchmark.ts';
 import { programSample, programTable } from './program-benchmark.ts';
+import { ratioSamples, ratioTable } from './ratio-benchmark.ts';
 import { reportOf } from './samples.ts';
 import { tableOf } from './benchmark-table.ts';
 
@@ -56,6 +57,12 @@ async function print(options: BenchOptions): Promise<void> {
     const programs = await programSample(options.rounds, () => process.cpuUsage().user / 1000);
     if (options.json) printJson({ schema: 1, programs });
     else process.stdout.write(`${programTable(programs)}\n`);
+    return;
+  }
+  if (options.ratios) {
+    const ratios = await ratioSamples(options.rounds, tell);
+    if (options.json) printJson({ schema: 1, ...ratios });
+    else process.stdout.write(`${ratioTable(ratios)}\n`);
     return;
   }
   if (options.pages) {

@@ -1,12 +1,7 @@
-/** Acquires and releases the lock in turn: a request every 150 ms. */
+import { INTERVAL_MS, clientOf } from './lock.ts';
 
-const [, , name = ''] = process.argv;
-let acquires = true;
+const ask = clientOf('server:8080', process.argv[2] ?? '');
 
 setInterval(() => {
-  const path = acquires ? 'acquire' : 'release';
-  acquires = !acquires;
-  fetch(`http://server:8080/${path}`, { method: 'POST', body: name })
-    .then((response) => response.text())
-    .catch(() => {});
-}, 150);
+  ask().catch(() => {});
+}, INTERVAL_MS);

@@ -86,6 +86,7 @@ const RUN_BY: Readonly<Record<string, readonly [file: string, text: string]>> = 
   'npm run bench -- --bugs': ['cli/documents/scripts.test.ts', 'npm run bench'],
   'npm run bench -- --history': ['cli/documents/scripts.test.ts', 'npm run bench'],
   'npm run bench -- --programs': ['cli/documents/scripts.test.ts', 'npm run bench'],
+  'npm run bench -- --ratios': ['cli/documents/scripts.test.ts', 'npm run bench'],
   'npm run bench -- --live': ['cli/documents/scripts.test.ts', 'npm run bench'],
   'npm run bench -- --pages': ['cli/documents/scripts.test.ts', 'npm run bench'],
   'npm run bench -- --failovers': ['cli/live/haproxy.test.ts', "leaderFalls(cluster, load, 'kill', KILLS)"],
