@@ -17,11 +17,18 @@ const COUNT_EVERY_MS = 5_000;
 /** How many of the slowest seeds are kept. */
 const SLOWEST = 10;
 
+/** What adding up needs of the campaign. */
+interface Counting extends Pick<CampaignCourse, 'inputs' | 'elapsed' | 'keep'> {
+  readonly tally: Pick<CampaignCourse['tally'], 'runs' | 'append' | 'progress'>;
+  readonly progress: Pick<CampaignCourse['progress'], 'update'>;
+  readonly interrupt: Pick<CampaignCourse['interrupt'], 'pressed'>;
+}
+
 /** What adding up needs beside the campaign. */
 interface Addition {
   readonly server: QueueServer;
   readonly shared: SharedSeeds;
-  readonly shrinking: SharedShrinking;
+  readonly shrinking: Pick<SharedShrinking, 'offer'>;
   readonly patiently: UntilPressed;
   readonly say: (line: string) => void;
   /** Runs of the whole campaign. */
@@ -34,7 +41,7 @@ interface Addition {
  * @throws {CommandError} why a run came to no verdict
  */
 export async function addUp(
-  { tally, inputs, progress, interrupt, elapsed, keep }: CampaignCourse,
+  { tally, inputs, progress, interrupt, elapsed, keep }: Counting,
   { server, shared, shrinking, patiently, say, total }: Addition,
 ): Promise<readonly SlowSeed[]> {
   const insist = <T>(action: () => Promise<T>): Promise<T | null> => patiently(() => server.insist(action));

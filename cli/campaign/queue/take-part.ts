@@ -20,10 +20,10 @@ const IDLE_MS = 10_000;
 /** What a worker has at hand. */
 interface Workplace {
   readonly server: QueueServer;
-  readonly host: Host;
+  readonly host: Pick<Host, 'clock' | 'startPool'>;
   /** Runs at a time. */
   readonly threads: number;
-  readonly interrupt: Interrupt;
+  readonly interrupt: Pick<Interrupt, 'onPress'>;
   readonly patiently: UntilPressed;
   readonly say: (line: string) => void;
   /** Whether the campaign still wants workers; `isIdle`: this one has had nothing to do for a while. */

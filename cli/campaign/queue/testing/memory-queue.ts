@@ -66,7 +66,8 @@ export class MemoryQueues {
     function Worker(name: string, process: Process, settings: WorkerSettings): object {
       return { ...connection, ...workerEnd(jobsOf(name), process, settings, isLost) };
     }
-    return { Queue, Worker, WaitingError } as unknown as typeof BullMq;
+    const part: Partial<Record<keyof typeof BullMq, unknown>> = { Queue, Worker, WaitingError };
+    return part as typeof BullMq;
   }
 }
 

@@ -1,8 +1,5 @@
 import { CampaignTally } from '../../../../reports/index.ts';
 import { streams } from '../../../../sim/index.ts';
-import type { Host } from '../../../host.ts';
-import type { Interrupt } from '../../../interrupt.ts';
-import type { CampaignCourse } from '../../campaign.ts';
 import { GatheredInputs } from '../../external-inputs.ts';
 import type { MadePart, SeedRange, ThreadPool } from '../../workers/worker-pool.ts';
 import { addUp } from '../add-up.ts';
@@ -12,7 +9,6 @@ import type { QueuedCampaign } from '../queued-campaign.ts';
 import { packed } from '../range-result.ts';
 import { LONGEST_MS } from '../range-runs.ts';
 import { SharedSeeds } from '../shared-seeds.ts';
-import type { SharedShrinking } from '../shared-shrinking.ts';
 import { takePart } from '../take-part.ts';
 import { pause, untilPressed } from '../until-pressed.ts';
 import { MemoryQueues } from './memory-queue.ts';
@@ -47,7 +43,7 @@ const ADDING_MS = 1;
 /** A waiting worker looks for campaigns this often. */
 const LOOK_EVERY_MS = 1_000;
 
-const NO_INTERRUPT = { pressed: () => false, onPress: () => undefined } as unknown as Interrupt;
+const NO_INTERRUPT = { pressed: () => false, onPress: () => undefined };
 const CAMPAIGN = { id: 'fleet', title: 'fleet' } as QueuedCampaign;
 const say = (): void => undefined;
 
@@ -77,7 +73,7 @@ export function simulatedFleet({ workers, seeds, lost, seed }: Fleet): Promise<F
       await takePart(CAMPAIGN, {
         ...{ server: serverFor(isLost), threads: 1, say },
         ...{ interrupt: NO_INTERRUPT, patiently: untilPressed(NO_INTERRUPT) },
-        host: { clock, startPool: () => Promise.resolve(pool) } as unknown as Host,
+        host: { clock, startPool: () => Promise.resolve(pool as ThreadPool) },
         isWanted: () => Promise.resolve(!isOver),
       });
     });
@@ -130,6 +126,7 @@ async function countedBy(
   const found = { parts: 0, isComplete: true };
   const tally = {
     runs: 0,
+    progress: tallyOf(total).progress,
     append(_state: unknown, hashes: readonly string[]) {
       found.parts += 1;
       for (const hash of hashes) if (Number(hash) !== (this.runs += 1)) found.isComplete = false;
@@ -138,11 +135,11 @@ async function countedBy(
   const course = {
     ...{ tally, elapsed, interrupt: NO_INTERRUPT, inputs: new GatheredInputs('fleet', undefined) },
     ...{ progress: { update: say }, keep: everyTwoSeconds(elapsed) },
-  } as unknown as CampaignCourse;
+  };
   await addUp(course, {
     ...{ server, say, total, patiently: untilPressed(NO_INTERRUPT) },
     shared: new SharedSeeds(server, CAMPAIGN, { from: 1, to: total }, 1),
-    shrinking: { offer: () => pause(ADDING_MS) } as unknown as SharedShrinking,
+    shrinking: { offer: () => pause(ADDING_MS).then(() => []) },
   });
   return found;
 }
