@@ -66,6 +66,7 @@ const LONG = [
   'live/controller/simulated-cluster.test.ts',
   'programs/compatibility/compatibility.test.ts',
   'programs/databases/left-over.test.ts',
+  'programs/databases/mariadb/mariadb.test.ts',
   'programs/sqlite/better-sqlite3.test.ts',
   'rules/ci-gate.test.ts',
   'scenarios/prepare.test.ts',

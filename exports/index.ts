@@ -61,6 +61,8 @@ export { sharedDisk } from '../programs/machines/shared-disk.ts';
 export type { SharedDiskOptions } from '../programs/machines/shared-disk.ts';
 export { postgres } from '../programs/databases/postgres.ts';
 export type { PostgresOptions } from '../programs/databases/postgres.ts';
+export { mariadb } from '../programs/databases/mariadb/mariadb.ts';
+export type { MariadbOptions } from '../programs/databases/mariadb/mariadb.ts';
 export { redis } from '../programs/databases/redis/redis.ts';
 export type { RedisOptions } from '../programs/databases/redis/redis.ts';
 export { httpService } from '../programs/services/http-service.ts';

@@ -1,5 +1,6 @@
 import type { SystemWords } from '../sim/index.ts';
 import { exchangeInWords } from './databases/redis/command-action.ts';
+import { packetsInWords } from './databases/mariadb/words.ts';
 import { rowsInWords } from './databases/invariants.ts';
 import type { InvariantNote } from './databases/invariants.ts';
 import {
@@ -162,7 +163,7 @@ function dataInWords(bytes: string, to: Side, answered?: string): string {
     const request = afterHandshake(sent);
     return request.length === 0 ? 'a TLS handshake' : dataInWords(request.toString('latin1'), to, answered);
   }
-  const said = conversationInWords(sent) ?? exchangeInWords(sent, to);
+  const said = conversationInWords(sent) ?? exchangeInWords(sent, to) ?? packetsInWords(sent);
   if (said !== null) return short(said);
   const framed = framesInWords(sent);
   if (framed !== null) return short(framed);

@@ -13,7 +13,11 @@ const SERVERS: Readonly<Record<number, string>> = {
 };
 
 /** The real ones can be nodes. */
-const REAL: Readonly<Record<number, string>> = { 5432: 'postgres()', 6379: 'redis()' };
+const REAL: Readonly<Record<number, string>> = {
+  3306: "mariadb({ database: '…' })",
+  5432: 'postgres()',
+  6379: 'redis()',
+};
 
 /** What to do about a host that there is not. `port`: absent for a mere query. */
 export function missingHost(host: string, port?: number): string {

@@ -1,5 +1,14 @@
 import { readFileSync } from 'node:fs';
-import { SECOND, defineSystem, paymentService, postgres, program, redis, storageService } from 'lockstep';
+import {
+  SECOND,
+  defineSystem,
+  mariadb,
+  paymentService,
+  postgres,
+  program,
+  redis,
+  storageService,
+} from 'lockstep';
 import type { DefinedSystem, ProcessTypes, PropertyFamily } from 'lockstep';
 import { certificateFiles as files } from '../../testing/certificates.ts';
 
@@ -8,6 +17,10 @@ const NEIGHBOURS = {
   DATABASE_URL: {
     value: 'postgres://shop:secret@db/shop?sslmode=require',
     nodes: { db: postgres({ schema: './items.sql' }) },
+  },
+  MYSQL_URL: {
+    value: 'mysql://shop:secret@db/shop',
+    nodes: { db: mariadb({ database: 'shop', schema: './items.sql' }) },
   },
   REDIS_URL: { value: 'rediss://:secret@redis', nodes: { redis: redis() } },
   STRIPE_SECRET_KEY: {

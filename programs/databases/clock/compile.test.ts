@@ -5,12 +5,14 @@ import { PROCESSORS, compiled, compilerFor, sourceDigest } from './compile.ts';
 import { EVENT_LOOP } from './event-loop.generated.ts';
 import { MACHINE_CLOCK } from './machine-clock.generated.ts';
 import { SERVER_PROCESSES } from './server-processes.generated.ts';
+import { SERVER_THREADS } from './server-threads.generated.ts';
 
 const MADE = (
   [
     { name: 'machine-clock', library: MACHINE_CLOCK },
     { name: 'event-loop', library: EVENT_LOOP },
     { name: 'server-processes', library: SERVER_PROCESSES },
+    { name: 'server-threads', library: SERVER_THREADS },
   ] as const
 ).flatMap(({ name, library }) =>
   PROCESSORS.map((processor) => ({

@@ -11,7 +11,7 @@ import { deflateRawSync } from 'node:zlib';
  * compiled where Lockstep is used: `npx tsx programs/databases/clock/compile.ts`, with the compilers for both kinds of processors.
  * Debian has them in the packages gcc, gcc-aarch64-linux-gnu and libc6-dev-arm64-cross.
  */
-export const LIBRARIES = ['machine-clock', 'event-loop', 'server-processes'] as const;
+export const LIBRARIES = ['machine-clock', 'event-loop', 'server-processes', 'server-threads'] as const;
 
 type Library = (typeof LIBRARIES)[number];
 

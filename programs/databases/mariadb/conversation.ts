@@ -1,0 +1,119 @@
+import type { ToldAction } from '../../../sim/index.ts';
+import { toldStatement, toldWait } from '../statement-action.ts';
+import { CAN, COMMAND, answerIn, encoded, packetsIn } from './protocol.ts';
+import type { Packet } from './protocol.ts';
+import { resultInWords, unquoted } from './words.ts';
+
+/** What a client says to have its connection encrypted has this length. */
+const TLS_REQUEST_BYTES = 32;
+const [OK, OTHER_METHOD, ERROR] = [0, 0xfe, 0xff];
+const DEADLOCK = 1213;
+const SCRAMBLE_BYTES = 20;
+
+/** Follows what one client and the server say to each other. Only the login is changed on its way. */
+export class Conversation {
+  /** Whether the login is over. A client can begin its session anew by another one. */
+  isLoggedIn = false;
+  private hasGreeted = false;
+  /** The server has not seen the request for TLS, so its numbers of the login's packets are lower by one. */
+  private skipped = 0;
+  private unread: Buffer = Buffer.alloc(0);
+  private answered: Buffer = Buffer.alloc(0);
+  private readonly prepared = new Map<number, string>();
+  private asked: { readonly text: string; readonly prepares: boolean; waits: boolean } | null = null;
+  private transaction: number | null = null;
+  private readonly nextTransaction: () => number;
+
+  constructor(nextTransaction: () => number) {
+    this.nextTransaction = nextTransaction;
+  }
+
+  /** `passed`: what goes on to the server. `encrypted`: there if the client has begun TLS: its first bytes of that. */
+  fromClient(data: Buffer): { readonly passed: Buffer; readonly encrypted?: Buffer } {
+    const bytes = Buffer.concat([this.unread, data]);
+    const { packets, rest } = packetsIn(bytes);
+    const first = packets[0]?.body;
+    if (!this.isLoggedIn && first?.length === TLS_REQUEST_BYTES && (first.readUInt32LE() & CAN.tls) !== 0) {
+      this.skipped = 1;
+      this.unread = Buffer.alloc(0);
+      return { passed: Buffer.alloc(0), encrypted: bytes.subarray(4 + TLS_REQUEST_BYTES) };
+    }
+    this.unread = rest;
+    const passed = packets.map((packet) => (this.isLoggedIn ? this.command(packet) : this.login(packet)));
+    return { passed: Buffer.concat(passed.map(encoded)) };
+  }
+
+  /** Returns what goes on to the client. Nothing may have been said. */
+  fromServer(data: Buffer, tell: (action: () => ToldAction) => void): Buffer {
+    if (!this.isLoggedIn)
+      return Buffer.concat(packetsIn(data).packets.map((packet) => encoded(this.welcome(packet))));
+    const { asked } = this;
+    if (asked === null) return data;
+    this.answered = Buffer.concat([this.answered, data]);
+    const { packets } = packetsIn(this.answered);
+    const answer = answerIn(packets);
+    const before = this.transaction;
+    if (answer === null) {
+      if (!asked.waits && !/\bsleep\s*\(/i.test(asked.text)) tell(() => toldWait(before));
+      asked.waits = true;
+      return data;
+    }
+    this.asked = null;
+    if (asked.prepares && answer.kind !== 'error') {
+      this.prepared.set(packets[0]?.body.readUInt32LE(1) ?? 0, asked.text);
+      return data;
+    }
+    const goesOn =
+      answer.kind === 'error' ? before !== null && answer.code !== DEADLOCK : answer.isInTransaction;
+    const transaction = before ?? (goesOn ? this.nextTransaction() : null);
+    this.transaction = goesOn ? transaction : null;
+    const text = unquoted(asked.text);
+    const result = resultInWords(answer, text);
+    tell(() =>
+      toldStatement(
+        text,
+        result,
+        transaction === null ? {} : { transaction, ...(!goesOn && { then: 'ends' }) },
+      ),
+    );
+    return data;
+  }
+
+  private command(packet: Packet): Packet {
+    const { sequence, body } = packet;
+    const [kind] = body;
+    if (sequence === 0 && (kind === COMMAND.changeUser || kind === COMMAND.reset)) {
+      this.isLoggedIn = false;
+      this.skipped = 0;
+      this.transaction = null;
+    }
+    const id = kind === COMMAND.execute && body.length > 4 ? body.readUInt32LE(1) : null;
+    const hasText = kind === COMMAND.query || kind === COMMAND.prepare;
+    const text = hasText ? body.toString('utf8', 1) : this.prepared.get(id ?? -1);
+    if (sequence === 0 && text !== undefined) {
+      this.asked = { text, prepares: kind === COMMAND.prepare, waits: false };
+      this.answered = Buffer.alloc(0);
+    }
+    return packet;
+  }
+
+  private login({ sequence, body }: Packet): Packet {
+    const passed = { sequence: sequence - this.skipped, body: Buffer.from(body) };
+    if (passed.sequence === 1 && body.length >= 2) passed.body.writeUInt16LE(body.readUInt16LE() & ~CAN.tls);
+    return passed;
+  }
+
+  /** What passwords are mixed with follows from an address in the server's memory. None is checked, so any text will do. */
+  private welcome(packet: Packet): Packet {
+    const body = Buffer.from(packet.body);
+    const afterName = body.indexOf(0, 1) + 1;
+    if (!this.hasGreeted && body[0] === 10) {
+      body.fill('s', afterName + 4, afterName + 12).fill('s', afterName + 31, afterName + 43);
+      body.writeUInt16LE((body.readUInt16LE(afterName + 13) | CAN.tls) & ~CAN.compress, afterName + 13);
+    } else if (body[0] === OTHER_METHOD)
+      body.fill('s', afterName, Math.min(body.length, afterName + SCRAMBLE_BYTES));
+    this.hasGreeted = true;
+    this.isLoggedIn = body[0] === OK || body[0] === ERROR;
+    return { sequence: packet.sequence + this.skipped, body };
+  }
+}

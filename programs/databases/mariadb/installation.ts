@@ -1,0 +1,36 @@
+import { existsSync, realpathSync } from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
+import { ProgramError } from '../../program-error.ts';
+
+/** Where an installation has the SQL that makes the server's own tables, from the folder above that of the server. */
+const SYSTEM_TABLES = ['mariadb', 'mysql', '.'].flatMap((folder) =>
+  ['mariadb', 'mysql'].map((name) => `share/${folder}/${name}_system_tables.sql`),
+);
+
+/** The files of MariaDB that Lockstep needs. */
+export interface Installation {
+  readonly server: string;
+  readonly systemTables: string;
+}
+
+/** The MariaDB that is in `PATH`, or where packages put it. @throws {ProgramError} that says how to get one */
+export function installedServer(
+  { platform, arch }: { readonly platform: string; readonly arch: string } = process,
+  folders: readonly string[] = [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin', '/usr/libexec'],
+): Installation {
+  if (platform !== 'linux' || !['x64', 'arm64'].includes(arch)) {
+    throw new ProgramError(
+      `mariadb() needs Linux on x64 or arm64, and this is ${platform} on ${arch}. Run Lockstep in a container there: docker run -it -v "$PWD:/app" -w /app node:22 bash, then apt-get update && apt-get install -y mariadb-server-core`,
+      null,
+    );
+  }
+  for (const found of folders.map((folder) => join(folder, 'mariadbd')).filter(existsSync)) {
+    const server = realpathSync(found);
+    const systemTables = SYSTEM_TABLES.map((file) => join(dirname(server), '..', file)).find(existsSync);
+    if (systemTables !== undefined) return { server, systemTables };
+  }
+  throw new ProgramError(
+    'mariadb() needs a MariaDB server on this machine, and none is installed. Debian, Ubuntu and their containers, also in CI: apt-get update && apt-get install -y mariadb-server-core. Lockstep starts it itself: it need not run',
+    null,
+  );
+}

@@ -1,0 +1,161 @@
+import { START_OF_RUN } from '../../../format/words/run-times.ts';
+import type { Socket } from '../../node/socket.ts';
+import type { RunningProgram } from '../../running-program.ts';
+import type { Timer } from '../../timer-queue.ts';
+import { whenItSpeaks } from '../../tls/provided-server.ts';
+import { RealTasks } from '../real-tasks.ts';
+import { Conversation } from './conversation.ts';
+import type { OwnSession } from './own-session.ts';
+import { COMMAND, encoded } from './protocol.ts';
+import type { MariaServer, Moment } from './server.ts';
+import type { Connection } from './server-threads.ts';
+import type { WatchedRows } from './watched-rows.ts';
+
+/** How long the server takes for what arrives at once, in microseconds of the run. */
+const SERVICE_MICROS = [100, 1000] as const;
+
+/** A client of the simulated machine, and its connection to the real server. */
+interface Client {
+  /** Where it is answered. */
+  socket: Socket;
+  readonly conversation: Conversation;
+  /** Null: it is about to be made. */
+  connection: Connection | null;
+  /** When the last answer leaves. */
+  answersAt: number;
+}
+
+/** What lasts through the crashes of a run. */
+export interface Database {
+  readonly server: MariaServer;
+  readonly watched: WatchedRows;
+  /** How many its clients have begun. */
+  transactions: number;
+}
+
+/** What the server of a program's machine is told before each round. */
+export function momentOf({ kernel }: RunningProgram): Moment {
+  return { now: Math.round(START_OF_RUN * 1000 + kernel.now), random: kernel.random.int(0, 2 ** 48) };
+}
+
+/** Carries what clients say to the real server, and back. Virtual time stands still until the server has nothing left to do. */
+export class MariaMachine {
+  private readonly database: Database;
+  private readonly program: RunningProgram;
+  private readonly own: OwnSession;
+  private readonly tasks: RealTasks;
+  private readonly clients = new Set<Client>();
+  private alarm: Timer | null = null;
+  /** Whether what is watched may have changed. */
+  private isStale = true;
+
+  constructor(database: Database, program: RunningProgram, own: OwnSession) {
+    this.database = database;
+    this.program = program;
+    this.own = own;
+    this.tasks = new RealTasks(program);
+    this.afterwards(() => database.server.threads.run());
+  }
+
+  accept(socket: Socket): void {
+    const { database } = this;
+    const { threads } = database.server;
+    const conversation = new Conversation(() => (database.transactions += 1));
+    const client: Client = { socket, conversation, connection: null, answersAt: 0 };
+    this.clients.add(client);
+    this.afterwards(async () => {
+      client.connection = await threads.connect();
+    });
+    const hear = (data: Buffer): void => {
+      const { passed, encrypted } = conversation.fromClient(data);
+      if (encrypted !== undefined) {
+        socket.off('data', hear);
+        whenItSpeaks(socket, (end) => {
+          client.socket = end.on('data', hear);
+        });
+        if (encrypted.length > 0) socket.emit('data', encrypted);
+      } else if (passed.length > 0) {
+        this.afterwards(async () => {
+          if (client.connection !== null) await threads.send(client.connection, passed);
+        });
+      }
+    };
+    socket.on('error', () => {}).on('data', hear);
+    socket.on('close', () => {
+      this.afterwards(async () => {
+        this.clients.delete(client);
+        if (client.connection !== null) await threads.hangUp(client.connection);
+        // Its locks are gone.
+        this.isStale = true;
+      });
+    });
+  }
+
+  private afterwards(work: () => Promise<void>): void {
+    this.tasks.add(async () => {
+      const { program, database } = this;
+      const { server, watched } = database;
+      server.set(momentOf(program));
+      try {
+        await work();
+        for (const client of this.clients) await this.reply(client);
+        if (this.isStale) for (const note of await watched.look(this.own)) program.kernel.note(note);
+      } catch (error) {
+        throw server.explained(error);
+      }
+      this.isStale = false;
+      this.setAlarm();
+    });
+  }
+
+  /** What the server has said leaves the machine, after the time that the seed gives it. */
+  private async reply(client: Client): Promise<void> {
+    const { socket, connection, conversation } = client;
+    if (connection === null) return;
+    const { kernel, files } = this.program;
+    const { isLoggedIn } = conversation;
+    const bytes = conversation.fromServer(this.masked(connection.take()), (action) =>
+      files.disk.tell(action),
+    );
+    if (!isLoggedIn && conversation.isLoggedIn) await this.seed(connection);
+    const isOver = connection.isClosed;
+    if (bytes.length === 0 && !isOver) return;
+    this.isStale = true;
+    if (isOver) this.clients.delete(client);
+    // Answers on a connection stay in order.
+    client.answersAt = Math.max(kernel.now + kernel.random.int(...SERVICE_MICROS), client.answersAt + 1);
+    kernel.after(client.answersAt - kernel.now, () => {
+      if (socket.destroyed) return;
+      if (bytes.length > 0) socket.write(bytes);
+      if (isOver) socket.end();
+    });
+  }
+
+  /** `RAND()` of a session would follow from its address in the server's memory. */
+  private async seed(connection: Connection): Promise<void> {
+    const [one, other] = [1, 2].map(() => this.program.kernel.random.int(1, 2 ** 30 - 2));
+    const statement = `set rand_seed1 = ${String(one)}, rand_seed2 = ${String(other)}`;
+    const body = Buffer.concat([Buffer.of(COMMAND.query), Buffer.from(statement)]);
+    await this.database.server.threads.send(connection, encoded({ sequence: 0, body }));
+    connection.take();
+  }
+
+  /** Without the real folder of the server, as `@@datadir` has it. Lengths stay as they are. */
+  private masked(bytes: Buffer): Buffer {
+    const { folder } = this.database.server;
+    const length = Buffer.byteLength(folder);
+    for (let at = bytes.indexOf(folder); at >= 0; at = bytes.indexOf(folder, at + 1))
+      bytes.write('/var/lib/mysql'.padStart(length, '/'), at);
+    return bytes;
+  }
+
+  /** Waits end, and InnoDB clears up, as time passes. */
+  private setAlarm(): void {
+    const { kernel } = this.program;
+    const { threads } = this.database.server;
+    if (this.alarm !== null) this.alarm.callback = null;
+    if (threads.due === null) return;
+    const delay = threads.due - Math.round(START_OF_RUN * 1000 + kernel.now);
+    this.alarm = kernel.after(delay, () => this.afterwards(() => threads.run()));
+  }
+}

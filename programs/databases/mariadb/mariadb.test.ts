@@ -1,0 +1,152 @@
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { SECOND, defineSystem } from '../../../sim/index.ts';
+import { program } from '../../program.ts';
+import { runSystem } from '../../run-system.ts';
+import type { ScriptWorld } from '../../script/script-world.ts';
+import { simulate } from '../../script/simulate.ts';
+import { mariadb } from './mariadb.ts';
+
+const FOLDER = resolve('build/mysql2');
+const BANK = join(FOLDER, 'bank.mjs');
+const OPTIONS = { database: 'bank', schema: './testing/bank.sql' };
+
+beforeAll(() => {
+  const file = join(import.meta.dirname, '../../compatibility/package.json');
+  const { dependencies } = JSON.parse(readFileSync(file, 'utf8')) as { dependencies: Record<string, string> };
+  const name = `mysql2@${dependencies['mysql2']}`;
+  mkdirSync(FOLDER, { recursive: true });
+  cpSync(join(import.meta.dirname, 'testing/bank.mjs'), BANK);
+  execFileSync('npm', ['install', '--prefix', FOLDER, '--ignore-scripts', '--no-audit', '--no-fund', name]);
+});
+
+const db = mariadb({ ...OPTIONS, state: 'select balance from accounts order by id' });
+const client = program(BANK);
+
+async function inRun<T>(script: (world: ScriptWorld) => Promise<T>, seed = 7): Promise<T> {
+  let found: T | undefined;
+  await simulate(seed, async (world) => {
+    await world.start('db', db);
+    await world.start('client', client);
+    found = await script(world);
+  });
+  return found as T;
+}
+
+const result = (work: string, seed?: number): Promise<unknown> =>
+  inRun((world) => world.call('client', work), seed);
+const balances = (...all: number[]): object => all.map((balance) => ({ balance }));
+
+it('has times and random numbers that follow from the seed, and says nothing of the real machine', async () => {
+  const first = await result('numbers');
+  expect(JSON.stringify(first)).toMatch(
+    /"time":"2026-01-01 12:00:0.*"folder":"\/+var\/lib\/mysql\/","host":"localhost"/,
+  );
+  expect(await result('numbers')).toEqual(first);
+  expect(await result('numbers', 8)).not.toEqual(first);
+});
+
+it('lets sessions wait for locks and for time by the virtual clock', async () => {
+  expect(await result('waits')).toEqual({
+    tooLong: ['ER_LOCK_WAIT_TIMEOUT', 50],
+    slept: [[{ slept: 0 }], 7],
+    // mysql2 knows the errors of MySQL, and has no name for this one.
+    limited: [1969, 2],
+    freed: ['done', 3],
+  });
+});
+
+it('ends a deadlock', async () => {
+  expect(await result('deadlock')).toEqual([
+    ['done', 1],
+    ['ER_LOCK_DEADLOCK', 0],
+  ]);
+});
+
+it('frees the locks of a client that has left', async () => {
+  expect(await result('leave')).toEqual([[{ got: 1 }], 2]);
+});
+
+it('takes clients that encrypt their connections, and long messages', async () => {
+  expect(await result('encrypted')).toEqual([true, 300_000, 500_000]);
+});
+
+it('shows what is committed, keeps that through crashes, and nothing of a disk that is wiped', async () => {
+  await inRun(async (world) => {
+    const ask = (statement: string): Promise<unknown> => world.call('client', 'ask', statement);
+    await ask('call pay_in(1, 5)');
+    await ask('begin');
+    await ask('update accounts set balance = 0');
+    expect(world.state('db')).toEqual(balances(105, 100, 100));
+    await world.crash('db');
+    await world.restart('db');
+    await world.sleep('2s');
+    expect(await ask('commit')).toBe('closed');
+    await ask('call pay_in(2, 1)');
+    await world.kill('db', 'SIGKILL');
+    await world.sleep('3s');
+    expect(world.state('db')).toEqual(balances(105, 101, 100));
+    await world.inject({ kind: 'diskWipe', node: 'db', for: SECOND });
+    await world.sleep('2s');
+    expect(world.state('db')).toEqual(balances(100, 100, 100));
+  });
+});
+
+it('loses the last commits if it is told to write its log once a second', async () => {
+  await inRun(async (world) => {
+    for (const statement of ['set global innodb_flush_log_at_trx_commit = 0', 'call pay_in(1, 5)'])
+      await world.call('client', 'ask', statement);
+    await world.sleep('3s');
+    await world.call('client', 'ask', 'call pay_in(2, 5)');
+    expect(world.state('db')).toEqual(balances(105, 105, 100));
+    await world.crash('db');
+    await world.restart('db');
+    await world.sleep('2s');
+    expect(world.state('db')).toEqual(balances(105, 100, 100));
+  });
+});
+
+it('goes on while a client has locked a table that is watched', async () => {
+  await inRun(async (world) => {
+    for (const statement of ['lock tables accounts write', 'update accounts set balance = 1'])
+      await world.call('client', 'ask', statement);
+    expect(world.state('db')).toEqual(balances(100, 100, 100));
+    await world.call('client', 'ask', 'unlock tables');
+    expect(world.state('db')).toEqual(balances(1, 1, 1));
+  });
+});
+
+it('names the line of a schema that the server rejects', async () => {
+  const file = join(FOLDER, 'broken.sql');
+  writeFileSync(file, 'create table a (id int);\n\n-- The same again.\ncreate table a (id int);\n');
+  await expect(mariadb({ database: 'bank', schema: file }).load()).rejects.toMatchObject({
+    message: "Table 'a' already exists",
+    position: { file, line: 4 },
+  });
+});
+
+function bank(locks: boolean) {
+  const invariants = {
+    'no money is lost or made': 'select sum(balance) total from accounts having total <> 300',
+  };
+  const transfer = [{ call: 'transfer', with: [locks] }];
+  return defineSystem({
+    nodes: { db: mariadb({ ...OPTIONS, invariants }), ann: client, bob: client },
+    requests: { ann: transfer, bob: transfer },
+    chaos: 20 * SECOND,
+  });
+}
+
+it('finds an update that is lost', async () => {
+  expect((await runSystem(bank(false), 1)).violation?.property).toBe('no-money-is-lost-or-made');
+});
+
+it('gives the same run for a seed, with deadlocks and crashes', { timeout: 600_000 }, async () => {
+  const system = bank(true);
+  for (let seed = 1; seed <= 6; seed += 1) {
+    const [first, second] = [await runSystem(system, seed), await runSystem(system, seed)];
+    expect([first.violation, second.hash]).toEqual([null, first.hash]);
+  }
+});

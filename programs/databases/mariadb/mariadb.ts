@@ -1,0 +1,121 @@
+import { createHash } from 'node:crypto';
+import type { Code } from '../../code.ts';
+import { program as current } from '../../current.ts';
+import type { Disk } from '../../disk/disk.ts';
+import type { FolderOf, ProgramProcess } from '../../load-programs.ts';
+import { Server as Listener } from '../../node/net.ts';
+import { processOf } from '../../program-process.ts';
+import { expectKnown, folderInStack, pathOf } from '../../program.ts';
+import { awake, waitedFor } from '../../real-work.ts';
+import type { RunningProgram } from '../../running-program.ts';
+import { invariant } from '../invariants.ts';
+import { schemaFiles } from '../schema-files.ts';
+import { MariaMachine, momentOf } from './machine.ts';
+import type { Database } from './machine.ts';
+import { Template, identifier } from './template.ts';
+import { WatchedRows } from './watched-rows.ts';
+
+/** How a database begins, and what is seen of it. */
+export interface MariadbOptions {
+  /** The name of the database that clients use. */
+  readonly database: string;
+  /**
+   * The SQL that makes the tables, and what is in them first: a file, a folder of migrations, whose files are carried out in the order
+   * of their names, or a list of these. Absent: the database is empty.
+   */
+  readonly schema?: string | readonly string[];
+  /** What properties see of it: the rows that this statement returns, as far as they are committed. Absent: nothing. */
+  readonly state?: string;
+  /** What must hold of what is committed, in sentences, and for each the statement that selects what breaks it. */
+  readonly invariants?: Readonly<Record<string, string>>;
+}
+
+const PORT = 3306;
+/** How long it takes after a crash until it takes clients again, in microseconds of the run. */
+const RECOVERY_MICROS = [100_000, 900_000] as const;
+
+/** Lockstep's own session waits for no lock, sees only what is committed, and lasts. */
+const OWN_SETTINGS = [
+  'set lock_wait_timeout = 0, innodb_lock_wait_timeout = 0, wait_timeout = 31536000, rand_seed1 = 1, rand_seed2 = 2',
+  'set session transaction isolation level read committed, read only',
+];
+
+/**
+ * A real MariaDB as a node: programs reach it at its name, `mysql://shop@db/shop`. Each run begins with a new copy of what the schema
+ * makes. The path is taken from the folder of the module that calls this.
+ *
+ * ```ts
+ * nodes: {
+ *   db: mariadb({ database: 'shop', schema: './schema.sql' }),
+ *   shop: program('./shop.ts', { env: { DATABASE_URL: 'mysql://shop@db/shop' } }),
+ * },
+ * ```
+ */
+export function mariadb(options: MariadbOptions): ProgramProcess {
+  const given: Partial<MariadbOptions> = { ...options };
+  expectKnown('mariadb', given, ['database', 'schema', 'state', 'invariants']);
+  const { database: name, schema = [], state = null, invariants = {} } = given;
+  if (typeof name !== 'string' || name === '')
+    throw new TypeError("mariadb: name the database that clients use: mariadb({ database: 'shop' })");
+  const calledHere = new Error('called here');
+  /** What goes on in this run, by the names of nodes. `disk`: the simulated one that stands for its data. */
+  const running = new Map<string, { readonly database: Database; readonly disk: Disk }>();
+
+  /** The data that a server has left. A program that was killed finds the same disk, new or not. */
+  const dataOf = ({ name: node, files }: RunningProgram): Database | null => {
+    const before = running.get(node);
+    return before !== undefined && (!files.disk.isNew || before.disk === files.disk) ? before.database : null;
+  };
+
+  const powerOn = async (template: Template, program: RunningProgram): Promise<MariaMachine> => {
+    let database = dataOf(program);
+    if (database === null) {
+      running.get(program.name)?.database.server.end();
+      const watched = new WatchedRows({ state, invariants });
+      database = { server: await template.server(), watched, transactions: 0 };
+    }
+    running.set(program.name, { database, disk: program.files.disk });
+    const own = await database.server.start(momentOf(program), template.folder);
+    for (const statement of [`use ${identifier(name)}`, ...OWN_SETTINGS]) await own.expect(statement);
+    return new MariaMachine(database, program, own);
+  };
+
+  const load = async (folderOf: FolderOf = folderInStack): Promise<Code> => {
+    const files = schemaFiles([schema].flat().map((path) => pathOf(path, folderOf(calledHere))));
+    const texts = JSON.stringify(files.map(({ text }) => text));
+    const digest = createHash('sha256').update(texts).digest('hex').slice(0, 16);
+    const template = await awake(() => Template.of(name, files, digest));
+    return {
+      digest,
+      hasAssertions: false,
+      start() {
+        const program = current();
+        program.release = () => {
+          running.get(program.name)?.database.server.end();
+          running.delete(program.name);
+        };
+        const recovers = dataOf(program) !== null;
+        waitedFor(() => powerOn(template, program)).then(
+          (machine) => {
+            const { kernel } = program;
+            const listen = (): void => {
+              new Listener(machine.accept.bind(machine)).listen(PORT);
+              program.hasLoaded = true;
+            };
+            if (recovers) kernel.after(kernel.random.int(...RECOVERY_MICROS), listen);
+            else listen();
+          },
+          (error: Error) => program.termination.refuse(error),
+        );
+        return {};
+      },
+    };
+  };
+  const seen = (program: RunningProgram): unknown =>
+    state === null ? {} : running.get(program.name)?.database.watched.rows;
+  return {
+    ...processOf(load, { file: '/mariadb', args: [], env: {}, files: {} }, seen, () => undefined),
+    properties: () => [],
+    invariants: Object.keys(invariants).map(invariant),
+  };
+}

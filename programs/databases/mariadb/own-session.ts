@@ -1,0 +1,74 @@
+import { CAN, COMMAND, answerIn, encoded, packetsIn } from './protocol.ts';
+import type { Answer } from './protocol.ts';
+import type { MariaServer } from './server.ts';
+import type { Connection } from './server-threads.ts';
+
+const UTF8MB4 = 45;
+
+/** A session of the simulator itself, for use while the server's clock may run ahead or stand still. */
+export class OwnSession {
+  private readonly server: MariaServer;
+  private readonly connection: Connection;
+
+  private constructor(server: MariaServer, connection: Connection) {
+    this.server = server;
+    this.connection = connection;
+  }
+
+  /** Lets time pass until a server that has been started takes it. */
+  static async open(server: MariaServer): Promise<OwnSession> {
+    let connection = await server.threads.connect();
+    while (connection.take().length === 0) {
+      await server.wait();
+      if (connection.isClosed) connection = await server.threads.connect();
+    }
+    const request = Buffer.alloc(32);
+    request.writeUInt32LE(CAN.protocol41 | CAN.secureConnection | CAN.multiResults);
+    request[8] = UTF8MB4;
+    const session = new OwnSession(server, connection);
+    await server.threads.send(
+      connection,
+      encoded({ sequence: 1, body: Buffer.concat([request, Buffer.from('lockstep\0\0')]) }),
+    );
+    await session.awaited();
+    return session;
+  }
+
+  /** Carries out a statement, and lets time pass until it is done. */
+  async ask(statement: string): Promise<Answer> {
+    await this.send(statement);
+    return this.awaited();
+  }
+
+  /** @throws {Error} if the server rejects the statement */
+  async expect(statement: string): Promise<void> {
+    const answer = await this.ask(statement);
+    if (answer.kind === 'error') throw new Error(`MariaDB rejects '${statement}': ${answer.message}`);
+  }
+
+  send(statement: string): Promise<void> {
+    const body = Buffer.concat([Buffer.of(COMMAND.query), Buffer.from(statement)]);
+    return this.server.threads.send(this.connection, encoded({ sequence: 0, body }));
+  }
+
+  /** The answer to what was sent; null: the server is not done yet. @throws {Error} if it never will be */
+  answer(): Answer | null {
+    const { connection } = this;
+    const answer = answerIn(packetsIn(Buffer.concat(connection.said)).packets);
+    if (answer !== null) connection.take();
+    else if (connection.isClosed) throw new Error("the server has closed Lockstep's own session");
+    return answer;
+  }
+
+  close(): Promise<void> {
+    return this.server.threads.hangUp(this.connection);
+  }
+
+  private async awaited(): Promise<Answer> {
+    for (;;) {
+      const answer = this.answer();
+      if (answer !== null) return answer;
+      await this.server.wait();
+    }
+  }
+}

@@ -1,0 +1,137 @@
+/** A packet of the protocol of MariaDB and MySQL. */
+export interface Packet {
+  /** Its place in an exchange: a command has 0. */
+  readonly sequence: number;
+  readonly body: Buffer;
+}
+
+const HEAD_BYTES = 4;
+
+/** The first bytes of commands. */
+export const COMMAND = { quit: 1, query: 3, changeUser: 17, prepare: 22, execute: 23, reset: 31 } as const;
+
+/** What a client or a server says that it can do. */
+export const CAN = {
+  compress: 0x20,
+  protocol41: 0x200,
+  tls: 0x800,
+  secureConnection: 0x8000,
+  multiResults: 0x2_0000,
+} as const;
+
+/** The whole packets at the beginning of these bytes, and what follows them. */
+export function packetsIn(bytes: Buffer): { readonly packets: readonly Packet[]; readonly rest: Buffer } {
+  const packets: Packet[] = [];
+  let at = 0;
+  while (at + HEAD_BYTES <= bytes.length) {
+    const end = at + HEAD_BYTES + bytes.readUIntLE(at, 3);
+    if (end > bytes.length) break;
+    packets.push({ sequence: bytes[at + 3] ?? 0, body: bytes.subarray(at + HEAD_BYTES, end) });
+    at = end;
+  }
+  return { packets, rest: bytes.subarray(at) };
+}
+
+/** A packet as it travels. */
+export function encoded({ sequence, body }: Packet): Buffer {
+  const head = Buffer.alloc(HEAD_BYTES, sequence);
+  head.writeUIntLE(body.length, 0, 3);
+  return Buffer.concat([head, body]);
+}
+
+/** Reads the fields of a packet one after the other. What is missing is 0. */
+class Fields {
+  private readonly body: Buffer;
+  private at: number;
+
+  constructor(body: Buffer, at = 0) {
+    this.body = body;
+    this.at = at;
+  }
+
+  fixed(bytes: number): number {
+    const part = this.body.subarray(this.at, (this.at += bytes));
+    return part.reduceRight((sum, byte) => sum * 256 + byte, 0);
+  }
+
+  /** A number whose first byte says how long it is; null stands for NULL. */
+  number(): number | null {
+    const first = this.fixed(1);
+    return first < 251 ? first : first === 251 ? null : this.fixed([2, 3][first - 252] ?? 8);
+  }
+
+  text(): string | null {
+    const length = this.number();
+    return length === null ? null : this.body.toString('utf8', this.at, (this.at += length));
+  }
+}
+
+/** What the server has answered to a command. */
+export type Answer =
+  | { readonly kind: 'error'; readonly code: number; readonly message: string }
+  | { readonly kind: 'done'; readonly changed: number; readonly isInTransaction: boolean }
+  | {
+      readonly kind: 'rows';
+      readonly columns: readonly Buffer[];
+      readonly rows: readonly Buffer[];
+      readonly isInTransaction: boolean;
+    };
+
+const [OK, END, ERROR] = [0, 0xfe, 0xff];
+const IN_TRANSACTION = 1;
+
+const isEnd = (body: Buffer): boolean => body[0] === END && body.length < 0xff_ffff;
+
+/** The first answer in these packets; null: it is not whole, or none to a statement. */
+export function answerIn(packets: readonly Packet[]): Answer | null {
+  const bodies = packets.map(({ body }) => body);
+  const [first] = bodies;
+  if (first === undefined) return null;
+  if (first[0] === OK) return { kind: 'done', ...summaryOf(first) };
+  const error = bodies.find((body) => body[0] === ERROR);
+  if (error !== undefined) {
+    const message = error.toString('utf8', error[3] === 0x23 ? 9 : 3);
+    return { kind: 'error', code: new Fields(error, 1).fixed(2), message };
+  }
+  const count = new Fields(first).number() ?? 0;
+  const rest = bodies.slice(1 + count);
+  // For some clients, a mark follows the columns, too.
+  const from = rest.length > 1 && rest[0]?.length === 5 && isEnd(rest[0]) ? 1 : 0;
+  const end = rest.findIndex((body, at) => at >= from && isEnd(body));
+  const last = rest[end];
+  if (last === undefined) return null;
+  const isInTransaction =
+    last.length === 5 ? ((last[3] ?? 0) & IN_TRANSACTION) !== 0 : summaryOf(last).isInTransaction;
+  return { kind: 'rows', columns: bodies.slice(1, 1 + count), rows: rest.slice(from, end), isInTransaction };
+}
+
+function summaryOf(body: Buffer): { changed: number; isInTransaction: boolean } {
+  const fields = new Fields(body, 1);
+  const changed = fields.number() ?? 0;
+  fields.number();
+  return { changed, isInTransaction: (fields.fixed(2) & IN_TRANSACTION) !== 0 };
+}
+
+/** The types of columns that JSON has as numbers. */
+const NUMBERS: ReadonlySet<number> = new Set([0, 1, 2, 3, 4, 5, 8, 9, 13, 246]);
+
+/** The rows that a statement has returned which was not prepared. */
+export function rowsOf({
+  columns,
+  rows,
+}: Answer & { readonly kind: 'rows' }): readonly Record<string, unknown>[] {
+  const described = columns.map((column) => {
+    const fields = new Fields(column);
+    const name = Array.from({ length: 6 }, () => fields.text())[4] ?? '';
+    fields.fixed(7);
+    return { name, isNumber: NUMBERS.has(fields.fixed(1)) };
+  });
+  return rows.map((row) => {
+    const fields = new Fields(row);
+    const values = described.map(({ name, isNumber }) => {
+      const text = fields.text();
+      return [name, isNumber && text !== null ? Number(text) : text] as const;
+    });
+    return Object.fromEntries(values);
+  });
+}

@@ -1,0 +1,87 @@
+import { readFileSync } from 'node:fs';
+import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
+import { START_OF_RUN } from '../../../format/words/run-times.ts';
+import { ProgramError } from '../../program-error.ts';
+import type { Keeper } from '../keeper.ts';
+import type { SchemaFile } from '../schema-files.ts';
+import { installedServer } from './installation.ts';
+import { OwnSession } from './own-session.ts';
+import { MariaServer, keeperOf } from './server.ts';
+import { statementsIn } from './statements-in.ts';
+
+/** The data that a schema makes, of which each run gets a copy. */
+export class Template {
+  readonly folder: string;
+  private readonly keeper: Keeper;
+  private started = 0;
+
+  private constructor(keeper: Keeper, folder: string) {
+    this.keeper = keeper;
+    this.folder = folder;
+  }
+
+  /**
+   * Threads that begin later take the data of this one. `digest`: of what the files say.
+   *
+   * @throws {ProgramError} that says what is wrong with one of them, or that there is no server on this machine
+   */
+  static async of(database: string, schema: readonly SchemaFile[], digest: string): Promise<Template> {
+    const { server, systemTables } = installedServer();
+    const keeper = keeperOf(server);
+    const name = JSON.stringify(['lockstep', server, database, digest]);
+    const folder =
+      (getEnvironmentData(name) as string | undefined) ??
+      (await made(keeper, systemTables, database, schema));
+    setEnvironmentData(name, folder);
+    return new Template(keeper, folder);
+  }
+
+  /** A server for one run, not started yet. All have names of the same length, since clients can ask for them. */
+  server(): Promise<MariaServer> {
+    this.started += 1;
+    return MariaServer.named(this.keeper, `run${String(this.started).padStart(8, '0')}`);
+  }
+}
+
+/** A name in a statement. */
+export function identifier(name: string): string {
+  return `\`${name.replaceAll('`', '``')}\``;
+}
+
+async function made(
+  keeper: Keeper,
+  systemTables: string,
+  database: string,
+  schema: readonly SchemaFile[],
+): Promise<string> {
+  const server = await MariaServer.named(keeper, 'template');
+  const own = await server.start({ now: START_OF_RUN * 1000, random: 1 });
+  try {
+    await load(own, 'mysql', [{ file: systemTables, up: readFileSync(systemTables, 'utf8') }]);
+    // That file has changed the settings of its session.
+    await own.close();
+    const session = await OwnSession.open(server);
+    await load(session, database, schema);
+    await server.shutDown(session);
+  } catch (error) {
+    const explained = server.explained(error);
+    server.end();
+    throw explained;
+  }
+  return server.folder;
+}
+
+async function load(
+  session: OwnSession,
+  database: string,
+  files: readonly Omit<SchemaFile, 'text'>[],
+): Promise<void> {
+  await session.expect(`create database if not exists ${identifier(database)}`);
+  await session.expect(`use ${identifier(database)}`);
+  for (const { file, up } of files) {
+    for (const { text, line } of statementsIn(up)) {
+      const answer = await session.ask(text);
+      if (answer.kind === 'error') throw new ProgramError(answer.message, { file, line });
+    }
+  }
+}

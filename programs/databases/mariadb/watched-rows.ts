@@ -1,0 +1,47 @@
+import { isDeepStrictEqual } from 'node:util';
+import { ProgramError } from '../../program-error.ts';
+import type { InvariantNote, Row } from '../invariants.ts';
+import type { Watched } from '../watched-state.ts';
+import type { OwnSession } from './own-session.ts';
+import { rowsOf } from './protocol.ts';
+
+/** Errors: a table is not there yet, or a client has locked it. */
+const UNSEEN: ReadonlySet<number> = new Set([1146, 1205]);
+/** So many rows say enough of what is broken. */
+const SHOWN = 3;
+
+/** What some statements return of what is committed, asked in a session of its own. */
+export class WatchedRows {
+  /** Undefined: nothing is known yet. */
+  rows: readonly Row[] | undefined = undefined;
+  private readonly watched: Watched;
+  private readonly broken = new Map<string, readonly Row[]>();
+
+  constructor(watched: Watched) {
+    this.watched = watched;
+  }
+
+  /** Returns what has become known of the invariants. @throws {ProgramError} if the server rejects a statement */
+  async look(session: OwnSession): Promise<readonly InvariantNote[]> {
+    const { state, invariants } = this.watched;
+    if (state !== null) this.rows = (await selected(session, state)) ?? this.rows;
+    const notes: InvariantNote[] = [];
+    for (const [sentence, statement] of Object.entries(invariants)) {
+      const broken = (await selected(session, statement))?.slice(0, SHOWN);
+      if (broken === undefined || isDeepStrictEqual(broken, this.broken.get(sentence))) continue;
+      this.broken.set(sentence, broken);
+      notes.push({ kind: 'invariant', sentence, broken });
+    }
+    return notes;
+  }
+}
+
+async function selected(session: OwnSession, statement: string): Promise<readonly Row[] | null> {
+  await session.send(statement);
+  const answer = session.answer();
+  if (answer?.kind === 'rows') return rowsOf(answer);
+  if (answer?.kind === 'error' && UNSEEN.has(answer.code)) return null;
+  const wrong =
+    answer === null ? 'it waits' : answer.kind === 'error' ? answer.message : 'it selects nothing';
+  throw new ProgramError(`what is asked of a database, '${statement}': ${wrong}`, null);
+}
