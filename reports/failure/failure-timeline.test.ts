@@ -44,6 +44,21 @@ describe('the context of a failure', () => {
     expect(contextOf([]).nodes).toEqual(['a', 'b']);
   });
 
+  it('shows as a fault what a process has done wrong on purpose, and of a shrunk run also outside the chain', () => {
+    const timeline = new FailureTimeline({
+      ...plainVocabulary,
+      note: String,
+      isFault: (note) => note === 'errs',
+    });
+    for (const [n, node] of ['c', 'a'].entries())
+      timeline.add({ ...turn(n, node), t: n, effects: [{ note: 'errs' }] });
+    const faults = (isShrunk: boolean): string[] =>
+      timeline
+        .context({ ...violation, others: [], event: 1, atMicros: 1 }, [], { isShrunk })
+        .chain.flatMap(({ node, words }) => (words.includes('errs') ? `${node ?? 'fault'}: ${words}` : []));
+    expect([faults(false), faults(true)]).toEqual([['fault: a errs'], ['fault: c errs', 'fault: a errs']]);
+  });
+
   it('ends with the last events of these nodes as they are, and goes back by those in which something turned', () => {
     const events: Untimed[] = [turn(1, 'a'), routine(2, 'a'), turn(3, 'c'), turn(4, 'b'), routine(5, 'c')];
     for (let n = 6; n < 14; n++) events.push(routine(n, 'b'));
