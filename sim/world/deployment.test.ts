@@ -104,15 +104,16 @@ describe('seeds', () => {
     expect(SEEDS.map((seed) => changesOf(system, seed)).join('')).not.toContain('-');
   });
 
-  it('keep the order of the steps among all other faults, and no order without steps', () => {
+  it('draw any order without steps, which a system with steps puts right among all other faults', () => {
+    const unordered = systemWith({ deployment: [] });
     const violated = (system: DefinedSystem): readonly unknown[] =>
       SEEDS.flatMap((seed) => {
-        const spec = system.build(system.generate(seed));
+        const spec = system.build(unordered.generate(seed));
         const families = [...spec.families, worldFidelity(spec.profile)];
         return run({ ...spec, families }).violation ?? [];
       });
     expect(violated(systemWith())).toEqual([]);
-    expect(violated(systemWith({ deployment: [] }))[0]).toMatchObject({ versions: { c: 'next' } });
+    expect(violated(unordered)[0]).toMatchObject({ versions: { c: 'next' } });
   });
 
   it('draw the same other faults as without a next version', () => {
