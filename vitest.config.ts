@@ -50,6 +50,7 @@ const LONG = [
   'cli/campaign/queue/queue-postgres.test.ts',
   'cli/campaign/queue/queue-processes.test.ts',
   'cli/documents/scripts.test.ts',
+  'cli/explore/launched-search.test.ts',
   'cli/init/postgres-files.test.ts',
   'cli/launched.test.ts',
   'cli/live/haproxy.test.ts',

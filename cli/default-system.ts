@@ -1,4 +1,5 @@
 import controllerCluster from '../scenarios/index.ts';
+import { SEARCHED } from '../scenarios/search/raft-systems.ts';
 import { scenarioFolder } from './scenario-folder.ts';
 import type { LoadedSystem } from './system/load-system.ts';
 
@@ -22,6 +23,8 @@ export const DEFAULT_SYSTEM = {
   form,
   properties: form.propertiesOf(form.plainest),
   catalogue: scenarioFolder(scenarios, 'chaos', form),
+  /** Parts of it that are small enough for a search of every order, by name. */
+  searched: SEARCHED,
 };
 
 // What tells of running controllers.

@@ -1,5 +1,6 @@
 import type { GateCommand, Seed } from '../reports/index.ts';
 import type { CampaignSetup, ThreadPool } from './campaign/workers/worker-pool.ts';
+import type { SearchThreadSetup, SearchThreads } from './explore/search-threads.ts';
 import type { Interrupt } from './interrupt.ts';
 import type { Progress } from './output/progress.ts';
 
@@ -45,6 +46,8 @@ export interface Host {
   launch(argv: readonly string[], interrupt?: Pick<Interrupt, 'onPress'>): Promise<Launched>;
   /** Starts this many threads of this program, which execute the runs of a campaign. */
   startPool(threads: number, setup: CampaignSetup): Promise<ThreadPool>;
+  /** Starts this many threads of this program for a search. Absent: a search has only this one. */
+  startSearch?(threads: number, setup: Omit<SearchThreadSetup, 'received'>): Promise<SearchThreads>;
   /** How many processes can run at once. */
   readonly processors: number;
   /** Real time in milliseconds from an arbitrary start; never goes back. */

@@ -3,6 +3,8 @@ import { leaveRegion } from '../programs/region/independent.ts';
 import { command } from './command.ts';
 import type { ThreadSetup } from './campaign/workers/thread-worker.ts';
 import { threadWorker } from './campaign/workers/thread-worker.ts';
+import { searchThread } from './explore/search-threads.ts';
+import type { SearchThreadSetup } from './explore/search-threads.ts';
 import { processHost } from './process-host.ts';
 import { endWithoutLeftovers } from './leftovers.ts';
 import { createBackend } from './create-backend.ts';
@@ -16,5 +18,9 @@ if (isMainThread) {
   endWithoutLeftovers();
 }
 
-/** What a thread of a campaign does; nothing in the command itself. */
-export default isMainThread ? null : threadWorker(workerData as ThreadSetup, machine, bench);
+function thread(setup: ThreadSetup | SearchThreadSetup): unknown {
+  return 'search' in setup ? searchThread(setup, bench) : threadWorker(setup, machine, bench);
+}
+
+/** What a thread of a campaign or of a search does; nothing in the command itself. */
+export default isMainThread ? null : thread(workerData as ThreadSetup | SearchThreadSetup);

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { reasonOf } from './command-error.ts';
 import { threadPool } from './campaign/workers/thread-pool.ts';
 import { EXIT } from './exit-code.ts';
+import { searchThreads } from './explore/search-threads.ts';
 import type { Interrupt } from './interrupt.ts';
 import { UNKNOWN_CODE } from './host.ts';
 import type { Launched, Output, Host } from './host.ts';
@@ -35,6 +36,7 @@ export function processHost(program: string): Host {
     mutant: typeof __LOCKSTEP_MUTANT__ === 'string' ? __LOCKSTEP_MUTANT__ : null,
     launch,
     startPool: (threads, setup) => threadPool(threads, setup, fileURLToPath(program)),
+    startSearch: (threads, setup) => searchThreads(threads, setup, fileURLToPath(program)),
     processors: availableParallelism(),
     clock: () => performance.now(),
     drawSeed: () => randomInt(DRAWN_SEEDS),

@@ -27,6 +27,7 @@ import type {
 } from '../sim/index.ts';
 import type { Explained } from './run/explained.ts';
 import type { ExternalInputs } from './campaign/external-inputs.ts';
+import type { Searchable } from './explore/searchable.ts';
 import type { Mutant } from './mutants/mutant-catalogue.ts';
 import type { YieldNow } from './run/slices.ts';
 
@@ -121,6 +122,12 @@ export interface OpenScenario {
    * absolute path.
    */
   shrink(seed: Seed, violation: Violation, directory: string): Shrinking;
+  /**
+   * The system for a search of every order, with the settings of this seed. Absent: there is none.
+   *
+   * @throws {CommandError} of kind `usage` if it cannot be searched
+   */
+  searchable?(seed: Seed): Searchable;
 }
 
 /** A search for a smaller run that fails in the same way. */

@@ -1,6 +1,7 @@
 import { campaign } from './campaign/campaign.ts';
 import { CHECK_CONFIG } from './check-config.ts';
 import { EXPLAIN } from './explain/explain.ts';
+import { EXPLORE } from './explore/explore-command.ts';
 import { CHECK_HISTORY } from './history/check-history.ts';
 import { INIT } from './init/write-starter-files.ts';
 import { inputsOfRun } from './input/inputs.ts';
@@ -31,6 +32,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   SHOW,
   WHY,
   EXPLAIN,
+  EXPLORE,
   MERGE,
   WORKER,
   CHECK_CONFIG,

@@ -36,6 +36,11 @@ export type {
   InputParts,
   InvariantDetails,
   InvariantView,
+  InvariantWithMemory,
+  FaultLimits,
+  FaultSelection,
+  SearchBounds,
+  SearchDefaults,
   NodeDefinition,
   Objectives,
   Finding,
@@ -105,6 +110,8 @@ export type { ProgramOptions } from '../programs/program.ts';
 
 // Plans: faults and requests, as data.
 export type {
+  EventOrder,
+  OrderedStep,
   Fault,
   FaultName,
   FaultPlan,

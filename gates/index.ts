@@ -2,6 +2,8 @@
 export { gate } from './gate.ts';
 export type { Gate, GateSummary } from './gate.ts';
 export type { SystemGate } from './system/system-gate.ts';
+export { explore } from './system/explore.ts';
+export type { ExploreOptions, Explored } from './system/explore.ts';
 export { Counterexample } from './counterexample.ts';
 export type { Vocabulary } from '../reports/index.ts';
 

@@ -97,3 +97,6 @@ export { windowLines } from './terminal/window-lines.ts';
 export { runSummary } from './terminal/run-summary.ts';
 export type { Vocabulary } from './words/vocabulary.ts';
 export { plainVocabulary, vocabularyOf } from './words/vocabulary.ts';
+export type { SearchEnding, SearchReport } from './search/search-report.ts';
+export { searchDocument } from './search/search-report.ts';
+export { searchSummary } from './search/search-summary.ts';

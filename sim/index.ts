@@ -108,7 +108,11 @@ export type { Objectives, StatedObjectives } from './service/objectives.ts';
 // Systems of one's own, defined in one go.
 export { always, propertyIdOf } from './system/always.ts';
 export type { ProgramHabits } from './system/program-faults.ts';
-export type { InvariantDetails, InvariantView } from './system/always.ts';
+export type { FaultSelection } from './system/drawn-faults.ts';
+export type { FaultLimits } from './world/fault-model.ts';
+export type { EventOrder, OrderedStep } from './plan/event-order.ts';
+export type { Bound, SearchBounds, SearchDefaults, SearchSubject } from './search/search-subject.ts';
+export type { InvariantDetails, InvariantView, InvariantWithMemory } from './system/always.ts';
 export type { AnsweredRequest } from './system/responses.ts';
 export type { StateView } from './system/state-view.ts';
 export { lookAlikeIn } from './trace/look-alikes.ts';
@@ -272,3 +276,13 @@ export { keyValueStore } from './linearizability/models/key-value-store.ts';
 export type { KeyValueInput, KeyValueOutput } from './linearizability/models/key-value-store.ts';
 export { ANYTHING } from './linearizability/models/scalar.ts';
 export type { Scalar, ScalarState } from './linearizability/models/scalar.ts';
+
+// A search of every order of events.
+export { OrderSearch } from './search/order-search.ts';
+export type { SearchCourse, SearchProgress } from './search/order-search.ts';
+export { SearchError } from './search/search-error.ts';
+export { boundsOf, complaintAboutBounds } from './search/search-subject.ts';
+export { SearchWorker } from './search/search-worker.ts';
+export type { SearchSetup, SearchTask, TaskAnswer } from './search/search-worker.ts';
+export { wordsWithin } from './search/seen-states.ts';
+export { shortened } from './search/shortened.ts';

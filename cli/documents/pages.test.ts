@@ -97,6 +97,8 @@ const RUN_BY: Readonly<Record<string, readonly [file: string, text: string]>> = 
 function shortened(argv: readonly string[]): string[] {
   if (/^(?:list|check-|replay|show|init|--help)/.test(argv[0] ?? '')) return [...argv];
   if (argv[0] === 'explain') return [...argv, '--duration', '1s'];
+  if (argv[0] === 'explore')
+    return argv.includes('--depth') ? argv.with(argv.indexOf('--depth') + 1, '3') : [...argv, '--depth', '5'];
   const short = argv.flatMap((word, at) => {
     const before = argv[at - 1];
     if ([word, before].some((each) => ['--for', '--duration', '--jobs', '--until-sure'].includes(each ?? '')))
@@ -200,7 +202,7 @@ describe('the README and the manual', () => {
     await provide(sandbox, argv, page);
     const code = await sandbox.run(createBackend(sandbox.host()), ...shortened(argv));
     // A moment's run exercises little. A history that is not linearizable is a page's example, and so is a server with a bug.
-    const isExample = argv[0] === 'check-history' || argv.includes('./system.ts');
+    const isExample = ['check-history', 'explore'].includes(argv[0] ?? '') || argv.includes('./system.ts');
     expect(isExample ? [0, 1, 4] : [0, 4], sandbox.stderr).toContain(code);
     sandbox.remove();
   });

@@ -19,6 +19,12 @@ export async function neededSteps<T extends ProcessTypes>(
   yieldNow: YieldNow,
 ): Promise<readonly number[] | null> {
   if (violation.event > MOST_EVENTS) return null;
+  const { order, system } = run.spec();
+  if (order !== undefined) {
+    // What is left of a given order has no step to spare. The first starts are none of them.
+    const starts = Math.min(system.nodes.filter(({ autostart }) => autostart).length, violation.event - 1);
+    return Array.from({ length: violation.event - starts }, (_, at) => starts + at + 1);
+  }
   const specOf = (): RunSpec<T> => {
     const spec = run.spec();
     const families = spec.families.filter(({ properties }) =>

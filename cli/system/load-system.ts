@@ -14,6 +14,7 @@ import type { DefinedSystem } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../command-error.ts';
 import type { FilePosition } from '../command-error.ts';
 import type { ExternalInputs } from '../campaign/external-inputs.ts';
+import { DEFAULT_SYSTEM } from '../default-system.ts';
 import { expectMutants } from '../mutants/expect-mutants.ts';
 import { Release } from '../upgrade/release.ts';
 import type { UpgradeFrom } from '../upgrade/release.ts';
@@ -24,6 +25,7 @@ import { MODULE_META, metaOf, moduleMeta } from './module-meta.ts';
 import { RecordedInputs } from './recorded-inputs.ts';
 import { stackInFiles } from './stack-places.ts';
 import type { StackOf } from './stack-places.ts';
+import { SHIPPED } from './system-path.ts';
 
 /** A system of the user's own, as its module defines it. */
 export interface LoadedSystem {
@@ -68,6 +70,7 @@ export async function loadSystem(
   mutant: string | null = null,
   from?: UpgradeFrom,
 ): Promise<LoadedSystem> {
+  if (path.startsWith(SHIPPED)) return shippedSystem(path);
   const file = resolve(directory, path);
   if (!existsSync(file)) throw fault(`there is no such file (looked for ${file})`, { file: path });
   if (statSync(file).isDirectory())
@@ -103,6 +106,16 @@ export async function loadSystem(
       return own.length > 0 || system.programs === undefined ? own : stackInFiles(error);
     },
   };
+}
+
+/** A known bug of such a system is in this program. */
+function shippedSystem(path: string): LoadedSystem {
+  const { searched, loaded } = DEFAULT_SYSTEM;
+  const name = path.slice(SHIPPED.length);
+  const system = searched.get(name)?.();
+  if (system !== undefined) return { ...loaded, path, name, system };
+  const names = [...searched.keys()].map((each) => `${SHIPPED}${each}`);
+  throw fault(`no such system ships; there are ${names.join(', ')}`, { file: path });
 }
 
 /** The files of a system that a known bug changes, with the bug in them. Only the system itself says where its bugs are. */

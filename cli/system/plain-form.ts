@@ -1,4 +1,3 @@
-import { relative, resolve, sep } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { mistakesOf } from '../../format/yaml/problem.ts';
 import { nearestWord } from '../../format/yaml/nearest-word.ts';
@@ -15,9 +14,17 @@ import {
   shrunkTitle,
   withCause,
 } from '../../sim/index.ts';
-import type { Objectives, PropertyInfo, ScenarioForm, SystemInput, Violation } from '../../sim/index.ts';
+import type {
+  EventOrder,
+  Objectives,
+  PropertyInfo,
+  ScenarioForm,
+  SystemInput,
+  Violation,
+} from '../../sim/index.ts';
 import type { LoadedSystem } from './load-system.ts';
 import { generatedInput, ofUser, simplerInputs } from './own-inputs.ts';
+import { pathFrom } from './system-path.ts';
 import {
   inputOf,
   objectivesIn,
@@ -83,7 +90,7 @@ export function plainForm(
     reduce(scenario, input, violation, folder) {
       const title = {
         ...shrunkTitle(scenario.name, input.seed, violation),
-        system: pathFrom(folder, resolve(directory, path)),
+        system: pathFrom(folder, path, directory),
         ...upgraded,
         properties: [violation.property],
       };
@@ -106,30 +113,26 @@ export function plainForm(
         },
       };
     },
-    configurationOf({ input: { profile, span, settings, objectives }, selected }) {
+    configurationOf({ input: { profile, span, settings, objectives, order }, selected }) {
       return {
         ...{ system: MODULE, module: path, moduleDigest: loaded.digest, profile, span, selected },
         ...upgraded,
+        ...(order !== undefined && { order }),
         ...(settings !== undefined && { settings }),
         ...(objectives !== undefined && { objectives }),
       };
     },
     inputIn({ seed, plan, configuration }) {
       if (!isSystemConfiguration(configuration)) return 'this is not the trace of a system';
-      const { profile, span, settings, objectives, selected } = configuration;
+      const { profile, span, settings, objectives, order, selected } = configuration;
       const stated = {
+        ...(order !== undefined && { order }),
         ...(settings !== undefined && { settings }),
         ...(objectives !== undefined && { objectives }),
       };
       return { input: { seed, plan, profile, span, ...stated }, selected };
     },
   };
-}
-
-/** The path of a module as a file in a directory names it. */
-function pathFrom(directory: string, module: string): string {
-  const path = relative(directory, module).split(sep).join('/');
-  return path.startsWith('.') ? path : `./${path}`;
 }
 
 /** Distinguishes traces of users' systems from those of the built-in clusters. */
@@ -148,6 +151,8 @@ export interface SystemConfiguration {
   readonly selected: readonly string[] | null;
   /** Absent: the system has no keys of its own. */
   readonly settings?: NonNullable<SystemInput['settings']>;
+  /** Absent: the seed decides the order of events. */
+  readonly order?: EventOrder;
   /** Absent: clients are promised nothing. */
   readonly objectives?: Objectives;
 }
@@ -164,6 +169,7 @@ export function isSystemConfiguration(value: unknown): value is SystemConfigurat
     span,
     selected,
     objectives,
+    order,
   } = value as Partial<Record<keyof SystemConfiguration, unknown>>;
   return (
     system === MODULE &&
@@ -171,6 +177,8 @@ export function isSystemConfiguration(value: unknown): value is SystemConfigurat
     typeof moduleDigest === 'string' &&
     typeof upgradeFrom === 'string' &&
     [profile, span].every((part) => typeof part === 'object' && part !== null) &&
+    (order === undefined ||
+      (Array.isArray(order) && order.every((step) => typeof step === 'object' && step !== null))) &&
     (objectives === undefined || typeof readObjectives(objectives) === 'object') &&
     (selected === null || (Array.isArray(selected) && selected.every((id) => typeof id === 'string')))
   );

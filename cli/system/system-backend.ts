@@ -4,6 +4,7 @@ import { seedsOfScenario } from '../../format/seed.ts';
 import { BUILT_IN, REQUESTS_DELIVERED } from '../../sim/index.ts';
 import type { CommonScenario, PropertyInfo, SystemInput, Trace } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
+import { searchableOf } from '../explore/searchable.ts';
 import type { Host } from '../host.ts';
 import { isScenarioPath } from '../input/inputs.ts';
 import { expectUneditedHeader, replayed } from '../replay/replayed-run.ts';
@@ -114,6 +115,7 @@ export function openSystem(
     ...(stated === null ? {} : { seeds: seedsOfScenario(stated) }),
     prepare: (seed, quick) =>
       systemRun(loaded, { scenario: name, input: inputOf(seed, quick), selected, properties }, host, quick),
+    searchable: (seed) => searchableOf(loaded, { name, seed, input: inputOf(seed, true), properties }, host),
     shrink(seed, violation, directory) {
       const reduction = form.reduce(scenario, inputOf(seed), violation, directory);
       // It is held to the one property that was violated: a smaller run need not keep all others.

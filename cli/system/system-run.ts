@@ -14,11 +14,13 @@ import type {
   AnyForm,
   ChosenInput,
   DefinedSystem,
+  Finding,
   ProcessTypes,
   PropertyInfo,
   RunCounts,
   RunFindings,
   RunObserver,
+  RunResult,
   RunSpec,
   SystemInput,
   SystemRun,
@@ -134,7 +136,7 @@ export function observerOf(
     watches: observers.flatMap(({ watches }) => watches),
     findings(result) {
       const found = observers.map((observer) => observer.findings(result));
-      const findings = found.flatMap((each) => each.findings ?? []);
+      const findings = [...skippedIn(result), ...found.flatMap((each) => each.findings ?? [])];
       const counts = found.flatMap((each) => each.counts ?? []);
       return Object.assign(
         {},
@@ -144,6 +146,14 @@ export function observerOf(
       ) as RunFindings;
     },
   };
+}
+
+/** Steps of a given order that could not happen: after a change of the code, a run may pass only because of that. */
+function skippedIn({ skippedSteps }: RunResult): readonly Finding[] {
+  if (skippedSteps === undefined) return [];
+  const text = `These steps could not happen: ${skippedSteps.join(', ')}.`;
+  const remedy = 'The code does something else by then. Only a new search shows whether another order fails.';
+  return [{ kind: 'skipped-steps', subjects: [], text, remedy }];
 }
 
 /**

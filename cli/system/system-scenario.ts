@@ -15,6 +15,7 @@ import {
 } from '../../format/scenario/scenario-keys.ts';
 import { OBJECTIVES } from '../../format/scenario/objectives.ts';
 import { settingField, statedValue } from '../../format/scenario/setting-shape.ts';
+import { stepShape } from '../../format/scenario/step-shapes.ts';
 import type { Seed } from '../../format/seed.ts';
 import { keyedUnion } from '../../format/yaml/keyed-union.ts';
 import { listOf } from '../../format/yaml/list-shape.ts';
@@ -53,6 +54,9 @@ const anything: Shape<Plain> = {
 
 /** The parts of a run that a seed can generate where a file does not state them. */
 const GENERATED = ['network', 'disk', 'clocks', 'faults', 'requests'] as const;
+
+/** The keys that would have no effect in a file with steps. */
+const BESIDE_STEPS = [...GENERATED, 'generate', 'duration', 'recovery'];
 
 /** The keys that the scenario file of every system has. */
 const FIELDS = [
@@ -102,6 +106,11 @@ const FIELDS = [
     ),
     'What nodes are asked for, and when.',
   ),
+  optional(
+    'steps',
+    listOf(stepShape(anyNode, anything), 'steps'),
+    'All events of the run, one after the other. Default: the seed decides their order.',
+  ),
   OBJECTIVES,
   optional('properties', propertyList, 'What is checked. Default: all.'),
   optional(
@@ -150,7 +159,14 @@ export function parseSystemScenario(
 ): SystemScenario | { readonly problems: readonly Problem[] } {
   const { system, properties } = names;
   const shape = shapeWith(system.settings ?? {});
-  return readScenario(file, content, DOCUMENT, shape, (scenario, _source, { mentions }) => {
+  return readScenario(file, content, DOCUMENT, shape, (scenario, { root }, top) => {
+    const { mentions } = top;
+    const idle = scenario?.steps === undefined ? undefined : BESIDE_STEPS.find((key) => key in scenario);
+    if (idle !== undefined)
+      top.complain(root, {
+        found: `${idle} beside steps`,
+        expected: 'steps alone: they are all that happens',
+      });
     const nodes = scenario === null ? system.nodes : nodesOf(system, scenario);
     const promised = scenario === null ? undefined : { ...system.objectives, ...scenario.objectives };
     const checked = [...properties, ...objectiveProperties(promised).map(({ id }) => id)];
@@ -227,6 +243,7 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
       ),
     },
     span: { chaos, recovery: scenario.recovery ?? SCENARIO_DEFAULTS.recovery },
+    ...(scenario.steps !== undefined && { order: scenario.steps }),
     ...(generated?.settings !== undefined && { settings: generated.settings }),
     ...(objectives !== undefined && { objectives }),
   };
@@ -247,16 +264,19 @@ function alone(value: number): Range {
 /** The scenario that gives an input, with its seed; defaults are left out. */
 export function scenarioOf(
   title: Pick<SystemScenario, 'name' | 'summary' | 'system' | 'upgradeFrom' | 'properties'>,
-  { seed, profile, plan, span, settings = {}, objectives }: SystemInput,
+  { seed, profile, plan, span, settings = {}, objectives, order }: SystemInput,
 ): SystemScenario {
   const { network, disk, clocks } = profile;
   const { name, summary, system, upgradeFrom, properties } = title;
-  return {
-    name,
-    summary,
-    system,
+  const common = {
+    ...{ name, summary, system, seed },
     ...(upgradeFrom === undefined ? {} : { upgradeFrom }),
-    seed,
+    ...(properties === undefined ? {} : { properties }),
+    ...Object.fromEntries(Object.entries(settings).map(([key, value]) => [key, statedValue(value)])),
+  };
+  if (order !== undefined) return { ...common, steps: order };
+  return {
+    ...common,
     network: {
       latency: network.latency,
       ...(network.clientLatency === undefined ? {} : { clientLatency: network.clientLatency }),
@@ -273,7 +293,5 @@ export function scenarioOf(
       ? {}
       : { requests: plan.requests.map(({ at, node, body }) => ({ at, node, body: body as Plain })) }),
     ...(objectives === undefined ? {} : { objectives }),
-    ...(properties === undefined ? {} : { properties }),
-    ...Object.fromEntries(Object.entries(settings).map(([key, value]) => [key, statedValue(value)])),
   };
 }

@@ -170,6 +170,7 @@ function fateInWords(fate: unknown): string {
 
 /** Traces say `nobody` where a symbol such as `@leader` fits no node. */
 function skippedInWords(why: unknown): string {
+  if (why === 'fault model') return 'beyond the fault model';
   return why === 'nobody' ? 'no matching node' : String(why);
 }
 

@@ -56,6 +56,7 @@ interface ReportedViolation {
 export function violationLines(
   { violation, sentence, waitingFor, chain }: ReportedViolation,
   paint: Paint,
+  mostOfChain = CHAIN_LINES,
 ): string[] {
   const { message, expected, seen } = violationTexts(violation);
   const text = (words: string | null | undefined, lines = LINES): string[] =>
@@ -74,7 +75,7 @@ export function violationLines(
       paint.dim,
     ),
     '',
-    ...chainLines(chain, paint, CHAIN_LINES),
+    ...chainLines(chain, paint, mostOfChain),
     ...(chain.length === 0 ? [] : ['']),
   ];
 }

@@ -12,8 +12,11 @@ export type FaultName = Fault['kind'] | 'suspend';
 /** The same, where a restart with another version has a name of its own. */
 export type FaultWord = FaultName | 'upgrade' | 'downgrade';
 
-/** What a seed can draw: `kill` is a crash of a program's process alone, by SIGKILL, and any other crash where no program runs. */
-export type DrawnFault = FaultWord | 'kill';
+/**
+ * What a seed can draw. `kill` is a crash of a program's process alone, by SIGKILL, and any other crash where no program runs.
+ * `clientCrash` is the crash of a node of the group `client`, which no other kind takes down.
+ */
+export type DrawnFault = FaultWord | 'kill' | 'clientCrash';
 
 /** The name of a fault. */
 export function faultName(fault: Fault): FaultName {

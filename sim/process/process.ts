@@ -57,7 +57,7 @@ export interface Outbox<T extends ProcessTypes> {
    */
   setTimer(timer: number, min: Micros, max: Micros): void;
   clearTimer(timer: number): void;
-  /** Answers a request. Each request is answered at most once; an unknown id is ignored. */
+  /** Answers a request, also one that another node was asked. Each is answered at most once; an unknown id is ignored. */
   respond(request: number, body: T['Response']): void;
   note(observation: T['Note']): void;
   /** Stops this node for good (until it is restarted), because going on would be unsafe. */

@@ -47,7 +47,7 @@ export class ClientWaits implements Monitor<ProcessTypes> {
   private readonly known = new Set<ClientWait>();
   private readonly view: WorldView<ProcessTypes>;
   private readonly terms: ClientTerms;
-  private readonly open = new Map<string, ClientWait>();
+  private readonly open = new Map<number, ClientWait>();
   /** By client: since when it has been waiting for anything, where clients ask by themselves. */
   private readonly waiting = new Map<NodeIndex, ClientWait>();
   /** The clients whose process has ended: they ask for nothing. */
@@ -94,16 +94,14 @@ export class ClientWaits implements Monitor<ProcessTypes> {
 
   onRequest(node: NodeIndex, id: number, body: unknown, origin: NodeIndex, sentAt: Micros): void {
     const what = origin < 0 && !this.ended.has(node) ? this.terms.asks(body) : null;
-    if (what !== null)
-      this.open.set(`${node} ${id}`, this.begin(node, what, Math.min(sentAt, this.view.now)));
+    if (what !== null) this.open.set(id, this.begin(node, what, Math.min(sentAt, this.view.now)));
   }
 
-  onRespond(node: NodeIndex, id: number, body: unknown, origin: NodeIndex): void {
+  onRespond(_node: NodeIndex, id: number, body: unknown, origin: NodeIndex): void {
     if (origin >= 0) return;
-    const key = `${node} ${id}`;
-    const wait = this.open.get(key);
+    const wait = this.open.get(id);
     if (wait === undefined) return;
-    this.open.delete(key);
+    this.open.delete(id);
     const isServed = this.terms.isServed(body);
     if (isServed === null) this.known.delete(wait);
     else this.end(wait, isServed);

@@ -3,6 +3,7 @@ import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { PropertyFamily, Reporter, ViolationDetail } from '../property/property.ts';
 import { digestOfText } from '../world/rolling-hash.ts';
 import { patternOf } from '../property/message-pattern.ts';
+import { DeepFreeze } from './deep-freeze.ts';
 import { neededParts } from './needed-parts.ts';
 import type { StatePath } from './needed-parts.ts';
 import { Responses } from './responses.ts';
@@ -37,6 +38,38 @@ export interface InvariantView<State, Response = unknown> extends StateView<Stat
   readonly responses: readonly AnsweredRequest<Response>[];
 }
 
+/**
+ * An invariant that depends on the past, as one with a history variable does in TLA+.
+ *
+ * ```ts
+ * always<Member, number>('the highest term never falls', {
+ *   initial: 0,
+ *   remember: (world, highest) => Math.max(highest, highestTermIn(world)),
+ *   holds: (world, highest) => highestTermIn(world) === highest,
+ * });
+ * ```
+ */
+export interface InvariantWithMemory<State, Memory, Response = Parsed> {
+  readonly initial: Memory;
+  /** The memory after an event: a new value, or the same one. Seeing the same states once more must not change it. */
+  remember(this: void, world: InvariantView<State, Response>, memory: Memory): Memory;
+  /** Is given the memory that includes the present states. */
+  holds(this: void, world: InvariantView<State, Response>, memory: Memory): InvariantAnswer;
+}
+
+type InvariantAnswer = boolean | InvariantDetails | null;
+
+/** An invariant of either form, as a search takes it. */
+export type Invariant = Pick<InvariantWithMemory<unknown, unknown, unknown>, 'holds'> &
+  Partial<InvariantWithMemory<unknown, unknown, unknown>>;
+
+type InvariantFamily = PropertyFamily<ProcessTypes> & { readonly invariant: Invariant };
+
+/** Whether {@link always} has made it. */
+export function isInvariant(family: PropertyFamily<ProcessTypes>): family is InvariantFamily {
+  return 'invariant' in family;
+}
+
 /** What JSON turns out to be: who wants to have it checked names its type. */
 type Parsed = ReturnType<typeof JSON.parse>;
 
@@ -56,25 +89,36 @@ type Parsed = ReturnType<typeof JSON.parse>;
 export function always<State = unknown, Response = Parsed>(
   sentence: string,
   holds: (world: InvariantView<State, Response>) => boolean | InvariantDetails | null,
-): PropertyFamily<ProcessTypes> {
+): PropertyFamily<ProcessTypes>;
+/** An invariant that keeps a value of its own from state to state. */
+export function always<State, Memory, Response = Parsed>(
+  sentence: string,
+  invariant: InvariantWithMemory<State, Memory, Response>,
+): PropertyFamily<ProcessTypes>;
+export function always(sentence: string, stated: Invariant['holds'] | Invariant): InvariantFamily {
   const id = propertyIdOf(sentence);
+  const invariant = invariantOf(sentence, stated);
+  const { remember } = invariant;
   // Made here, so that its stack leads to the invariant: a predicate that has returned is on no stack.
   const mistake = new TypeError();
   return {
     name: id,
+    invariant,
     properties: [{ id, sentence, requirements: [], kind: 'always' }],
     monitor(view, report) {
       const responses = new Responses(view);
-      const seen = observed(
-        stateViewOf(view) as StateView<State>,
-        responses.all as readonly AnsweredRequest<Response>[],
-      );
+      const seen = observed(stateViewOf(view), responses.all);
+      let memory = invariant.initial;
+      const holds = (world: typeof seen.world): unknown => invariant.holds(world, memory);
       let nodeCount = -1;
       let answer: unknown;
       const check = (node: NodeIndex, before?: unknown, after?: unknown): void => {
         // A program keeps its state object, which is frozen, as long as what properties see of it stays the same.
         const isSame = before === after && Object.isFrozen(after) && after !== undefined;
-        if (!isSame || nodeCount !== view.nodeCount || seen.hasAskedTime()) answer = holds(seen.world);
+        if (!isSame || nodeCount !== view.nodeCount || seen.hasAskedTime()) {
+          if (remember !== undefined) memory = remember(seen.world, memory);
+          answer = holds(seen.world);
+        }
         nodeCount = view.nodeCount;
         if (answer === null) return;
         report.exercise(id);
@@ -122,11 +166,14 @@ export function always<State = unknown, Response = Parsed>(
             states: nodes.map((name) => seen.world.state(name)),
             responses: responses.all,
             unanswered: responses.unanswered,
+            memory,
           };
           const remedy = remedyFor(isAboutHidden ? [...hidden] : []);
           return {
             ...(evidence.length > 0 && { evidence }),
-            ...(details !== null && { pattern: patternOf(details.seen, holds, data, view.sources?.()) }),
+            ...(details !== null && {
+              pattern: patternOf(details.seen, invariant.holds, data, view.sources?.()),
+            }),
             ...(remedy !== undefined && { remedy }),
           };
         };
@@ -138,6 +185,15 @@ export function always<State = unknown, Response = Parsed>(
       return { onStep: check, onStop: check, ...hooks };
     },
   };
+}
+
+function invariantOf(sentence: string, stated: Invariant['holds'] | Invariant): Invariant {
+  if (typeof stated === 'function') return { holds: stated };
+  const { holds, remember, initial } = { ...stated };
+  if (typeof holds !== 'function' || typeof remember !== 'function')
+    throw new TypeError(`always('${sentence}', …) takes a function, or { initial, remember, holds }`);
+  // All runs begin with this very value.
+  return { holds, remember, initial: new DeepFreeze().of(initial) };
 }
 
 /** The view, and what of it was asked for: an answer that depends neither on a time nor on responses holds until a state changes. */

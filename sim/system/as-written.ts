@@ -6,6 +6,11 @@ export function entriesAsWritten<V>(table: Readonly<Record<string, V>>): readonl
   return Object.entries(table);
 }
 
+/** Its keys alone, likewise. */
+export function keysAsWritten(table: object): readonly string[] {
+  return Object.keys(table);
+}
+
 /** Whether a name would not keep its place among the others. */
 export function looksLikeInteger(name: string): boolean {
   return /^\d+$/.test(name);

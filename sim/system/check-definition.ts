@@ -1,5 +1,7 @@
 import type { DrawnFault } from '../plan/fault-name.ts';
 import { BUILT_IN } from '../property/built-in.ts';
+import { complaintAboutBounds, isCount } from '../search/search-subject.ts';
+import type { FaultLimits } from '../world/fault-model.ts';
 import { objectiveProperties } from '../service/objectives.ts';
 import type { StatedObjectives } from '../service/objectives.ts';
 import { entriesAsWritten, looksLikeInteger } from './as-written.ts';
@@ -23,6 +25,7 @@ const WORDS: readonly (keyof SystemWords)[] = ['message', 'note', 'state', 'labe
 const FAULTS: Readonly<Record<DrawnFault, true>> = {
   crash: true,
   kill: true,
+  clientCrash: true,
   isolate: true,
   partition: true,
   pause: true,
@@ -50,6 +53,9 @@ const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   properties: true,
   requests: true,
   faults: true,
+  atMost: true,
+  isRecovering: true,
+  explore: true,
   chaos: true,
   recovery: true,
   generate: true,
@@ -68,7 +74,7 @@ const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
 /** The keys that the scenario files of every system have. */
 const SCENARIO_KEYS = [
   ...['name', 'summary', 'system', 'seed', 'network', 'disk', 'clocks', 'duration', 'recovery', 'generate'],
-  ...['faults', 'requests', 'properties', 'objectives', 'upgradeFrom'],
+  ...['faults', 'requests', 'properties', 'objectives', 'upgradeFrom', 'steps'],
 ];
 
 /**
@@ -98,7 +104,7 @@ export function checkDefinition(definition: SettledDefinition): void {
 }
 
 function complaintAbout(definition: SettledDefinition): string | null {
-  const { nodes, properties, requests = {}, words, faults = [], objectives = {} } = definition;
+  const { nodes, properties, requests = {}, words, objectives = {} } = definition;
   // A misspelt part would be ignored, and the system tested otherwise than it says.
   const unknown = Object.keys(definition)
     .sort()
@@ -109,6 +115,7 @@ function complaintAbout(definition: SettledDefinition): string | null {
   const named = entriesAsWritten<unknown>(nodes);
   let stated = Object.keys(objectives).length;
   const machines = new Map<string, unknown>();
+  const timers = new Set<string>();
   for (const [name, given] of named) {
     if (looksLikeInteger(name))
       return `a node cannot be named '${name}': it would not keep its place; name it node${name}`;
@@ -123,6 +130,7 @@ function complaintAbout(definition: SettledDefinition): string | null {
       return `the process of '${name}' has no list of timers; without any, write timers: []`;
     const ofNext = complaintAboutNext(name, given);
     if (ofNext !== null) return ofNext;
+    for (const timer of process['timers']) timers.add(String(timer));
     machines.set(name, process['machine']);
     if (Array.isArray(process['invariants'])) stated += process['invariants'].length;
   }
@@ -131,15 +139,14 @@ function complaintAbout(definition: SettledDefinition): string | null {
       return `'${name}' is on the machine '${machine}', and the node '${machine}' is not: give both the same machine`;
   if (!Array.isArray(properties) || properties.length + stated === 0)
     return 'properties must hold at least one property, or objectives one objective: a run that checks nothing shows nothing';
-  if (!Array.isArray(faults)) return 'faults must be a list of kinds of fault';
-  const strange = (faults as readonly string[]).find((kind) => !Object.hasOwn(FAULTS, kind));
-  if (strange !== undefined)
-    return `there is no kind of fault '${strange}'; there are ${Object.keys(FAULTS).join(', ')}`;
-  const hook = (['generate', 'simplify'] as const).find(
+  const hook = (['generate', 'simplify', 'isRecovering'] as const).find(
     (name) => !FUNCTION_OR_ABSENT.includes(typeof definition[name]),
   );
   if (hook !== undefined) return `${hook} must be a function`;
   return (
+    complaintAboutFaults(definition.faults ?? []) ??
+    complaintAboutLimits(definition) ??
+    complaintAboutSearch(definition.explore ?? {}, [...timers]) ??
     complaintAboutProperties(properties, objectives) ??
     complaintAboutWords(words) ??
     complaintAboutDeployment(definition.deployment, [...machines.keys()]) ??
@@ -148,6 +155,46 @@ function complaintAbout(definition: SettledDefinition): string | null {
       named.map(([name]) => name),
     )
   );
+}
+
+function complaintAboutFaults(faults: unknown): string | null {
+  const {
+    except = [],
+    also = [],
+    ...others
+  } = isRecord(faults) && !Array.isArray(faults) ? faults : { also: faults };
+  if (!Array.isArray(except) || !Array.isArray(also) || Object.keys(others).length > 0)
+    return 'faults must be a list of kinds of fault, or { except, also } with such lists';
+  const kinds = [except, also].flat().map(String);
+  const strange = kinds.find((kind) => !Object.hasOwn(FAULTS, kind));
+  if (strange === undefined) return null;
+  return `there is no kind of fault '${strange}'; there are ${Object.keys(FAULTS).join(', ')}`;
+}
+
+const LIMITS: readonly string[] = [
+  'down',
+  'clientsDown',
+  'crashes',
+  'lostDisks',
+] satisfies (keyof FaultLimits)[];
+
+function complaintAboutLimits({ atMost = {}, isRecovering }: SettledDefinition): string | null {
+  if (!isRecord(atMost)) return 'atMost must be an object, such as { down: 1 }';
+  for (const [name, limit] of entriesAsWritten<unknown>(atMost)) {
+    if (!LIMITS.includes(name)) return `atMost has no limit '${name}'; there are ${LIMITS.join(', ')}`;
+    if (!isCount(limit)) return `atMost.${name} must be a whole number from 0`;
+  }
+  if (isRecovering !== undefined && atMost['down'] === undefined)
+    return 'isRecovering has no effect without a limit such as atMost: { down: 1 }';
+  return null;
+}
+
+function complaintAboutSearch(explore: unknown, timers: readonly string[]): string | null {
+  if (!isRecord(explore)) return 'explore must be an object, such as { crashes: 1, timers: 2 }';
+  const { within, ...bounds } = explore;
+  if (!FUNCTION_OR_ABSENT.includes(typeof within)) return 'explore.within must be a function';
+  const complaint = complaintAboutBounds(bounds, timers);
+  return complaint === null ? null : `explore: ${complaint}`;
 }
 
 function complaintAboutProperties(

@@ -3,10 +3,14 @@ import { isSettling } from '../process/process.ts';
 import type { Process, ProcessTypes, SettlingProcess } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
 import { fromPortable, toPortable } from '../trace/portable-json.ts';
+import type { SearchSubject } from '../search/search-subject.ts';
+import type { FaultModel } from '../world/fault-model.ts';
 import type { NodeSpec, System } from '../world/system.ts';
+import { isInvariant } from './always.ts';
 import { entriesAsWritten } from './as-written.ts';
 import { checkDefinition } from './check-definition.ts';
 import type { SettledDefinition } from './check-definition.ts';
+import { drawnFaults } from './drawn-faults.ts';
 import { PayloadKinds, digestOfPayload } from './payloads.ts';
 import { pureProcess } from './pure-process.ts';
 import type { SettingValues, Settings } from './settings.ts';
@@ -20,10 +24,12 @@ export interface ConfiguredSystem {
   readonly deployment: readonly (readonly string[])[];
   readonly names: readonly string[];
   readonly members: readonly string[];
+  readonly clients: readonly string[];
   readonly programs: readonly SettlingProcess<ProcessTypes>[];
   readonly requests: Readonly<Record<string, readonly unknown[]>>;
   readonly properties: readonly PropertyFamily<ProcessTypes>[];
   systemFor(input: Pick<SystemInput, 'plan'>): System<ProcessTypes>;
+  searchSubject(): SearchSubject;
 }
 
 /** The system with the settings of a run; those of the last run are kept. */
@@ -64,6 +70,7 @@ function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
     deployment,
     names: nodes.map(({ name }) => name),
     members: nodes.filter(({ group }) => group === 'member').map(({ name }) => name),
+    clients: nodes.filter(({ group }) => group === 'client').map(({ name }) => name),
     programs,
     requests,
     properties,
@@ -71,7 +78,37 @@ function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
       ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...kindsAwaited(plan)])]),
       ...(deployment.length > 0 && { deployment }),
       sources: () => sourcesOf(definition),
+      ...(definition.atMost !== undefined && { faultModel: faultModelOf(definition) }),
     }),
+    searchSubject: () => searchSubjectOf(definition, nodes),
+  };
+}
+
+function faultModelOf({ atMost, isRecovering }: SettledDefinition): FaultModel {
+  return {
+    ...atMost,
+    ...(isRecovering !== undefined && { isRecovering }),
+  };
+}
+
+function searchSubjectOf(
+  definition: SettledDefinition,
+  nodes: readonly NodeSpec<ProcessTypes>[],
+): SearchSubject {
+  const { requests = {}, properties, explore = {} } = definition;
+  const faults = drawnFaults(definition.faults, definition.atMost);
+  const crashes = faults.includes('crash') || faults.includes('kill');
+  return {
+    nodes: nodes.map((node) => ({
+      ...node,
+      requests: (requests[node.name] ?? []).map((body) => fromPortable(toPortable(body))),
+      mayCrash: node.group === 'client' ? faults.includes('clientCrash') : crashes,
+    })),
+    invariants: properties.flatMap((family) =>
+      isInvariant(family) ? [{ ...family.invariant, id: family.name }] : [],
+    ),
+    faultModel: faultModelOf(definition),
+    defaults: explore,
   };
 }
 

@@ -50,13 +50,13 @@ function partsOf(value: object): Iterable<unknown> {
 }
 
 /** Object.freeze leaves the entries of a collection as they are. */
-function refuseChanges(collection: Map<unknown, unknown> | Set<unknown>): void {
+export function refuseChanges(collection: Map<unknown, unknown> | Set<unknown>): void {
   const name = collection instanceof Map ? 'Map' : 'Set';
   const refuse = (): never => {
     throw new TypeError(`Cannot change a ${name} that is in use`);
   };
   for (const key of ['set', 'add', 'delete', 'clear']) {
-    if (key in collection && Object.isExtensible(collection))
+    if (key in collection && !Object.hasOwn(collection, key) && Object.isExtensible(collection))
       Object.defineProperty(collection, key, { value: refuse });
   }
 }

@@ -1,7 +1,6 @@
 import { MINUTE, SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
-import { FAULT_KINDS } from '../plan/fault-name.ts';
-import type { DrawnFault, FaultName } from '../plan/fault-name.ts';
+import type { FaultName } from '../plan/fault-name.ts';
 import { mapNodes } from '../plan/map-nodes.ts';
 import type { Disk, Process, ProcessTypes, SettlingProcess } from '../process/process.ts';
 import type { Monitor, PropertyFamily, PropertyInfo } from '../property/property.ts';
@@ -15,6 +14,8 @@ import { objectiveProperties, objectivesOf, readObjectives } from '../service/ob
 import type { Objectives, StatedObjectives } from '../service/objectives.ts';
 import { streams } from '../random/streams.ts';
 import { changeOf } from '../world/machine.ts';
+import type { SearchDefaults, SearchSubject } from '../search/search-subject.ts';
+import type { FaultLimits } from '../world/fault-model.ts';
 import type { RunSpec } from '../world/run-spec.ts';
 import type { NodeSpec } from '../world/system.ts';
 import type { WorldView } from '../world/world-view.ts';
@@ -24,6 +25,8 @@ import { deliveryOfRequests } from './delivery.ts';
 import { completionOfDeployment } from './deployment-steps.ts';
 import type { DeploymentSteps } from './deployment-steps.ts';
 import { withDeployment } from './generate-deployment.ts';
+import { drawnFaults } from './drawn-faults.ts';
+import type { StatedFaults } from './drawn-faults.ts';
 import { generateInput } from './generate-input.ts';
 import { withKnownHooks } from './known-hooks.ts';
 import type { InputParts } from './input-parts.ts';
@@ -86,10 +89,19 @@ export interface SystemTemplate<S extends Settings = Settings> {
    * as a request. Absent: nothing, the nodes work by themselves.
    */
   readonly requests?: Given<S, Readonly<Record<string, readonly unknown[]>>>;
-  /** The kinds of fault that a seed draws from. Absent: all that a protocol can be expected to bear, see `docs/systems.md`. */
-  readonly faults?: readonly DrawnFault[];
   /** The order in which nodes get their next version and migrations run: `['expand', ['a', 'b'], 'contract']`. Absent: any. */
   readonly deployment?: DeploymentSteps;
+  /**
+   * The kinds of fault that a seed draws from: a list, or `{ except, also }`. Absent: all that a protocol can be expected to bear,
+   * see `docs/systems.md`.
+   */
+  readonly faults?: StatedFaults;
+  /** The fault model: a fault that would go beyond it does not strike. Absent: there are no limits. */
+  readonly atMost?: FaultLimits;
+  /** Whether a member that runs again still counts as down for {@link SystemTemplate.atMost}. Absent: none does. */
+  isRecovering?(this: void, state: never): boolean;
+  /** The bounds of a search of every order, see `docs/explore.md`. Absent: the usual ones. */
+  readonly explore?: SearchDefaults;
   /** How long faults happen, in microseconds: a minute if nothing is said. */
   readonly chaos?: Micros;
   /** How long the run goes on after all faults have ended: 10 s if nothing is said, or what its properties need. */
@@ -192,6 +204,8 @@ export interface DefinedSystem {
   readonly objectives?: Objectives;
   /** The words and the number of clients of a run, where they depend on its input. */
   describe?(input: SystemInput): Pick<SystemRun<ProcessTypes>, 'words' | 'clients'>;
+  /** What a search needs of the system, with the settings of this input. Absent: it cannot be searched. */
+  searchSubject?(input: SystemInput): SearchSubject;
   /** The names of the nodes of a run with this input. Absent: {@link DefinedSystem.nodes}. */
   nodesOf?(input: SystemInput): readonly string[];
   /**
@@ -235,13 +249,14 @@ export function defineSystem(
 ): DefinedSystem {
   if ('form' in parts) return systemWithForm(parts);
   const definition = { ...parts, properties: parts.properties ?? [] } as SystemTemplate;
-  const { faults = FAULT_KINDS, chaos = MINUTE, settings = {} } = definition;
+  const { chaos = MINUTE, settings = {} } = definition;
   checkSettings(definition);
   const read = readObjectives(definition.objectives ?? {});
   if (typeof read === 'string') throw new TypeError(`defineSystem: ${read}`);
   const objectives = objectivesOf(read);
   const configured = configuring(definition);
   const standard = configured(settingsOf(settings, {}, () => streams(0).stream('generate/settings')));
+  const faults = drawnFaults(definition.faults, definition.atMost);
   const { programs, names } = standard;
   const [program] = programs;
   let habits: ProgramHabits = { delays: [], syncing: [] };
@@ -250,11 +265,11 @@ export function defineSystem(
     const random = streams(seed);
     const values = settingsOf(settings, stated, (name) => random.stream(`generate/settings/${name}`));
     const system = configured(values);
-    const { names: nodes, members, requests, properties } = system;
+    const { names: nodes, members, clients, requests, properties } = system;
     const recovery = Math.max(definition.recovery ?? 10 * SECOND, recoveryNeededBy(properties));
     const span = { chaos: length, recovery };
     const habitsOrNone = programs.length > 0 ? habits : null;
-    const choices = { nodes, members, faults, requests, span, programs: habitsOrNone };
+    const choices = { nodes, members, clients, faults, requests, span, programs: habitsOrNone };
     const input = {
       ...withWorkloads(withDeployment(generateInput(seed, choices), system, faults), properties, {
         nodes: system.nodes,
@@ -307,6 +322,7 @@ export function defineSystem(
       settings,
       nodesOf: (input) => configured(input.settings).names,
     }),
+    ...(programs.length === 0 && { searchSubject: (input) => configured(input.settings).searchSubject() }),
     variations: (input) =>
       defaultsBeside(settings, input.settings ?? {}).map((values) => ({
         ...values,

@@ -3,6 +3,7 @@ import type { Micros } from '../clock/micros.ts';
 import type { DrawnFault } from '../plan/fault-name.ts';
 import type { Fault, LinkRef, NodeRef, StrikePoint } from '../plan/fault-plan.ts';
 import type { Stream } from '../random/stream.ts';
+import { canStop } from '../world/fault-model.ts';
 import { durationForPrograms, momentForPrograms, signalForPrograms } from './program-faults.ts';
 import type { ProgramHabits } from './program-faults.ts';
 
@@ -11,6 +12,8 @@ export interface FaultTargets {
   readonly nodes: readonly string[];
   /** Those of them that are members of the cluster. */
   readonly members: readonly string[];
+  /** Those of the group `client`. */
+  readonly clients: readonly string[];
   /** What is known of the ordinary programs that the nodes run; null if they run none. */
   readonly programs: ProgramHabits | null;
 }
@@ -19,8 +22,22 @@ export interface FaultTargets {
 const MOST_DRIFT = 500;
 
 /** A fault of a kind, drawn from a stream; null if it makes no sense among so few nodes. */
-export function generateFault(
-  kind: DrawnFault,
+export function generateFault(kind: DrawnFault, targets: FaultTargets, stream: Stream): Fault | null {
+  const { nodes, clients } = targets;
+  if (kind === 'clientCrash')
+    return clients.length === 0
+      ? null
+      : faultOf('crash', { ...targets, nodes: clients, members: [] }, stream);
+  const fault = faultOf(kind, targets, stream);
+  if (fault === null || !canStop(fault) || !clients.includes(fault.node)) return fault;
+  // It hits another node instead. That takes no draw, so the faults that follow stay what they are.
+  const others = nodes.filter((node) => !clients.includes(node));
+  const node = others[clients.indexOf(fault.node) % others.length];
+  return node === undefined ? null : { ...fault, node };
+}
+
+function faultOf(
+  kind: Exclude<DrawnFault, 'clientCrash'>,
   { nodes, members, programs }: FaultTargets,
   stream: Stream,
 ): Fault | null {

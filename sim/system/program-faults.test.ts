@@ -13,6 +13,7 @@ function faultsFor(habits: ProgramHabits): readonly TimedFault[] {
     generateInput(seed, {
       nodes: NODES,
       members: NODES,
+      clients: [],
       faults: FAULT_KINDS,
       requests: {},
       span: { chaos: 60 * SECOND, recovery: 0 },
@@ -72,6 +73,7 @@ it('programs are asked on for a while after the last fault, and other processes 
     generateInput(1, {
       nodes: NODES,
       members: NODES,
+      clients: [],
       faults: FAULT_KINDS,
       requests: { ann: ['lock'] },
       span: { chaos: 60 * SECOND, recovery: 10 * SECOND },

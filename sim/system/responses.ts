@@ -20,7 +20,7 @@ export interface AnsweredRequest<Response = unknown> {
 export class Responses {
   readonly all: AnsweredRequest[] = [];
   private readonly view: WorldView<ProcessTypes>;
-  private readonly open = new Map<string, { readonly request: unknown; readonly askedAt: Micros }>();
+  private readonly open = new Map<number, Pick<AnsweredRequest, 'node' | 'request' | 'askedAt'>>();
   private readonly events = new Map<AnsweredRequest, number>();
 
   constructor(view: WorldView<ProcessTypes>) {
@@ -41,17 +41,17 @@ export class Responses {
   hooks(changed: (node: number) => void): Pick<Monitor<ProcessTypes>, 'onRequest' | 'onRespond'> {
     return {
       onRequest: (node, id, body, origin) => {
-        if (origin < 0) this.open.set(`${node} ${id}`, { request: body, askedAt: this.view.now });
+        if (origin < 0)
+          this.open.set(id, { node: this.view.name(node), request: body, askedAt: this.view.now });
       },
       onRespond: (node, id, response, origin) => {
         if (origin >= 0) return;
-        const key = `${node} ${id}`;
-        const asked = this.open.get(key);
+        const asked = this.open.get(id);
         if (asked === undefined) return;
-        const answered = { node: this.view.name(node), ...asked, response, answeredAt: this.view.now };
+        const answered = { ...asked, response, answeredAt: this.view.now };
         this.all.push(answered);
         this.events.set(answered, this.view.events);
-        this.open.delete(key);
+        this.open.delete(id);
         changed(node);
       },
     };

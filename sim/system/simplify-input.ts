@@ -1,5 +1,6 @@
 import { MILLISECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
+import { someSteps } from '../plan/event-order.ts';
 import type { Fault, FaultPlan, TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import { calmerProfiles } from '../shrink/calmer-profile.ts';
 import { eachTried, inTurn, redrawn, repeated } from '../shrink/shrink-search.ts';
@@ -23,6 +24,12 @@ const requests: ListOf<SystemInput, TimedRequest> = {
   read: ({ plan }) => plan.requests,
   write: (input, items) => withPlan(input, { ...input.plan, requests: items }),
 };
+
+/** A run in a given order has nothing else that could be smaller. */
+const fewerSteps: InputPass = fewerItems<SystemInput, Violation, number>({
+  read: ({ order = [] }) => [...order.keys()],
+  write: (input, kept) => ({ ...input, order: someSteps(input.order ?? [], kept) }),
+});
 
 /** The run ends where it fails; what would have come later is gone. */
 const endsThere: InputPass = eachTried(function* ({ candidate, failure }) {
@@ -143,7 +150,7 @@ export function inputShrinker(
     // What is the same is not to be tried with other seeds.
     for (const other of simpler(candidate)) if (keyOf(other) !== keyOf(candidate)) yield other;
   });
-  return new Shrinker(start, everything(own), keyOf);
+  return new Shrinker(start, start.candidate.order === undefined ? everything(own) : fewerSteps, keyOf);
 }
 
 /** The input with `length` less time from a moment on: what would have happened meanwhile happens at once. */

@@ -1,3 +1,4 @@
+import type { EventOrder } from '../plan/event-order.ts';
 import type { FaultPlan } from '../plan/fault-plan.ts';
 import type { Objectives } from '../service/objectives.ts';
 import type { RunSpan, WorldProfile } from '../world/system.ts';
@@ -19,6 +20,8 @@ export interface SystemInput {
   readonly profile: WorldProfile;
   readonly plan: FaultPlan;
   readonly span: RunSpan;
+  /** All events of the run, as a search has found them. Absent: the seed decides their order. */
+  readonly order?: EventOrder;
   /** What the system's own keys of scenario files come to. Absent: it has none. */
   readonly settings?: SettingValues;
   /** What clients are promised. Absent: nothing. */

@@ -268,13 +268,26 @@ export class EffectExecutor<T extends ProcessTypes> {
 
   private respond(machine: Machine<T>, id: number, body: T['Response']): void {
     const { world } = this;
-    const origin = machine.requests.get(id);
+    const origin = machine.requests.get(id) ?? this.takenOver(machine, id);
     if (origin === undefined) return;
     machine.requests.delete(id);
     world.counts.responses += 1;
     if (world.recorder !== null) world.recorder.effect({ respond: id, body });
     world.hooks.respond(machine.index, id, body, origin);
     if (origin >= 0) this.send(machine, origin, body);
+  }
+
+  /** Who has made a request that another node was asked, if it is still open; it is not from now on. */
+  private takenOver(machine: Machine<T>, id: number): NodeIndex | undefined {
+    const { machines, orphans } = this.world;
+    const asked = machines.find(({ requests }) => requests.has(id));
+    const origin = asked?.requests.get(id);
+    if (asked?.requests.delete(id) === true) return origin;
+    const orphan = orphans.get(id);
+    // A node has lost its own requests with its memory.
+    if (orphan === undefined || orphan.node === machine.index) return undefined;
+    orphans.delete(id);
+    return orphan.origin;
   }
 
   /** Lets armed faults see what the node does. Returns whether one of them brought it down. */

@@ -28,7 +28,7 @@ export interface EventDispatcherParts<T extends ProcessTypes> {
   readonly executor: EffectExecutor<T>;
   readonly readyList: ReadyList<T>;
   readonly outbox: RecordingOutbox<T>;
-  readonly nextIncarnation: () => number;
+  readonly nextIncarnation: (machine: Machine<T>) => number;
   readonly observer: ProcessObserver;
 }
 
@@ -39,7 +39,7 @@ export class EventDispatcher<T extends ProcessTypes> {
   private readonly executor: EffectExecutor<T>;
   private readonly readyList: ReadyList<T>;
   private readonly outbox: RecordingOutbox<T>;
-  private readonly nextIncarnation: () => number;
+  private readonly nextIncarnation: (machine: Machine<T>) => number;
   private readonly observer: ProcessObserver;
   private requestsSoFar = 0;
   /** The node whose step goes on after the call has returned, and what the step was for. */
@@ -147,7 +147,7 @@ export class EventDispatcher<T extends ProcessTypes> {
     machine.run += 1;
     machine.starts += 1;
     machine.downForRoom = false;
-    const incarnation = this.nextIncarnation();
+    const incarnation = this.nextIncarnation(machine);
     const { version } = machine;
     if (version !== null) {
       version.running = version.installed;

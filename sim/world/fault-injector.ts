@@ -4,6 +4,7 @@ import { faultWord } from '../plan/fault-name.ts';
 import type { Disk, ProcessTypes } from '../process/process.ts';
 import { Deployment } from './deployment.ts';
 import { DiskFaults } from './disk-faults.ts';
+import { canStop, isWithinModel } from './fault-model.ts';
 import type { FaultResolver } from './fault-resolver.ts';
 import type { LinkFaults } from './link-faults.ts';
 import { durableOf } from './machine.ts';
@@ -66,9 +67,13 @@ export class FaultInjector<T extends ProcessTypes> {
     const fault = this.resolver.resolve(planned);
     world.handle(FAULT, 0, position, fault === null ? 0 : digestOfText(traceLine(fault)));
     if (world.recorder !== null) world.recorder.begin('fault', { position, fault: fault ?? planned });
-    if (fault === null || !this.apply(fault)) {
+    const isBeyond =
+      fault !== null && canStop(fault) && !isWithinModel(world, fault, this.machine(fault.node));
+    if (fault === null || isBeyond || !this.apply(fault)) {
       if (world.recorder !== null)
-        world.recorder.effect({ skipped: fault === null ? 'nobody' : 'no effect' });
+        world.recorder.effect({
+          skipped: fault === null ? 'nobody' : isBeyond ? 'fault model' : 'no effect',
+        });
       world.hooks.faultSkipped(planned);
       return;
     }

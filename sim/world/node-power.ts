@@ -54,6 +54,7 @@ export class NodePower<T extends ProcessTypes> {
       if (event.kind !== TIMER) world.counts.dropped += 1;
       world.pool.release(event);
     }
+    for (const [id, origin] of machine.requests) world.orphans.set(id, { node: machine.index, origin });
     machine.requests.clear();
     world.mark(STOP, machine.index, 0, machine.run);
     if (world.recorder !== null) world.recorder.effect({ down: machine.name, reason });

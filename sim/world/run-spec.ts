@@ -1,4 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
+import type { EventOrder } from '../plan/event-order.ts';
 import type { FaultPlan } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { Measure, PropertyFamily, PropertyKind, Watch } from '../property/property.ts';
@@ -13,6 +14,8 @@ export interface RunSpec<T extends ProcessTypes> {
   readonly profile: WorldProfile;
   readonly plan: FaultPlan;
   readonly span: RunSpan;
+  /** All events of the run: then profile, plan and span say nothing. Absent: the seed decides their order. */
+  readonly order?: EventOrder;
   readonly families: readonly PropertyFamily<T>[];
   /** Ids of the properties to check; absent: all of the families'. */
   readonly properties?: readonly string[];
@@ -99,6 +102,8 @@ export interface RunResult {
   readonly counts: WorldCounts;
   /** There if it ended early because nothing made progress any more (see {@link RunSpan.stall}). */
   readonly stalled?: true;
+  /** The numbers of the steps of {@link RunSpec.order} that could not happen, from 1. Absent: there are none. */
+  readonly skippedSteps?: readonly number[];
   /** What the system still waited for at the end, in words; null when nothing, or when it cannot say. */
   readonly waitingFor: string | null;
 }

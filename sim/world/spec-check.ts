@@ -1,4 +1,5 @@
 import type { ArmableFault, Fault, LinkRef, MicrosRange, NodeRef } from '../plan/fault-plan.ts';
+import { isSettling } from '../process/process.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { RunSpec } from './run-spec.ts';
 
@@ -55,6 +56,8 @@ export function checkSpec<T extends ProcessTypes>(spec: RunSpec<T>): void {
       throw new SpecError('span.stall', 'needs a system that tells its progress');
   }
   if (span.eventsPerSecond !== undefined) duration('span.eventsPerSecond', span.eventsPerSecond, 1);
+  if (spec.order !== undefined && system.nodes.some(({ process }) => isSettling(process)))
+    throw new SpecError('order', 'is for pure processes, and this system has programs');
   const known: Known = { names, messageKinds: system.messageKinds };
   plan.faults.forEach(({ at, fault }, position) => {
     duration(`plan.faults[${position}].at`, at, 0);

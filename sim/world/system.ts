@@ -1,6 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import type { MicrosRange, NodeRef } from '../plan/fault-plan.ts';
 import type { Disk, NodeIndex, Process, ProcessTypes } from '../process/process.ts';
+import type { FaultModel } from './fault-model.ts';
 import type { WorldView } from './world-view.ts';
 
 /** One node of the simulated system. */
@@ -86,6 +87,8 @@ export interface System<T extends ProcessTypes> {
    * the fault is skipped.
    */
   resolve(symbol: NodeRef, view: WorldView<T>): readonly NodeIndex[];
+  /** A fault that would go beyond it is skipped. Absent: none is. */
+  readonly faultModel?: FaultModel<T['State']>;
   /** The symbols that stand for one node at a time, such as `@leader`. Absent: there are none. */
   readonly roles?: readonly NodeRef[];
   /** Turns a plan's request into what is asked of which node now, or null if it makes no sense now (it is skipped). */

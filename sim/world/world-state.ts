@@ -34,10 +34,12 @@ export class WorldState<T extends ProcessTypes> {
   readonly machines: readonly Machine<T>[];
   readonly hooks: Hooks<T>;
   readonly recorder: EventRecorder<T> | null;
-  readonly queue = new EventQueue<WorldEvent<T>>();
+  readonly queue: Pick<EventQueue<WorldEvent<T>>, 'push' | 'pop'>;
   readonly pool = new EventPool<T>();
   readonly hash = new RollingHash();
   readonly counts = new RunningCounts();
+  /** Requests whose node has gone down, and which another node may still answer: by id, that node and who has asked. */
+  readonly orphans = new Map<number, { readonly node: number; readonly origin: number }>();
   /** True time. */
   now: Micros = 0;
   /** Number of events handled. */
@@ -52,7 +54,9 @@ export class WorldState<T extends ProcessTypes> {
     machines: readonly Machine<T>[],
     hooks: Hooks<T>,
     recorder: EventRecorder<T> | null,
+    queue: WorldState<T>['queue'] = new EventQueue<WorldEvent<T>>(),
   ) {
+    this.queue = queue;
     this.system = system;
     this.profile = profile;
     this.streams = streams;

@@ -1,4 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
+import { incarnationInOrder } from '../plan/event-order.ts';
 import type { ArmableFault } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import { PropertyChecker } from '../property/property-checker.ts';
@@ -11,6 +12,7 @@ import { EventRecorder } from './event-recorder.ts';
 import { EffectListPool, RecordingOutbox } from './effects.ts';
 import { FaultInjector } from './fault-injector.ts';
 import { FaultResolver } from './fault-resolver.ts';
+import { GivenOrder, NO_CHANCE } from './given-order.ts';
 import { Hooks } from './hooks.ts';
 import { peerOf } from './host.ts';
 import { incarnations } from './incarnations.ts';
@@ -63,22 +65,27 @@ export class World<T extends ProcessTypes> {
   private readonly agenda: Agenda<T>;
   private readonly stallWatch: StallWatch<T>;
   private readonly stormWatch: StormWatch<T>;
+  private readonly order: GivenOrder<T> | undefined;
   private over = false;
   private stalled = false;
 
   constructor(spec: RunSpec<T>, random: Streams = streams(spec.seed)) {
     checkSpec(spec);
     this.spec = spec;
-    this.end = spec.span.chaos + spec.span.recovery;
+    const order = spec.order === undefined ? undefined : new GivenOrder<T>(spec.order);
+    const profile = order === undefined ? spec.profile : NO_CHANCE;
+    this.order = order;
+    this.end = order === undefined ? spec.span.chaos + spec.span.recovery : Infinity;
     const recorder = spec.trace === undefined ? null : new EventRecorder<T>(spec.trace);
     const hooks = new Hooks<T>(spec.system.messageKinds, spec.system.stateParts);
     const machines: Machine<T>[] = [];
-    for (const node of spec.system.nodes) machines.push(machineOf(node, machines, spec.profile, random));
+    for (const node of spec.system.nodes)
+      machines.push(machineOf(node, machines, profile, random, order?.clock));
     const names = machines.map(({ name }) => name);
-    const world = new WorldState<T>(spec.system, spec.profile, random, machines, hooks, recorder);
+    const world = new WorldState<T>(spec.system, profile, random, machines, hooks, recorder, order);
     recorder?.attach(world);
-    const network = new Network<T>(world, spec.profile.network);
-    const view = new RunningWorldView<T>(world, network, spec.span.chaos);
+    const network = new Network<T>(world, profile.network);
+    const view = new RunningWorldView<T>(world, network, order === undefined ? spec.span.chaos : Infinity);
     const checker = new PropertyChecker<T>(spec.families, spec.properties, view, spec.watch);
     for (const monitor of checker.monitors) hooks.attach(monitor);
     const lists = new EffectListPool<T>();
@@ -97,7 +104,8 @@ export class World<T extends ProcessTypes> {
       executor,
       readyList,
       outbox,
-      nextIncarnation: incarnations(random),
+      nextIncarnation:
+        order === undefined ? incarnations(random) : ({ index, starts }) => incarnationInOrder(index, starts),
       observer: checker,
     });
     this.power = power;
@@ -109,6 +117,7 @@ export class World<T extends ProcessTypes> {
     this.agenda = new Agenda<T>(world, spec.plan);
     const { agenda } = this;
     this.additions = new Additions<T>({ world, machines, names, network, links, power, agenda });
+    if (order !== undefined) hooks.attach(order.attach({ world, view, power, agenda }));
     this.view = view;
     this.checker = checker;
     this.stallWatch = new StallWatch<T>(spec.system, spec.span, view);
@@ -133,7 +142,7 @@ export class World<T extends ProcessTypes> {
       if (!this.dispatcher.takeWaiting()) {
         const event = world.queue.pop();
         if (event === null || event.time > this.end) {
-          this.finish(this.end);
+          this.finish(this.order === undefined ? this.end : world.now);
           return false;
         }
         if (event.time > world.now) {
@@ -188,6 +197,7 @@ export class World<T extends ProcessTypes> {
       violation,
       counts: { ...counts, faults: Object.fromEntries([...faults].sort(([a], [b]) => (a < b ? -1 : 1))) },
       ...(this.stalled ? { stalled: true } : {}),
+      ...(this.order?.skipped[0] !== undefined && { skippedSteps: this.order.skipped }),
       waitingFor: this.spec.system.pending?.(this.view) ?? null,
     };
   }
@@ -305,6 +315,6 @@ export class World<T extends ProcessTypes> {
     spec.system.nodes.forEach((node, index) => {
       if (node.autostart) this.power.scheduleStart(world.machine(index), 0);
     });
-    this.agenda.schedule(spec.span.chaos, this.end);
+    if (this.order === undefined) this.agenda.schedule(spec.span.chaos, this.end);
   }
 }

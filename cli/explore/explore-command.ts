@@ -1,0 +1,127 @@
+import { asCalled } from '../../reports/index.ts';
+import type { Bound, SearchBounds } from '../../sim/index.ts';
+import { CommandError } from '../command-error.ts';
+import { DEFAULT_SYSTEM } from '../default-system.ts';
+import { inputsOfRun, isScenarioPath } from '../input/inputs.ts';
+import { expectBundledWith } from '../mutants/expect-mutants.ts';
+import { jobsOf, outOf } from '../options/raw-options.ts';
+import type { RawOptions } from '../options/raw-options.ts';
+import {
+  durationValue,
+  integerValue,
+  oneOf,
+  pathValue,
+  seedValue,
+  systemValue,
+  wordListValue,
+} from '../options/values.ts';
+import { backendFor } from '../simulation-backend.ts';
+import { SHOWING } from '../subcommand.ts';
+import type { Given, Subcommand } from '../subcommand.ts';
+import { SHIPPED } from '../system/system-path.ts';
+import { explore } from './explore.ts';
+import type { ExploreRequest } from './explore.ts';
+import { defaultMemory, memoryValue } from './search-memory.ts';
+
+const DEFAULT_MS = 60_000;
+const MOST_TIMES = 1_000_000;
+
+const NAMES = [...DEFAULT_SYSTEM.searched.keys()];
+
+/** The command `explore`. */
+export const EXPLORE: Subcommand<ExploreRequest> = {
+  name: 'explore',
+  about: 'search every order of events of a system of pure processes',
+  options: [
+    ['--requests <N>', 'most requests on one way, or any (default: 2)'],
+    ['--crashes <N>', 'most crashes, or any (default: 1)'],
+    ['--timers <N>', 'most timers that fire, or any, or by name: election=2,heartbeat=1 (default: 2)'],
+    ['--duplicates <N>', 'most deliveries of messages that have arrived before (default: any)'],
+    ['--depth <N>', 'end when every way of so many steps is checked'],
+    ['--memory <SIZE>', "the most that it takes, such as 500MB (default: 4GB, or half of the machine's)"],
+    ['--strategy <NAME>', 'breadth, walks, or both (default)'],
+    ['--no-reduction', 'tell mirror images apart, and try deliveries that commute in both orders'],
+  ],
+  accepts: [...SHOWING, 'system', 'scenario', 'seed', 'properties', 'mutant', 'for', 'jobs', 'out'],
+  help: asCalled(`Also accepted: --system, or --scenario with a file of your own system or one of
+${NAMES.join(', ')}; --for (default: 60s), --jobs, --seed (of the walks; default: 1),
+--properties, --mutant, --out, --json, --quiet. A system can have other defaults: see docs/explore.md.
+
+Examples:
+  npm run sim -- explore --system ./mine.ts --crashes 1 --timers 2 --for 60s
+  npm run sim -- explore --scenario raft --requests 1
+
+Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had nothing to check.
+`),
+  read({ own, raw }) {
+    const { depth, memory, strategy } = own;
+    return {
+      scenario: searchedOf(raw),
+      bounds: boundsOf(own),
+      depth: typeof depth === 'string' ? integerValue('--depth', depth, 0, MOST_TIMES) : Infinity,
+      memoryBytes: typeof memory === 'string' ? memoryValue('--memory', memory) : defaultMemory(),
+      strategy:
+        oneOf(
+          '--strategy',
+          ['both', 'breadth', 'walks'],
+          typeof strategy === 'string' ? strategy : undefined,
+        ) ?? 'both',
+      reduces: own['reduction'] === true,
+      forMs: raw.for === undefined ? DEFAULT_MS : durationValue('--for', raw.for) / 1000,
+      jobs: jobsOf(raw),
+      seed: typeof raw.seed === 'string' ? seedValue(raw.seed) : 1,
+      properties: raw.properties === undefined ? null : wordListValue('--properties', raw.properties),
+      mutant: raw.mutant ?? null,
+      out: outOf(raw),
+    };
+  },
+  inputs: ({ scenario }) => (scenario.startsWith(SHIPPED) ? [] : inputsOfRun({ scenario, config: null })),
+  async carryOut(request, show, host, backend) {
+    const { scenario, mutant } = request;
+    if (scenario.startsWith(SHIPPED)) expectBundledWith(mutant, host, backend);
+    const opened = await backendFor(scenario, backend, mutant);
+    if (opened === backend) throw notSearched(scenario);
+    return (await explore(request, show, { ...host, mutant }, opened)).code;
+  },
+};
+
+function searchedOf({ system, scenario }: RawOptions): string {
+  if (system !== undefined && scenario !== undefined)
+    throw new CommandError('usage', '--scenario does not go with --system');
+  if (system !== undefined) return systemValue(system);
+  if (scenario === undefined)
+    throw new CommandError(
+      'usage',
+      `explore needs --system FILE, or --scenario with one of ${NAMES.join(', ')}`,
+    );
+  if (NAMES.includes(scenario)) return `${SHIPPED}${scenario}`;
+  if (!isScenarioPath(scenario)) throw notSearched(scenario);
+  return pathValue('--scenario', scenario);
+}
+
+function notSearched(scenario: string): CommandError {
+  return new CommandError(
+    'usage',
+    `explore cannot search ${scenario}; those that ship for it are ${NAMES.join(', ')}`,
+  );
+}
+
+function boundsOf(own: Given['own']): SearchBounds {
+  const bounds = (['requests', 'crashes', 'timers', 'duplicates'] as const).flatMap(
+    (name): (readonly [string, SearchBounds['timers']])[] => {
+      const text = own[name];
+      if (typeof text !== 'string') return [];
+      if (name !== 'timers' || !text.includes('=')) return [[name, boundValue(`--${name}`, text)] as const];
+      const named = wordListValue('--timers', text).map((pair) => {
+        const [timer = '', times = ''] = pair.split(/=(?=[^=]*$)/);
+        return [timer.trim(), boundValue(`--timers ${timer}`, times)] as const;
+      });
+      return [[name, Object.fromEntries(named)] as const];
+    },
+  );
+  return Object.fromEntries(bounds);
+}
+
+function boundValue(option: string, text: string): Bound {
+  return text.trim().toLowerCase() === 'any' ? 'any' : integerValue(option, text, 0, MOST_TIMES);
+}

@@ -1,0 +1,100 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { searchDocumentSchema } from '../../reports/testing/search-schema.ts';
+import { LAUNCHER } from '../process-host.ts';
+import { ROOT, manual } from '../testing/readme.ts';
+
+const out = mkdtempSync(join(tmpdir(), 'lockstep-search-'));
+afterAll(() => {
+  rmSync(out, { recursive: true, force: true });
+});
+
+const PEAK =
+  'data:text/javascript,process.on("exit",()=>process.stderr.write(`peak ${process.resourceUsage().maxRSS}`))';
+
+/** The document of the real command, and the most memory that it has had, in MB. */
+function launched(...argv: string[]): Promise<{ document: unknown; peak: number }> {
+  return new Promise((resolve) => {
+    const command = ['--import', PEAK, LAUNCHER, 'sim', ...argv, '--json'];
+    execFile(process.execPath, command, { cwd: ROOT }, (_error, stdout, stderr) => {
+      resolve({ document: JSON.parse(stdout), peak: Number(/peak (\d+)$/.exec(stderr)?.[1]) / 1024 });
+    });
+  });
+}
+
+type Document = ReturnType<typeof searchDocumentSchema.parse>;
+
+const explored = async (...argv: string[]): Promise<Document> =>
+  searchDocumentSchema.parse((await launched('explore', '--out', out, '--for', '10m', ...argv)).document);
+
+async function expectReplays({ run }: Document, mutant: string): Promise<void> {
+  const { document } = await launched('replay', run?.files.trace ?? '', '--mutant', mutant);
+  expect(document).toMatchObject({ hash: run?.hash, violation: run?.violation });
+}
+
+describe('Viewstamped Replication', { timeout: 0 }, () => {
+  const system = ['--system', 'examples/viewstamped/system.ts'];
+
+  it('is searched completely, with the same answer on one thread and on three', async () => {
+    const [alone, together] = [
+      await explored(...system, '--jobs', '1'),
+      await explored(...system, '--jobs', '3'),
+    ];
+    expect([alone.ending, alone.threads, together.threads]).toEqual(['complete', 1, 3]);
+    expect({ ...together, threads: 1, realMs: 0 }).toEqual({ ...alone, realMs: 0 });
+  });
+
+  it.each([
+    ['accepts-after-promise', 7, []],
+    ['any-log', 10, []],
+    ['no-nonce', 18, ['--crashes', '2']],
+    ['longest-log', 14, ['--requests', '2', '--timers', '2', '--crashes', '0']],
+  ])('has %s found in %i steps', async (mutant, steps, bounds) => {
+    const found = await explored(...system, '--mutant', mutant, ...bounds);
+    expect(found.run?.violation?.property).toBe('a-committed-operation-keeps-its-place');
+    expect(found.counterexample?.steps.length).toBeLessThanOrEqual(steps);
+    await expectReplays(found, mutant);
+  });
+});
+
+describe('the Raft core', { timeout: 0 }, () => {
+  const section = /## Found by search[^#]*/.exec(manual.get('docs/known-bugs.md') ?? '')?.[0] ?? '';
+  const rows = [...section.matchAll(/^\| `([\w-]+)` +\| `(raft[\w-]*)` +\| +(\d+) \|/gm)].map(
+    ([, ...cells]) => cells,
+  );
+
+  it('has at least twenty known bugs in the table', () => {
+    expect(rows.length).toBeGreaterThanOrEqual(20);
+  });
+
+  it.each(rows)('has %s found by %s in %s steps', async (mutant, scenario, steps) => {
+    const found = await explored('--scenario', scenario, '--mutant', mutant);
+    expect(found.counterexample?.steps).toHaveLength(Number(steps));
+    await expectReplays(found, mutant);
+  });
+
+  it.each([...new Set(rows.map(([, scenario]) => scenario ?? ''))])(
+    'passes %s without a bug',
+    async (scenario) => {
+      const { document } = await launched('explore', '--out', out, '--scenario', scenario, '--for', '8s');
+      expect(document).toMatchObject({ verdict: 'passed', properties: { neverExercised: [] } });
+    },
+  );
+
+  it('keeps to its memory, and goes on with walks', async () => {
+    const { document, peak } = await launched(
+      'explore',
+      '--scenario',
+      'raft',
+      '--memory',
+      '300MB',
+      '--for',
+      '60s',
+    );
+    expect(document).toMatchObject({ ending: 'time', memoryFull: true });
+    expect(peak).toBeLessThan(300);
+  });
+});

@@ -1,0 +1,119 @@
+import { SearchError, run, shortened, shrunkTitle } from '../../sim/index.ts';
+import type { EventOrder, PropertyInfo, SearchSubject, SystemInput, Violation } from '../../sim/index.ts';
+import type { Seed } from '../../reports/index.ts';
+import { CommandError } from '../command-error.ts';
+import type { Host } from '../host.ts';
+import { withImpureCalls } from '../impure-calls.ts';
+import type { PreparedRun } from '../simulation-backend.ts';
+import type { LoadedSystem } from '../system/load-system.ts';
+import { pathFrom } from '../system/system-path.ts';
+import { blame, specOf, systemRun } from '../system/system-run.ts';
+import { inputOf, printSystemScenario, scenarioOf } from '../system/system-scenario.ts';
+import type { SystemScenario } from '../system/system-scenario.ts';
+
+/** A system with the settings of a search, and what the world makes of the orders that are found. */
+export interface Searchable {
+  readonly subject: SearchSubject;
+  /** The properties that only seeds can check. */
+  readonly unchecked: readonly PropertyInfo[];
+  /**
+   * Does work that runs the system's code.
+   *
+   * @throws {CommandError} for what is wrong with that code
+   */
+  guarded<R>(work: () => R): R;
+  /** An order that violates the same property, and has no step to spare. */
+  shortened(order: EventOrder): EventOrder;
+  /** The run of an order that violates a property, and the text of its file in a folder, given as an absolute path. */
+  failure(order: EventOrder, folder: string): { readonly prepared: PreparedRun; readonly file: string };
+}
+
+/** What a scenario has settled. */
+interface Searched {
+  readonly name: string;
+  readonly seed: Seed;
+  readonly input: SystemInput;
+  readonly properties: readonly PropertyInfo[];
+}
+
+/** Those that every run has, and that a search checks or cannot violate. */
+const EVERYWHERE = ['no-crash', 'no-storm', 'requests-delivered'];
+
+/** @throws {CommandError} of kind `usage` if the system cannot be searched */
+export function searchableOf(
+  loaded: LoadedSystem,
+  { name, seed, input, properties }: Searched,
+  host: Host,
+): Searchable {
+  const { system } = loaded;
+  const whole = system.searchSubject?.(input);
+  if (whole === undefined)
+    throw new CommandError('usage', `explore searches pure processes, and ${name} runs programs`, {
+      notes: [
+        'A running program cannot be copied, so the search could not go back to it. Test it with --seeds.',
+      ],
+    });
+  const invariants = whole.invariants.filter(({ id }) => properties.some((each) => each.id === id));
+  const ids = ['no-crash', ...invariants.map(({ id }) => id)];
+  const scenarioWith = (order: EventOrder, title: Omit<SystemScenario, 'steps'>): SystemScenario =>
+    scenarioOf(title, { ...input, order });
+  const violationOf = (ordered: SystemInput): Violation | null =>
+    run(specOf(loaded, { input: ordered, selected: ids }, false)).violation;
+  const orderedInput = (order: EventOrder): SystemInput =>
+    inputOf(scenarioWith(order, { name, summary: '', system: '', properties: ids }), seed, system);
+  const guarded = <R>(work: () => R): R => {
+    try {
+      return work();
+    } catch (error) {
+      throw error instanceof SearchError ? faultOf(error, loaded.path) : blame(loaded, error);
+    }
+  };
+  return {
+    subject: { ...whole, invariants },
+    unchecked: properties.filter(({ id }) => !ids.includes(id) && !EVERYWHERE.includes(id)),
+    guarded: (work) => guarded(() => pure(work, loaded)),
+    shortened: (order) => guarded(() => shortened(orderedInput(order), violationOf)),
+    failure(order, folder) {
+      const violation = guarded(() => violationOf(orderedInput(order)));
+      if (violation === null) throw new Error('an order has stopped failing');
+      const selected = [violation.property];
+      const scenario = scenarioWith(order, {
+        name: shrunkTitle(name, seed, violation).name,
+        summary: `${violation.property}, found by a search: ${violation.message}`
+          .replace(/\s+/g, ' ')
+          .slice(0, 300),
+        system: pathFrom(folder, loaded.path, host.directory),
+        properties: selected,
+      });
+      const checked = properties.filter(({ id }) => ['no-crash', 'no-storm', ...selected].includes(id));
+      const chosen = {
+        scenario: scenario.name,
+        input: inputOf(scenario, seed, system),
+        selected,
+        properties: checked,
+      };
+      return { prepared: systemRun(loaded, chosen, host), file: printSystemScenario(scenario, system) };
+    },
+  };
+}
+
+/** Each step is taken once, so one that reads a real clock or draws a number would never be seen to differ. */
+function pure<R>(work: () => R, { stackOf }: LoadedSystem): R {
+  let fault: CommandError | null = null;
+  const result = withImpureCalls(work, ({ name, remedy, at }) => {
+    const position = stackOf(at)[0]?.position;
+    const message = `${name} is called: only its arguments may decide what a step does. ${remedy}`;
+    fault ??= new CommandError('nondeterminism', message, position === undefined ? {} : { position });
+  });
+  if (fault !== null) throw fault as CommandError;
+  return result;
+}
+
+function faultOf({ message, isImpure }: SearchError, file: string): CommandError {
+  if (!isImpure) return new CommandError('system', message, { position: { file } });
+  return new CommandError('nondeterminism', message, {
+    notes: [
+      'A process or a property depends on more than the content of its arguments: on a variable of the module, the order of the keys of an object, or the number that a request has as its id.',
+    ],
+  });
+}

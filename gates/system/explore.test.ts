@@ -1,0 +1,28 @@
+import { rmSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { expect, it } from 'vitest';
+import { twoPhaseCommit } from '../../examples/two-phase-commit.ts';
+import { explore } from './explore.ts';
+
+const BOUNDS = { crashes: 0, timers: { begin: 1, 'outcome-missing': 1 }, duplicates: 0 };
+
+it('returns how far a search came that found nothing', async () => {
+  const system = twoPhaseCommit({ impatient: false });
+  const whole = await explore(system, BOUNDS);
+  const part = await explore(system, { ...BOUNDS, depth: 4 });
+  expect([whole.isComplete, part.isComplete, part.depth]).toEqual([true, false, 4]);
+  expect(whole.states).toBeGreaterThan(part.states);
+});
+
+it('throws the report of a violation', async () => {
+  const error = await explore(twoPhaseCommit({ impatient: true }), BOUNDS).catch((thrown: unknown) => thrown);
+  const { message } = error as Error;
+  rmSync(dirname(dirname(/^ {2}page +(.*)$/m.exec(message)?.[1] ?? 'no/such/page')), { recursive: true });
+  expect(message).toMatch(/VIOLATED {2}all-nodes-agree[^]*in 9 steps[^]*timer outcome-missing fires/);
+});
+
+it('refuses a misspelt bound', async () => {
+  await expect(explore(twoPhaseCommit({ impatient: false }), { crashs: 1 } as never)).rejects.toThrow(
+    "there is no bound 'crashs'",
+  );
+});

@@ -1,0 +1,111 @@
+import { CommandError } from '../../cli/command-error.ts';
+import { EXIT } from '../../cli/exit-code.ts';
+import { independently } from '../../programs/region/independent.ts';
+import type { DefinedSystem, SearchBounds } from '../../sim/index.ts';
+import { Counterexample } from '../counterexample.ts';
+import { readOverrides } from '../environment-overrides.ts';
+import { directoryOf } from '../run/counterexample-files.ts';
+import { thisTest } from '../test-location.ts';
+import type { TestLocation } from '../test-location.ts';
+
+/** The options of `lockstep explore`. */
+export interface ExploreOptions extends SearchBounds {
+  /** How long it goes on at most, such as `30s`. Default: a minute. */
+  readonly for?: string;
+  /** It ends when every way of so many steps is checked. Default: no limit. */
+  readonly depth?: number;
+  /** The most memory that it takes, such as `500MB`. */
+  readonly memory?: string;
+  /** Default: `both`. */
+  readonly strategy?: 'both' | 'breadth' | 'walks';
+  /** Decides the walks. Default: 1. */
+  readonly seed?: number | string;
+  /** Ids of the invariants to check. Default: all. */
+  readonly properties?: readonly string[];
+}
+
+/** How far a search has come that has found nothing. */
+export interface Explored {
+  /** Whether there is no other state within the bounds. */
+  readonly isComplete: boolean;
+  readonly states: number;
+  /** Every way of at most so many steps has been checked. */
+  readonly depth: number;
+}
+
+/**
+ * Searches every order of events of a system, within a test of vitest, on one core.
+ *
+ * ```ts
+ * test('two-phase commit', { timeout: 0 }, async () => {
+ *   const { isComplete } = await explore(system, { crashes: 1, timers: 2 });
+ *   expect(isComplete).toBe(true);
+ * });
+ * ```
+ *
+ * @throws {Counterexample} with the report, if an invariant is violated or has had nothing to check
+ */
+export async function explore(system: DefinedSystem, options: ExploreOptions = {}): Promise<Explored> {
+  const called = new Counterexample([], explore);
+  const location = thisTest();
+  try {
+    const outcome = await independently(() => searched(system, options, location));
+    if (typeof outcome !== 'string') return outcome;
+    throw called.saying(outcome.split('\n'));
+  } catch (error) {
+    // What the command says of a system that is wrong needs no stack.
+    throw error instanceof CommandError && error.kind !== 'internal'
+      ? called.saying([error.line(), ...error.notes])
+      : error;
+  }
+}
+
+/** What was reached, or the text of the failure. The command's code is loaded only by tests that search. */
+async function searched(
+  system: DefinedSystem,
+  options: ExploreOptions,
+  location: TestLocation,
+): Promise<Explored | string> {
+  const [command, { defaultMemory, memoryValue }, { durationValue }, { Show }, subjects, { testHost }] =
+    await Promise.all([
+      import('../../cli/explore/explore.ts'),
+      import('../../cli/explore/search-memory.ts'),
+      import('../../cli/options/values.ts'),
+      import('../../cli/output/show.ts'),
+      import('./module-of.ts'),
+      import('./test-host.ts'),
+    ]);
+  const { replay } = readOverrides(process.env, () => 1);
+  const replayed = replay === null ? null : await subjects.replayOfDefined(system, replay, location);
+  if (replayed?.violated === true) return replayed.text;
+  const {
+    for: time = '60s',
+    depth = Infinity,
+    memory,
+    strategy = 'both',
+    seed = 1,
+    properties = null,
+    ...bounds
+  } = options;
+  const subject = await subjects.campaignOfDefined(system, seed, location);
+  const said = { text: '' };
+  const host = testHost(said, subject.gate);
+  const request = {
+    ...{
+      command: 'explore',
+      scenario: subject.scenario,
+      bounds,
+      depth,
+      strategy,
+      seed,
+      properties,
+      reduces: true,
+    },
+    ...{ mutant: null, jobs: 1, json: false, quiet: false, out: directoryOf(location) },
+    forMs: durationValue('for', time) / 1000,
+    memoryBytes: memory === undefined ? defaultMemory() : memoryValue('memory', memory),
+  };
+  const { code, report } = await command.explore(request, new Show(request, host), host, subject);
+  const { isComplete, states, depth: reached } = report.progress;
+  return code === EXIT.passed ? { isComplete, states, depth: reached } : said.text.trimEnd();
+}

@@ -1,0 +1,55 @@
+import type { SearchBounds, SearchProgress } from '../../sim/index.ts';
+import type { FailureContext } from '../failure/failure-timeline.ts';
+import { runDocument } from '../json/run-document.ts';
+import type { RunReport } from '../run/run-report.ts';
+import type { Seed } from '../seed.ts';
+
+/** Why a search is over. `depth`: it has checked every way of the length that was asked for. */
+export type SearchEnding = 'violated' | 'complete' | 'depth' | 'time' | 'interrupted';
+
+/** What has come of a search of every order. */
+export interface SearchReport {
+  readonly scenario: string;
+  readonly seed: Seed;
+  readonly bounds: Required<SearchBounds>;
+  /** Whether the system keeps the search out of some states. */
+  readonly isNarrowed: boolean;
+  /** Ids of the invariants, and of the properties that only seeds can check. */
+  readonly checked: readonly string[];
+  readonly unchecked: readonly string[];
+  readonly ending: SearchEnding;
+  readonly progress: SearchProgress;
+  readonly realMs: number;
+  readonly threads: number;
+  readonly memoryBytes: number;
+  /** The run of the order that was found, and the path of its scenario file. */
+  readonly failure: {
+    readonly report: RunReport;
+    readonly context: FailureContext;
+    readonly file: string;
+  } | null;
+}
+
+/** `--json` of a search. */
+export function searchDocument(report: SearchReport): object {
+  const { scenario, seed, bounds, ending, checked, unchecked, threads, failure } = report;
+  const { states, transitions, depth, walks, isFull, alike, neverExercised, found } = report.progress;
+  return {
+    schema: 1,
+    verdict: failure === null ? 'passed' : 'violated',
+    ...{ scenario, seed, ending, bounds, states, transitions, depth, walks, memoryFull: isFull, alike },
+    properties: { checked, neverExercised, unchecked },
+    realMs: Math.round(report.realMs),
+    threads,
+    ...(found !== null &&
+      failure !== null && {
+        counterexample: {
+          steps: found.order,
+          foundBy: found.by,
+          shortest: found.isShortest,
+          scenario: failure.file,
+        },
+        run: runDocument(failure.report),
+      }),
+  };
+}

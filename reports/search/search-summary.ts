@@ -1,0 +1,120 @@
+import { count, counted, duration, rough } from '../../format/words/number-format.ts';
+import type { Bound, SearchBounds } from '../../sim/index.ts';
+import { headed, wrapped } from '../terminal/columns.ts';
+import { replayOf, some, violationLines } from '../terminal/failure-summary.ts';
+import type { Paint } from '../terminal/paint.ts';
+import { SUMMARY_WIDTH, summaryFacts } from '../terminal/summary-facts.ts';
+import type { SearchReport } from './search-report.ts';
+
+/** What a search has come to; the first line says it alone. */
+export function searchSummary(report: SearchReport, paint: Paint): string[] {
+  const { failure, progress, scenario } = report;
+  const violation = failure?.report.result.violation ?? null;
+  const searched = summaryFacts(factsOf(report), paint.dim);
+  if (failure === null || violation === null) return [verdictOf(report, paint), ...searched];
+  const { files, rerun, replay, mutant, properties } = failure.report;
+  const sentence = properties.find(({ id }) => id === violation.property)?.sentence;
+  const steps = counted(progress.found?.order.length ?? 0, 'step');
+  return [
+    ...headed(
+      `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
+      `${scenario}, in ${steps}`,
+    ),
+    ...violationLines(
+      { violation, sentence, waitingFor: null, chain: failure.context.chain },
+      paint,
+      Infinity,
+    ),
+    ...searched,
+    ...summaryFacts(
+      [
+        ['steps', [failure.file]],
+        ['report', some(files.report)],
+        ['run', some(rerun)],
+        ['page', some(files.page)],
+        ['replay', some(replay ?? replayOf(files.trace, mutant))],
+      ],
+      paint.dim,
+    ),
+  ];
+}
+
+function verdictOf({ ending, progress, scenario }: SearchReport, paint: Paint): string {
+  const { states, depth, walks, neverExercised } = progress;
+  const ink = neverExercised.length > 0 || ending !== 'complete' ? paint.yellow : paint.green;
+  const title = (text: string): string => paint.bold(ink(text));
+  if (ending === 'complete')
+    return `${title('COMPLETE')}  ${scenario}: ${counted(states, 'state')}, nothing found`;
+  const reach = states <= 1 && walks > 0 ? `in ${counted(walks, 'walk')}` : `up to depth ${depth}`;
+  return `${title('INCOMPLETE')}  ${scenario}: nothing found ${reach}`;
+}
+
+function factsOf(report: SearchReport): (readonly [string, string[]])[] {
+  const { progress, checked, unchecked, realMs, threads } = report;
+  const { states, transitions, depth, walks, alike, neverExercised, isComplete } = progress;
+  const breadth = [
+    counted(states, 'state'),
+    counted(transitions, 'transition'),
+    ...(isComplete ? [`depth ${depth}`] : []),
+  ];
+  const searched = [
+    ...(transitions === 0 && !isComplete ? [] : breadth),
+    ...(walks === 0 ? [] : [counted(walks, 'random walk')]),
+  ];
+  const speed = realMs >= 1000 && transitions > 0 ? `, ${rough((1000 * states) / realMs)} states/s` : '';
+  const facts = [
+    ['way', wayOf(report)],
+    ['stopped', stopOf(report)],
+    [
+      'bounds',
+      boundsInWords(report.bounds) + (report.isNarrowed ? "; only states within the system's limits" : ''),
+    ],
+    ['searched', searched.join(', ')],
+    ['symmetry', alike.map((nodes) => nodes.join(', ')).join('; ')],
+    [
+      'checked',
+      report.failure === null ? `${counted(checked.length, 'invariant')}, and that no process throws` : '',
+    ],
+    [
+      'vacuous',
+      neverExercised.length === 0 || report.failure !== null
+        ? ''
+        : `nothing to check in any state: ${neverExercised.join(', ')}`,
+    ],
+    ['left out', unchecked.length === 0 ? '' : `only seeds check ${unchecked.join(', ')}`],
+    ['time', `${duration(realMs)} on ${counted(threads, 'thread')}${speed}`],
+  ] as const;
+  return facts.map(([name, text]) => [name, text === '' ? [] : wrapped(text, SUMMARY_WIDTH)]);
+}
+
+function wayOf({ progress: { found, depth, transitions } }: SearchReport): string {
+  if (found === null) return '';
+  if (found.isShortest) return 'the shortest that there is within the bounds';
+  const shorter = transitions === 0 ? '' : `; there is none of ${counted(depth, 'step')} or fewer`;
+  return `from a random walk, with no step to spare${shorter}`;
+}
+
+function stopOf({ ending, progress, memoryBytes }: SearchReport): string {
+  const limit = `${count(Math.round(memoryBytes / 2 ** 20))} MB`;
+  const reasons = [
+    ...(progress.isFull ? [`the memory of ${limit} was full, and only walks went on (--memory)`] : []),
+    ...(ending === 'time' ? ['the time was over (--for); smaller bounds end sooner'] : []),
+    ...(ending === 'interrupted' ? ['it was interrupted'] : []),
+  ];
+  return reasons.join('; ');
+}
+
+function boundsInWords({ requests, crashes, timers, duplicates }: Required<SearchBounds>): string {
+  const inWords = (bound: Bound, one: string, many = `${one}s`): string =>
+    bound === 'any' ? `any ${many}` : bound === 0 ? `no ${many}` : counted(bound, one, many);
+  const ofTimers =
+    typeof timers === 'object'
+      ? Object.entries(timers).map(([name, bound]) => inWords(bound, `${name} timer`))
+      : [inWords(timers, 'timer')];
+  return [
+    inWords(requests, 'request'),
+    inWords(crashes, 'crash', 'crashes'),
+    ...ofTimers,
+    inWords(duplicates, 'duplicate'),
+  ].join(', ');
+}

@@ -1,0 +1,39 @@
+import { z } from 'zod';
+import { runDocumentSchema } from './document-schemas.ts';
+
+const count = z.int().nonnegative();
+const bound = z.union([count, z.literal('any')]);
+const ids = z.array(z.string());
+
+/** `--json` of a search. */
+export const searchDocumentSchema = z.strictObject({
+  schema: z.literal(1),
+  verdict: z.enum(['passed', 'violated']),
+  scenario: z.string(),
+  seed: z.union([count, z.string()]),
+  ending: z.enum(['violated', 'complete', 'depth', 'time', 'interrupted']),
+  bounds: z.strictObject({
+    requests: bound,
+    crashes: bound,
+    timers: z.union([bound, z.record(z.string(), bound)]),
+    duplicates: bound,
+  }),
+  states: count,
+  transitions: count,
+  depth: count,
+  walks: count,
+  memoryFull: z.boolean(),
+  alike: z.array(ids),
+  properties: z.strictObject({ checked: ids, neverExercised: ids, unchecked: ids }),
+  realMs: count,
+  threads: count,
+  counterexample: z
+    .strictObject({
+      steps: z.array(z.looseObject({ kind: z.string(), node: z.string() })),
+      foundBy: z.enum(['breadth', 'walk']),
+      shortest: z.boolean(),
+      scenario: z.string(),
+    })
+    .optional(),
+  run: runDocumentSchema.optional(),
+});

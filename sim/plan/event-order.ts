@@ -1,0 +1,57 @@
+import type { Micros } from '../clock/micros.ts';
+
+/** One thing that happens to a node, as plain data. */
+export type OrderedStep =
+  /**
+   * A message arrives, for the first time or again. `message`: its kind. `sent`: the number of the step that has sent it, from 1,
+   * or 0 for the first starts; absent: it is the last one so far. `n`: which of that step's messages of the kind to this node;
+   * absent: the first.
+   */
+  | (Interruptible & {
+      readonly kind: 'deliver';
+      readonly from: string;
+      readonly message: string;
+      readonly sent?: number;
+      readonly n?: number;
+    })
+  | (Interruptible & { readonly kind: 'timer'; readonly timer: string })
+  | (Interruptible & { readonly kind: 'request'; readonly body: unknown })
+  | (Interruptible & { readonly kind: 'start' })
+  | { readonly kind: 'crash'; readonly node: string };
+
+interface Interruptible {
+  readonly node: string;
+  /** The node crashes as it begins this save of the step, counted from 1. Absent: the step is completed. */
+  readonly crashAtSave?: number;
+}
+
+/**
+ * All events of a run, one after the other: nothing else happens. All clocks show the same time. They stand still, except that
+ * the longest delay of a timer passes before it fires; so a timer can be late, and is never early.
+ */
+export type EventOrder = readonly OrderedStep[];
+
+/** What the clocks show when an order begins. */
+export const FIRST_READING: Micros = 60_000_000;
+
+/** The incarnation of a node in an order. `starts` includes this one. */
+export function incarnationInOrder(node: number, starts: number): number {
+  return starts * 1000 + node;
+}
+
+/** The order with only some of its steps, given by position. A delivery goes with the step that has sent its message. */
+export function someSteps(order: EventOrder, kept: readonly number[]): EventOrder {
+  const numbers = new Map([[0, 0]]);
+  const steps: OrderedStep[] = [];
+  for (const position of kept) {
+    const step = order[position];
+    if (step === undefined) continue;
+    if (step.kind === 'deliver' && step.sent !== undefined) {
+      const sent = numbers.get(step.sent);
+      if (sent === undefined) continue;
+      steps.push({ ...step, sent });
+    } else steps.push(step);
+    numbers.set(position + 1, steps.length);
+  }
+  return steps;
+}

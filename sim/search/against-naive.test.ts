@@ -1,0 +1,207 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { always, defineSystem } from '../index.ts';
+import type { StateView } from '../index.ts';
+import { someSteps } from '../plan/event-order.ts';
+import { runInOrder, searchHere } from './testing/search-here.ts';
+import type { Small } from './testing/search-here.ts';
+
+/*
+ * Random protocols of three nodes, each a table, are searched by the plainest means that there are: whole states as texts, and
+ * every move from every state. The search, with all that it saves, has to come to the same.
+ */
+
+const NODES = [0, 1, 2];
+const VALUES = 4;
+
+/** What a node does with a value and an input: 0 and 1 are messages, 2 its timer. `lowest` tells the nodes apart. */
+const reaction = fc.record({
+  value: fc.nat(VALUES - 1),
+  sends: fc.constantFrom('none', 'none', 'back', 'all', 'lowest'),
+  message: fc.nat(1),
+  saves: fc.constantFrom('no', 'no', 'first', 'last'),
+});
+
+const protocols = fc.record({
+  table: fc.array(reaction, { minLength: 3 * VALUES, maxLength: 3 * VALUES }),
+  isAlike: fc.boolean(),
+  /** Sorted values that the nodes must never have. */
+  forbidden: fc.option(fc.array(fc.nat(VALUES - 1), { minLength: 3, maxLength: 3 }), { freq: 2 }),
+  bounds: fc.record({
+    timers: fc.integer({ min: 1, max: 2 }),
+    crashes: fc.nat(1),
+    duplicates: fc.constantFrom('any' as const, 0, 1),
+  }),
+});
+
+type Protocol = typeof protocols extends fc.Arbitrary<infer P> ? P : never;
+
+function react({ table, isAlike }: Protocol, self: number, value: number, input: number, from: number) {
+  const { sends, ...rest } = table[3 * value + input] as (typeof table)[number];
+  const others = NODES.filter((node) => node !== self);
+  const receivers = {
+    none: [],
+    back: from < 0 ? [] : [from],
+    all: others,
+    lowest: isAlike ? [] : others.slice(0, 1),
+  };
+  return { ...rest, to: receivers[sends] };
+}
+
+const isForbidden = ({ forbidden }: Protocol, values: readonly (number | undefined)[]): boolean =>
+  values.toSorted().join() === forbidden?.toSorted().join();
+
+function systemOf(protocol: Protocol) {
+  const process: Small<{ self: number; value: number }, number, number> = {
+    timers: ['tick'],
+    start(self, disk, _incarnation, _now, out) {
+      out.setTimer(0, 1, 1);
+      return { self, value: disk.kind === 'durable' ? disk.durable : 0 };
+    },
+    step({ self, value }, input, _now, out) {
+      const { message, from } = input.kind === 'receive' ? input : { message: 2, from: -1 };
+      const next = react(protocol, self, value, message, from);
+      if (next.saves === 'first') out.save(next.value);
+      for (const to of next.to) out.send(to, next.message);
+      if (next.saves === 'last') out.save(next.value);
+      return { self, value: next.value };
+    },
+  };
+  const holds = (world: StateView<{ value: number }>): boolean =>
+    !isForbidden(
+      protocol,
+      world.nodes.map((name) => world.state(name)?.value),
+    );
+  return defineSystem({
+    nodes: { a: process, b: process, c: process },
+    properties: [always('allowed', holds)],
+  });
+}
+
+interface Plain {
+  /** `value` is null while it is down. */
+  readonly nodes: readonly { value: number | null; disk: number | null; isSet: boolean }[];
+  readonly network: readonly (readonly [from: number, to: number, message: number])[];
+  readonly used: { timers: number; crashes: number; duplicates: number };
+}
+
+function* successors(protocol: Protocol, { nodes, network, used }: Plain): Generator<Plain> {
+  const { bounds } = protocol;
+  const mayCrash = used.crashes < bounds.crashes;
+  function* step(self: number, input: number, from: number, rest: Plain['network'], spent: Plain['used']) {
+    const node = nodes[self] as Plain['nodes'][number];
+    const { value, to, message, saves } = react(protocol, self, node.value ?? 0, input, from);
+    const sent = [...rest, ...to.map((other) => [self, other, message] as const)];
+    const after = { value, disk: saves === 'no' ? node.disk : value, isSet: node.isSet && input < 2 };
+    // To use up a message, or a duplicate, for nothing is left out.
+    if (JSON.stringify(after) !== JSON.stringify(node) || to.length > 0)
+      yield { nodes: nodes.with(self, after), network: sent, used: spent };
+    if (mayCrash && saves === 'last' && to.length > 0)
+      yield {
+        nodes: nodes.with(self, { ...node, value: null, isSet: false }),
+        network: sent,
+        used: { ...spent, crashes: 1 },
+      };
+  }
+  for (const [self, node] of nodes.entries()) {
+    if (node.value === null)
+      yield { nodes: nodes.with(self, { ...node, value: node.disk ?? 0, isSet: true }), network, used };
+    else if (mayCrash)
+      yield {
+        nodes: nodes.with(self, { ...node, value: null, isSet: false }),
+        network,
+        used: { ...used, crashes: 1 },
+      };
+    if (node.isSet && used.timers < bounds.timers)
+      yield* step(self, 2, -1, network, { ...used, timers: used.timers + 1 });
+  }
+  for (const [at, [from, to, message]] of network.entries()) {
+    if (nodes[to]?.value === null) continue;
+    yield* step(to, message, from, bounds.duplicates === 'any' ? network : network.toSpliced(at, 1), used);
+    if (bounds.duplicates === 1 && used.duplicates === 0)
+      yield* step(to, message, from, network, { ...used, duplicates: 1 });
+  }
+}
+
+const ORDERS = [
+  [0, 1, 2],
+  [0, 2, 1],
+  [1, 0, 2],
+  [1, 2, 0],
+  [2, 0, 1],
+  [2, 1, 0],
+];
+
+function textOf({ bounds }: Protocol, { nodes, network, used }: Plain, order: readonly number[]): string {
+  const messages = network
+    .map(([from, to, message]) => `${order.indexOf(from)}${order.indexOf(to)}${message}`)
+    .sort();
+  return JSON.stringify([
+    order.map((node) => nodes[node]),
+    bounds.duplicates === 'any' ? [...new Set(messages)] : messages,
+    used,
+  ]);
+}
+
+const DEPTH = 5;
+
+/** The numbers of states and of their classes of mirror images up to the depth, or the steps to the first violation. */
+function naive(protocol: Protocol): { states: number; classes: number } | number {
+  const first: Plain = {
+    nodes: NODES.map(() => ({ value: 0, disk: null, isSet: true })),
+    network: [],
+    used: { timers: 0, crashes: 0, duplicates: 0 },
+  };
+  const [seen, classes] = [new Set<string>(), new Set<string>()];
+  let level = [first];
+  for (let depth = 0; depth <= DEPTH; depth += 1) {
+    const fresh = level.filter((state) => seen.size < seen.add(textOf(protocol, state, NODES)).size);
+    if (
+      fresh.some(({ nodes }) =>
+        isForbidden(
+          protocol,
+          nodes.map(({ value }) => value ?? undefined),
+        ),
+      )
+    )
+      return depth;
+    for (const state of fresh)
+      classes.add(ORDERS.map((order) => textOf(protocol, state, order)).sort()[0] ?? '');
+    level = depth === DEPTH ? [] : fresh.flatMap((state) => [...successors(protocol, state)]);
+  }
+  return { states: seen.size, classes: classes.size };
+}
+
+it('finds the states and the shortest violations that a naive search finds, with and without reductions', () => {
+  const met = { violations: 0, symmetric: 0, asymmetric: 0, spared: 0 };
+  fc.assert(
+    fc.property(protocols, (protocol) => {
+      const system = systemOf(protocol);
+      const expected = naive(protocol);
+      const full = searchHere(system, protocol.bounds, { depth: DEPTH, reduces: false, bytes: 2 ** 20 });
+      const reduced = searchHere(system, protocol.bounds, { depth: DEPTH, bytes: 2 ** 20 });
+      if (typeof expected === 'number') {
+        met.violations += 1;
+        expect([full.found?.order.length, reduced.found?.order.length]).toEqual([expected, expected]);
+        const order = reduced.found?.order ?? [];
+        expect(runInOrder(system, order)).toMatchObject({ violation: { property: 'allowed' } });
+        for (const spared of order.keys())
+          expect(
+            runInOrder(system, someSteps(order, [...order.keys()].toSpliced(spared, 1))).violation,
+          ).toBeNull();
+        return;
+      }
+      expect([full.found, reduced.found, full.states]).toEqual([null, null, expected.states]);
+      if (protocol.isAlike) {
+        met.symmetric += 1;
+        expect([reduced.alike, reduced.states]).toEqual([[['a', 'b', 'c']], expected.classes]);
+      } else if (reduced.alike.length === 0) {
+        met.asymmetric += 1;
+        expect(reduced.states).toBe(expected.states);
+        if (reduced.transitions < full.transitions) met.spared += 1;
+      }
+    }),
+    { seed: 43, numRuns: 80 },
+  );
+  for (const times of Object.values(met)) expect(times).toBeGreaterThan(3);
+});

@@ -1,0 +1,291 @@
+import type { Micros } from '../clock/micros.ts';
+import { FIRST_READING, incarnationInOrder } from '../plan/event-order.ts';
+import type { Input, NodeIndex, ProcessTypes } from '../process/process.ts';
+import { EffectList, RecordingOutbox } from '../world/effects.ts';
+import type { NeedWatch } from './assumptions.ts';
+import { DigestMap, joined } from './digest.ts';
+import type { Digests } from './digest.ts';
+import { endingsOf, stopped } from './endings.ts';
+import type { Ending } from './endings.ts';
+import { NOT_SET } from './parts.ts';
+import type { Exchange, Local, Moment, NodeCondition, Outcome, Stimulus } from './parts.ts';
+import type { SearchSubject, SearchedNode } from './search-subject.ts';
+import type { Symmetry } from './symmetry.ts';
+
+/** More conditions of nodes than fit into memory. */
+const LOCALS = 2 ** 22;
+
+const NONE: readonly never[] = [];
+
+/** Who has made a request from outside. */
+const OUTSIDE = -1;
+
+/** The steps of single nodes. Each is taken once, however many states of the system it is a part of. */
+export class NodeSteps {
+  /** Roughly the memory that all this takes, in bytes. */
+  bytes = 0;
+  readonly firstMoment: Moment;
+  private readonly subject: SearchSubject;
+  private readonly digests: Digests;
+  private readonly needs: NeedWatch;
+  private readonly symmetry: Symmetry;
+  private readonly outbox: RecordingOutbox<ProcessTypes>;
+  private readonly locals = new DigestMap<Local>();
+  private readonly stimuli = new DigestMap<Stimulus>();
+  private readonly moments = new Map<Micros, Moment>();
+  /** Who has made each request, by its id. */
+  private readonly origins = new Map<number, NodeIndex>();
+  private readonly standIns: Readonly<Record<'now' | 'incarnation' | 'id', number | null>>;
+  private readonly hasTime: boolean;
+  private count = 0;
+
+  constructor(subject: SearchSubject, digests: Digests, needs: NeedWatch, symmetry: Symmetry) {
+    this.subject = subject;
+    this.digests = digests;
+    this.needs = needs;
+    this.symmetry = symmetry;
+    const names = subject.nodes.map(({ name }) => name);
+    this.outbox = new RecordingOutbox(new EffectList(), names);
+    this.standIns = {
+      now: needs.standIn('now'),
+      incarnation: needs.standIn('incarnation'),
+      id: needs.standIn('id'),
+    };
+    this.hasTime = needs.has('now') || needs.has('times');
+    this.firstMoment = this.momentAt(FIRST_READING);
+  }
+
+  /** A node before its first start. */
+  fresh(node: NodeIndex): Local {
+    return this.mirrored(node, (each) => {
+      const { disk, process } = this.node(each);
+      const timers = process.timers.map(() => NOT_SET);
+      return this.localOf({ node: each, state: undefined, disk, timers, starts: 0, asked: 0 });
+    });
+  }
+
+  /** What can happen to a node but for messages. `which`: the position of the timer, or of the request in its list. */
+  outside(kind: Exclude<Stimulus['kind'], 'deliver'>, node: NodeIndex, which = 0): Stimulus {
+    return this.mirrored(node, (each) =>
+      this.stimulusOf(kind, each, which, kind === 'request' ? this.node(each).requests[which] : null),
+    );
+  }
+
+  /** The ways in which a step can end. */
+  outcomes(local: Local, stimulus: Stimulus, moment: Moment): readonly Outcome[] {
+    const key = moment.id * LOCALS + local.id;
+    if (stimulus.lastKey !== key) {
+      stimulus.lastOutcomes = stimulus.steps.get(key) ?? this.takeEverywhere(local, stimulus, moment);
+      stimulus.lastKey = key;
+    }
+    return stimulus.lastOutcomes;
+  }
+
+  private mirrored<P extends Local | Stimulus>(node: NodeIndex, partOf: (node: NodeIndex) => P): P {
+    const images = this.symmetry.permutations.map((_, at) => partOf(this.symmetry.place(at, node)));
+    this.symmetry.relate(images as readonly Local[]);
+    return partOf(node);
+  }
+
+  /** Takes a step and its images, and sees that they mirror each other. */
+  private takeEverywhere(local: Local, stimulus: Stimulus, moment: Moment): readonly Outcome[] {
+    const { symmetry } = this;
+    const steps = local.images.map((image, at) => {
+      const { steps: known } = stimulus.images[at] ?? stimulus;
+      const key = moment.id * LOCALS + image.id;
+      const outcomes = known.get(key) ?? this.take(image, stimulus.images[at] ?? stimulus, moment);
+      known.set(key, outcomes);
+      return outcomes;
+    });
+    const own = steps[0] ?? NONE;
+    if (steps.length === 1) return own;
+    symmetry.expectSame(steps, ({ length }) => length === own.length);
+    for (const [variant, outcome] of own.entries()) {
+      const images = steps.map((step) => step[variant] ?? outcome);
+      symmetry.expectSame(images, (image) => isAlike(image, outcome));
+      symmetry.relate(images.map((image) => image.local));
+      for (const [position, message] of outcome.sent.entries()) {
+        const earlier = outcome.sent.slice(0, position).filter(({ node }) => node === message.node).length;
+        const copies = images.map(
+          ({ sent }, at) => sent.filter(({ node }) => node === symmetry.place(at, message.node))[earlier],
+        );
+        symmetry.expectSame(copies, (copy) => copy !== undefined);
+        symmetry.relate(copies as readonly Stimulus[]);
+      }
+    }
+    return own;
+  }
+
+  private take(local: Local, stimulus: Stimulus, before: Moment): readonly Outcome[] {
+    const { kind, node, from: which, payload } = stimulus;
+    const moment = kind === 'timer' ? this.momentAt(before.time + (local.timers[which] ?? 0)) : before;
+    const silent = (after: Local, hasThrown: boolean): readonly Outcome[] => [
+      { local: after, moment, sent: NONE, exchanges: NONE, crashAtSave: 0, hasThrown },
+    ];
+    const { state, disk, timers, starts, asked } = local;
+    const condition = {
+      node,
+      state,
+      disk,
+      timers: kind === 'timer' ? timers.with(which, NOT_SET) : timers,
+      starts,
+      asked,
+    };
+    this.bytes += 200;
+    if (kind === 'crash') return silent(this.localOf(stopped(condition)), false);
+    const { process } = this.node(node);
+    const { outbox, standIns } = this;
+    const now = standIns.now ?? moment.time;
+    const input = kind === 'start' ? null : this.inputOf(stimulus, local);
+    outbox.timers = process.timers;
+    outbox.list.clear();
+    try {
+      if (input !== null) condition.state = process.step(state, input, now, outbox);
+      else {
+        condition.starts = standIns.incarnation === null ? starts + 1 : 1;
+        const incarnation = standIns.incarnation ?? incarnationInOrder(node, condition.starts);
+        condition.state = process.start(node, disk, incarnation, now, outbox);
+      }
+    } catch {
+      this.needs.check();
+      // It may have refused a stand-in for not being a number.
+      this.needs.expect('now', 'incarnation', 'id');
+      return silent(local, true);
+    }
+    this.needs.check();
+    if (kind === 'deliver' && condition.state === state && outbox.list.length === 0)
+      return silent(local, false);
+    const asks =
+      kind === 'request' && input?.kind === 'request' ? { id: input.id, node, request: payload } : null;
+    return endingsOf(condition, outbox.list, this.hasTime).map((ending) =>
+      this.outcomeOf(local, ending, moment, asks),
+    );
+  }
+
+  private inputOf({ kind, node, from, payload, low }: Stimulus, { asked }: Local): Input<ProcessTypes> {
+    const { nodes } = this.subject;
+    if (kind === 'timer') return { kind, timer: from, name: this.node(node).process.timers[from] ?? '' };
+    const isOutside = kind === 'request';
+    if (!isOutside && !(this.node(from).group === 'client' && this.node(node).group === 'member'))
+      return { kind: 'receive', from, message: payload };
+    // A client's request has its id from its content: one that arrives again does not make another state by that alone.
+    const id = isOutside ? (this.standIns.id ?? 1 + asked * nodes.length + node) : 2 ** 32 + (low >>> 0);
+    this.origins.set(id, isOutside ? OUTSIDE : from);
+    return { kind: 'request', id, body: payload };
+  }
+
+  private outcomeOf(before: Local, ending: Ending, moment: Moment, asks: Exchange | null): Outcome {
+    const { condition, outputs, crashAtSave } = ending;
+    const sent: Stimulus[] = [];
+    const exchanges = asks === null ? [] : [asks];
+    for (const output of outputs) {
+      const to = 'to' in output ? output.to : this.origins.get(output.request);
+      if (to !== undefined && to !== OUTSIDE)
+        sent.push(this.stimulusOf('deliver', to, before.node, output.payload));
+      else if (to === OUTSIDE && 'request' in output)
+        exchanges.push({ id: output.request, response: output.payload });
+    }
+    const hasHistory = this.needs.has('responses');
+    let local = this.localOf(condition);
+    // The id of a request that has left no trace can be given again.
+    if (asks !== null && this.standIns.id === null && (hasHistory || local !== before || sent.length > 0))
+      local = this.localOf({ ...condition, asked: before.asked + 1 });
+    return {
+      local,
+      moment,
+      sent: sent.length === 0 ? NONE : sent,
+      exchanges: hasHistory ? exchanges : NONE,
+      crashAtSave,
+      hasThrown: false,
+    };
+  }
+
+  private localOf({ node, state, disk, timers, starts, asked }: NodeCondition): Local {
+    const { digests } = this;
+    const seen = joined(node, digests.of(state));
+    const { low, high } = joined(seen, digests.of(disk), digests.of(timers), starts, asked);
+    const known = this.locals.get(low, high);
+    this.bytes += digests.settle(known === null);
+    if (known !== null) return known;
+    const { faultModel, defaults } = this.subject;
+    const { name, group } = this.node(node);
+    const isUp = state !== undefined;
+    const isFailed = isUp ? group === 'member' && faultModel.isRecovering?.(state) === true : starts > 0;
+    const isWithin = !isUp || defaults.within?.(state as never, name) !== false;
+    this.bytes += 400 + 24 * this.symmetry.permutations.length;
+    this.count += 1;
+    const id = this.count;
+    const local = {
+      node,
+      state,
+      disk,
+      timers,
+      starts,
+      asked,
+      id,
+      low,
+      high,
+      seen,
+      isFailed,
+      isWithin,
+      images: NONE,
+      digests: NONE,
+      next: null,
+    };
+    return this.symmetry.introduce(this.locals.add(local));
+  }
+
+  private stimulusOf(kind: Stimulus['kind'], node: NodeIndex, from: number, payload: unknown): Stimulus {
+    const { digests } = this;
+    const { low, high } = joined(digests.of(kind), node, from, digests.of(payload));
+    const known = this.stimuli.get(low, high);
+    this.bytes += digests.settle(known === null);
+    if (known !== null) return known;
+    this.bytes += 600;
+    const steps = new Map<number, readonly Outcome[]>();
+    const stimulus = {
+      kind,
+      node,
+      from,
+      payload,
+      low,
+      high,
+      steps,
+      lastKey: -1,
+      lastOutcomes: NONE,
+      mark: 0,
+      rank: NaN,
+      images: NONE,
+      digests: NONE,
+      next: null,
+    };
+    return this.symmetry.introduce(this.stimuli.add(stimulus));
+  }
+
+  private momentAt(time: Micros): Moment {
+    const { low, high } = joined(-1, this.digests.of(time));
+    const moment = this.moments.get(time) ?? { low, high, id: this.moments.size, time };
+    this.moments.set(time, moment);
+    return moment;
+  }
+
+  private node(index: NodeIndex): SearchedNode {
+    const node = this.subject.nodes[index];
+    if (node === undefined) throw new Error(`there is no node ${index}`);
+    return node;
+  }
+}
+
+/** Whether the search treats the outcomes of two mirrored steps in the same way. */
+function isAlike(one: Outcome, other: Outcome): boolean {
+  const [a, b] = [one.local, other.local];
+  return (
+    one.hasThrown === other.hasThrown &&
+    one.crashAtSave === other.crashAtSave &&
+    one.sent.length === other.sent.length &&
+    (a.state === undefined) === (b.state === undefined) &&
+    a.isFailed === b.isFailed &&
+    a.isWithin === b.isWithin &&
+    a.timers.every((delay, at) => delay === b.timers[at])
+  );
+}

@@ -1,0 +1,65 @@
+import type { EventOrder, OrderedStep } from '../plan/event-order.ts';
+import { kindOfPayload } from '../system/payloads.ts';
+import type { Outcome, Stimulus } from './parts.ts';
+import type { SearchSubject } from './search-subject.ts';
+import type { StateSpace } from './state-space.ts';
+
+/** One sending of a message. */
+interface Copy {
+  readonly message: Stimulus;
+  readonly sent: number;
+  readonly n: number;
+  hasArrived: boolean;
+}
+
+/** The order of events that makes the world go a way of the search. `way`: the codes of its moves. */
+export function orderOfWay({ nodes }: SearchSubject, space: StateSpace, way: readonly number[]): EventOrder {
+  const copies: Copy[] = [];
+  const record = ({ sent: messages }: Outcome, sent: number): void => {
+    for (const message of messages) {
+      const n =
+        1 + copies.filter((each) => each.sent === sent && areCountedTogether(each.message, message)).length;
+      copies.push({ message, sent, n, hasArrived: false });
+    }
+  };
+  const stepOf = (stimulus: Stimulus): OrderedStep => {
+    const { kind, from, payload } = stimulus;
+    const { name: node = '', process } = nodes[stimulus.node] ?? {};
+    if (kind === 'timer') return { kind, node, timer: process?.timers[from] ?? '' };
+    if (kind === 'request') return { kind, node, body: payload };
+    if (kind !== 'deliver') return { kind, node };
+    const own = copies.filter(({ message }) => message === stimulus);
+    // The first copy depends on the fewest steps.
+    const copy = (space.keepsMessages ? undefined : own.find(({ hasArrived }) => !hasArrived)) ?? own[0];
+    if (copy === undefined) throw new Error('a message arrives that was never sent');
+    copy.hasArrived = true;
+    const { sent, n } = copy;
+    return {
+      kind,
+      node,
+      from: nodes[from]?.name ?? '',
+      message: kindOfPayload(payload),
+      sent,
+      ...(n > 1 && { n }),
+    };
+  };
+  for (const outcome of space.starts) record(outcome, 0);
+  let state = space.first;
+  return way.map((code, position) => {
+    const move = space.move(state, code);
+    if (move === undefined) throw new Error('a way of the search cannot be gone again');
+    const { crashAtSave } = move.outcome;
+    const step = stepOf(move.stimulus);
+    record(move.outcome, position + 1);
+    state = space.after(state, move);
+    return crashAtSave === 0 ? step : { ...step, crashAtSave };
+  });
+}
+
+function areCountedTogether(one: Stimulus, other: Stimulus): boolean {
+  return (
+    one.node === other.node &&
+    one.from === other.from &&
+    kindOfPayload(one.payload) === kindOfPayload(other.payload)
+  );
+}

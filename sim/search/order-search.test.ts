@@ -1,0 +1,262 @@
+import { describe, expect, it } from 'vitest';
+import { SECOND, SearchError, always, defineSystem } from '../index.ts';
+import type { DefinedSystem, SearchProgress, StateView, SystemParts } from '../index.ts';
+import { runInOrder, searchHere } from './testing/search-here.ts';
+import type { Small } from './testing/search-here.ts';
+
+type Property = ReturnType<typeof always>;
+
+const fine = always('nothing is wrong', () => true);
+
+interface Counter {
+  readonly self: number;
+  readonly count: number;
+  readonly heard: number;
+}
+
+/** Nodes in a ring that count their timers, each up to a limit, and tell the next one. */
+function counters(most: number, properties = [fine], more: Partial<SystemParts> = {}): DefinedSystem {
+  const counter: Small<Counter, number> = {
+    timers: ['tick'],
+    start(self, _disk, _incarnation, _now, out) {
+      out.setTimer(0, SECOND, SECOND);
+      return { self, count: 0, heard: 0 };
+    },
+    step(state, input, _now, out) {
+      if (input.kind === 'receive') return { ...state, heard: input.message };
+      if (state.count + 1 < most) out.setTimer(0, SECOND, SECOND);
+      out.send((state.self + 1) % 3, state.count + 1);
+      return { ...state, count: state.count + 1 };
+    },
+  };
+  return defineSystem({ nodes: { a: counter, b: counter, c: counter }, properties, ...more });
+}
+
+/** One node, which does something when it is asked. It starts with what it has saved, or with `first`. */
+function single<State>(
+  first: State,
+  process: Partial<Small<State>>,
+  property: Property = fine,
+): DefinedSystem {
+  const node: Small<State> = {
+    timers: ['wait'],
+    start: (_self, disk) => (disk.kind === 'durable' ? disk.durable : first),
+    step: (state) => state,
+    ...process,
+  };
+  return defineSystem({ nodes: { node }, requests: { node: ['go'] }, properties: [property] });
+}
+
+const kindsOf = ({ found }: SearchProgress): string | undefined =>
+  found?.order.map(({ kind }) => kind).join(' ');
+
+const ALL = { timers: 'any', crashes: 0 } as const;
+
+describe('the answer', () => {
+  it('counts every state, and says how deep the last one is', () => {
+    // Each node has sent 0 to 3 numbers, and the next one has heard one of them, or none.
+    expect(searchHere(counters(3), ALL)).toMatchObject({
+      isComplete: true,
+      states: (1 + 2 + 3 + 4) ** 3,
+      depth: 12,
+    });
+  });
+
+  it('is the same with many threads, and when steps are forgotten', () => {
+    const notAll = always<Counter>('not all hear 5', (world) =>
+      world.nodes.some((name) => world.state(name)?.heard !== 5),
+    );
+    const alone = searchHere(counters(6, [notAll]), ALL);
+    expect(alone.found?.order).toHaveLength(18);
+    expect(alone.states).toBeGreaterThan(10_000);
+    expect(searchHere(counters(6, [notAll]), ALL, { sideBySide: true, cacheBytes: 0 })).toEqual(alone);
+  });
+
+  it('claims only the depth that was finished when the memory is full, and goes on with walks', () => {
+    const full = searchHere(counters(6), ALL, { bytes: 2 ** 16, strategy: 'both', walks: 300 });
+    expect(full).toMatchObject({ isFull: true, isComplete: false, walks: 300 });
+    const statesTo = (depth: number): number => searchHere(counters(6), ALL, { depth }).states;
+    expect(statesTo(full.depth)).toBeLessThanOrEqual(full.states);
+    expect(statesTo(full.depth + 1)).toBeGreaterThan(full.states);
+  });
+
+  it('has no step to spare where a walk has found it, and is not called the shortest', () => {
+    const far = always<Counter>('b never hears 7', (world) => world.state('b')?.heard !== 7);
+    const { found } = searchHere(counters(9, [far]), ALL, { strategy: 'walks' });
+    expect(found).toMatchObject({ by: 'walk', isShortest: false });
+    expect(found?.order.map(({ node }) => node).join('')).toBe('aaaaaaab');
+  });
+
+  it('names the invariants that had nothing to check', () => {
+    expect(searchHere(counters(1, [fine, always('idle', () => null)]), ALL).neverExercised).toEqual(['idle']);
+  });
+
+  it('keeps to the bounds by name, and to the states that the system allows', () => {
+    expect(searchHere(counters(3), { crashes: 0, timers: { tick: 1 } }).states).toBe(1 + 3 * 2);
+    expect(searchHere(counters(3), { crashes: 0, timers: {} }).states).toBe(1);
+    const within = ({ count }: Counter, node: string): boolean => count === 0 || node === 'a';
+    expect(searchHere(counters(3, [fine], { explore: { within } }), ALL).states).toBe(1 + 2 + 3 + 4);
+  });
+});
+
+describe('what a system looks at', () => {
+  it('lets the longest delay pass before a timer fires, and no time otherwise', () => {
+    const step: Small<number>['step'] = (since, input, now, out) => {
+      if (input.kind === 'request') out.setTimer(0, SECOND, 3 * SECOND);
+      return input.kind === 'request' ? now : now - since;
+    };
+    const waits = (time: number): SearchProgress =>
+      searchHere(
+        single(
+          0,
+          { step },
+          always('another time', (world) => world.state('node') !== time),
+        ),
+      );
+    expect(waits(3 * SECOND)).toMatchObject({ needs: ['now'], found: { order: { length: 2 } } });
+    expect(waits(SECOND)).toMatchObject({ isComplete: true });
+  });
+
+  it('shows properties the same clocks', () => {
+    const step: Small<number>['step'] = (until, input, now, out) => {
+      out.setTimer(0, SECOND, SECOND);
+      return input.kind === 'request' ? now + SECOND : until;
+    };
+    const lasts = always<number>(
+      'it lasts',
+      (world) => (world.state('node') ?? Infinity) > world.clock('node'),
+    );
+    expect(kindsOf(searchHere(single(Infinity, { step }, lasts)))).toBe('request timer');
+  });
+
+  it('ends with any number of crashes unless incarnations are used, and gives a new one to each start', () => {
+    expect(searchHere(single(0, {}), { crashes: 'any' })).toMatchObject({ isComplete: true, states: 2 });
+    const start: Small<Set<number>>['start'] = (_self, disk, incarnation, _now, out) => {
+      const all = new Set([...(disk.kind === 'durable' ? disk.durable : []), incarnation]);
+      out.save(all);
+      return all;
+    };
+    const few = always<Set<number>>('few', (world) => world.state('node')?.size !== 3);
+    expect(kindsOf(searchHere(single(new Set<number>(), { start }, few), { crashes: 'any' }))).toBe(
+      'crash start crash start',
+    );
+  });
+
+  it('crashes a node between a response and the save behind it', () => {
+    const distinct = always<number, number>('distinct', ({ responses }) => {
+      return new Set(responses.map(({ response }) => response)).size === responses.length;
+    });
+    const office = (isSavedFirst: boolean): DefinedSystem => {
+      const step: Small<number>['step'] = (last, input, _now, out) => {
+        if (isSavedFirst) out.save(last + 1);
+        if (input.kind === 'request') out.respond(input.id, last + 1);
+        out.save(last + 1);
+        return last + 1;
+      };
+      return single(0, { step }, distinct);
+    };
+    expect(searchHere(office(false)).found?.order).toEqual([
+      { kind: 'request', node: 'node', body: 'go', crashAtSave: 1 },
+      { kind: 'start', node: 'node' },
+      { kind: 'request', node: 'node', body: 'go' },
+    ]);
+    expect(searchHere(office(true)).isComplete).toBe(true);
+  });
+
+  it('tells states apart by the memory of an invariant', () => {
+    const neverFalls = always<number, number>('it never falls', {
+      initial: 0,
+      remember: (world, most) => Math.max(most, world.state('node') ?? 0),
+      holds: (world, most) => (world.state('node') ?? most) === most,
+    });
+    const counter = (saves: boolean): DefinedSystem => {
+      const step: Small<number>['step'] = (count, _input, _now, out) => {
+        if (saves) out.save(count + 1);
+        return count + 1;
+      };
+      return single(0, { step }, neverFalls);
+    };
+    // After the restart, the node is in its first state again.
+    expect(kindsOf(searchHere(counter(false), { requests: 'any', crashes: 'any' }))).toBe(
+      'request crash start',
+    );
+    expect(searchHere(counter(true)).isComplete).toBe(true);
+  });
+
+  it('finds an error that a process throws', () => {
+    const step = (count: number): number => {
+      if (count === 1) throw new Error('the second');
+      return count + 1;
+    };
+    const system = single(0, { step });
+    const { violation } = runInOrder(system, searchHere(system).found?.order ?? []);
+    expect(violation).toMatchObject({ property: 'no-crash', message: 'the second' });
+  });
+
+  it('refuses a change in place, a state that cannot be compared, and one that comes from elsewhere', () => {
+    expect(() => searchHere(single([0], { step: (list) => list.fill(1) }))).toThrow(
+      'changes a value in place',
+    );
+    expect(() => searchHere(single(new WeakMap(), {}))).toThrow(SearchError);
+    let calls = 0;
+    const impure = single(0, { step: () => (calls += 1) });
+    expect(() => searchHere(impure, {}, { cacheBytes: 0 })).toThrow(
+      'the same steps have led to another state',
+    );
+  });
+});
+
+describe('the fault model', () => {
+  const node: Small<string> = {
+    timers: [],
+    start(_self, disk, _incarnation, _now, out) {
+      out.save('');
+      return disk.kind === 'blank' ? 'new' : 'back';
+    },
+    step: (state) => state,
+  };
+  const old = (world: StateView<string>): number =>
+    world.nodes.filter((name) => world.state(name) !== 'new').length;
+
+  /** The steps that it takes until more than so many nodes have failed. */
+  function stepsBeyond(most: number, more: Partial<SystemParts>): number | undefined {
+    const few = always<string, boolean>('few fail', {
+      initial: false,
+      remember: (world, haveStarted) => haveStarted || old(world) === 0,
+      holds: (world, haveStarted) => !haveStarted || old(world) <= most,
+    });
+    const system = defineSystem({ nodes: { a: node, b: node, c: node }, properties: [few], ...more });
+    return searchHere(system, { crashes: 3 }).found?.order.length;
+  }
+
+  it('limits the nodes that are down, with those that recover', () => {
+    expect(stepsBeyond(1, {})).toBe(2);
+    expect(stepsBeyond(1, { atMost: { down: 1 } })).toBe(3);
+    expect(
+      stepsBeyond(1, { atMost: { down: 1 }, isRecovering: (state: string) => state === 'back' }),
+    ).toBeUndefined();
+    expect(stepsBeyond(1, { atMost: { crashes: 1 } })).toBeUndefined();
+  });
+
+  it('crashes nodes only where the system says so', () => {
+    const nodes = { a: { process: node, group: 'client' } } as const;
+    expect(stepsBeyond(0, { nodes })).toBeUndefined();
+    expect(stepsBeyond(0, { nodes, atMost: { clientsDown: 1 } })).toBe(1);
+    expect(stepsBeyond(0, { nodes, faults: ['clientCrash'] })).toBe(1);
+    expect(stepsBeyond(0, { faults: { except: ['crash'] } })).toBeUndefined();
+  });
+});
+
+it('gives up the symmetry of nodes that only a property tells apart', () => {
+  const flag: Small<boolean> = { timers: [], start: () => false, step: () => true };
+  const notAlone = always(
+    'c is never set alone',
+    (world) => world.nodes.filter((name) => world.state(name)).join() !== 'c',
+  );
+  const system = defineSystem({
+    nodes: { a: flag, b: flag, c: flag },
+    requests: { a: [1], b: [1], c: [1] },
+    properties: [notAlone],
+  });
+  expect(searchHere(system)).toMatchObject({ alike: [['a', 'b']], found: { order: [{ node: 'c' }] } });
+});

@@ -1,0 +1,188 @@
+import type { EventOrder } from '../plan/event-order.ts';
+import type { Assumptions, Need } from './assumptions.ts';
+import type { SearchSubject } from './search-subject.ts';
+import type { SearchSetup, SearchTask, TaskAnswer, TaskResult } from './search-worker.ts';
+import { ENTRY, SeenStates } from './seen-states.ts';
+
+/** How a search goes about it. */
+export interface SearchCourse {
+  /** `both`: walks first, then breadth first with walks in between. */
+  readonly strategy: 'both' | 'breadth' | 'walks';
+  /** The most steps of a way that breadth first tries. */
+  readonly depth: number;
+  /** An order that fails in the same way and has no step to spare. */
+  shortened(order: EventOrder): EventOrder;
+}
+
+/** How far a search has come. */
+export interface SearchProgress {
+  /** The distinct states that breadth first has found. */
+  readonly states: number;
+  readonly transitions: number;
+  /** Every way of at most so many steps has been checked. */
+  readonly depth: number;
+  /** Whether there is no other state within the bounds. */
+  readonly isComplete: boolean;
+  /** Whether breadth first has ended for lack of memory. */
+  readonly isFull: boolean;
+  readonly walks: number;
+  /** The sets of nodes whose mirror images count as one state, by name. */
+  readonly alike: readonly (readonly string[])[];
+  readonly needs: readonly Need[];
+  /** Ids of the invariants that had nothing to check in any state. */
+  readonly neverExercised: readonly string[];
+  /** The way to a violation. `isShortest`: no way within the bounds has fewer steps. */
+  readonly found: {
+    readonly order: EventOrder;
+    readonly by: 'breadth' | 'walk';
+    readonly isShortest: boolean;
+  } | null;
+}
+
+const STATES_PER_TASK = 1024;
+const WALKS_PER_TASK = 100;
+const TASKS_PER_ROUND = 64;
+const FIRST_WALKS = WALKS_PER_TASK;
+
+/** Once a walk has found a violation, breadth first looks for a shorter way among so many more states. */
+const STATES_FOR_SHORTER = 100_000;
+
+/**
+ * Shares a search out as tasks, and adds up their results. It takes them in the order of the tasks, and a round does not depend
+ * on the number of threads: so neither does the answer.
+ */
+export class OrderSearch {
+  private readonly subject: SearchSubject;
+  private readonly course: SearchCourse;
+  private readonly seen: SeenStates;
+  private assumptions: Assumptions;
+  /** The states of `depth` end before `levelEnd`; those before `expanded` have been gone on from. */
+  private depth = 0;
+  private levelEnd = 0;
+  private expanded = 0;
+  private transitions = 0;
+  private walks = 0;
+  private walkMoves = 0;
+  private isFull = false;
+  private alike: TaskResult['alike'] = [];
+  private exercised: readonly boolean[] = [];
+  private found: { readonly order: EventOrder; readonly by: 'breadth' | 'walk' } | null = null;
+  /** How many more states are gone on from. */
+  private statesLeft = Infinity;
+
+  constructor(subject: SearchSubject, { memory, reduces }: SearchSetup, course: SearchCourse) {
+    this.subject = subject;
+    this.course = course;
+    this.seen = new SeenStates(memory);
+    this.assumptions = { needs: [], unlike: reduces && course.strategy !== 'walks' ? [] : null };
+    this.seen.clear();
+  }
+
+  get progress(): SearchProgress {
+    const { subject, seen, found, depth, transitions, walks, isFull } = this;
+    const isComplete = found === null && this.isExhausted;
+    const isShortest = found !== null && (found.by === 'breadth' || depth >= found.order.length - 1);
+    return {
+      ...{ states: seen.size, transitions, depth, isComplete, isFull, walks, needs: this.assumptions.needs },
+      alike: this.alike.map((nodes) => nodes.map((node) => subject.nodes[node]?.name ?? '')),
+      neverExercised: subject.invariants.filter((_, at) => this.exercised[at] !== true).map(({ id }) => id),
+      found: found === null ? null : { ...found, isShortest },
+    };
+  }
+
+  /** The tasks that can be done side by side now; none when the search is over. */
+  round(): readonly SearchTask[] {
+    const { assumptions, course, found, walks } = this;
+    if (found?.by === 'breadth' || this.isExhausted) return [];
+    if (this.seen.size === 0) return [{ kind: 'first', assumptions }];
+    const walking = (count: number): SearchTask[] =>
+      Array.from({ length: count }, (_, at) => {
+        const from = walks + at * WALKS_PER_TASK;
+        return { kind: 'walks', assumptions, from, to: from + WALKS_PER_TASK };
+      });
+    const deepest = Math.min(course.depth, found === null ? Infinity : found.order.length - 1);
+    const canExpand = course.strategy !== 'walks' && !this.isFull && this.statesLeft > 0;
+    if (!canExpand) return found === null ? walking(TASKS_PER_ROUND) : [];
+    if (this.depth >= deepest) return [];
+    const owed = found === null && course.strategy === 'both' ? this.walksOwed() : 0;
+    if (owed > 0) return walking(Math.min(TASKS_PER_ROUND, Math.ceil(owed / WALKS_PER_TASK)));
+    const end = Math.min(
+      this.levelEnd,
+      this.expanded + Math.min(this.statesLeft, TASKS_PER_ROUND * STATES_PER_TASK),
+    );
+    const tasks: SearchTask[] = [];
+    for (let from = this.expanded; from < end; from += STATES_PER_TASK)
+      tasks.push({
+        kind: 'expand',
+        assumptions,
+        depth: this.depth,
+        from,
+        to: Math.min(end, from + STATES_PER_TASK),
+      });
+    return tasks;
+  }
+
+  /** Takes the answer to the next task of the round. Returns whether the rest of the round is still wanted. */
+  take(task: SearchTask, answer: TaskAnswer): boolean {
+    if ('corrected' in answer) {
+      this.assumptions = answer.corrected;
+      this.seen.clear();
+      [this.depth, this.levelEnd, this.expanded, this.transitions, this.isFull] = [0, 0, 0, 0, false];
+      return false;
+    }
+    this.exercised = answer.exercised.map((is, at) => is || this.exercised[at] === true);
+    if (task.kind === 'walks') {
+      this.walks = task.to;
+      this.walkMoves += answer.moves;
+    } else this.add(task, answer);
+    if (answer.order === null) return task.kind === 'walks' || !this.isFull;
+    this.found = {
+      order: this.course.shortened(answer.order),
+      by: task.kind === 'walks' ? 'walk' : 'breadth',
+    };
+    this.statesLeft = STATES_FOR_SHORTER;
+    return false;
+  }
+
+  /** Breadth first adds no more states. */
+  endBreadth(): void {
+    this.isFull ||= this.course.strategy !== 'walks';
+  }
+
+  private get isExhausted(): boolean {
+    return this.seen.size > 0 && this.expanded === this.seen.size;
+  }
+
+  private add(
+    task: Exclude<SearchTask, { readonly kind: 'walks' }>,
+    { found, moves, alike, order }: TaskResult,
+  ): void {
+    const { seen } = this;
+    this.alike = alike;
+    this.transitions += moves;
+    for (let at = 0; at < found.length; at += ENTRY) {
+      const low = found[at] ?? 0;
+      const high = found[at + 1] ?? 0;
+      if (!seen.isFull) seen.add(low, high, found[at + 2] ?? 0, found[at + 3] ?? 0);
+      else if (!seen.has(low, high)) return this.endBreadth();
+    }
+    if (task.kind === 'first') this.levelEnd = seen.size;
+    if (task.kind === 'first' || order !== null) return;
+    this.statesLeft -= task.to - task.from;
+    this.expanded = task.to;
+    if (this.expanded < this.levelEnd || this.isExhausted) return;
+    this.depth += 1;
+    this.levelEnd = seen.size;
+  }
+
+  /** The longer breadth first has gone on, the less likely it is to end, and the more of the work goes to walks. */
+  private walksOwed(): number {
+    const { walks, walkMoves, expanded } = this;
+    if (walks < FIRST_WALKS) return FIRST_WALKS - walks;
+    const wanted = expanded * Math.min(0.5, 0.05 + expanded / 2_000_000);
+    return (
+      Math.floor(((wanted - walkMoves) * walks) / Math.max(walks, walkMoves) / WALKS_PER_TASK) *
+      WALKS_PER_TASK
+    );
+  }
+}

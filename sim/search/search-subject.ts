@@ -1,0 +1,92 @@
+import type { ProcessTypes } from '../process/process.ts';
+import type { Invariant } from '../system/always.ts';
+import type { FaultModel } from '../world/fault-model.ts';
+import type { NodeSpec } from '../world/system.ts';
+
+/** How often something may happen on one way through a search. */
+export type Bound = number | 'any';
+
+/**
+ * What limits a search.
+ *
+ * ```ts
+ * const bounds: SearchBounds = { requests: 1, crashes: 1, timers: { election: 2, heartbeat: 1 } };
+ * ```
+ */
+export interface SearchBounds {
+  /** Requests, out of those that the system lists. Default: 2. */
+  readonly requests?: Bound;
+  /** Default: 1, or 0 if the system's faults include no crash. */
+  readonly crashes?: Bound;
+  /** Timers that fire: all together, or by name, and then others never do. Default: 2. */
+  readonly timers?: Bound | Readonly<Record<string, Bound>>;
+  /** Deliveries of messages that have arrived before. Default: any. */
+  readonly duplicates?: Bound;
+}
+
+/** What a system says of its searches: the bounds that they have unless others are given. */
+export interface SearchDefaults extends SearchBounds {
+  /** A step that would leave its node in a state for which this is false is not taken. Absent: all are. */
+  within?(this: void, state: never, node: string): boolean;
+}
+
+/** All that a search needs of a system. */
+export interface SearchSubject {
+  readonly nodes: readonly SearchedNode[];
+  /** By id. */
+  readonly invariants: readonly (Invariant & { readonly id: string })[];
+  readonly faultModel: FaultModel;
+  readonly defaults: SearchDefaults;
+}
+
+/** A node, with what may happen to it from outside. */
+export interface SearchedNode extends NodeSpec<ProcessTypes> {
+  readonly requests: readonly unknown[];
+  readonly mayCrash: boolean;
+}
+
+const DEFAULT_BOUNDS = { requests: 2, crashes: 1, timers: 2, duplicates: 'any' } as const;
+
+/** The bounds of a search: those that are given, else the system's, else the usual ones. */
+export function boundsOf(
+  { nodes, defaults, faultModel }: SearchSubject,
+  given: SearchBounds,
+): Required<SearchBounds> {
+  const stated = <K extends keyof SearchBounds>(key: K): NonNullable<SearchBounds[K]> =>
+    given[key] ?? defaults[key] ?? DEFAULT_BOUNDS[key];
+  const crashes = Math.min(timesOf(stated('crashes')), faultModel.crashes ?? Infinity);
+  return {
+    requests: nodes.some(({ requests }) => requests.length > 0) ? stated('requests') : 0,
+    crashes: !nodes.some(({ mayCrash }) => mayCrash) ? 0 : crashes === Infinity ? 'any' : crashes,
+    timers: nodes.some(({ process }) => process.timers.length > 0) ? stated('timers') : 0,
+    duplicates: stated('duplicates'),
+  };
+}
+
+/** A bound as a number. */
+export function timesOf(bound: Bound): number {
+  return bound === 'any' ? Infinity : bound;
+}
+
+/** What is wrong with bounds, which may come from JavaScript; null if nothing is. `timers`: the names that there are. */
+export function complaintAboutBounds(bounds: SearchBounds, timers: readonly string[]): string | null {
+  for (const key of Object.keys(bounds).sort()) {
+    const value: unknown = bounds[key as keyof SearchBounds];
+    if (!Object.hasOwn(DEFAULT_BOUNDS, key))
+      return `there is no bound '${key}'; there are ${Object.keys(DEFAULT_BOUNDS).join(', ')}`;
+    const byName = key === 'timers' && typeof value === 'object' && value !== null;
+    const names = byName ? Object.keys(value).sort() : [];
+    const unknown = names.find((name) => !timers.includes(name));
+    if (unknown !== undefined)
+      return `there is no timer '${unknown}'; ${timers.length === 0 ? 'the nodes have none' : `there are ${timers.join(', ')}`}`;
+    const values = byName ? names.map((name): unknown => Reflect.get(value, name)) : [value];
+    if (!values.every((each) => each === undefined || each === 'any' || isCount(each)))
+      return `${key} must be a whole number from 0, or 'any'`;
+  }
+  return null;
+}
+
+/** Whether a value counts something. */
+export function isCount(value: unknown): value is number {
+  return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
+}

@@ -1,0 +1,28 @@
+import type { EventOrder } from '../plan/event-order.ts';
+import { inputShrinker } from '../system/simplify-input.ts';
+import type { SystemInput } from '../system/system-input.ts';
+import type { Violation } from '../world/run-spec.ts';
+import { SearchError } from './search-error.ts';
+
+/**
+ * Has the world go the way that a search has found, and leaves out steps as long as the same property is violated.
+ *
+ * @throws {SearchError} if the world comes to no violation
+ */
+export function shortened(
+  input: SystemInput,
+  violationOf: (input: SystemInput) => Violation | null,
+): EventOrder {
+  const failure = violationOf(input);
+  if (failure === null)
+    throw new SearchError(
+      'the search has found a violation that a run of the same steps does not show',
+      true,
+    );
+  const shrinker = inputShrinker({ candidate: input, failure });
+  for (let { next } = shrinker; next !== null; { next } = shrinker) {
+    const found = violationOf(next);
+    shrinker.tell(found?.property === failure.property ? found : null);
+  }
+  return shrinker.best.candidate.order ?? [];
+}

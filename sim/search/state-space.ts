@@ -1,0 +1,348 @@
+import type { NodeIndex } from '../process/process.ts';
+import { NeedWatch } from './assumptions.ts';
+import type { Assumptions } from './assumptions.ts';
+import { Digests, joined } from './digest.ts';
+import type { Digest } from './digest.ts';
+import { InvariantChecks } from './invariant-checks.ts';
+import type { Memory } from './invariant-checks.ts';
+import { NodeSteps } from './node-steps.ts';
+import { NOT_SET } from './parts.ts';
+import type { Local, Moment, Outcome, Stimulus } from './parts.ts';
+import { timesOf } from './search-subject.ts';
+import type { SearchBounds, SearchSubject } from './search-subject.ts';
+import { Symmetry } from './symmetry.ts';
+
+/** A state of the whole system. */
+export interface SystemState {
+  readonly locals: readonly Local[];
+  /** The messages that can arrive, in the order of their digests. */
+  readonly network: readonly Stimulus[];
+  /** How much of each bound is used. */
+  readonly used: readonly number[];
+  readonly moment: Moment;
+  readonly memory: Memory;
+  /** The sum of the digests of all this, for each permutation of the nodes: low and high in turn. */
+  readonly sums: readonly number[];
+}
+
+/** A step from one state to another. */
+export interface Move {
+  /** Names it among the moves of its state, the same in every thread. */
+  readonly code: number;
+  readonly stimulus: Stimulus;
+  readonly outcome: Outcome;
+  /** The bound that it counts for besides that of crashes, or {@link FREE}. */
+  readonly bound: number;
+}
+
+/** Positions in {@link SystemState.used}; those of timers follow. */
+const [REQUESTS, CRASHES, DUPLICATES, TIMERS] = [0, 1, 2, 3];
+const FREE = -1;
+
+/** A move's code is its slot, then the variant of its outcome, then one bit for a message that stays in the network. */
+const SLOT_SHIFT = 8;
+
+/** A timer, a request, a crash or a start, and the bound that it counts for. */
+interface Outside {
+  readonly stimulus: Stimulus;
+  readonly bound: number;
+}
+
+/** The states of a system within bounds, and the moves between them. */
+export class StateSpace {
+  readonly checks: InvariantChecks;
+  readonly symmetry: Symmetry;
+  /** The first slots of every state, where moves come from. Its messages have the others. */
+  readonly outside: readonly Outside[];
+  /** The state when all nodes have started, and the steps that led to it. */
+  readonly first: SystemState;
+  readonly starts: readonly Outcome[];
+  readonly isFirstViolated: boolean;
+  /** Whether a message that has arrived can always arrive again: then the network is a set, which only grows. */
+  readonly keepsMessages: boolean;
+  /** The fingerprint that {@link StateSpace.fingerprint} has computed last. */
+  low = 0;
+  high = 0;
+  private readonly subject: SearchSubject;
+  private readonly steps: NodeSteps;
+  private readonly limits: readonly number[];
+  /** What one use of each bound adds to a fingerprint. */
+  private readonly prices: readonly Digest[];
+  private readonly sums: number[];
+  private marked: SystemState | null = null;
+  private mark = 0;
+
+  /** @throws {WrongAssumption} here, and in every method that takes steps */
+  constructor(subject: SearchSubject, bounds: Required<SearchBounds>, assumptions: Assumptions) {
+    const [digests, needs] = [new Digests(), new NeedWatch(assumptions)];
+    const { timers } = bounds;
+    const named = typeof timers === 'object' ? Object.keys(timers).sort() : null;
+    const ofTimers = typeof timers === 'object' ? (named ?? []).map((name) => timers[name] ?? 0) : [timers];
+    this.subject = subject;
+    this.symmetry = new Symmetry(subject.nodes, assumptions);
+    this.steps = new NodeSteps(subject, digests, needs, this.symmetry);
+    this.checks = new InvariantChecks(subject, digests, needs, this.symmetry);
+    this.limits = [bounds.requests, bounds.crashes, bounds.duplicates, ...ofTimers].map(timesOf);
+    this.prices = this.limits.map((limit, at) => (limit === Infinity ? { low: 0, high: 0 } : joined(-2, at)));
+    this.keepsMessages = bounds.duplicates === 'any';
+    this.sums = this.symmetry.permutations.flatMap(() => [0, 0]);
+    const { steps } = this;
+    this.outside = subject.nodes.flatMap(({ process, requests }, node) => [
+      ...process.timers.flatMap((name, timer) => {
+        const position = named?.indexOf(name) ?? 0;
+        return position < 0
+          ? []
+          : [{ stimulus: steps.outside('timer', node, timer), bound: TIMERS + position }];
+      }),
+      ...requests.map((_, at) => ({ stimulus: steps.outside('request', node, at), bound: REQUESTS })),
+      { stimulus: steps.outside('crash', node), bound: FREE },
+      { stimulus: steps.outside('start', node), bound: FREE },
+    ]);
+    ({ state: this.first, starts: this.starts, isViolated: this.isFirstViolated } = this.started());
+  }
+
+  /** Roughly the memory that it takes, in bytes. */
+  get bytes(): number {
+    return this.steps.bytes + this.checks.bytes;
+  }
+
+  /** All moves of a state, but for those that change nothing. */
+  moves(state: SystemState): readonly Move[] {
+    const moves: Move[] = [];
+    for (let slot = 0; slot < this.outside.length; slot += 1) this.addOutside(state, slot, moves);
+    for (let at = 0; at < state.network.length; at += 1) this.addDeliveries(state, at, moves);
+    return moves;
+  }
+
+  /** Those of one slot. */
+  movesAt(state: SystemState, slot: number): readonly Move[] {
+    const moves: Move[] = [];
+    if (slot < this.outside.length) this.addOutside(state, slot, moves);
+    else this.addDeliveries(state, slot - this.outside.length, moves);
+    return moves;
+  }
+
+  /** Those in which this happens. */
+  movesOf(state: SystemState, stimulus: Stimulus): readonly Move[] {
+    const { outside } = this;
+    if (stimulus.kind !== 'deliver')
+      return this.movesAt(
+        state,
+        outside.findIndex((each) => each.stimulus === stimulus),
+      );
+    const at = state.network.indexOf(stimulus);
+    return at < 0 ? [] : this.movesAt(state, outside.length + at);
+  }
+
+  /** The move of a state that has this code. */
+  move(state: SystemState, code: number): Move | undefined {
+    for (const move of this.movesAt(state, code >>> SLOT_SHIFT)) if (move.code === code) return move;
+    return undefined;
+  }
+
+  /** Whether the state after a move violates an invariant, or a process has thrown an error. */
+  isViolated(state: SystemState, { outcome }: Move): boolean {
+    if (outcome.hasThrown) return true;
+    if (!this.isSeen(state, outcome)) return false;
+    return this.checks.verdict(state.locals, outcome.local, this.informed(state, outcome), outcome.moment)
+      .isViolated;
+  }
+
+  /** Sets `low` and `high` to a fingerprint of the state after a move, or of the state itself. Mirror images have the same. */
+  fingerprint(state: SystemState, move: Move | null): void {
+    const sums =
+      move === null ? state.sums : this.sumsAfter(state, move, this.memoryAfter(state, move.outcome));
+    let least = 0;
+    for (let at = 2; at < sums.length; at += 2) {
+      const above = (sums[at + 1] ?? 0) - (sums[least + 1] ?? 0);
+      if (above < 0 || (above === 0 && (sums[at] ?? 0) < (sums[least] ?? 0))) least = at;
+    }
+    this.low = sums[least] ?? 0;
+    this.high = sums[least + 1] ?? 0;
+  }
+
+  after(state: SystemState, move: Move): SystemState {
+    const { stimulus, outcome, bound } = move;
+    const memory = this.memoryAfter(state, outcome);
+    const sums = this.sumsAfter(state, move, memory).slice();
+    let { network, used } = state;
+    if (this.consumes(move)) network = network.toSpliced(network.indexOf(stimulus), 1);
+    for (const message of outcome.sent) {
+      let at = 0;
+      while (at < network.length && comesFirst(network[at] ?? message, message)) at += 1;
+      if (!this.keepsMessages || network[at] !== message) network = network.toSpliced(at, 0, message);
+    }
+    if (bound !== FREE) used = used.with(bound, (used[bound] ?? 0) + 1);
+    if (crashes(move)) used = used.with(CRASHES, (used[CRASHES] ?? 0) + 1);
+    const locals = state.locals.with(stimulus.node, outcome.local);
+    return { locals, network, used, moment: outcome.moment, memory, sums };
+  }
+
+  private addOutside(state: SystemState, slot: number, moves: Move[]): void {
+    const { stimulus, bound } = this.outside[slot] as Outside;
+    if (bound !== FREE && !this.isLeft(state, bound)) return;
+    const local = state.locals[stimulus.node] as Local;
+    if ((local.state === undefined) !== (stimulus.kind === 'start')) return;
+    if (stimulus.kind === 'timer' && local.timers[stimulus.from] === NOT_SET) return;
+    if (stimulus.kind === 'crash' && !this.mayCrash(state, local.node)) return;
+    this.addOutcomes(state, stimulus, slot << SLOT_SHIFT, bound, moves);
+  }
+
+  private addDeliveries(state: SystemState, at: number, moves: Move[]): void {
+    const { network } = state;
+    const message = network[at];
+    if (message === undefined || state.locals[message.node]?.state === undefined) return;
+    const code = (this.outside.length + at) << SLOT_SHIFT;
+    // Of equal messages, the first stands for all.
+    if (!this.keepsMessages && at > 0 && network[at - 1] === message) return;
+    this.addOutcomes(state, message, code, FREE, moves);
+    if (!this.keepsMessages && this.isLeft(state, DUPLICATES))
+      this.addOutcomes(state, message, code | 1, DUPLICATES, moves);
+  }
+
+  private addOutcomes(
+    state: SystemState,
+    stimulus: Stimulus,
+    code: number,
+    bound: number,
+    moves: Move[],
+  ): void {
+    const local = state.locals[stimulus.node] as Local;
+    const outcomes = this.steps.outcomes(local, stimulus, state.moment);
+    for (let variant = 0; variant < outcomes.length; variant += 1) {
+      const outcome = outcomes[variant] as Outcome;
+      if (variant > 0 && !this.mayCrash(state, local.node)) return;
+      if (outcome.local === local ? !this.isIdle(state, outcome) : outcome.local.isWithin)
+        moves.push({ code: code | (variant << 1), stimulus, outcome, bound });
+    }
+  }
+
+  private isLeft({ used }: SystemState, bound: number): boolean {
+    return (used[bound] ?? 0) < (this.limits[bound] ?? 0);
+  }
+
+  /** The sums of the state after a move, without that state. They are valid until the next call. */
+  private sumsAfter(state: SystemState, move: Move, memory: Memory): readonly number[] {
+    const { sums } = this;
+    const { stimulus, outcome, bound } = move;
+    const { local, moment, sent } = outcome;
+    const before = state.locals[local.node]?.digests ?? local.digests;
+    for (let at = 0; at < sums.length; at += 1)
+      sums[at] = ((state.sums[at] ?? 0) + (local.digests[at] ?? 0) - (before[at] ?? 0)) | 0;
+    if (moment !== state.moment) {
+      addToAll(sums, moment, 1);
+      addToAll(sums, state.moment, -1);
+    }
+    if (bound !== FREE) addToAll(sums, this.prices[bound] as Digest, 1);
+    if (crashes(move)) addToAll(sums, this.prices[CRASHES] as Digest, 1);
+    if (memory !== state.memory) {
+      add(sums, memory.digests, 1);
+      add(sums, state.memory.digests, -1);
+    }
+    if (this.consumes(move)) add(sums, stimulus.digests, -1);
+    for (let at = 0; at < sent.length; at += 1) {
+      const message = sent[at];
+      if (message === undefined) break;
+      if (!this.keepsMessages || (!this.holds(state, message) && sent.indexOf(message) === at))
+        add(sums, message.digests, 1);
+    }
+    return sums;
+  }
+
+  private consumes({ stimulus, bound }: Move): boolean {
+    return !this.keepsMessages && stimulus.kind === 'deliver' && bound !== DUPLICATES;
+  }
+
+  private memoryAfter(state: SystemState, outcome: Outcome): Memory {
+    if (!this.checks.remembers || !this.isSeen(state, outcome)) return state.memory;
+    return this.checks.verdict(state.locals, outcome.local, this.informed(state, outcome), outcome.moment)
+      .memory;
+  }
+
+  private informed({ memory }: SystemState, { exchanges }: Outcome): Memory {
+    return exchanges.length === 0 ? memory : this.checks.withExchanges(memory, exchanges);
+  }
+
+  /** Whether properties see any difference after a step. */
+  private isSeen(state: SystemState, { local, moment, exchanges }: Outcome): boolean {
+    const before = state.locals[local.node]?.seen;
+    if (before?.low !== local.seen.low || before.high !== local.seen.high) return true;
+    return exchanges.length > 0 || (this.checks.readsTime && moment !== state.moment);
+  }
+
+  /** Whether a step that leaves its node as it is only uses up a bound or a message. All that can follow can do so without it. */
+  private isIdle(state: SystemState, outcome: Outcome): boolean {
+    if (outcome.moment !== state.moment || outcome.hasThrown || outcome.exchanges.length > 0) return false;
+    for (const message of outcome.sent) if (!this.keepsMessages || !this.holds(state, message)) return false;
+    return true;
+  }
+
+  /** Whether a message is in the network. Questions come state by state, so its messages are marked once. */
+  private holds(state: SystemState, message: Stimulus): boolean {
+    if (this.marked !== state) {
+      this.marked = state;
+      this.mark += 1;
+      for (const each of state.network) each.mark = this.mark;
+    }
+    return message.mark === this.mark;
+  }
+
+  private mayCrash(state: SystemState, node: NodeIndex): boolean {
+    const { nodes, faultModel } = this.subject;
+    const own = nodes[node];
+    if (own?.mayCrash !== true || !this.isLeft(state, CRASHES)) return false;
+    const most =
+      own.group === 'member' ? faultModel.down : own.group === 'client' ? faultModel.clientsDown : undefined;
+    if (most === undefined) return true;
+    const others = state.locals.filter(
+      (each) => each.isFailed && each.node !== node && nodes[each.node]?.group === own.group,
+    );
+    return others.length < most;
+  }
+
+  private started(): { state: SystemState; starts: readonly Outcome[]; isViolated: boolean } {
+    const { steps, symmetry } = this;
+    const locals = this.subject.nodes.map((_, node) => steps.fresh(node));
+    const memory = this.checks.firstMemory;
+    const sums = [...memory.digests];
+    for (const { digests } of locals) add(sums, digests, 1);
+    const used = this.limits.map(() => 0);
+    let state: SystemState = { locals, network: [], used, moment: steps.firstMoment, memory, sums };
+    const starts: Outcome[] = [];
+    for (const local of locals) {
+      const stimulus = steps.outside('start', local.node);
+      if (this.subject.nodes[local.node]?.autostart !== true) continue;
+      const [outcome] = steps.outcomes(local, stimulus, state.moment);
+      if (outcome === undefined) continue;
+      const move = { code: 0, stimulus, outcome, bound: FREE };
+      if (this.isViolated(state, move)) return { state, starts, isViolated: true };
+      starts.push(outcome);
+      state = this.after(state, move);
+    }
+    const [low, high] = state.sums;
+    symmetry.expectSame(
+      symmetry.permutations,
+      (_, at) => state.sums[2 * at] === low && state.sums[2 * at + 1] === high,
+    );
+    return { state, starts, isViolated: false };
+  }
+}
+
+function crashes({ stimulus, outcome }: Move): boolean {
+  return outcome.crashAtSave > 0 || stimulus.kind === 'crash';
+}
+
+function add(sums: number[], digests: readonly number[], sign: 1 | -1): void {
+  for (let at = 0; at < sums.length; at += 1)
+    sums[at] = ((sums[at] ?? 0) + Math.imul(sign, digests[at] ?? 0)) | 0;
+}
+
+/** For what no permutation changes. */
+function addToAll(sums: number[], { low, high }: Digest, sign: 1 | -1): void {
+  for (let at = 0; at < sums.length; at += 1)
+    sums[at] = ((sums[at] ?? 0) + Math.imul(sign, at & 1 ? high : low)) | 0;
+}
+
+function comesFirst(one: Digest, other: Digest): boolean {
+  return one.low < other.low || (one.low === other.low && one.high < other.high);
+}

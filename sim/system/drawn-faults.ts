@@ -1,0 +1,37 @@
+import { FAULT_KINDS } from '../plan/fault-name.ts';
+import type { DrawnFault } from '../plan/fault-name.ts';
+import type { FaultLimits } from '../world/fault-model.ts';
+
+/**
+ * The usual kinds of fault, with changes. Unlike a list, it includes the kinds that later releases add.
+ *
+ * ```ts
+ * const noPauses: FaultSelection = { except: ['pause'] };
+ * ```
+ */
+export interface FaultSelection {
+  readonly except?: readonly DrawnFault[];
+  readonly also?: readonly DrawnFault[];
+}
+
+/** What a system says of the kinds of fault. */
+export type StatedFaults = readonly DrawnFault[] | FaultSelection;
+
+/** The kinds that seeds draw from. */
+export function drawnFaults(
+  stated: StatedFaults = {},
+  { clientsDown = 0 }: FaultLimits = {},
+): readonly DrawnFault[] {
+  const { except = [], also = [] } = isList(stated) ? {} : stated;
+  // A list that names the upgrade alone is one without the way back.
+  const forward = except.includes('downgrade') ? (['upgrade'] as const) : [];
+  const kinds = isList(stated)
+    ? stated
+    : [...new Set([...FAULT_KINDS, ...also, ...forward])].filter((kind) => !except.includes(kind));
+  const addsClients = clientsDown > 0 && ![...kinds, ...except].includes('clientCrash');
+  return addsClients ? [...kinds, 'clientCrash'] : kinds;
+}
+
+function isList(stated: StatedFaults): stated is readonly DrawnFault[] {
+  return Array.isArray(stated);
+}
