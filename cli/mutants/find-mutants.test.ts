@@ -9,7 +9,7 @@ import { Sandbox } from '../testing/sandbox.ts';
 /** What a campaign says that has failed with these seeds. */
 function campaignOf(...seeds: number[]): string {
   const failures = seeds.map((seed) => ({ seed, events: 1000 + seed, violation: { property: 'recovers' } }));
-  return JSON.stringify({ schema: 1, failures });
+  return JSON.stringify({ schema: 1, hash: 'same', failures });
 }
 
 describe('mutants', () => {
@@ -72,6 +72,34 @@ describe('mutants', () => {
     expect(sandbox.stdout).toContain('vote-twice: A voter votes twice in a term.');
   });
 
+  it.each([
+    ['same', [], { missedBecause: 'not-reached' }, 'Never reached'],
+    ['other', [], { missedBecause: 'not-noticed' }, 'Reached, and no property noticed'],
+    [
+      'other',
+      [{ seed: 2, events: 7, violation: { property: 'no-crash' } }],
+      { missedBecause: 'other-property', otherProperty: 'no-crash' },
+      'Seed 2 violates no-crash',
+    ],
+  ])(
+    'says why a bug was missed whose campaign has the %s hash and the failures %j',
+    async (hash, failures, why, words) => {
+      const says = (argv: readonly string[]): string =>
+        withBug(argv) ? JSON.stringify({ schema: 1, hash, failures }) : campaignOf();
+      const argv = ['--only', 'no-noop', '--seeds', '1..4'];
+      expect(await run(says, ...argv, '--junit', 'r.xml')).toBe(1);
+      expect(sandbox.stdout).toContain(words);
+      expect(readFileSync(join(sandbox.directory, 'r.xml'), 'utf8')).toContain(words);
+      expect(launched.slice(1).map((each) => each.join(' '))).toEqual(
+        failures.length > 0
+          ? []
+          : ['--scenario calm --properties recovers --seeds 1..4 --jobs 1 --json --no-shrink'],
+      );
+      expect(await run(says, ...argv, '--json')).toBe(1);
+      expect(JSON.parse(sandbox.stdout)).toMatchObject({ mutants: [{ found: false, ...why }] });
+    },
+  );
+
   it('tells programs the same', async () => {
     const says = (argv: readonly string[]): string => campaignOf(...(argv.includes('no-noop') ? [2, 4] : []));
     expect(await run(says, '--seeds', '1..4', '--json')).toBe(1);
@@ -88,7 +116,7 @@ describe('mutants', () => {
           events: 1002,
           share: 0.5,
         },
-        { id: 'vote-twice', scenario: 'chaos', found: false, share: 0 },
+        { id: 'vote-twice', scenario: 'chaos', found: false, missedBecause: 'not-reached', share: 0 },
       ],
     });
   });

@@ -14,7 +14,7 @@ import { backendFor } from '../simulation-backend.ts';
 import type { SimulationBackend } from '../simulation-backend.ts';
 import type { Mutant } from './mutant-catalogue.ts';
 import { expectMutants } from './expect-mutants.ts';
-import { hunted, scenarioOption, violatedAnyway } from './hunt.ts';
+import { hashWithoutBug, hunted, scenarioOption, searchOptions, violatedAnyway } from './hunt.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 import { SHOWING } from '../subcommand.ts';
 import { asCalled } from '../../reports/index.ts';
@@ -38,7 +38,8 @@ export interface MutantsRequest extends Request, JunitOptions {
 
 /**
  * How soon each known bug is found: one campaign for each, as many at a time as there are jobs. Then the code as it is runs
- * with the same seeds, as far as they were needed: what it violates as well finds nothing.
+ * with the same seeds, as far as they were needed: what it violates as well finds nothing. Where a bug was missed, the hashes
+ * of its campaign with and without it tell whether it was reached.
  */
 export async function mutants(
   request: MutantsRequest,
@@ -82,13 +83,29 @@ export async function mutants(
         }
       };
       const hunt = { from, to, out, shrink };
+      // Missed bugs with the same scenario and properties share one campaign without a bug.
+      const hashes = new Map<string, Promise<string>>();
+      const correctHash = (options: readonly string[]): Promise<string> => {
+        const key = options.join(' ');
+        const hash = hashes.get(key) ?? hashWithoutBug(options, hunt, host, interrupt);
+        hashes.set(key, hash);
+        return hash;
+      };
       await inTurns(chosen, jobs, pressed, async (mutant) => {
-        const hunting = hunted(mutant, propertiesOf(mutant), hunt, host, interrupt);
-        const finding = await unlessPressed(hunting);
-        if (finding === null) return;
+        const properties = propertiesOf(mutant);
+        const outcome = await unlessPressed(hunted(mutant, properties, hunt, host, interrupt));
+        if (outcome === null) return;
+        const { finding, hash } = outcome;
         findings.set(mutant.id, finding);
         if (finding.first === null) missed += 1;
         progress.update({ done: findings.size, failures: missed, elapsedMs: elapsed() });
+        if (finding.first !== null || finding.miss !== undefined) return;
+        const correct = await unlessPressed(correctHash(searchOptions(mutant, properties)));
+        if (correct === null) return;
+        findings.set(mutant.id, {
+          ...finding,
+          miss: { kind: correct === hash ? 'not-reached' : 'not-noticed' },
+        });
       });
       const needed = new Map<string, number>();
       for (const { scenario, first } of findings.values()) {
@@ -102,7 +119,10 @@ export async function mutants(
         if (wrong.length > 0) throw unsound(scenario, wrong);
         compared += 1;
       });
-      return findings.size < chosen.length || compared < needed.size;
+      const isUnexplained = [...findings.values()].some(
+        ({ first, miss }) => first === null && miss === undefined,
+      );
+      return findings.size < chosen.length || compared < needed.size || isUnexplained;
     });
     progress.end();
     show.suite(suite);
@@ -179,7 +199,7 @@ Examples:
 A known bug is a small change of core's sources, made while they are bundled. Each has a scenario
 and the properties that are meant to find it: a campaign with these is made over the changed code.
 Then the code as it is runs with the same seeds, and must violate nothing. Exit code 1: a bug was
-missed.
+missed. The report then says whether no run reached it, or no property noticed it.
 `),
   read: ({ own: { only, shrink }, raw }) => ({
     ...(raw.system !== undefined && { system: systemValue(raw.system) }),

@@ -19,12 +19,19 @@ type Stoppable = Pick<Interrupt, 'onPress'>;
 
 /** What is read of the document of a campaign. */
 interface CampaignOutcome {
+  readonly hash: string;
   readonly failures: readonly {
     readonly seed: number;
     readonly events: number;
     readonly violation: { readonly property: string };
   }[];
   readonly error?: { readonly message: string };
+}
+
+/** How a known bug fared, and the hash of its campaign. */
+export interface Hunted {
+  readonly finding: MutantFinding;
+  readonly hash: string;
 }
 
 /**
@@ -38,9 +45,8 @@ export async function hunted(
   hunt: Hunt,
   host: Host,
   interrupt: Stoppable,
-): Promise<MutantFinding> {
-  const narrowed = properties === null ? [] : ['--properties', properties.join(',')];
-  const bug = ['--mutant', mutant.id, ...scenarioOption(mutant.scenario), ...narrowed];
+): Promise<Hunted> {
+  const bug = ['--mutant', mutant.id, ...searchOptions(mutant, properties)];
   const outcome = await campaignOf(bug, hunt, host, interrupt);
   // What is always checked, that no process crashes, says nothing of the properties that were meant to find it.
   const failures = outcome.failures.filter(
@@ -48,7 +54,8 @@ export async function hunted(
   );
   const runs = hunt.to - hunt.from + 1;
   const [first] = failures;
-  return {
+  const other = first === undefined ? outcome.failures[0] : undefined;
+  const finding: MutantFinding = {
     id: mutant.id,
     scenario: mutant.scenario,
     summary: mutant.summary,
@@ -62,7 +69,29 @@ export async function hunted(
             property: first.violation.property,
             ...(hunt.shrink ? await shrunkOf(first.seed, bug, hunt.out, host, interrupt) : {}),
           },
+    ...(other !== undefined && {
+      miss: { kind: 'other-property', property: other.violation.property, seed: other.seed },
+    }),
   };
+  return { finding, hash: outcome.hash };
+}
+
+/** The options of the campaign that searches for a bug, without the bug. */
+export function searchOptions({ scenario }: Mutant, properties: readonly string[] | null): readonly string[] {
+  return [
+    ...scenarioOption(scenario),
+    ...(properties === null ? [] : ['--properties', properties.join(',')]),
+  ];
+}
+
+/** The hash of a campaign with these options over the code as it is. */
+export async function hashWithoutBug(
+  options: readonly string[],
+  hunt: Hunt,
+  host: Host,
+  interrupt: Stoppable,
+): Promise<string> {
+  return (await campaignOf(options, hunt, host, interrupt)).hash;
 }
 
 /** What the failure of a seed is shrunk to; nothing if that leads nowhere. */

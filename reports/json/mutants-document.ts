@@ -1,4 +1,4 @@
-import type { MutantsSummary } from '../mutants/mutants-summary.ts';
+import type { Miss, MutantsSummary } from '../mutants/mutants-summary.ts';
 
 /** `--json` of `mutants`. */
 export interface MutantsDocument {
@@ -17,6 +17,9 @@ export interface MutantsDocument {
     /** Faults and nodes after shrinking, where that was asked for. */
     readonly shrunkFaults?: number;
     readonly shrunkNodes?: number;
+    /** Why it was not found; with `other-property`, also which one it has violated. */
+    readonly missedBecause?: Miss['kind'];
+    readonly otherProperty?: string;
     /** Of all seeds. */
     readonly share: number;
   }[];
@@ -28,10 +31,13 @@ export function mutantsDocument({ seeds, findings, interrupted }: MutantsSummary
     schema: 1,
     seeds,
     ...(interrupted === true ? { interrupted } : {}),
-    mutants: findings.map(({ id, scenario, share, first }) => {
+    mutants: findings.map(({ id, scenario, share, first, miss }) => {
       const caught =
         first === null
-          ? {}
+          ? {
+              ...(miss !== undefined && { missedBecause: miss.kind }),
+              ...(miss?.kind === 'other-property' && { otherProperty: miss.property }),
+            }
           : {
               property: first.property,
               firstSeed: first.seed,

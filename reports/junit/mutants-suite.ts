@@ -1,4 +1,5 @@
 import { COMMAND } from '../command-name.ts';
+import { missInWords } from '../mutants/mutants-summary.ts';
 import type { MutantFinding, MutantsSummary } from '../mutants/mutants-summary.ts';
 import { mutantsReport } from '../terminal/mutants-report.ts';
 import { plainPaint } from '../terminal/paint.ts';
@@ -40,7 +41,7 @@ export function mutantsSuite(summary: MutantsSummary, untried: readonly string[]
 }
 
 function outcomeOf(
-  { id, scenario, summary, share, first }: MutantFinding,
+  { id, scenario, summary, share, first, miss }: MutantFinding,
   { seeds }: MutantsSummary,
 ): JunitOutcome {
   const range = `${seeds.from}..${seeds.to}`;
@@ -51,8 +52,7 @@ function outcomeOf(
   const text = [
     summary,
     '',
-    'No property was violated with this bug in the code. Either the bug shows seldom, and needs more seeds; or a',
-    'property, or a scenario, no longer sees what it is there to see.',
+    miss === undefined ? 'No property was violated with this bug in the code.' : missInWords(miss),
     '',
     `Hunt for it alone: ${COMMAND} mutants --only ${id} --seeds ${range}`,
   ].join('\n');

@@ -7,6 +7,29 @@ interface FirstFinding {
   readonly shrunk?: { readonly faults: number; readonly nodes: number };
 }
 
+/**
+ * Why no seed has found a known bug.
+ *
+ * - `not-reached`: its runs are those of the correct code, event for event.
+ * - `not-noticed`: it changes a run, and no property objects.
+ * - `other-property`: it only violates a property that was not meant to find it, such as `no-crash`.
+ */
+export type Miss =
+  | { readonly kind: 'not-reached' | 'not-noticed' }
+  | { readonly kind: 'other-property'; readonly property: string; readonly seed: number };
+
+/** The reason of a miss and what to do about it, in words. */
+export function missInWords(miss: Miss): string {
+  switch (miss.kind) {
+    case 'not-reached':
+      return 'Never reached: every run has the same events as without the bug. It needs other faults or requests, or more seeds.';
+    case 'not-noticed':
+      return 'Reached, and no property noticed: runs differ from those without the bug. It needs a stricter property, or more seeds.';
+    case 'other-property':
+      return `Seed ${miss.seed} violates ${miss.property}, which the bug's file does not name as a property that finds it.`;
+  }
+}
+
 /** How one known bug fared. */
 export interface MutantFinding {
   readonly id: string;
@@ -17,6 +40,8 @@ export interface MutantFinding {
   readonly share: number;
   /** The first seed that finds it: events up to the violation, and of which property; null if none does. */
   readonly first: FirstFinding | null;
+  /** Absent where it was found, or the search was stopped before the reason was known. */
+  readonly miss?: Miss;
 }
 
 /** How all known bugs fared that were tried. */

@@ -1,3 +1,4 @@
+import { missInWords } from '../mutants/mutants-summary.ts';
 import type { MutantFinding, MutantsSummary } from '../mutants/mutants-summary.ts';
 import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
@@ -29,7 +30,10 @@ export function mutantsReport(
   const range = `seeds ${count(seeds.from)}..${count(seeds.to)}, ${duration(realMs)}`;
   const verdict = `${word}  ${count(findings.length - missed.length)} of ${count(findings.length)} ${bugs} are found (${range})`;
   if (quiet) return [verdict];
-  const missedLines = missed.map(({ id, summary }) => `  ${id}: ${summary}`);
+  const missedLines = missed.flatMap(({ id, summary, miss }) => [
+    `  ${id}: ${summary}`,
+    ...(miss === undefined ? [] : [`    ${missInWords(miss)}`]),
+  ]);
   const shrunk = findings.some(({ first }) => first?.shrunk !== undefined);
   const shown = LAYOUT.map((_, at) => at).filter((at) => shrunk || LAYOUT[at]?.title !== 'Shrunk to');
   const layout = shown.flatMap((at) => LAYOUT[at] ?? []);
