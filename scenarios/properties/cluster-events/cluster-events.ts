@@ -3,6 +3,7 @@ import type { ClusterEvent, ControllerState } from '../../../core/controller/ind
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
+import { memberOf } from '../log-reading.ts';
 import { settledConfiguration } from '../settled-configuration.ts';
 import { expectedOf, idsOf } from './expected-events.ts';
 import type { Expected } from './expected-events.ts';
@@ -231,19 +232,23 @@ class ClusterEvents implements ClusterMonitor {
   }
 
   private look(node: number, state: ControllerState): void {
-    const { members } = settledConfiguration(state);
+    const configuration = settledConfiguration(state);
+    const { members } = configuration;
     if (members.length === 0 || state.raft.durable.removed) return;
     this.report.exercise('listed-members');
     const listed = listMembers(state);
-    const told = (list: readonly { readonly id: number }[], votes: (each: number) => boolean): string =>
-      list.map(({ id }, at) => `${this.view.name(id)}${votes(at) ? '' : ' (no voter)'}`).join(' ');
-    const inside = listed.filter(({ id }) => members.some((member) => member.id === id));
-    const sorted = [...members].sort((a, b) => a.id - b.id);
-    const expected = told(sorted, (at) => sorted[at]?.suffrage === 'voter');
-    const seen = told(inside, (at) => inside[at]?.isVoter === true);
-    if (seen !== expected) this.wrong('listed-members', node, 'lists the wrong members', expected, seen);
+    let inside = 0;
+    let isRight = true;
+    let last = -1;
     for (const { id, isVoter, isConnected } of listed) {
-      if (members.some((member) => member.id === id) || (!isVoter && isConnected)) continue;
+      const member = memberOf(configuration, id);
+      if (member !== undefined) {
+        isRight &&= id > last && isVoter === (member.suffrage === 'voter');
+        inside += 1;
+        last = id;
+        continue;
+      }
+      if (!isVoter && isConnected) continue;
       const name = this.view.name(id);
       this.wrong(
         'listed-members',
@@ -253,6 +258,15 @@ class ClusterEvents implements ClusterMonitor {
         name,
       );
     }
+    if (isRight && inside === members.length) return;
+    const word = (id: number, votes: boolean): string => `${this.view.name(id)}${votes ? '' : ' (no voter)'}`;
+    const expected = members
+      .toSorted((a, b) => a.id - b.id)
+      .map(({ id, suffrage }) => word(id, suffrage === 'voter'));
+    const seen = listed
+      .filter(({ id }) => memberOf(configuration, id) !== undefined)
+      .map(({ id, isVoter }) => word(id, isVoter));
+    this.wrong('listed-members', node, 'lists the wrong members', expected.join(' '), seen.join(' '));
   }
 
   private wrong(property: string, node: number, what: string, expected: string, seen: string): void {

@@ -10,7 +10,8 @@ interface Told {
   /** Of the node: so often it had been started. */
   readonly starts: number;
   readonly index: number;
-  readonly ids: string;
+  /** Sorted. */
+  readonly ids: readonly number[];
 }
 
 /**
@@ -37,12 +38,17 @@ export class Remembered {
     const incarnation = asController(this.view.state(node))?.raft.durable.incarnation ?? -1;
     const starts = this.view.starts(node);
     const before = this.on(node, incarnation);
-    const now = { incarnation, starts, index: index ?? -1, ids: idsOf(peers ?? []) };
+    const now = {
+      incarnation,
+      starts,
+      index: index ?? -1,
+      ids: (peers ?? []).map(({ id }) => id).sort((a, b) => a - b),
+    };
     this.told[node] = now;
     if (before === undefined) return;
     if (before.starts !== starts) this.report.exercise('membership-remembered');
     if (now.index >= before.index) return;
-    const told = ({ index: at, ids }: Told): string => `members.changed at ${at}: ${ids}`;
+    const told = ({ index: at, ids }: Told): string => `members.changed at ${at}: ${ids.join(' ')}`;
     this.wrong(node, 'reports older members than it reported before', told(before), told(now));
   }
 
@@ -51,16 +57,23 @@ export class Remembered {
     if (this.looked[node] === state.view) return;
     this.looked[node] = state.view;
     const { removed, incarnation } = state.raft.durable;
-    const listed = idsOf(listControllers(state));
+    const listed = listControllers(state);
     if (removed) {
       this.report.exercise('membership-remembered');
-      const members = idsOf(listMembers(state));
-      if (listed !== '' || members !== '')
-        this.wrong(node, 'knows that it was removed, and lists members', 'none', `${listed} / ${members}`);
+      const members = listMembers(state);
+      if (listed.length + members.length > 0)
+        this.wrong(
+          node,
+          'knows that it was removed, and lists members',
+          'none',
+          `${idsOf(listed)} / ${idsOf(members)}`,
+        );
       return;
     }
-    const expected = this.on(node, incarnation)?.ids ?? '';
-    if (listed !== expected) this.wrong(node, 'lists other members than it has reported', expected, listed);
+    const expected = this.on(node, incarnation)?.ids ?? [];
+    if (listed.length === expected.length && expected.every((id) => listed.some((line) => line.id === id)))
+      return;
+    this.wrong(node, 'lists other members than it has reported', expected.join(' '), idsOf(listed));
   }
 
   /** The last report from that disk. */

@@ -1,6 +1,7 @@
 import { listMembers } from '../../../core/controller/index.ts';
 import type { ControllerState, ListedMember } from '../../../core/controller/index.ts';
 import type { View } from '../cluster.ts';
+import { memberOf } from '../log-reading.ts';
 import { settledConfiguration } from '../settled-configuration.ts';
 import { isConnected } from './peers-in-view.ts';
 
@@ -37,36 +38,43 @@ export class TrueFields {
   wrongIn(state: ControllerState): WrongField | undefined | null {
     const listed = listMembers(state);
     if (listed.length === 0) return null;
+    const configuration = settledConfiguration(state);
     for (const line of listed) {
-      for (const [field, expected] of this.expected(state, line)) {
-        if (line[field] === expected) continue;
-        const told = (value: unknown): string => `${field} ${String(value)} of ${this.view.name(line.id)}`;
-        return { id: line.id, expected: told(expected), seen: told(line[field]) };
-      }
+      const { id } = line;
+      const isSelf = id === state.raft.fixed.self;
+      const there = isSelf || isConnected(state, id);
+      const truth = this.settings[id];
+      // The settings of a node that has never run are unknown; only a founder's charter may have its address.
+      const address = truth === undefined ? line.addr : truth.address;
+      const heard = isSelf || (state.status.peers[id]?.heardSentAt ?? -1) >= 0;
+      const connections = there && !isSelf && memberOf(configuration, id) !== undefined ? 1 : 0;
+      const wrong =
+        this.differs(id, 'addr', line.addr, isSelf || isLocated(state, id) ? address : '') ??
+        this.differs(id, 'isLeader', line.isLeader, state.raft.leader === id) ??
+        this.differs(id, 'version', line.version, there ? truth?.version : NOT_CONNECTED) ??
+        this.differs(id, 'isConnected', line.isConnected, there) ??
+        this.differs(
+          id,
+          'isPreferredLeader',
+          line.isPreferredLeader,
+          heard && truth?.preferredLeader === true,
+        ) ??
+        this.differs(id, 'isSelf', line.isSelf, isSelf) ??
+        this.differs(id, 'raftConnCount', line.raftConnCount, connections);
+      if (wrong !== undefined) return wrong;
     }
     return undefined;
   }
 
-  private expected(
-    state: ControllerState,
-    { id, addr }: ListedMember,
-  ): readonly (readonly [keyof ListedMember, unknown])[] {
-    const isSelf = id === state.raft.fixed.self;
-    const there = isSelf || isConnected(state, id);
-    const isMember = settledConfiguration(state).members.some((member) => member.id === id);
-    const truth = this.settings[id];
-    // The settings of a node that has never run are unknown; only a founder's charter may have its address.
-    const address = truth === undefined ? addr : truth.address;
-    const heard = isSelf || (state.status.peers[id]?.heardSentAt ?? -1) >= 0;
-    return [
-      ['addr', isSelf || isLocated(state, id) ? address : ''],
-      ['isLeader', state.raft.leader === id],
-      ['version', there ? truth?.version : NOT_CONNECTED],
-      ['isConnected', there],
-      ['isPreferredLeader', heard && truth?.preferredLeader === true],
-      ['isSelf', isSelf],
-      ['raftConnCount', there && !isSelf && isMember ? 1 : 0],
-    ];
+  private differs(
+    id: number,
+    field: keyof ListedMember,
+    seen: unknown,
+    expected: unknown,
+  ): WrongField | undefined {
+    if (seen === expected) return undefined;
+    const of = `of ${this.view.name(id)}`;
+    return { id, expected: `${field} ${String(expected)} ${of}`, seen: `${field} ${String(seen)} ${of}` };
   }
 }
 

@@ -222,11 +222,13 @@ class ReportedEvents {
   /** By node: the connections of the step before. */
   private readonly before: boolean[] = [];
   /** Own clock at the last two steps. */
-  private clocks: readonly [number, number] = [-1, -1];
+  private earlier = -1;
+  private latest = -1;
 
   /** A step, released at that time of the own clock. */
   stepped(now: number): void {
-    this.clocks = [this.clocks[1], now];
+    this.earlier = this.latest;
+    this.latest = now;
   }
 
   /** It may have changed what is to be reported. */
@@ -254,8 +256,8 @@ class ReportedEvents {
    * over then.
    */
   overdue(): number | undefined {
-    const [earlier] = this.clocks;
-    for (const [id, since] of this.strangers) if (since + GRACE <= earlier) return id;
+    if (this.strangers.size === 0) return undefined;
+    for (const [id, since] of this.strangers) if (since + GRACE <= this.earlier) return id;
     return undefined;
   }
 }
