@@ -14,6 +14,8 @@ import { generateLoss, generateOperation } from './membership-actions.ts';
 import type { Allowance } from './membership-actions.ts';
 import { generateAmbush, generateFigureEight } from './fault-sequences.ts';
 import { generateMissedPromotions } from './missed-promotions.ts';
+import { generateSituationActions } from './situations.ts';
+import type { Situation } from './situations.ts';
 
 /**
  * Draws the time from one fault to the next of a swarm: from now and then to all the time. `end`: when the faults end; a short run
@@ -39,8 +41,14 @@ export function swarmEvery(streams: Streams, scale: Micros, end: Micros): Range 
  * Draws chaos: for each kind that occurs, a train of its own in time, so that a kind more or less leaves the others as
  * they are. In no order.
  */
-export function generateChaos(context: FaultContext, kinds: Kinds, every: Range): ScenarioAction[] {
-  const actions: ScenarioAction[] = [];
+export function generateChaos(
+  context: FaultContext,
+  kinds: Kinds,
+  every: Range,
+  situation: Situation,
+): ScenarioAction[] {
+  // Some seeds have no faults at all.
+  const actions = kinds.present.length === 0 ? [] : generateSituationActions(context, situation);
   const allowance: Allowance = { leaders: context.leadersExpendable };
   for (const [kind, weight] of kinds.present) {
     const stream = context.streams.stream(`draw/plan/${kind}`);

@@ -28,6 +28,8 @@ import { chooseFaultBudget, swarmChaos } from './fault-context.ts';
 import type { FaultContext } from './fault-context.ts';
 import { generateKinds } from './fault-kinds.ts';
 import { generateNodeSettings } from './settings-per-node.ts';
+import { generateSituation, inSituation } from './situations.ts';
+import type { Situation } from './situations.ts';
 import { generateLoss, generateProfile } from './world-profile.ts';
 import { generateRaftOptions } from './raft-options.ts';
 import { generateDuration } from './run-length.ts';
@@ -44,12 +46,10 @@ const SHORTEST_ATTEMPT: Micros = SECOND / 10;
  * Settles everything in a scenario that the seed decides. Each concern draws from streams of its own: another rate of
  * the clients leaves every fault where it was.
  */
-export function generateRun(
-  scenario: Scenario,
-  seed: number | string,
-  overrides: Overrides = {},
-): GeneratedRun {
+export function generateRun(file: Scenario, seed: number | string, overrides: Overrides = {}): GeneratedRun {
   const streams = streamsOf(seed);
+  const situation = generateSituation(file, streams);
+  const scenario = inSituation(file, situation);
   const size = generateSize(scenario, streams, overrides);
   const timing = generateTiming(scenario, streams, size.voters + size.spares);
   const loss = generateLoss(scenario, streams);
@@ -63,7 +63,17 @@ export function generateRun(
   const recovery = scenario.recovery ?? recoveryFor(timing);
   const drawn = [
     ...generateStarts(scenario, streams, size),
-    ...generateActions(scenario, streams, size, timing, options, controller, chaos, profile.disk.latency[1]),
+    ...generateActions(
+      scenario,
+      situation,
+      streams,
+      size,
+      timing,
+      options,
+      controller,
+      chaos,
+      profile.disk.latency[1],
+    ),
   ];
   const fixed = scenario.faults ?? [];
   const requests = (scenario.requests ?? []).map(({ at, client, operation }) => {
@@ -120,6 +130,7 @@ function recoveryFor(timing: Timing): Micros {
 
 function generateActions(
   scenario: Scenario,
+  situation: Situation,
   streams: Streams,
   size: Size,
   timing: Timing,
@@ -150,7 +161,7 @@ function generateActions(
       streams,
       { voters, spares },
       occurs('diskWipe', 'diskCorrupt'),
-      occurs('remove', 'demote'),
+      occurs('remove', 'demote') || situation.removes === true,
       {
         fewest: fewestVoters(size, controller),
         withSpares: (controller?.eviction.after ?? null) !== null || (controller?.bootstrapExpect ?? 0) > 0,
@@ -165,7 +176,7 @@ function generateActions(
     diskLatency,
   };
   const every = chaos.every ?? (chaos.swarm === true ? swarmEvery(streams, scale, end) : DEFAULTS.every);
-  return generateChaos(context, kinds, every);
+  return generateChaos(context, kinds, every, situation);
 }
 
 /** As few voters as there may be without an operator: those that found the cluster, or that evictions leave. */

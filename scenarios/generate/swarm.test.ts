@@ -137,6 +137,61 @@ describe('a swarm varies what hides bugs', () => {
     expect(share(unaware)).toBeGreaterThan(0.1);
   });
 
+  it.each<[string, number, (generated: GeneratedRun) => boolean]>([
+    [
+      'a leader falls after followers that apply slowly have restarted with long logs',
+      0.04,
+      ({ options, plan: { faults } }) =>
+        options.applyDelay >= 6_000 * options.maxApplyBatch &&
+        options.snapshotThreshold >= 200 &&
+        faults.some(({ at, fault }, i) => {
+          const isRestart =
+            fault.kind === 'crash' && fault.node === '@follower' && faults[i + 1]?.at === at + 1;
+          return (
+            isRestart &&
+            faults.slice(i).some((later) => 'node' in later.fault && later.fault.node === '@leader')
+          );
+        }),
+    ],
+    [
+      'a member is removed and joins again while one fault keeps a third away',
+      0.16,
+      ({ plan }) => {
+        const asked = plan.requests.map(({ at, body }) => ({
+          at,
+          ...(body as { kind: string; node?: string }),
+        }));
+        return plan.faults.some(({ at, fault }) => {
+          if (fault.kind !== 'isolate' && fault.kind !== 'crash' && fault.kind !== 'pause') return false;
+          const missed = asked.filter(
+            (each) => each.at > at && each.at < at + (fault.for ?? 0) && each.node !== fault.node,
+          );
+          return missed.some(({ kind, node }, i) => {
+            if (kind !== 'remove' || fault.node.startsWith('@')) return false;
+            return missed.slice(i).some((later) => later.kind === 'join' && later.node === node);
+          });
+        });
+      },
+    ],
+    [
+      'snapshots follow every three entries or sooner, at more than 15 requests a second',
+      0.1,
+      ({ options, plan, span }) =>
+        options.snapshotThreshold <= 3 && plan.requests.length > (15 * span.chaos) / 1e6,
+    ],
+    [
+      'every tenth message arrives twice, and out of order, at more than 8 requests a second',
+      0.03,
+      ({ profile: { network }, plan, span }) =>
+        network.duplicate >= 0.1 &&
+        network.order === 'any' &&
+        network.latency[1] > 100_000 &&
+        plan.requests.length > (8 * span.chaos) / 1e6,
+    ],
+  ])('%s', (_what, least, holds) => {
+    expect(share(holds)).toBeGreaterThan(least);
+  });
+
   it('arms crashes at saves, after saves, and after sends of every kind of message', () => {
     const points = new Set<string>();
     for (const generated of MANY) {

@@ -1,0 +1,127 @@
+import { MILLISECOND } from '../../sim/index.ts';
+import type { Micros, Stream, Streams } from '../../sim/index.ts';
+import type { RaftSettings } from '../configuration/settings.ts';
+import type { ScenarioAction } from '../file/action.ts';
+import type { ClusterSettings, NetworkSettings, Scenario, WorkloadSettings } from '../file/scenario.ts';
+import type { FaultContext } from './fault-context.ts';
+import { generateFigureEight } from './fault-sequences.ts';
+import { times, wordFrom } from './random-values.ts';
+
+/** Settings and faults that matter only together, and that independent draws seldom bring together. */
+export interface Situation {
+  /** These apply where the file says nothing. */
+  readonly cluster?: Pick<ClusterSettings, 'nodes'>;
+  readonly raft?: RaftSettings;
+  readonly network?: NetworkSettings;
+  readonly workload?: WorkloadSettings;
+  /** Its actions remove members, so the budget of faults has to allow for that. */
+  readonly removes?: true;
+  /** What happens from a time on, beside the chaos. */
+  readonly actions?: (context: FaultContext, at: Micros, stream: Stream) => readonly ScenarioAction[];
+}
+
+const WRITES = { put: 4, cas: 2, get: 1 };
+
+const SITUATIONS = {
+  none: {},
+  /** Leaders fall while members still apply old entries: logs are long, applying is slow, and followers restart. */
+  replay: {
+    raft: {
+      snapshotThreshold: [200, 1_000],
+      maxApplyBatch: [1, 1],
+      applyDelay: [6 * MILLISECOND, 10 * MILLISECOND],
+    },
+    workload: { rate: [15, 25], mix: WRITES },
+    actions: generateFallDuringReplay,
+  },
+  /** A member is replaced while a third one is away; the others are still a majority. */
+  replacement: { cluster: { nodes: [4, 5] }, removes: true, actions: generateUnseenReplacement },
+  /** A snapshot follows every one to three entries while many clients write. */
+  compaction: {
+    raft: { snapshotThreshold: [1, 3], trailingLogs: [0, 2] },
+    workload: { clients: [4, 8], rate: [20, 25], bursts: 0.4, mix: WRITES },
+  },
+  /** Messages arrive twice and overtake each other while many clients write. */
+  stragglers: {
+    network: { latency: [0, 120 * MILLISECOND], duplicate: [0.1, 0.2], order: 'any' },
+    workload: { clients: [4, 8], rate: [10, 25], mix: WRITES },
+  },
+} as const satisfies Record<string, Situation>;
+
+/** Draws the situation of a seed. Only a swarm that is free to choose its kinds of fault has one. */
+export function generateSituation({ chaos }: Scenario, streams: Streams): Situation {
+  if (chaos?.swarm !== true || chaos.kinds !== undefined) return SITUATIONS.none;
+  return SITUATIONS[
+    wordFrom(streams.stream('draw/swarm/situation'), [
+      ['none', 10],
+      ['replay', 1],
+      ['replacement', 1],
+      ['compaction', 1],
+      ['stragglers', 1],
+    ])
+  ];
+}
+
+/** The scenario with the situation's settings in its gaps. A situation is dense, so it takes the short end of the duration. */
+export function inSituation(scenario: Scenario, situation: Situation): Scenario {
+  if (situation === SITUATIONS.none) return scenario;
+  const { cluster, network, workload, duration } = scenario;
+  const raft = { ...situation.raft, ...cluster?.config?.raft };
+  return {
+    ...scenario,
+    cluster: { ...situation.cluster, ...cluster, config: { ...cluster?.config, raft } },
+    network: { ...situation.network, ...network },
+    workload: { ...situation.workload, ...workload },
+    ...(duration !== undefined && { duration: [duration[0], Math.min(duration[1], 2 * duration[0])] }),
+  };
+}
+
+/** The actions of a situation, again and again while the faults last. */
+export function generateSituationActions(context: FaultContext, { actions }: Situation): ScenarioAction[] {
+  if (actions === undefined) return [];
+  const stream = context.streams.stream('draw/plan/situation');
+  const all: ScenarioAction[] = [];
+  for (
+    let at = times(stream, context.end, 0.1, 0.4);
+    at < context.end;
+    at += times(stream, context.scale, 8, 16)
+  ) {
+    all.push(...actions(context, at, stream));
+  }
+  return all;
+}
+
+/** Followers restart and apply their logs again from the snapshot on. Meanwhile one leader after the other falls. */
+function generateFallDuringReplay(
+  context: FaultContext,
+  at: Micros,
+  stream: Stream,
+): readonly ScenarioAction[] {
+  const { heartbeatInterval, latency } = context.timing;
+  const down = times(stream, heartbeatInterval, 0.1, 1);
+  const restarts = context.voters.slice(1).map((_, i): ScenarioAction => {
+    return { at: at + i, fault: { kind: 'crash', node: '@follower', for: down } };
+  });
+  const told = at + down + times(stream, heartbeatInterval + latency[1], 1, 2);
+  return [...restarts, ...generateFigureEight(context, told, stream)];
+}
+
+/** A member misses both the removal of another and its return with a blank disk, under the same name. */
+function generateUnseenReplacement(
+  context: FaultContext,
+  at: Micros,
+  stream: Stream,
+): readonly ScenarioAction[] {
+  const candidates = [...context.losable, ...context.expendable.slice(context.leadersExpendable)];
+  if (candidates.length === 0 || context.voters.length < 3) return [];
+  const node = stream.pick(candidates);
+  const third = stream.pick(context.voters.filter((voter) => voter !== node));
+  const kind = stream.pick(['isolate', 'crash', 'pause'] as const);
+  const step = times(stream, context.scale, 0.5, 1.2);
+  return [
+    { at, fault: { kind, node: third, for: times(stream, step, 4, 6) } },
+    { at: at + step, operator: { kind: 'remove', node } },
+    { at: at + 2 * step, fault: { kind: 'diskWipe', node: '@removed', for: Math.round(step / 4) } },
+    { at: at + 3 * step, operator: { kind: 'join', node } },
+  ];
+}
