@@ -71,6 +71,7 @@ const LONG = [
   'programs/sqlite/better-sqlite3.test.ts',
   'rules/ci-gate.test.ts',
   'scenarios/prepare.test.ts',
+  'scenarios/properties/steps/known-bugs.test.ts',
 ];
 
 const source = (path: string): string => fileURLToPath(new URL(path, import.meta.url));

@@ -4,7 +4,8 @@ import type { Objectives, PropertyInfo, WorldProfile } from '../sim/index.ts';
 import { DEFAULTS } from './file/defaults.ts';
 import type { Vocabulary } from './file/parse-scenario.ts';
 import type { SystemKind } from './file/scenario.ts';
-import { clusterFamilies, controllerFamilies } from './properties/index.ts';
+import { clusterFamilies } from './properties/index.ts';
+import type { ClusterContext } from './properties/index.ts';
 import type { ClusterTypes } from './raft-cluster/types.ts';
 
 const profile: WorldProfile = {
@@ -22,11 +23,17 @@ export const ALL_PROPERTIES: readonly PropertyInfo[] = [
   ].flatMap((family) => family.properties),
 ];
 
+function idsWith(above: Pick<ClusterContext, 'controller'>): readonly string[] {
+  const families = clusterFamilies({ options: DEFAULTS.raft, profile, ...above });
+  return families.flatMap((family) => family.properties.map(({ id }) => id));
+}
+
+const RAFT_PROPERTIES = new Set(idsWith({}));
+
 /** The ids of those that only controllers have. */
-const CONTROLLER_PROPERTIES: readonly string[] = controllerFamilies(
-  { options: DEFAULTS.raft, profile },
-  DEFAULTS.controller,
-).flatMap((family) => family.properties.map(({ id }) => id));
+const CONTROLLER_PROPERTIES: readonly string[] = idsWith({ controller: DEFAULTS.controller }).filter(
+  (id) => !RAFT_PROPERTIES.has(id),
+);
 
 /** What the file of a scenario may speak of. */
 export const VOCABULARY: Vocabulary = {

@@ -12,6 +12,8 @@ export const FAMILIES: Readonly<Record<string, readonly string[]>> = {
     'elected-by-majority',
     'term-vote-monotonic',
     'durable-before-send',
+    'candidacy-starts-alone',
+    'votes-count-once',
     // Two majorities have a voter in common only if both are majorities of voters, of configurations one step apart.
     'campaigns-only-as-voter',
     'counts-only-members',
@@ -26,6 +28,8 @@ export const FAMILIES: Readonly<Record<string, readonly string[]>> = {
     'terms-monotone-along-log',
     'leader-append-only',
     'truncation-discipline',
+    'appends-take-effect',
+    'snapshots-take-effect',
     // What a leader believes of a peer's log.
     'match-index-sound',
   ],
@@ -36,6 +40,7 @@ export const FAMILIES: Readonly<Record<string, readonly string[]>> = {
     'acknowledged-is-durable',
     // Who may win: a node that lacks committed entries gets no vote, and a voter never returns to an earlier term.
     'votes-for-up-to-date',
+    'votes-are-answered',
     'term-vote-monotonic',
     'tells-stale-leaders',
     // What counts as committed: an entry of the own term, on the disks of a majority, which keep it.
@@ -102,6 +107,9 @@ export const FAMILIES: Readonly<Record<string, readonly string[]>> = {
     'votes-for-up-to-date',
     'waits-after-vote',
     'vote-kept-until-committed',
+    // Elections begin at random times, and a new leader makes itself known.
+    'timers-as-configured',
+    'leadership-starts-afresh',
     // A leader that cannot work gives way.
     'leader-forgotten',
     'leader-steps-down',

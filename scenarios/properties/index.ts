@@ -15,7 +15,6 @@ import { joinValidation } from './join-validation/join-validation.ts';
 import { eviction } from './eviction/eviction.ts';
 import { leaderEndpoint } from './leader-endpoint/leader-endpoint.ts';
 import { leaderlessWarning } from './leaderless-warning/leaderless-warning.ts';
-import { searchingAnew } from './leaderless-warning/searching-anew.ts';
 import { membership } from './membership/membership.ts';
 import { oneCluster } from './one-cluster/one-cluster.ts';
 import { operating } from './operating/operating.ts';
@@ -26,6 +25,7 @@ import { recovery } from './recovery/recovery.ts';
 import { serving } from './recovery/serving.ts';
 import { singleLeader } from './single-leader/single-leader.ts';
 import { statusConvergence } from './status-convergence/status-convergence.ts';
+import { stepRules } from './steps/step-rules.ts';
 
 export type { ClusterContext } from './context.ts';
 
@@ -38,7 +38,7 @@ export function clusterFamilies(context: ClusterContext): readonly PropertyFamil
 }
 
 /** The documented properties of what controllers do above Raft. */
-export function controllerFamilies(
+function controllerFamilies(
   context: ClusterContext,
   controller: AboveRaft,
 ): readonly PropertyFamily<ClusterTypes>[] {
@@ -52,7 +52,6 @@ export function controllerFamilies(
     failureDetection(context, controller),
     eviction(context, controller),
     leaderlessWarning(context, controller),
-    searchingAnew(),
     leaderEndpoint(context),
     clusterEventsFamily(),
     operatorsView(),
@@ -63,11 +62,12 @@ export function controllerFamilies(
   ];
 }
 
-/** The documented properties of a Raft cluster alone. */
+/** The documented properties of a Raft cluster. The rules about steps are one family, with those of controllers if there are any. */
 export function raftFamilies(context: ClusterContext): readonly PropertyFamily<ClusterTypes>[] {
   return [
     singleLeader(context),
     raftSafety(context),
+    stepRules(context),
     catchingUp(context),
     membership(context),
     clientOperations(context),

@@ -61,13 +61,3 @@ export const LEADERLESS_WARNING: readonly PropertyInfo[] = [
     'Every ended episode is reported and recorded exactly once, with its start, its duration and the level that it reached.',
   ),
 ];
-
-/** What {@link searchingAnew} checks. */
-export const SEARCHES_ANEW: readonly PropertyInfo[] = [
-  info(
-    'repairs-when-warned',
-    'always',
-    ['S4.5'],
-    'A controller that warns of having no leader contacts every other member of its configuration at once.',
-  ),
-];

@@ -27,10 +27,6 @@ export const RAFT_SAFETY: readonly PropertyInfo[] = [
     'The term on a disk never decreases, and a vote is never withdrawn within its term, restarts included.',
   ),
   always(
-    'role-transitions',
-    'Roles change only follower → pre-candidate → candidate → leader, candidate → pre-candidate, follower → candidate after TimeoutNow, follower → leader for a single voter, and any role → follower.',
-  ),
-  always(
     'votes-for-up-to-date',
     'A voter grants votes and pre-votes only to a candidate whose log is at least as up to date as its own, and a candidate states correctly where its log ends (Raft 5.4.1).',
   ),
@@ -39,24 +35,12 @@ export const RAFT_SAFETY: readonly PropertyInfo[] = [
     'A member that has voted for another candidate starts no election before a heartbeat timeout has passed by its own clock, except after TimeoutNow.',
   ),
   always(
-    'campaigns-only-as-voter',
-    'A node starts an election only if it is a voter in its own active configuration and does not know that it was removed.',
-  ),
-  always(
     'counts-only-members',
     'A node counts votes and acknowledgements only from voters in its own active configuration; a majority of them backs every commit index of a leader, every quorum contact, and every read that a round of heartbeats confirms.',
   ),
   always(
     'leader-belief',
     'The leader that a member knows is the actual leader of its term, and a member names itself exactly while it leads.',
-  ),
-  always(
-    'follows-later-terms',
-    'A leader or candidate adopts a later term that it learns from a member, except from a pre-vote or from a vote request that its guard ignores; a node that hears from the leader of its term follows it; responses of earlier terms change nothing.',
-  ),
-  always(
-    'heeds-only-members',
-    'A leader steps down for a higher term in an append response only if a member of its configuration sent the response.',
   ),
   // Logs.
   always(
@@ -124,10 +108,6 @@ export const RAFT_SAFETY: readonly PropertyInfo[] = [
   always(
     'answers-its-leader',
     'An append response that echoes the time of its request goes only to the leader of the term that the response names.',
-  ),
-  always(
-    'tells-stale-leaders',
-    'A node that hears from the leader of an earlier term responds with its own, later term.',
   ),
   always(
     'message-term',

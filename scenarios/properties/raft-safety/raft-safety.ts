@@ -32,7 +32,6 @@ export function raftSafety(context: ClusterContext): ClusterFamily {
 class RaftSafety implements ClusterMonitor {
   readonly stepsOf = ['raft', 'contact', 'progress'];
   readonly sendsOf = ['append', 'append-response', 'snapshot', 'timeout-now', 'vote', 'vote-response'];
-  readonly deliversOf = ['append', 'append-response', 'snapshot', 'vote', 'vote-response'];
   readonly parts: readonly ClusterMonitor[];
   private readonly watch: Watch;
   private readonly checkers: Checkers;
@@ -65,9 +64,7 @@ class RaftSafety implements ClusterMonitor {
     if (this.watch.isMember[node] !== true) return;
     checkers.replication.lost(node);
     checkers.departures.lost(node);
-    checkers.known.stopped(node);
     checkers.logs.stopped(node);
-    checkers.laterTerms.stopped(node);
     checkers.configurations.stopped(node);
     checkers.promises.stopped(node);
   }
@@ -90,23 +87,12 @@ class RaftSafety implements ClusterMonitor {
     const now = asMember(after);
     if (now === undefined) return;
     const was = asMember(before);
-    checkers.known.stepped(node, input);
-    checkers.laterTerms.stepped(node, was, now, input);
     if (was === undefined) this.states.started(node, now);
     else if (was !== now) {
       if (was.durable.incarnation !== now.durable.incarnation) this.states.became(node, now);
       else this.states.stepped(node, was, now, input);
     }
     checkers.stepClock.released(node);
-  }
-
-  onDeliver(from: number, to: number, payload: Payload): void {
-    if (this.watch.isMember[to] !== true) return;
-    const state = this.watch.stateOf(to);
-    if (state === undefined) return;
-    this.checkers.laterTerms.delivered(to, from, state, payload);
-    if (payload.kind === 'append' || payload.kind === 'snapshot')
-      this.checkers.known.hears(to, from, state, payload);
   }
 
   onSend(from: number, to: number, payload: Payload): void {
@@ -133,6 +119,5 @@ class RaftSafety implements ClusterMonitor {
 
   onEnd(): void {
     this.checkers.promises.judgeLostDisks();
-    this.checkers.laterTerms.ended();
   }
 }

@@ -23,7 +23,6 @@ export class ReleasedStates {
 
   started(node: number, now: MemberState): void {
     const { checkers } = this;
-    checkers.roles.started(node, now);
     checkers.known.believes(node, now);
     checkers.voting.started(node);
     checkers.logs.ordered(node, now);
@@ -37,8 +36,6 @@ export class ReleasedStates {
     const { checkers } = this;
     const isNewImage = was.durable !== now.durable;
     if (was.role !== now.role) this.roleChanged(node, was, now, input);
-    else if (isNewImage && was.durable.term !== now.durable.term)
-      checkers.roles.changed(node, was, now, input);
     if (
       was.leader !== now.leader ||
       was.role.kind !== now.role.kind ||
@@ -114,7 +111,6 @@ export class ReleasedStates {
       return;
     }
     if (before.kind !== after.kind || was.durable.term !== now.durable.term) {
-      checkers.roles.changed(node, was, now, input);
       if (before.kind === 'leader') {
         checkers.replication.lost(node);
         checkers.departures.lost(node);

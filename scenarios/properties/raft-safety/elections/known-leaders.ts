@@ -1,16 +1,10 @@
-// Properties: leader-belief, answers-its-leader, tells-stale-leaders.
-import type { Replicated } from '../../../../core/controller/index.ts';
-import type { AppendRequest, AppendResponse, SnapshotRequest } from '../../../../core/raft/index.ts';
-import type { Input } from '../../../../sim/index.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+// Properties: leader-belief, answers-its-leader.
+import type { AppendResponse } from '../../../../core/raft/index.ts';
 import type { MemberState } from '../../cluster.ts';
 import type { Watch } from '../watch.ts';
 
-/** What a leader says of itself. */
-type Heard = AppendRequest<Replicated> | SnapshotRequest<Replicated>;
-
 /**
- * leader-belief, answers-its-leader, tells-stale-leaders: the leader that each node knows for a term. Redirects of clients
+ * leader-belief, answers-its-leader: the leader that each node knows for a term. Redirects of clients
  * and the leaderless warning depend on it. An answer to the leader of another term must echo nothing that this leader
  * could take for contact in a later term.
  */
@@ -18,16 +12,9 @@ export class KnownLeaders {
   private readonly watch: Watch;
   /** By term, its leader as far as any node knows; -1 for none. Grows with the number of elections alone. */
   private readonly leaderOf: number[] = [];
-  /** By node, the leader of an earlier term that it has just heard and owes a refusal, and what it heard; -1 for none. */
-  private readonly owes: number[] = [];
-  private readonly heard: (Heard | null)[] = [];
 
   constructor(watch: Watch) {
     this.watch = watch;
-    for (let node = 0; node < watch.isMember.length; node += 1) {
-      this.owes.push(-1);
-      this.heard.push(null);
-    }
   }
 
   /** A member's role, term or known leader is another. */
@@ -49,43 +36,8 @@ export class KnownLeaders {
     else if (known !== leader) this.misled(node, state, this.watch.name(known));
   }
 
-  /** A member hears a leader, perhaps that of an earlier term. What it owed before it has not sent. */
-  hears(node: number, from: number, { durable }: MemberState, message: Heard): void {
-    const owed = this.owes[node] ?? -1;
-    if (owed >= 0) this.silent(node, owed);
-    if (durable.removed || message.term >= durable.term || message.to !== durable.incarnation) return;
-    this.watch.exercised('tells-stale-leaders');
-    this.owes[node] = from;
-    this.heard[node] = message;
-  }
-
-  /** A member has taken a step. What it owed before it has not sent. */
-  stepped(node: number, input: Input<ClusterTypes> | null): void {
-    const owed = this.owes[node] ?? -1;
-    if (owed < 0 || (input?.kind === 'receive' && input.message === this.heard[node])) return;
-    this.silent(node, owed);
-  }
-
-  /** A stopped member owes no answer. */
-  stopped(node: number): void {
-    this.owes[node] = -1;
-  }
-
-  private silent(node: number, to: number): void {
-    this.owes[node] = -1;
-    this.watch.violate(
-      'tells-stale-leaders',
-      node,
-      `${this.watch.name(node)} has heard from ${this.watch.name(to)}, the leader of an earlier term, and does not respond: that leader will never learn of the later term.`,
-      'a refusal with its own term',
-      'no answer',
-      to,
-    );
-  }
-
   /** A member answers an append or a snapshot. */
   answered(node: number, to: number, { term, sentAt }: AppendResponse): void {
-    if (this.owes[node] === to) this.owes[node] = -1;
     if (sentAt < 0) return;
     this.watch.exercised('answers-its-leader');
     const known = this.leaderOf[term] ?? -1;

@@ -1,0 +1,214 @@
+import { compareBallots } from '../../../core/controller/index.ts';
+import { holdsLease } from '../../../core/raft/index.ts';
+import { controllerRule, RAFT_MESSAGES, sentTo } from './step.ts';
+import type { ControllerStep, Rule } from './step.ts';
+
+/** The messages that ask for an answer, and the kinds of answer. */
+const ANSWERS = {
+  hello: ['hello-answer'],
+  'sync-request': ['sync-response'],
+  'founding-chosen': ['founding-chosen-ack'],
+  'join-check': ['join-finding'],
+  'join-reserve': ['join-reserved', 'join-not-reserved'],
+  'join-bind': ['join-bound', 'join-not-bound'],
+} as const;
+
+/** Status, discovery, founding, joins and operators' requests. */
+export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
+  controllerRule({
+    id: 'blank-ignores-raft',
+    sentence: 'A controller that belongs to no cluster neither answers nor acts on a message of Raft.',
+    requirements: ['S2.8'],
+    on: RAFT_MESSAGES,
+    when: ({ was }) => was.cluster === 0,
+    wrong: ({ before, after, sent }) =>
+      after === before && sent.length === 0 ? null : 'takes part in Raft before it belongs to a cluster',
+    expected: 'no change and no answer',
+  }),
+  controllerRule({
+    id: 'beats-reach-every-peer',
+    sentence:
+      "At each beat a controller sends every peer a heartbeat that echoes the newest of the peer's own, and adds its view exactly if it holds a lease.",
+    requirements: ['S1.3', 'S1.6'],
+    on: ['beat timer'],
+    wrong(step) {
+      const { now, before, was } = step;
+      const { peers } = was.status;
+      const leads = holdsLease(before, now);
+      for (let id = 0; id < peers.length; id += 1) {
+        const peer = peers[id];
+        if (peer === undefined) continue;
+        const beat = sentTo(step, id, 'heartbeat');
+        if (beat?.to !== peer.incarnation) return `sends no heartbeat to ${step.name(id)}`;
+        if (beat.sentAt !== now || beat.echo !== peer.heardSentAt)
+          return `sends ${step.name(id)} a heartbeat with a wrong time`;
+        if ((beat.view !== null) !== leads)
+          return leads ? 'keeps its view to itself' : 'sends its view without a lease';
+      }
+      return null;
+    },
+    expected: 'a true heartbeat for every peer',
+  }),
+  controllerRule({
+    id: 'echoes-prove-life',
+    sentence:
+      "A peer's proof of life is the newest time that it has echoed, in whatever order heartbeats arrive; a heartbeat from or for another incarnation changes nothing.",
+    requirements: ['S1.3'],
+    on: ['heartbeat'],
+    when: ({ from, was }) => was.status.peers[from] !== undefined,
+    wrong(step) {
+      const { from, message, before, was, is } = step;
+      const known = was.status.peers[from];
+      const peer = is.status.peers[from];
+      if (known?.incarnation !== message.incarnation || message.to !== before.durable.incarnation)
+        return peer === known ? null : 'acts on a heartbeat that concerns another incarnation';
+      if (peer === undefined) return null;
+      return peer.provenAt === Math.max(known.provenAt, message.echo) &&
+        peer.heardSentAt === Math.max(known.heardSentAt, message.sentAt)
+        ? null
+        : `records other times than the newest that ${step.name(from)} has sent`;
+    },
+    expected: 'the newest times from this very peer',
+  }),
+  controllerRule({
+    id: 'differences-are-proposed',
+    sentence:
+      'After each beat, a leader with a lease has proposed every record that differs from its view within the last four beats.',
+    requirements: ['S1.1', 'S1.4'],
+    on: ['beat timer'],
+    // A single voter commits in the same step, and compares again.
+    when: ({ before, after, is }) => is.status.view !== null && after.replica === before.replica,
+    wrong(step) {
+      const { now, after, is } = step;
+      const { view, proposed } = is.status;
+      for (const { id, incarnation } of after.configuration.members) {
+        const online = view?.online[id];
+        const record = after.replica.machine.status[id];
+        if (online === undefined || (record?.incarnation === incarnation && record.online === online))
+          continue;
+        const proposal = proposed[id];
+        if (proposal?.online !== online || now - proposal.at >= 4 * is.fixed.settings.heartbeat.interval)
+          return `does not propose that ${step.name(id)} is ${online ? 'online' : 'offline'}`;
+      }
+      return null;
+    },
+    expected: 'a recent proposal for every record that differs',
+  }),
+  controllerRule({
+    id: 'questions-are-answered',
+    sentence:
+      'A controller answers a greeting, a charter and each request of a join in the same step, and a request for a comparison if it has a view as leader.',
+    requirements: ['S0.2', 'S0.5', 'S1.2', 'S2.7'],
+    on: Object.keys(ANSWERS) as (keyof typeof ANSWERS)[],
+    when({ node, from, message, was }) {
+      if (message.kind === 'sync-request') return was.status.view !== null;
+      if (message.kind !== 'join-reserve') return from !== node;
+      // The request of an earlier join is late.
+      const { reservation } = was.membership.joining.target.slice;
+      return reservation?.cluster !== message.cluster || reservation.join <= message.join;
+    },
+    wrong: (step) =>
+      ANSWERS[step.cause].some((kind) => sentTo(step, step.from, kind) !== undefined)
+        ? null
+        : `does not answer the ${step.cause} of ${step.name(step.from)}`,
+    expected: 'an answer',
+  }),
+  controllerRule({
+    id: 'asks-are-redirected',
+    sentence:
+      "A controller that does not lead the very term for which a join or an operator's request was passed on redirects the sender to the leader that it knows.",
+    requirements: ['S0.3', 'S2.7'],
+    on: ['join-ask', 'operate-ask'],
+    when: ({ message, before }) => before.role.kind !== 'leader' || message.term !== before.durable.term,
+    wrong(step) {
+      const { cause, from, message, before } = step;
+      const answer = sentTo(step, from, cause === 'join-ask' ? 'join-redirect' : 'operate-redirect');
+      return answer?.ask === message.ask &&
+        answer.leader === before.leader &&
+        answer.term === before.durable.term
+        ? null
+        : `does not redirect a request for term ${message.term} to the leader that it knows`;
+    },
+    expected: 'a redirect with its leader and its term',
+  }),
+  controllerRule({
+    id: 'late-answers-change-nothing',
+    sentence:
+      'An answer to another ballot of a founding, or to another join or step of a join, advances nothing; a refusal by an earlier leader than the last one asked ends no request.',
+    requirements: ['S0.3', 'S0.5', 'S2.8'],
+    on: [
+      ...(['founding-promise', 'founding-accepted', 'founding-outbid'] as const),
+      ...(['join-finding', 'join-reserved', 'join-refused', 'operate-refused'] as const),
+    ],
+    wrong: (step) =>
+      actsOnLateAnswer(step) ? `acts on a late ${step.cause} of ${step.name(step.from)}` : null,
+    expected: 'no progress',
+  }),
+  controllerRule({
+    id: 'founders-are-blank',
+    sentence:
+      'A controller promises or accepts in a founding only while it knows no charter, belongs to no cluster and is reserved for none, and only for its present disk.',
+    requirements: ['S0.5', 'S2.8'],
+    on: ['founding-prepare', 'founding-accept'],
+    wrong(step) {
+      const { from, message, now, was } = step;
+      if ((sentTo(step, from, 'founding-promise') ?? sentTo(step, from, 'founding-accepted')) === undefined)
+        return null;
+      const { joining, founding } = was.membership;
+      const { incarnation, reservation } = joining.target.slice;
+      if (message.to !== incarnation) return 'takes part in a founding in place of an earlier disk';
+      const isTaken =
+        was.cluster !== 0 || founding.durable.decided !== null || now < (reservation?.expiresAt ?? 0);
+      return isTaken ? 'takes part in a founding, and already has a cluster' : null;
+    },
+    expected: 'neither a promise nor an acceptance',
+  }),
+  controllerRule({
+    id: 'repairs-when-warned',
+    sentence:
+      'A controller that warns of having no leader contacts every other member of its configuration at once.',
+    requirements: ['S4.5'],
+    when: ({ was, is }) =>
+      was.leaderless !== is.leaderless &&
+      is.leaderless.level !== was.leaderless.level &&
+      is.leaderless.level !== 'none',
+    wrong(step) {
+      const forgotten = step.after.configuration.members.find(
+        ({ id }) => id !== step.node && sentTo(step, id, 'hello') === undefined,
+      );
+      return forgotten === undefined
+        ? null
+        : `warns that it has no leader, and does not turn to ${step.name(forgotten.id)}`;
+    },
+    expected: 'a hello to every other member at once',
+  }),
+];
+
+type Answer =
+  | `founding-${'promise' | 'accepted' | 'outbid'}`
+  | `join-${'finding' | 'reserved' | 'refused'}`
+  | 'operate-refused';
+
+function actsOnLateAnswer({ from, message, now, was, is }: ControllerStep<Answer>): boolean {
+  if ('ballot' in message) {
+    const { founding } = was.membership;
+    const isLate = founding.attempt === null || compareBallots(founding.attempt.ballot, message.ballot) !== 0;
+    return isLate && is.membership.founding !== founding;
+  }
+  if ('join' in message) {
+    const { job } = was.membership.joining.leading;
+    const next = is.membership.joining.leading.job;
+    // From the entry on, the log advances the join.
+    if (job === null || job.ticket >= 0 || next?.join !== job.join || next.step === job.step) return false;
+    const answered = message.kind === 'join-finding' ? message.finding.layer : 'reservation';
+    return message.join !== job.join || from !== job.question.node || answered !== job.step;
+  }
+  const part = message.kind === 'join-refused' ? 'joining' : 'operating';
+  const isAsked = ({ ask }: { readonly ask: number }): boolean => ask === message.ask;
+  const waiting = was.membership[part].asked.pending.find(isAsked);
+  if (waiting === undefined || waiting.askedTerm <= message.term || waiting.succeededAt >= 0) return false;
+  // Whatever is due is done in the same step.
+  return (
+    now < Math.min(waiting.deadline, waiting.retryAt) && !is.membership[part].asked.pending.some(isAsked)
+  );
+}

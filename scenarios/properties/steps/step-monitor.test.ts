@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest';
+import { generateRun } from '../../generate/generate-run.ts';
+import { openScenario } from '../../generate/testing/open-scenario.ts';
+import { clusterOf } from '../../prepare.ts';
+import type { Payload } from '../cluster.ts';
+import { Bench } from '../testing/bench.ts';
+import { prepared } from '../testing/building.ts';
+import { stateOf } from '../testing/election.ts';
+import { StepMonitor } from './step-monitor.ts';
+import { raftRule, TIMERS } from './step.ts';
+
+const word = (term: number): Payload => ({ kind: 'timeout-now', term, to: 2 });
+
+/** A bench whose one rule writes down every step of the election timer, and objects to a message of term 9. */
+function watched(): { readonly bench: Bench; readonly steps: unknown[] } {
+  const steps: unknown[] = [];
+  const rule = raftRule({
+    id: 'rule',
+    sentence: 'No message has term 9.',
+    on: ['election timer'],
+    wrong({ node, now, sent }) {
+      const terms = sent.map(({ message }) => (message.kind === 'timeout-now' ? message.term : 0));
+      steps.push({ node, now, terms });
+      return terms.includes(9) ? 'sends term 9' : null;
+    },
+    expected: 'another term',
+  });
+  const bench = new Bench({
+    name: 'steps',
+    properties: [rule.info],
+    monitor: (view, report) => new StepMonitor({ raft: [rule], controller: [] }, view, report),
+  });
+  return { bench: bench.startAll(), steps };
+}
+
+describe('the monitor of steps', () => {
+  it('puts together what is sent before and after a save, with the clock of the beginning', () => {
+    const { bench, steps } = watched();
+    const now = bench.pass(5).world.localClock(0);
+    bench.send(0, 1, word(1)).saving(0, prepared(0)).pass(100);
+    bench.release(0, stateOf(bench, 0)).send(0, 1, word(2)).pass(0);
+    expect(steps).toEqual([{ node: 0, now, terms: [1, 2] }]);
+  });
+
+  it('keeps steps of the same instant apart', () => {
+    const { bench, steps } = watched();
+    bench.release(0, stateOf(bench, 0)).send(0, 1, word(1));
+    bench.world.events += 1;
+    bench.send(0, 1, word(2)).release(0, stateOf(bench, 0));
+    bench.release(1, stateOf(bench, 1)).send(1, 0, word(3)).pass(0);
+    expect(steps).toMatchObject([{ terms: [1] }, { terms: [2] }, { node: 1, terms: [3] }]);
+  });
+
+  it('does not judge a step that a crash cuts short', () => {
+    const { bench, steps } = watched();
+    bench.release(0, stateOf(bench, 0)).send(0, 1, word(9)).stop(0).start(0, prepared(0));
+    bench.release(0, stateOf(bench, 0)).pass(0);
+    expect(steps).toMatchObject([{ terms: [] }]);
+  });
+
+  it('judges the first steps of a routine, and again when the conditions have changed', () => {
+    const { bench, steps } = watched();
+    const repeat = (): number => {
+      for (let i = 0; i < 10; i += 1)
+        bench
+          .release(0, stateOf(bench, 0))
+          .send(0, 1, word(i % 3))
+          .pass(1);
+      return steps.length;
+    };
+    expect(repeat()).toBe(3);
+    bench.conditions();
+    expect(repeat()).toBe(6);
+    expect(steps.at(-3)).toMatchObject({ terms: [0] });
+  });
+
+  it('describes the step that breaks a rule', () => {
+    const { bench } = watched();
+    bench.release(0, stateOf(bench, 0)).send(0, 1, word(9)).pass(0);
+    expect(bench.violations.map(({ detail }) => detail)).toMatchObject([
+      { message: 'ctrl1 sends term 9.', seen: 'election timer: follower in term 1; sent timeout-now' },
+    ]);
+  });
+
+  it("numbers the timers as a controller's process does", () => {
+    const [first] = clusterOf(generateRun(openScenario('eviction'), 1)).nodes;
+    expect(first?.process.timers).toEqual(TIMERS);
+  });
+});

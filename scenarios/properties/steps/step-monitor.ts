@@ -1,0 +1,280 @@
+import type { ControllerState } from '../../../core/controller/index.ts';
+import type { Input, Micros } from '../../../sim/index.ts';
+import { asController, asMember } from '../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { ClusterMonitor, MemberState, Payload, Reporter, View } from '../cluster.ts';
+import { routineOf, ROUTINES } from './routine.ts';
+import { TIMERS, TRAITS, traitsOf } from './step.ts';
+import type { Cause, ControllerStep, Rule, Sent, Step } from './step.ts';
+
+type State = ClusterTypes['State'];
+
+const TIMER_CAUSES: readonly Cause[] = TIMERS.map((name) => `${name} timer` as const);
+
+/**
+ * After each change of its leader, its role or the conditions, so many steps of each routine are judged at a member; at a
+ * leader, as many for each member. Judging all would make a run a fifth slower.
+ */
+const REPEATS_JUDGED = 3;
+
+/** The step that a member is taking. There is one object for each member, which is filled again for every step. */
+class CurrentStep implements ControllerStep {
+  readonly node: number;
+  cause: Cause = 'start';
+  from = -1;
+  message: Step['message'] = undefined;
+  before!: MemberState;
+  after!: MemberState;
+  /** Only the rules about controllers read these. */
+  was!: ControllerState;
+  is!: ControllerState;
+  sent: Sent[] = [];
+  armed = 0;
+  set = 0;
+  /** Read at the step's first save or at its release, whichever comes first; -1 before. */
+  now: Micros = -1;
+  /** By routine, its steps since its leader, its role or the conditions have changed. */
+  readonly repeats = new Int32Array(ROUTINES);
+  readonly bounds: Micros[] = TIMERS.flatMap(() => [0, 0]);
+  private readonly view: View;
+
+  constructor(node: number, view: View) {
+    this.node = node;
+    this.view = view;
+  }
+
+  min(timer: number): Micros {
+    return this.bounds[2 * (31 - Math.clz32(timer))] ?? 0;
+  }
+
+  max(timer: number): Micros {
+    return this.bounds[2 * (31 - Math.clz32(timer)) + 1] ?? 0;
+  }
+
+  name(node: number): string {
+    return this.view.name(node);
+  }
+
+  /** Counts the step, and says whether enough others like it have been judged. */
+  isRepetition(
+    was: MemberState | undefined,
+    is: MemberState | undefined,
+    input: Input<ClusterTypes> | null,
+  ): boolean {
+    if (input === null || is === undefined || was?.leader !== is.leader || was.role.kind !== is.role.kind) {
+      this.repeats.fill(0);
+      return false;
+    }
+    const routine = routineOf(was, is, input);
+    if (routine < 0) return false;
+    const repeats = this.repeats[routine] ?? 0;
+    if (repeats >= REPEATS_JUDGED * (is.leader === this.node ? is.configuration.members.length : 1))
+      return true;
+    this.repeats[routine] = repeats + 1;
+    return false;
+  }
+
+  /** Takes over the input and the states; returns whether they are a controller's. */
+  fill(before: State, after: State, input: Input<ClusterTypes> | null): boolean {
+    this.from = input?.kind === 'receive' ? input.from : -1;
+    if (input === null || input.kind === 'timer') {
+      this.cause = TIMER_CAUSES[input?.timer ?? TIMERS.length] ?? 'start';
+      this.message = undefined;
+    } else if (input.kind === 'receive') {
+      this.cause = input.message.kind as Cause;
+      this.message = input.message as Step['message'];
+    } else {
+      this.cause = 'request';
+      this.message = input.body;
+    }
+    const is = asController(after);
+    if (is === undefined) {
+      this.before = before as MemberState;
+      this.after = after as MemberState;
+      return false;
+    }
+    this.was = before as ControllerState;
+    this.is = is;
+    this.before = this.was.raft;
+    this.after = is.raft;
+    return true;
+  }
+
+  forget(): void {
+    if (this.sent.length > 0) this.sent = [];
+    this.set = 0;
+    this.now = -1;
+  }
+}
+
+/** The rules for the steps of one cause. */
+interface Concerned {
+  readonly raft: readonly Rule<Step>[];
+  readonly controller: readonly Rule<ControllerStep>[];
+}
+
+/**
+ * Puts each step of a member together from what the world reports, and has it judged by the rules for its cause. Effects come
+ * before and after the release of the state, so a step is whole when the next event begins or time passes. A step that a
+ * crash cuts short is not judged.
+ */
+export class StepMonitor implements ClusterMonitor {
+  private readonly view: View;
+  private readonly report: Reporter;
+  private readonly rules: Concerned;
+  private readonly byCause = new Map<Cause, Concerned[]>();
+  /** By node; undefined for those that are no members. */
+  private readonly steps: (CurrentStep | undefined)[] = [];
+  /** The step that was released last, until it is judged, and its event. */
+  private released: CurrentStep | null = null;
+  private releasedIn = -1;
+  /** The step that is not judged, if it is the last one released. */
+  private skipped: CurrentStep | null = null;
+  private isController = false;
+  private wakesAt: Micros = -1;
+
+  constructor(rules: Concerned, view: View, report: Reporter) {
+    this.rules = rules;
+    this.view = view;
+    this.report = report;
+    for (let node = 0; node < view.nodeCount; node += 1) {
+      this.steps.push(view.isMember(node) ? new CurrentStep(node, view) : undefined);
+    }
+  }
+
+  onStep(node: number, before: State | undefined, after: State, input: Input<ClusterTypes> | null): void {
+    const step = this.steps[node];
+    if (step === undefined) return;
+    if (this.released !== null) this.judge();
+    const { view } = this;
+    this.releasedIn = view.events;
+    // It has fired, unless the step has set it again before a save.
+    if (input?.kind === 'timer') step.armed &= ~(1 << input.timer) | step.set;
+    if (step.isRepetition(asMember(before), asMember(after), input)) {
+      this.skipped = step;
+      step.forget();
+      return;
+    }
+    this.skipped = null;
+    this.isController = step.fill(before ?? after, after, input);
+    if (step.now < 0) step.now = view.localClock(node);
+    this.released = step;
+    if (this.wakesAt === view.now) return;
+    this.wakesAt = view.now;
+    this.report.wakeAt(view.now);
+  }
+
+  onSaving(node: number): void {
+    const step = this.current(node);
+    if (step !== undefined && step.now < 0) step.now = this.view.localClock(node);
+  }
+
+  onSend(from: number, to: number, message: Payload): void {
+    this.current(from)?.sent.push({ to, message });
+  }
+
+  onTimerSet(node: number, timer: number, min: Micros, max: Micros): void {
+    const step = this.current(node);
+    const member = this.steps[node];
+    if (member !== undefined) member.armed |= 1 << timer;
+    if (step === undefined) return;
+    step.set |= 1 << timer;
+    step.bounds[2 * timer] = min;
+    step.bounds[2 * timer + 1] = max;
+  }
+
+  onTimerClear(node: number, timer: number): void {
+    this.current(node);
+    const step = this.steps[node];
+    if (step !== undefined) step.armed &= ~(1 << timer);
+  }
+
+  onStop(node: number): void {
+    this.current(node);
+    const step = this.steps[node];
+    if (step === undefined) return;
+    if (this.released === step) this.released = null;
+    step.forget();
+    step.armed = 0;
+  }
+
+  onConditions(): void {
+    for (const step of this.steps) if (step !== undefined) step.repeats.fill(0);
+  }
+
+  onWake(): void {
+    this.wakesAt = -1;
+    this.judge();
+  }
+
+  /** The step to which the node's effects belong now; undefined if they are of no interest. */
+  private current(node: number): CurrentStep | undefined {
+    const step = this.steps[node];
+    if (step === this.skipped) return this.releasedIn === this.view.events ? undefined : step;
+    if (step === this.released && this.releasedIn !== this.view.events) this.judge();
+    return step;
+  }
+
+  private judge(): void {
+    const step = this.released;
+    if (step === null) return;
+    this.released = null;
+    const concerned = this.concernedBy(step);
+    let { raft } = concerned;
+    if (this.isController) {
+      this.check(concerned.controller, step);
+      if (step.before.fixed !== step.after.fixed) {
+        // The controller has founded, joined or left a cluster, and started its Raft again.
+        step.cause = 'start';
+        step.before = step.after;
+        raft = this.concernedBy(step).raft;
+      } else if (step.was.cluster === 0 && step.from >= 0) {
+        // A blank controller passes no message on to its Raft.
+        raft = [];
+      }
+    }
+    this.check(raft, step);
+    step.forget();
+  }
+
+  private concernedBy(step: Step): Concerned {
+    const { cause } = step;
+    const traits = traitsOf(step);
+    let variants = this.byCause.get(cause);
+    if (variants === undefined) this.byCause.set(cause, (variants = []));
+    return (variants[traits] ??= this.select(cause, traits));
+  }
+
+  private select(cause: Cause, traits: number): Concerned {
+    const isAbout = ({ on, only }: Pick<Rule<Step>, 'on' | 'only'>): boolean =>
+      (on?.includes(cause) ?? true) && (only === null || (traits & TRAITS[only]) !== 0);
+    return { raft: this.rules.raft.filter(isAbout), controller: this.rules.controller.filter(isAbout) };
+  }
+
+  private check(rules: readonly Rule<ControllerStep>[], step: CurrentStep): void {
+    for (let i = 0; i < rules.length; i += 1) {
+      const rule = rules[i];
+      if (rule === undefined || rule.when?.(step) === false) continue;
+      this.report.exercise(rule.info.id);
+      const wrong = rule.wrong(step);
+      if (wrong === null) continue;
+      this.report.violate(rule.info.id, {
+        node: step.node,
+        others: step.from < 0 ? [] : [step.from],
+        message: `${step.name(step.node)} ${wrong}.`,
+        expected: rule.expected,
+        seen: describe(step),
+        evidence: [this.releasedIn],
+      });
+    }
+  }
+}
+
+/** The step in a line, such as `vote from ctrl2: follower in term 3 → follower in term 4; sent vote-response`. */
+function describe(step: Step): string {
+  const { cause, from, before, after, sent } = step;
+  const [was, is] = [before, after].map(({ role, durable }) => `${role.kind} in term ${durable.term}`);
+  const kinds = [...new Set(sent.map(({ message }) => message.kind))].join(', ');
+  const input = from < 0 ? cause : `${cause} from ${step.name(from)}`;
+  return `${input}: ${was === is ? is : `${was} → ${is}`}; sent ${kinds === '' ? 'nothing' : kinds}`;
+}

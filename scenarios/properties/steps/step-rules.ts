@@ -1,0 +1,34 @@
+import type { ClusterFamily } from '../cluster.ts';
+import type { ClusterContext } from '../context.ts';
+import { CONTROLLER_RULES } from './controller-rules.ts';
+import { ELECTION_RULES } from './election-rules.ts';
+import { GOSSIP_RULES } from './gossip-rules.ts';
+import { REPLICATION_RULES } from './replication-rules.ts';
+import { StepMonitor } from './step-monitor.ts';
+import { TERM_RULES } from './term-rules.ts';
+import { CONTROLLER_TIMER_RULES, RAFT_TIMER_RULES } from './timer-rules.ts';
+
+/** The table of rules about single steps. Of two rules that a step breaks, the earlier one is reported. */
+export const STEP_RULES = {
+  raft: [...TERM_RULES, ...ELECTION_RULES, ...REPLICATION_RULES, ...RAFT_TIMER_RULES],
+  controller: [...GOSSIP_RULES, ...CONTROLLER_RULES, ...CONTROLLER_TIMER_RULES],
+} as const;
+
+/** What a single step of a member must never do, whatever happens later. */
+export function stepRules(context: Pick<ClusterContext, 'controller'>): ClusterFamily {
+  const { raft } = STEP_RULES;
+  const controller = context.controller === undefined ? [] : STEP_RULES.controller;
+  return {
+    name: 'steps',
+    properties: [...raft, ...controller].map(({ info }) => info),
+    monitor: (view, report, selected) => {
+      const isSelected = ({ info }: { readonly info: { readonly id: string } }): boolean =>
+        selected.has(info.id);
+      return new StepMonitor(
+        { raft: raft.filter(isSelected), controller: controller.filter(isSelected) },
+        view,
+        report,
+      );
+    },
+  };
+}

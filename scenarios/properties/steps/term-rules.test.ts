@@ -1,0 +1,323 @@
+import { describe, expect, it } from 'vitest';
+import type { AppendResponse, VoteRequest, VoteResponse } from '../../../core/raft/index.ts';
+import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { MemberState } from '../cluster.ts';
+import { Bench } from '../testing/bench.ts';
+import {
+  configure,
+  inTerm,
+  leading,
+  options,
+  prepared,
+  voters,
+  withEntries,
+  withImage,
+} from '../testing/building.ts';
+import { adopt, commit, elect, hear, stand, stateOf, vote, write } from '../testing/election.ts';
+import { stepRules } from './step-rules.ts';
+
+type Message = ClusterTypes['Message'];
+
+const FOLLOWER = { kind: 'follower', transfer: null } as const;
+
+/** Judges one rule alone: steps that are made by hand break many others. */
+function benchOf(id: string): Bench {
+  const family = stepRules({});
+  return new Bench({ ...family, properties: family.properties.filter((info) => info.id === id) });
+}
+
+const bench = (id: string): Bench => benchOf(id).startAll();
+
+/** Node 0 leads term 2. */
+function led(): Bench {
+  const b = bench('follows-later-terms');
+  elect(b, 0, [1]);
+  return b;
+}
+
+/** Whether the node breaks the rule when it takes the message, and is in this state afterwards. */
+function takes(b: Bench, node: number, from: number, message: Message, after = stateOf(b, node)): boolean {
+  return b.step(node, after, { kind: 'receive', from, message }).pass(0).violated.length > 0;
+}
+
+const adopting = (b: Bench, node: number, term: number, leader = -1): MemberState => ({
+  ...withImage(stateOf(b, node), inTerm(stateOf(b, node).durable, term)),
+  role: FOLLOWER,
+  leader,
+});
+
+describe('role-transitions', () => {
+  const candidate = (b: Bench, term: number, vote = 0): void => {
+    const state = stateOf(b, 0);
+    const image = inTerm(state.durable, term, vote);
+    b.step(0, { ...withImage(state, image), role: { kind: 'candidate', transfer: false, granted: [0] } });
+  };
+
+  it('sees a follower that stands without a pre-vote', () => {
+    const b = bench('role-transitions');
+    candidate(b, 2);
+    expect(b.pass(0).violated).toEqual(['role-transitions']);
+  });
+
+  it('lets a follower stand that was told to, in the term after its leader’s', () => {
+    for (const [term, expected] of [
+      [5, []],
+      [6, ['role-transitions']],
+    ] as const) {
+      const b = bench('role-transitions');
+      const state = stateOf(b, 0);
+      const image = inTerm(state.durable, term, 0);
+      const told = { kind: 'timeout-now' as const, term: 4, to: 1 };
+      b.step(
+        0,
+        { ...withImage(state, image), role: { kind: 'candidate', transfer: true, granted: [0] } },
+        { kind: 'receive', from: 1, message: told },
+      );
+      expect(b.pass(0).violated).toEqual(expected);
+    }
+  });
+
+  it('sees a candidate that skips a term, or does not vote for itself', () => {
+    for (const [term, own] of [
+      [3, 0],
+      [2, 1],
+    ] as const) {
+      const b = bench('role-transitions');
+      stand(b, 0, []);
+      candidate(b, term, own);
+      expect(b.pass(0).violated).toContain('role-transitions');
+    }
+  });
+
+  it('sees a pre-candidacy that raises the term', () => {
+    const b = bench('role-transitions');
+    const state = stateOf(b, 0);
+    const image = inTerm(state.durable, 2);
+    b.step(0, { ...withImage(state, image), role: { kind: 'pre-candidate', granted: [0] } });
+    expect(b.pass(0).violated).toEqual(['role-transitions']);
+  });
+
+  it('sees a leader that stands again, or goes on into another term', () => {
+    const again = bench('role-transitions');
+    elect(again, 0, [1]);
+    again.step(0, { ...stateOf(again, 0), leader: -1, role: { kind: 'pre-candidate', granted: [0] } });
+    expect(again.pass(0).violated).toEqual(['role-transitions']);
+    const on = bench('role-transitions');
+    elect(on, 0, [1]);
+    vote(on, 1, 0, 3);
+    const state = stateOf(on, 0);
+    on.step(0, withImage(state, inTerm(state.durable, 3, 0)));
+    expect(on.pass(0).violated).toEqual(['role-transitions']);
+  });
+
+  it('lets a single voter become leader in one step, and no other node', () => {
+    for (const [count, expected] of [
+      [1, []],
+      [2, ['role-transitions']],
+    ] as const) {
+      const b = benchOf('role-transitions').startAll(count);
+      const state = stateOf(b, 0);
+      const image = withEntries(inTerm(state.durable, 2, 0));
+      b.step(0, leading(withImage(state, image), []));
+      expect(b.pass(0).violated).toEqual(expected);
+    }
+  });
+
+  it('sees a node that starts as anything but a follower', () => {
+    const b = benchOf('role-transitions');
+    const state = stateOf(bench('role-transitions'), 0);
+    b.start(0, prepared(0), { ...state, role: { kind: 'pre-candidate', granted: [0] } });
+    expect(b.pass(0).violated).toEqual(['role-transitions']);
+  });
+});
+
+describe('campaigns-only-as-voter', () => {
+  it('sees a learner stand', () => {
+    const b = bench('campaigns-only-as-voter');
+    const members = voters(3).map((member) =>
+      member.id === 0 ? { ...member, suffrage: 'learner' as const } : member,
+    );
+    for (const node of [1, 2]) write(b, node, configure(1, members));
+    commit(b, 1, 2);
+    write(b, 0, configure(1, members));
+    stand(b, 0, []);
+    expect(b.pass(0).violated).toEqual(['campaigns-only-as-voter']);
+  });
+
+  it('sees a node stand whose disk is not the one in the configuration', () => {
+    const b = bench('campaigns-only-as-voter');
+    const state = stateOf(b, 0);
+    const other = { ...state, durable: { ...state.durable, incarnation: 99 } };
+    b.step(0, other);
+    stand(b, 0, []);
+    expect(b.pass(0).violated).toEqual(['campaigns-only-as-voter']);
+  });
+
+  it('sees a node stand that knows of its removal', () => {
+    const b = bench('campaigns-only-as-voter');
+    const state = stateOf(b, 0);
+    b.step(0, { ...state, durable: { ...state.durable, removed: true } });
+    stand(b, 0, []);
+    expect(b.pass(0).violated).toEqual(['campaigns-only-as-voter']);
+  });
+});
+
+describe('tells-stale-leaders', () => {
+  it('sees a member that hears the leader of an earlier term and says nothing', () => {
+    for (const answers of [true, false]) {
+      const b = bench('tells-stale-leaders');
+      adopt(b, 1, 5);
+      const message = {
+        kind: 'append' as const,
+        term: 4,
+        to: 2,
+        round: 1,
+        sentAt: 0,
+        prevIndex: 1,
+        prevTerm: 1,
+        entries: [],
+        commit: 1,
+      };
+      b.deliver(0, 1, message).step(1, stateOf(b, 1), { kind: 'receive', from: 0, message });
+      const refusal = {
+        kind: 'append-response' as const,
+        term: 5,
+        incarnation: 2,
+        round: 0,
+        sentAt: -1,
+        success: false,
+        index: 0,
+        conflictTerm: 0,
+        conflictIndex: 0,
+      };
+      if (answers) b.send(1, 0, refusal);
+      b.step(1, { ...stateOf(b, 1), heardAt: 7 });
+      expect(b.pass(0).violated).toEqual(answers ? [] : ['tells-stale-leaders']);
+    }
+  });
+});
+
+describe('heeds-only-members', () => {
+  it('sees a leader that gives way to an answer of one that is no member', () => {
+    for (const [incarnation, expected] of [
+      [2, []],
+      [9, ['heeds-only-members']],
+    ] as const) {
+      const b = bench('heeds-only-members');
+      elect(b, 0, [1]);
+      const state = stateOf(b, 0);
+      const message = {
+        kind: 'append-response' as const,
+        term: 3,
+        incarnation,
+        round: 0,
+        sentAt: -1,
+        success: false,
+        index: 0,
+        conflictTerm: 0,
+        conflictIndex: 0,
+      };
+      const after = withImage(state, inTerm(state.durable, 3));
+      b.step(
+        0,
+        { ...after, leader: -1, role: { kind: 'follower', transfer: null } },
+        { kind: 'receive', from: 1, message },
+      );
+      expect(b.pass(0).violated).toEqual(expected);
+    }
+  });
+});
+
+describe('follows-later-terms', () => {
+  const refusal = (term: number, incarnation = 2): AppendResponse => ({
+    kind: 'append-response',
+    term,
+    incarnation,
+    round: 0,
+    sentAt: -1,
+    success: false,
+    index: 0,
+    conflictTerm: 0,
+    conflictIndex: 0,
+  });
+  const append = (term: number): Message => ({
+    kind: 'append',
+    term,
+    to: 2,
+    round: 1,
+    sentAt: 0,
+    prevIndex: 1,
+    prevTerm: 1,
+    entries: [],
+    commit: 1,
+  });
+  const request = (term: number, preVote = false): VoteRequest => ({
+    kind: 'vote',
+    term,
+    to: 2,
+    incarnation: 3,
+    preVote,
+    transfer: false,
+    lastIndex: 1,
+    lastTerm: 1,
+  });
+  const response = (term: number, preVote: boolean, granted: boolean): VoteResponse => ({
+    kind: 'vote-response',
+    term,
+    to: 2,
+    incarnation: 3,
+    preVote,
+    granted,
+    removedAt: 0,
+  });
+
+  it('sees a leader that ignores the later term in an answer of a member', () => {
+    const ignores = led();
+    expect(takes(ignores, 0, 1, refusal(5))).toBe(true);
+    const adopts = led();
+    expect(takes(adopts, 0, 1, refusal(5), adopting(adopts, 0, 5))).toBe(false);
+    expect(takes(led(), 0, 1, refusal(5, 77))).toBe(false);
+  });
+
+  it('sees a node that does not adopt the term of a vote request, unless its guard ignores it', () => {
+    const free = led();
+    free.pass(2 * options.heartbeatTimeout);
+    expect(takes(free, 1, 2, request(5))).toBe(true);
+    const guarded = led();
+    hear(guarded, 1, 0);
+    expect(takes(guarded, 1, 2, request(5))).toBe(false);
+    const asked = led();
+    asked.pass(2 * options.heartbeatTimeout);
+    expect(takes(asked, 1, 2, request(5, true))).toBe(false);
+  });
+
+  it('sees a candidate that ignores a later term in a refusal, but not in a granted pre-vote', () => {
+    const standing = (): Bench => {
+      const b = led();
+      stand(b, 1, []);
+      return b;
+    };
+    expect(takes(standing(), 1, 2, response(5, true, false))).toBe(true);
+    expect(takes(standing(), 1, 2, response(5, true, true))).toBe(false);
+  });
+
+  it('sees a node that hears the leader of its term and does not follow it', () => {
+    const b = led();
+    const { term } = stateOf(b, 0).durable;
+    expect(takes(b, 1, 0, append(term))).toBe(true);
+    const follows = led();
+    expect(takes(follows, 1, 0, append(term), adopting(follows, 1, term, 0))).toBe(false);
+    const stays = led();
+    const candidate: MemberState = {
+      ...adopting(stays, 1, term, 0),
+      role: { kind: 'candidate', transfer: false, granted: [1] },
+    };
+    expect(takes(stays, 1, 0, append(term), candidate)).toBe(true);
+  });
+
+  it('sees a state that an answer of an earlier term has changed', () => {
+    const b = led();
+    expect(takes(b, 0, 1, refusal(1), { ...stateOf(b, 0), heardAt: 5 })).toBe(true);
+    expect(takes(led(), 0, 1, refusal(1))).toBe(false);
+  });
+});
