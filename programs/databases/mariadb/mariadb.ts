@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Code } from '../../code.ts';
 import { program as current } from '../../current.ts';
 import type { Disk } from '../../disk/disk.ts';
-import type { FolderOf, ProgramProcess } from '../../load-programs.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess } from '../../load-programs.ts';
 import { Server as Listener } from '../../node/net.ts';
 import { processOf } from '../../program-process.ts';
 import { expectKnown, folderInStack, pathOf } from '../../program.ts';
@@ -80,8 +80,11 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
     return new MariaMachine(database, program, own);
   };
 
-  const load = async (folderOf: FolderOf = folderInStack): Promise<Code> => {
-    const files = schemaFiles([schema].flat().map((path) => pathOf(path, folderOf(calledHere))));
+  const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
+    const paths = [schema].flat().map((path) => pathOf(path, folderOf(calledHere)));
+    const files = schemaFiles(
+      await Promise.all(paths.map(async (path) => (await earlier?.files(path)) ?? path)),
+    );
     const texts = JSON.stringify(files.map(({ text }) => text));
     const digest = createHash('sha256').update(texts).digest('hex').slice(0, 16);
     const template = await awake(() => Template.of(name, files, digest));
