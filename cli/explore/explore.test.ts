@@ -54,6 +54,10 @@ describe('a violation', () => {
       join(sandbox.directory, runDocumentSchema.parse(JSON.parse(sandbox.stdout)).shrunk?.scenario ?? ''),
       'utf8',
     );
+    expect([await run('why', files.trace ?? ''), sandbox.stderr]).toEqual([
+      2,
+      expect.stringContaining('steps of this run are given'),
+    ]);
     expect(shrunk.match(/^ {2}- /gm)).toHaveLength(5);
   });
 

@@ -18,6 +18,7 @@ import type { Request, Subcommand } from '../subcommand.ts';
 import { SHOWING } from '../subcommand.ts';
 import { asCalled } from '../../reports/index.ts';
 import { MOST_LINES_BYTES } from '../input/input-file.ts';
+import { isSystemConfiguration } from '../system/plain-form.ts';
 import { durationValue, pathValue } from '../options/values.ts';
 
 /** With which event the failure of a trace became likely. */
@@ -49,6 +50,15 @@ export async function why(
       throw new CommandError('trace', 'this run violates nothing, so there is nothing to explain', {
         position: { file },
       });
+    const { configuration } = trace.header;
+    if (isSystemConfiguration(configuration) && configuration.order !== undefined)
+      throw new CommandError(
+        'trace',
+        'all steps of this run are given, so nothing in it is a matter of chance',
+        {
+          position: { file },
+        },
+      );
     const run = await sameRun(file, trace, opened, yieldNow);
     const { prepared } = opened;
     const start = host.clock();

@@ -42,7 +42,6 @@ export interface SearchProgress {
 const STATES_PER_TASK = 1024;
 const WALKS_PER_TASK = 100;
 const TASKS_PER_ROUND = 64;
-const FIRST_WALKS = WALKS_PER_TASK;
 
 /** Once a walk has found a violation, breadth first looks for a shorter way among so many more states. */
 const STATES_FOR_SHORTER = 100_000;
@@ -104,8 +103,8 @@ export class OrderSearch {
     const canExpand = course.strategy !== 'walks' && !this.isFull && this.statesLeft > 0;
     if (!canExpand) return found === null ? walking(TASKS_PER_ROUND) : [];
     if (this.depth >= deepest) return [];
-    const owed = found === null && course.strategy === 'both' ? this.walksOwed() : 0;
-    if (owed > 0) return walking(Math.min(TASKS_PER_ROUND, Math.ceil(owed / WALKS_PER_TASK)));
+    const owed = found === null && course.strategy === 'both' ? this.walkTasksOwed() : 0;
+    if (owed > 0) return walking(Math.min(TASKS_PER_ROUND, owed));
     const end = Math.min(
       this.levelEnd,
       this.expanded + Math.min(this.statesLeft, TASKS_PER_ROUND * STATES_PER_TASK),
@@ -175,14 +174,11 @@ export class OrderSearch {
     this.levelEnd = seen.size;
   }
 
-  /** The longer breadth first has gone on, the less likely it is to end, and the more of the work goes to walks. */
-  private walksOwed(): number {
-    const { walks, walkMoves, expanded } = this;
-    if (walks < FIRST_WALKS) return FIRST_WALKS - walks;
-    const wanted = expanded * Math.min(0.5, 0.05 + expanded / 2_000_000);
-    return (
-      Math.floor(((wanted - walkMoves) * walks) / Math.max(walks, walkMoves) / WALKS_PER_TASK) *
-      WALKS_PER_TASK
-    );
+  /** The more states wait for breadth first, the less likely it is to end: walks take a step for every second one. */
+  private walkTasksOwed(): number {
+    const { walks, walkMoves } = this;
+    if (walks === 0) return 1;
+    const moves = (this.seen.size - this.expanded) / 2 - walkMoves;
+    return Math.floor((moves * walks) / Math.max(walks, walkMoves) / WALKS_PER_TASK);
   }
 }
