@@ -44,7 +44,7 @@ const WALKS_PER_TASK = 100;
 const TASKS_PER_ROUND = 64;
 
 /** Once a walk has found a violation, breadth first looks for a shorter way among so many more states. */
-const STATES_FOR_SHORTER = 100_000;
+const STATES_FOR_SHORTER = 20_000;
 
 /**
  * Shares a search out as tasks, and adds up their results. It takes them in the order of the tasks, and a round does not depend
