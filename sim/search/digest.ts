@@ -138,7 +138,8 @@ export class Digests {
     if (typeof value === 'function') return joined(OTHER, this.text(value.toString()));
     const type = this.text(value.constructor.name);
     if (Symbol.iterator in value) return joined(type, this.list([...(value as Iterable<unknown>)], depth));
-    if (Object.keys(value).length > 0) return joined(type, this.record(value, depth));
+    const hasPrivateFields = /\.#\w/.test(value.constructor.toString());
+    if (Object.keys(value).length > 0 && !hasPrivateFields) return joined(type, this.record(value, depth));
     if ('toJSON' in value && typeof value.toJSON === 'function')
       return joined(type, this.list([(value.toJSON as () => unknown)()], depth));
     throw new SearchError(

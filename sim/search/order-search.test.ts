@@ -163,6 +163,29 @@ describe('what a system looks at', () => {
     expect(searchHere(office(true)).isComplete).toBe(true);
   });
 
+  it('crashes a node while it starts again', () => {
+    const start: Small<number[], number, number>['start'] = (self, disk, _incarnation, _now, out) => {
+      const nonce = disk.kind === 'durable' ? disk.durable + 1 : 1;
+      out.send(self, nonce);
+      out.save(nonce);
+      return [];
+    };
+    const step: Small<number[], number, number>['step'] = (heard, input) =>
+      input.kind === 'receive' ? [...heard, input.message] : heard;
+    const fresh = always<number[]>(
+      'no nonce is used twice',
+      (world) => world.state('node')?.join() !== '2,2',
+    );
+    const system = defineSystem({ nodes: { node: { timers: [], start, step } }, properties: [fresh] });
+    expect(searchHere(system, { crashes: 2, duplicates: 0 }).found?.order).toMatchObject([
+      { kind: 'crash' },
+      { kind: 'start', crashAtSave: 1 },
+      { kind: 'start' },
+      { sent: 2 },
+      { sent: 3 },
+    ]);
+  });
+
   it('tells states apart by the memory of an invariant', () => {
     const neverFalls = always<number, number>('it never falls', {
       initial: 0,
@@ -198,6 +221,14 @@ describe('what a system looks at', () => {
       'changes a value in place',
     );
     expect(() => searchHere(single(new WeakMap(), {}))).toThrow(SearchError);
+    class Hidden {
+      readonly shown = 0;
+      readonly #count = 0;
+      count(): number {
+        return this.#count;
+      }
+    }
+    expect(() => searchHere(single(new Hidden(), {}))).toThrow('holds a Hidden');
     let calls = 0;
     const impure = single(0, { step: () => (calls += 1) });
     expect(() => searchHere(impure, {}, { cacheBytes: 0 })).toThrow(
