@@ -166,7 +166,7 @@ describe('the launched command', { timeout: PATIENCE_MS }, () => {
       expect(ended.code).toBe(130);
       const { error } = errorDocumentSchema.parse(JSON.parse(ended.stdout));
       expect(error.kind).toBe('interrupted');
-      if (error.message === 'interrupted before the first run') continue;
+      if (/^interrupted before the (first run|command began)$/.test(error.message)) continue;
       expect(error.message).toMatch(
         /^interrupted after .* of virtual time and [\d,]+ events: there is no verdict$/,
       );
