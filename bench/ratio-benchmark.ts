@@ -10,7 +10,8 @@ import { median } from './statistics.ts';
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
 /** Where an installed package is imitated. It finds its dependencies above itself. */
-const PACKAGE = join(ROOT, 'build/bench-package');
+const PROJECT = join(ROOT, 'build/bench-project');
+const PACKAGE = join(PROJECT, 'node_modules/lockstep');
 
 /** Two things that are measured one after the other, in processes of their own. Each figure is the median of the rounds. */
 export interface Ratio {
@@ -93,7 +94,7 @@ export async function ratioSamples(rounds: number, tell: (what: string) => void)
   const started = [await starts('in a checkout', [...CHECKOUT, 'sim'])];
   if (existsSync(join(ROOT, 'dist/command.mjs.js'))) started.push(await starts('installed', [installed()]));
   else tell('the installed package is left out: npm run prepare makes it');
-  rmSync(PACKAGE, { recursive: true, force: true });
+  rmSync(PROJECT, { recursive: true, force: true });
   // Threads have a cache of their own.
   await campaignSeconds(2, 20);
   const jobs = await repeated('jobs', async (): Promise<Pair> => [

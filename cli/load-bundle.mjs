@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import { accessSync, constants, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
@@ -62,7 +62,10 @@ function defaultOf(module) {
 
 /** @param {string} bundle */
 function cacheFile(bundle) {
-  return `${bundle}.${cachedDataVersionTag()}.cache`;
+  const name = `${bundle}.${cachedDataVersionTag()}.cache`;
+  // An installed package is never changed.
+  const at = name.indexOf(`${sep}node_modules${sep}`);
+  return at < 0 ? name : join(name.slice(0, at), 'node_modules/.cache/lockstep', basename(name));
 }
 
 /**
@@ -104,7 +107,8 @@ function writeCache(bundle, source, script, ranMs) {
   /** @type {string | null} */
   let unfinished = null;
   try {
-    accessSync(dirname(bundle), constants.W_OK);
+    mkdirSync(dirname(file), { recursive: true });
+    accessSync(dirname(file), constants.W_OK);
     const cache = Buffer.concat([Buffer.alloc(HEAD_BYTES), script.createCachedData()]);
     cache.writeUInt16LE(ranMs, DIGEST_BYTES);
     digestOf(source, cache).copy(cache);
