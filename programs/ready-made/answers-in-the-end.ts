@@ -9,7 +9,7 @@ import type { Operation } from './operations.ts';
 import { repeatedRequest } from './repeated-request.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
-import { PATIENCE, Quiet, QuietTime } from './timing.ts';
+import { ASKING, PATIENCE, Quiet, QuietTime } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
 /** What {@link answersInTheEnd} asks for. */
@@ -55,7 +55,9 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
       );
       const kinds = new Map(before.map(({ node, body }) => [`${node} ${kindOf(body)}`, { node, body }]));
       const last = Array.from({ length: TRIES }, () => [...kinds.values()]).flat();
-      return [...added, ...quiet.after(run, last)];
+      // A repeated write would hide a lost one from the last reads of other properties, or come between two that are compared.
+      const wait = run.planned.some(({ at: time }) => time >= run.chaos) ? ASKING : 0;
+      return [...added, ...quiet.after(run, last).map((request) => ({ ...request, at: request.at + wait }))];
     },
   };
   return {
@@ -69,7 +71,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
       },
     ],
     workload,
-    recovery: quiet.recovery,
+    recovery: quiet.recovery + ASKING,
     monitor(view, report) {
       const time = new QuietTime(view, report, quiet);
       /** Those whose program still runs. */

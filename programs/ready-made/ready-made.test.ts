@@ -15,6 +15,8 @@ import {
   runSystem,
 } from '../../exports/index.ts';
 import type { SystemParts } from '../../exports/index.ts';
+import { streams } from '../../sim/index.ts';
+import type { WorkloadRun } from '../../sim/index.ts';
 import { RequestTemplate } from './request-template.ts';
 
 const SEEDS = 12;
@@ -146,7 +148,7 @@ describe('a lock', () => {
     const { plan, span } = system.generate(1);
     const late = plan.requests.map(({ at }) => at - span.chaos).filter((after) => after >= 0);
     expect(late).toEqual([60_000_000, 61_666_000, 63_332_000]);
-    expect(span.recovery).toBe(86 * SECOND);
+    expect(span.recovery).toBe(91 * SECOND);
   });
 });
 
@@ -241,4 +243,14 @@ it('a template recognises the requests that it makes, whatever stands around its
     }),
     { seed: 1 },
   );
+});
+
+describe('the last requests', () => {
+  it('repeat no write before the last reads of other properties', () => {
+    const write = { at: SECOND, node: 'app', body: { call: 'set' } };
+    const read = { at: 44 * SECOND, node: 'app', body: { call: 'get' } };
+    const run = { chaos: 10 * SECOND, planned: [write, read] } as Partial<WorkloadRun> as WorkloadRun;
+    const repeated = answersInTheEnd().workload?.requests(streams(1).stream('requests'), run) ?? [];
+    expect(repeated.map(({ at }) => at > read.at)).toEqual([true, true, true]);
+  });
 });

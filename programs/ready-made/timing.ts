@@ -12,7 +12,7 @@ export interface QuietOptions {
 }
 
 /** The last requests of a run are spread over this time, */
-const ASKING = 5 * SECOND;
+export const ASKING = 5 * SECOND;
 /** and each has so long to be answered. */
 export const PATIENCE = 20 * SECOND;
 
