@@ -71,6 +71,20 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     expected: 'the newest times from this very peer',
   }),
   controllerRule({
+    id: 'word-goes-with-its-leader',
+    sentence: "A controller drops a leader's view in the step in which that leader goes offline for it.",
+    requirements: ['S1.6'],
+    on: ['expiry timer'],
+    when: ({ was }) => was.status.told !== null,
+    wrong(step) {
+      const { told, peers } = step.is.status;
+      return told === null || peers[told.from]?.online === true
+        ? null
+        : `keeps the view of ${step.name(told.from)}, which is offline`;
+    },
+    expected: 'its own view',
+  }),
+  controllerRule({
     id: 'differences-are-proposed',
     sentence:
       'After each beat, a leader with a lease has proposed every record that differs from its view within the last four beats.',
@@ -145,6 +159,35 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     expected: 'no progress',
   }),
   controllerRule({
+    id: 'verdicts-are-informed',
+    sentence:
+      "A controller tells a node that it was removed only if it has committed as far as that node's join, and passes a definite refusal on to an operator only from the first leader that it has asked.",
+    requirements: ['S0.3', 'S2.8'],
+    on: ['join-standing', 'operate-refused'],
+    wrong(step) {
+      const { from, message, before, was, sent } = step;
+      if (message.kind === 'join-standing') {
+        const isEarly = Math.max(before.commit, was.settled) < message.index;
+        return isEarly && sentTo(step, from, 'join-removed') !== undefined
+          ? `tells ${step.name(from)} that it was removed, and has not committed its join`
+          : null;
+      }
+      const waiting = was.membership.operating.asked.pending.find(({ ask }) => ask === message.ask);
+      if (waiting === undefined || waiting.firstTerm === message.term) return null;
+      const isPassedOn = sent.some(({ message: answer }) => {
+        return (
+          answer.kind === 'operated' &&
+          answer.outcome.kind === 'refused' &&
+          answer.outcome.refusal === message.refusal
+        );
+      });
+      return isPassedOn
+        ? 'passes on the refusal of a later leader, although an earlier one may have done it'
+        : null;
+    },
+    expected: 'no verdict, or an unknown outcome',
+  }),
+  controllerRule({
     id: 'founders-are-blank',
     sentence:
       'A controller promises or accepts in a founding only while it knows no charter, belongs to no cluster and is reserved for none, and only for its present disk.',
@@ -162,6 +205,22 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       return isTaken ? 'takes part in a founding, and already has a cluster' : null;
     },
     expected: 'neither a promise nor an acceptance',
+  }),
+  controllerRule({
+    id: 'proposer-reports-to-itself',
+    sentence:
+      'An attempt to found a cluster begins with the charter that its proposer has accepted last, if there is one.',
+    requirements: ['S0.5'],
+    on: ['founding timer'],
+    when: ({ was, is }) =>
+      was.membership.founding.durable.accepted !== null &&
+      is.membership.founding.attempt !== null &&
+      is.membership.founding.attempt.ballot !== was.membership.founding.attempt?.ballot,
+    wrong: ({ was, is }) =>
+      is.membership.founding.attempt?.reported === was.membership.founding.durable.accepted
+        ? null
+        : 'begins an attempt without the charter that it has accepted',
+    expected: 'its own acceptance among the reports',
   }),
   controllerRule({
     id: 'repairs-when-warned',

@@ -165,7 +165,7 @@ export const ELECTION_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'transfers-when-caught-up',
     sentence:
-      'During a transfer a leader appends nothing, and sends TimeoutNow once, to the target, in the step in which it learns that the target has its whole log.',
+      'During a transfer a leader appends nothing, and sends TimeoutNow once, to the target, in the step in which it learns that the target has its whole log; with that its lease ends.',
     only: 'transfer',
     wrong(step) {
       const { cause, before, after } = step;
@@ -178,6 +178,7 @@ export const ELECTION_RULES: readonly Rule<Step>[] = [
       if (earlier !== null && last !== lastIndexOf(before.durable.log))
         return 'appends an entry during a transfer';
       const isDue = earlier?.announced !== true && (after.role.progress[target]?.match ?? 0) >= last;
+      if (isDue && !after.role.leaseForfeited) return 'keeps its lease when it sends TimeoutNow';
       if (isDue === (sentTo(step, target, 'timeout-now') !== undefined)) return null;
       return isDue
         ? `sends no TimeoutNow to ${step.name(target)}, which has its whole log`

@@ -87,6 +87,26 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
     expected: 'suspicion after a direct and an indirect probe have failed, and only then',
   }),
   controllerRule({
+    id: 'the-dead-are-probed',
+    sentence:
+      'While a controller holds a node for dead, every fifth probe goes to a node that is dead or unknown to it.',
+    requirements,
+    on: ['gossip timer'],
+    when({ was, is }) {
+      const { sequence, entries } = is.membership.gossip;
+      return (
+        sequence !== was.membership.gossip.sequence &&
+        sequence % 5 === 0 &&
+        entries.some(({ rumour }) => rumour.standing === 'dead')
+      );
+    },
+    wrong({ is }) {
+      const standing = entryIn(is, is.membership.gossip.probe?.target ?? -1)?.rumour.standing ?? 'dead';
+      return standing === 'dead' ? null : 'leaves the dead out of its probes';
+    },
+    expected: 'a probe that can find a lost node again',
+  }),
+  controllerRule({
     id: 'newer-rumours-win',
     sentence:
       'Of two rumours about a node a controller keeps the newer, and of equally new ones the worse; it outbids a wrong rumour about itself.',

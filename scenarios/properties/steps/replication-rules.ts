@@ -1,6 +1,6 @@
 import type { Progress } from '../../../core/raft/index.ts';
 import type { MemberState } from '../cluster.ts';
-import { holds, lastIndexOf, majorityOf, termOf } from '../log-reading.ts';
+import { holds, lastIndexOf, majorityOf, termOf, votersIn } from '../log-reading.ts';
 import { raftRule, sentTo } from './step.ts';
 import type { Rule, Step } from './step.ts';
 import { isFromLeader } from './term-rules.ts';
@@ -249,6 +249,44 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
       return baseIndex === base ? null : `compacts its log up to ${baseIndex} instead of ${base}`;
     },
     expected: 'snapshots and compaction as its settings say',
+  }),
+  raftRule({
+    id: 'reads-wait-for-a-new-round',
+    sentence: 'A read that no lease covers waits for a round of heartbeats that begins after its arrival.',
+    requirements: ['S3.3'],
+    on: ['request'],
+    only: 'leader',
+    when: ({ message }) => message.kind === 'read',
+    wrong({ before: { role: was }, after: { role: is } }) {
+      if (was.kind !== 'leader' || is.kind !== 'leader' || is.reads.length <= was.reads.length) return null;
+      // Round 0 stands for the lease, and -1 for a round that has not begun.
+      const round = is.reads.at(-1)?.round ?? 0;
+      return round <= 0 || round > was.round ? null : 'lets a round that began earlier confirm a read';
+    },
+    expected: 'a later round than the present one',
+  }),
+  raftRule({
+    id: 'changes-leave-a-quorum',
+    sentence:
+      'A leader removes or demotes a voter only if a majority of the remaining voters has answered within its lease timeout.',
+    requirements: ['S0.3'],
+    only: 'new log',
+    when: ({ before, after }) =>
+      after.role.kind === 'leader' &&
+      after.configuration !== before.configuration &&
+      votersIn(after.configuration.members) < votersIn(before.configuration.members),
+    wrong({ node, now, after }) {
+      const { members } = after.configuration;
+      const since = now - after.fixed.options.leaderLeaseTimeout;
+      const heard = members.filter(
+        ({ id, suffrage }) =>
+          suffrage === 'voter' && (id === node || (progressOf(after, id)?.ackedSentAt ?? -1) >= since),
+      );
+      return heard.length >= majorityOf(members)
+        ? null
+        : 'takes a vote away without contact with a majority of the other voters';
+    },
+    expected: 'a refusal',
   }),
   raftRule({
     id: 'refuses-for-a-reason',
