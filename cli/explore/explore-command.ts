@@ -9,7 +9,6 @@ import type { RawOptions } from '../options/raw-options.ts';
 import {
   durationValue,
   integerValue,
-  oneOf,
   pathValue,
   seedValue,
   systemValue,
@@ -60,12 +59,7 @@ Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had noth
       bounds: boundsOf(own),
       depth: typeof depth === 'string' ? integerValue('--depth', depth, 0, MOST_TIMES) : Infinity,
       memoryBytes: typeof memory === 'string' ? memoryValue('--memory', memory) : defaultMemory(),
-      strategy:
-        oneOf(
-          '--strategy',
-          ['both', 'breadth', 'walks'],
-          typeof strategy === 'string' ? strategy : undefined,
-        ) ?? 'both',
+      strategy: strategyOf(strategy),
       reduces: own['reduction'] === true,
       forMs: raw.for === undefined ? DEFAULT_MS : durationValue('--for', raw.for) / 1000,
       jobs: jobsOf(raw),
@@ -123,5 +117,13 @@ function boundsOf(own: Given['own']): SearchBounds {
 }
 
 function boundValue(option: string, text: string): Bound {
-  return text.trim().toLowerCase() === 'any' ? 'any' : integerValue(option, text, 0, MOST_TIMES);
+  const word = text.trim().toLowerCase();
+  if (word === 'any') return word;
+  if (/^\d{1,6}$/.test(word)) return Number(word);
+  throw new CommandError('usage', `${option} takes a whole number from 0, or any, not '${text}'`);
+}
+
+function strategyOf(text: string | true = 'both'): ExploreRequest['strategy'] {
+  if (text === 'both' || text === 'breadth' || text === 'walks') return text;
+  throw new CommandError('usage', `--strategy takes both, breadth or walks, not '${String(text)}'`);
 }

@@ -66,7 +66,7 @@ describe('a violation', () => {
     expect(sandbox.stdout).toMatch(
       /^VIOLATED {2}the-backup-has-every-confirmed-value {2}register, in 5 steps/,
     );
-    expect(sandbox.stdout.match(/^ {2}0:00\.00\d+ /gm)).toHaveLength(5);
+    expect(sandbox.stdout.match(/(?<=^ {2})\d(?= {2})/gm)?.join('')).toBe('12345');
     expect(sandbox.stdout).toContain('the shortest that there is within the bounds');
   });
 });
@@ -113,6 +113,14 @@ describe('without a violation', () => {
     expect([ending, depth > 0]).toEqual(['interrupted', true]);
   });
 
+  it('names a seed that fails beyond the bounds', async () => {
+    write('register.ts', FIXED.replace('>= most', '< 2'));
+    expect(await explore('--requests', '1')).toBe(0);
+    expect(sandbox.stdout).toMatch(
+      /^COMPLETE[^]*but +seed \d+ violates the-backup-has[^]*--system \.\/register\.ts/,
+    );
+  });
+
   it('fails if an invariant had nothing to check', async () => {
     write('register.ts', FIXED.replace('properties: [', "properties: [always('never met', () => null),"));
     expect(await explore()).toBe(4);
@@ -124,6 +132,8 @@ describe('without a violation', () => {
       await run('explore', '--scenario', 'raft', '--depth', '8', '--strategy', 'breadth', '--json'),
     ).toBe(0);
     expect(JSON.parse(sandbox.stdout)).toMatchObject({
+      verdict: 'incomplete',
+      readsClocks: true,
       depth: 8,
       alike: [['member1', 'member2', 'member3']],
     });
@@ -133,7 +143,8 @@ describe('without a violation', () => {
 describe('what is refused', () => {
   it.each([
     [['--timers', 'tick=1'], "there is no timer 'tick'; the nodes have none"],
-    [['--crashes', 'many'], '--crashes'],
+    [['--crashes', 'many'], 'or any'],
+    [['--properties', 'requests-delivered'], '--properties names none'],
     [['--memory', '1kB'], 'from 256MB to 16GB'],
     [['--strategy', 'depth'], 'breadth'],
   ])('%j', async (argv, message) => {
@@ -155,6 +166,13 @@ describe('what is refused', () => {
       /register\.ts:\d+:\d+: .*changes a value in place/,
     ],
     ["world.state('backup')", "world.state('bakup')", 2, /register\.ts:\d+:\d+: .*there is no node 'bakup'/],
+    [
+      'requests: {',
+      'explore: { within: (state) => state.term <= 3 }, requests: {',
+      2,
+      /within is false for the first state of primary/,
+    ],
+    ['requests: {', 'explore: { within() {} }, requests: {', 2, /within must return true or false/],
     ['import { always,', 'import { httpClient, always,', 2, /runs programs/],
   ])('code with %s as %s', async (right, wrong, code, message) => {
     const nodes = wrong.includes('httpClient') ? 'nodes: { user: httpClient(),' : 'nodes: {';

@@ -1,5 +1,5 @@
 import { basename, join, resolve } from 'node:path';
-import { scenarioCommand, searchDocument, searchSummary } from '../../reports/index.ts';
+import { runCommand, scenarioCommand, searchDocument, searchSummary } from '../../reports/index.ts';
 import type { SearchReport, Seed } from '../../reports/index.ts';
 import { boundsOf, complaintAboutBounds } from '../../sim/index.ts';
 import type { EventOrder, SearchBounds } from '../../sim/index.ts';
@@ -13,7 +13,9 @@ import type { ShowOptions } from '../options/command-request.ts';
 import { writeFileWhole } from '../output/output-file.ts';
 import type { Show } from '../output/show.ts';
 import { execute } from '../run/execute.ts';
-import type { SimulationBackend } from '../simulation-backend.ts';
+import { inTime, limited } from '../run/time-limit.ts';
+import type { OpenScenario, SimulationBackend } from '../simulation-backend.ts';
+import { isSystemPath } from '../system/system-path.ts';
 import { runSearch } from './run-search.ts';
 import type { SearchOptions } from './run-search.ts';
 import { searchProgressOf } from './search-progress.ts';
@@ -52,19 +54,29 @@ export async function explore(
   if (subject.invariants.length === 0 && properties?.includes('no-crash') !== true)
     throw new CommandError(
       'usage',
-      `explore checks the invariants that are made with always(), and ${opened.name} has none`,
+      `explore checks the invariants that are made with always(), and ${properties === null ? `${opened.name} has` : '--properties names'} none`,
     );
   const bounds = boundsOf(subject, request.bounds);
+  if (bounds.crashes === 0 && (request.bounds.crashes ?? 0) !== 0)
+    throw new CommandError(
+      'usage',
+      `no node of ${opened.name} can crash: its faults or its atMost rule that out`,
+    );
   const searched = { scenario, changes, mutant, seed, digest: opened.digest };
   const display = searchProgressOf(request, host);
   const made = await interruptible(host, (interrupt) =>
     runSearch({ ...request, bounds }, { searchable, searched, host, interrupt, onProgress: display.update }),
   ).finally(display.end);
   const { found, neverExercised } = made.progress;
+  const checked = subject.invariants.map(({ id }) => id);
+  const isOver = found !== null || made.ending === 'interrupted';
   const report: SearchReport = {
     ...{ scenario: opened.name, seed, bounds, memoryBytes: request.memoryBytes, ...made },
     isNarrowed: subject.defaults.within !== undefined,
-    checked: subject.invariants.map(({ id }) => id),
+    checked,
+    failedSeed: isOver
+      ? null
+      : await failedSeed(backend.open(scenario, { ...changes, properties: checked }), request, host),
     unchecked: unchecked.map(({ id }) => id),
     failure:
       found === null
@@ -76,6 +88,39 @@ export async function explore(
   if (found !== null) return { code: EXIT.violated, report };
   if (made.ending === 'interrupted') return { code: EXIT.interrupted, report };
   return { code: neverExercised.length > 0 ? EXIT.vacuous : EXIT.passed, report };
+}
+
+/** So many seeds are run after a search that has found nothing, for a second at most. */
+const [SEEDS, SEEDS_MS] = [10, 1000];
+
+/** A seed that violates an invariant shows what lies beyond the bounds, or what a search cannot see. */
+async function failedSeed(
+  opened: OpenScenario,
+  { scenario, mutant }: ExploreRequest,
+  host: Host,
+): Promise<SearchReport['failedSeed']> {
+  const rerun = [
+    isSystemPath(scenario) ? '--system' : '--scenario',
+    scenario,
+    ...(mutant === null ? [] : ['--mutant', mutant]),
+  ];
+  const start = host.clock();
+  const yieldNow = limited(
+    () => host.clock(),
+    SEEDS_MS,
+    () => host.yieldNow(),
+  );
+  for (let seed = 1; seed <= SEEDS && host.clock() - start < SEEDS_MS; seed += 1) {
+    const violation =
+      (await inTime(() => opened.prepare(seed, true).run(yieldNow), null))?.result.violation ?? null;
+    if (violation !== null)
+      return {
+        seed,
+        property: violation.property,
+        rerun: host.gate === undefined ? runCommand(seed, rerun) : null,
+      };
+  }
+  return null;
 }
 
 /** Has the world run an order, and writes its scenario file, trace, report and page. */

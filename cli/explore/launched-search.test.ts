@@ -80,7 +80,7 @@ describe('the Raft core', { timeout: 0 }, () => {
     'passes %s without a bug',
     async (scenario) => {
       const { document } = await launched('explore', '--out', out, '--scenario', scenario, '--for', '8s');
-      expect(document).toMatchObject({ verdict: 'passed', properties: { neverExercised: [] } });
+      expect(document).toMatchObject({ verdict: 'incomplete', properties: { neverExercised: [] } });
     },
   );
 

@@ -32,12 +32,10 @@ const ALONE_MS = 1_000;
 export async function runSearch(
   { bounds, reduces, strategy, depth, forMs, memoryBytes, jobs }: SearchOptions,
   { searchable, searched, host, interrupt, onProgress }: SearchParts,
-): Promise<Pick<SearchReport, 'progress' | 'ending' | 'realMs' | 'threads'>> {
+): Promise<Pick<SearchReport, 'progress' | 'ending' | 'realMs' | 'threads' | 'lacksMemoryForThreads'>> {
   const start = host.clock();
-  const { threads, ...shares } = sharedOut(
-    memoryBytes,
-    host.startSearch === undefined ? 1 : (jobs ?? host.processors),
-  );
+  const wanted = host.startSearch === undefined ? 1 : (jobs ?? host.processors);
+  const { threads, ...shares } = sharedOut(memoryBytes, wanted);
   const setup: SearchSetup = { bounds, reduces, seed: searched.seed, ...shares };
   const { subject } = searchable;
   const search = new OrderSearch(subject, setup, {
@@ -79,7 +77,13 @@ export async function runSearch(
   const { progress } = search;
   const own = progress.found !== null ? 'violated' : progress.isComplete ? 'complete' : null;
   const realMs = host.clock() - start;
-  return { progress, ending: own ?? ending ?? 'depth', realMs, threads: pool === undefined ? 1 : threads };
+  return {
+    progress,
+    ending: own ?? ending ?? 'depth',
+    realMs,
+    threads: pool === undefined ? 1 : threads,
+    lacksMemoryForThreads: realMs > ALONE_MS && Math.max(1, threads) < wanted,
+  };
 }
 
 /** The rest of a round may not be wanted, and then nothing waits for its errors. */

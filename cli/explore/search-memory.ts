@@ -7,8 +7,8 @@ const MB = 2 ** 20;
 const GB = 2 ** 30;
 
 /** What the process takes before it searches, and each further thread. */
-const PROCESS_BYTES = 200 * MB;
-const THREAD_BYTES = 120 * MB;
+const PROCESS_BYTES = 180 * MB;
+const THREAD_BYTES = 90 * MB;
 
 const LEAST_BYTES = 256 * MB;
 const MOST_BYTES = 16 * GB;

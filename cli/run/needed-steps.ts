@@ -22,7 +22,9 @@ export async function neededSteps<T extends ProcessTypes>(
   const { order, system } = run.spec();
   if (order !== undefined) {
     // What is left of a given order has no step to spare. The first starts are none of them.
-    const starts = Math.min(system.nodes.filter(({ autostart }) => autostart).length, violation.event - 1);
+    const isOwn = (name: string): boolean => order.find(({ node }) => node === name)?.kind !== 'start';
+    const own = system.nodes.filter(({ autostart, name }) => autostart && isOwn(name));
+    const starts = Math.min(own.length, violation.event - 1);
     return Array.from({ length: violation.event - starts }, (_, at) => starts + at + 1);
   }
   const specOf = (): RunSpec<T> => {

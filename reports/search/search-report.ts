@@ -22,6 +22,13 @@ export interface SearchReport {
   readonly realMs: number;
   readonly threads: number;
   readonly memoryBytes: number;
+  readonly lacksMemoryForThreads: boolean;
+  /** A seed that violates an invariant, although the search has found nothing. `rerun`: the command for its run. */
+  readonly failedSeed: {
+    readonly seed: number;
+    readonly property: string;
+    readonly rerun: string | null;
+  } | null;
   /** The run of the order that was found, and the path of its scenario file. */
   readonly failure: {
     readonly report: RunReport;
@@ -30,14 +37,21 @@ export interface SearchReport {
   } | null;
 }
 
+/** Whether timing matters to the system: a search tries only one for each order. */
+export function readsClocks({ progress: { needs } }: SearchReport): boolean {
+  return needs.includes('now') || needs.includes('times');
+}
+
 /** `--json` of a search. */
 export function searchDocument(report: SearchReport): object {
   const { scenario, seed, bounds, ending, checked, unchecked, threads, failure } = report;
   const { states, transitions, depth, walks, isFull, alike, neverExercised, found } = report.progress;
   return {
     schema: 1,
-    verdict: failure === null ? 'passed' : 'violated',
+    verdict: ending === 'violated' || ending === 'complete' ? ending : 'incomplete',
     ...{ scenario, seed, ending, bounds, states, transitions, depth, walks, memoryFull: isFull, alike },
+    readsClocks: readsClocks(report),
+    ...(report.failedSeed !== null && { failedSeed: report.failedSeed }),
     properties: { checked, neverExercised, unchecked },
     realMs: Math.round(report.realMs),
     threads,

@@ -1,30 +1,36 @@
 import { count, counted, duration, rough } from '../../format/words/number-format.ts';
 import type { Bound, SearchBounds } from '../../sim/index.ts';
+import { chainLines } from '../terminal/chain-lines.ts';
 import { headed, wrapped } from '../terminal/columns.ts';
 import { replayOf, some, violationLines } from '../terminal/failure-summary.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { SUMMARY_WIDTH, summaryFacts } from '../terminal/summary-facts.ts';
+import { readsClocks } from './search-report.ts';
 import type { SearchReport } from './search-report.ts';
+
+const ONE_TIMING =
+  'the system reads them, and they moved only when a timer fired, by its longest delay: seeds try other timings';
 
 /** What a search has come to; the first line says it alone. */
 export function searchSummary(report: SearchReport, paint: Paint): string[] {
   const { failure, progress, scenario } = report;
   const violation = failure?.report.result.violation ?? null;
   const searched = summaryFacts(factsOf(report), paint.dim);
-  if (failure === null || violation === null) return [verdictOf(report, paint), ...searched];
+  if (failure === null || violation === null)
+    return [verdictOf(report, paint), ...searched, ...seedLines(report, paint)];
   const { files, rerun, replay, mutant, properties } = failure.report;
   const sentence = properties.find(({ id }) => id === violation.property)?.sentence;
-  const steps = counted(progress.found?.order.length ?? 0, 'step');
+  const { chain } = failure.context;
+  const length = progress.found?.order.length ?? 0;
+  const steps = counted(length, 'step');
   return [
     ...headed(
       `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
       `${scenario}, in ${steps}`,
     ),
-    ...violationLines(
-      { violation, sentence, waitingFor: null, chain: failure.context.chain },
-      paint,
-      Infinity,
-    ),
+    ...violationLines({ violation, sentence, waitingFor: null, chain: [] }, paint),
+    ...chainLines(chain, paint, Infinity, chain.length === length),
+    '',
     ...searched,
     ...summaryFacts(
       [
@@ -37,6 +43,15 @@ export function searchSummary(report: SearchReport, paint: Paint): string[] {
       paint.dim,
     ),
   ];
+}
+
+function seedLines({ failedSeed }: SearchReport, paint: Paint): string[] {
+  if (failedSeed === null) return [];
+  const text = `seed ${failedSeed.seed} violates ${failedSeed.property}, by something that this search does not try`;
+  return summaryFacts(
+    [['but', [...wrapped(text, SUMMARY_WIDTH).map((line) => paint.yellow(line)), ...some(failedSeed.rerun)]]],
+    paint.dim,
+  );
 }
 
 function verdictOf({ ending, progress, scenario }: SearchReport, paint: Paint): string {
@@ -69,6 +84,7 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
       'bounds',
       boundsInWords(report.bounds) + (report.isNarrowed ? "; only states within the system's limits" : ''),
     ],
+    ['clocks', readsClocks(report) && report.failure === null ? ONE_TIMING : ''],
     ['searched', searched.join(', ')],
     ['symmetry', alike.map((nodes) => nodes.join(', ')).join('; ')],
     [
@@ -82,7 +98,10 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
         : `nothing to check in any state: ${neverExercised.join(', ')}`,
     ],
     ['left out', unchecked.length === 0 ? '' : `only seeds check ${unchecked.join(', ')}`],
-    ['time', `${duration(realMs)} on ${counted(threads, 'thread')}${speed}`],
+    [
+      'time',
+      `${duration(realMs)} on ${counted(threads, 'thread')}${report.lacksMemoryForThreads ? ' (more need more --memory)' : ''}${speed}`,
+    ],
   ] as const;
   return facts.map(([name, text]) => [name, text === '' ? [] : wrapped(text, SUMMARY_WIDTH)]);
 }

@@ -22,10 +22,15 @@ interface ShownStep {
 
 /**
  * The way from a fault to a violation. Where it takes more lines than `most`, those steps are left out that tell least, the
- * earliest first.
+ * earliest first. `isNumbered`: steps have their numbers in the place of their times.
  */
-export function chainLines(chain: readonly ChainStep[], paint: Paint, most = Infinity): string[] {
-  const layouts = LINES_OF_STEP.map((lines) => shownSteps(chain, lines));
+export function chainLines(
+  chain: readonly ChainStep[],
+  paint: Paint,
+  most = Infinity,
+  isNumbered = false,
+): string[] {
+  const layouts = LINES_OF_STEP.map((lines) => shownSteps(chain, lines, isNumbered));
   const steps = layouts.find((each) => lineCount(each) <= most) ?? layouts.at(-1) ?? [];
   let left = 0;
   // The effect of a fault with which all begins belongs to it.
@@ -55,9 +60,9 @@ export function chainLines(chain: readonly ChainStep[], paint: Paint, most = Inf
 }
 
 /** The steps with so many lines each at the most. */
-function shownSteps(chain: readonly ChainStep[], most: number): ShownStep[] {
+function shownSteps(chain: readonly ChainStep[], most: number, isNumbered: boolean): ShownStep[] {
   const names = chain.map(({ node }) => node ?? 'fault');
-  const times = chain.map(({ at }) => moment(at));
+  const times = chain.map(({ at }, i) => (isNumbered ? String(i + 1) : moment(at)));
   const width = Math.max(20, TERMINAL_WIDTH - 2 - widest(times) - 2 - widest(names) - 2);
   return chain.map((step, i) => {
     const lines = shortened(step.words, { width, most, isLast: i === chain.length - 1 });

@@ -56,7 +56,6 @@ interface ReportedViolation {
 export function violationLines(
   { violation, sentence, waitingFor, chain }: ReportedViolation,
   paint: Paint,
-  mostOfChain = CHAIN_LINES,
 ): string[] {
   const { message, expected, seen } = violationTexts(violation);
   const text = (words: string | null | undefined, lines = LINES): string[] =>
@@ -75,7 +74,7 @@ export function violationLines(
       paint.dim,
     ),
     '',
-    ...chainLines(chain, paint, mostOfChain),
+    ...chainLines(chain, paint, CHAIN_LINES),
     ...(chain.length === 0 ? [] : ['']),
   ];
 }

@@ -8,7 +8,7 @@ const ids = z.array(z.string());
 /** `--json` of a search. */
 export const searchDocumentSchema = z.strictObject({
   schema: z.literal(1),
-  verdict: z.enum(['passed', 'violated']),
+  verdict: z.enum(['violated', 'complete', 'incomplete']),
   scenario: z.string(),
   seed: z.union([count, z.string()]),
   ending: z.enum(['violated', 'complete', 'depth', 'time', 'interrupted']),
@@ -25,6 +25,8 @@ export const searchDocumentSchema = z.strictObject({
   memoryFull: z.boolean(),
   alike: z.array(ids),
   properties: z.strictObject({ checked: ids, neverExercised: ids, unchecked: ids }),
+  readsClocks: z.boolean(),
+  failedSeed: z.strictObject({ seed: count, property: z.string(), rerun: z.string() }).optional(),
   realMs: count,
   threads: count,
   counterexample: z

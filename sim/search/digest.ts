@@ -47,6 +47,7 @@ export class Digests {
   private fresh: (Digest & { readonly value: object })[] = [];
   private fields = 0;
   private readonly texts = new Map<string, Digest>();
+  private readonly functions = new Map<string, object>();
   private readonly float = new Float64Array(1);
   private readonly words = new Int32Array(this.float.buffer);
   /** The digest of the value that was read last. Most values are numbers, and get no object of their own. */
@@ -70,7 +71,7 @@ export class Digests {
         const { value } = digest;
         this.objects.set(value, digest);
         if (value instanceof Map || value instanceof Set) refuseChanges(value);
-        else if (Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype)
+        else if (Array.isArray(value) || (typeof value === 'object' && !(Symbol.iterator in value)))
           Object.freeze(value);
       }
     this.fresh = [];
@@ -135,7 +136,7 @@ export class Digests {
     const prototype: unknown = Object.getPrototypeOf(value);
     if (prototype === Object.prototype || prototype === null) return this.record(value, depth);
     if (value instanceof Unread) return value.read();
-    if (typeof value === 'function') return joined(OTHER, this.text(value.toString()));
+    if (typeof value === 'function') return this.code(value);
     const type = this.text(value.constructor.name);
     if (Symbol.iterator in value) return joined(type, this.list([...(value as Iterable<unknown>)], depth));
     const hasPrivateFields = /\.#\w/.test(value.constructor.toString());
@@ -145,6 +146,17 @@ export class Digests {
     throw new SearchError(
       `a state or a message holds a ${value.constructor.name}, whose content cannot be compared: use objects, arrays, Maps and Sets`,
     );
+  }
+
+  /** A function counts by its text, so there must not be two with the same: each may have captured other values. */
+  private code(value: object): Digest {
+    const text = (value as () => unknown).toString();
+    if ((this.functions.get(text) ?? value) !== value)
+      throw new SearchError(
+        'a state or a message holds a closure, whose content cannot be compared: keep its values instead',
+      );
+    this.functions.set(text, value);
+    return joined(OTHER, this.text(text));
   }
 
   private list(items: readonly unknown[], depth: number): Digest {
@@ -160,17 +172,17 @@ export class Digests {
   }
 
   private record(fields: object, depth: number): Digest {
-    let low = 0;
-    let high = 0;
-    // A sum is the same in any order.
+    let low = RECORD;
+    let high = RECORD;
+    // Their order counts, for a process can see it.
     for (const key of keysAsWritten(fields)) {
       const name = this.text(key);
       this.read((fields as Readonly<Record<string, unknown>>)[key], depth);
-      low = (low + mixLow(name.low, this.low)) | 0;
-      high = (high + mixHigh(name.high, this.high)) | 0;
+      low = mixLow(low ^ name.low, this.low);
+      high = mixHigh(high ^ name.high, this.high);
       this.fields += 1;
     }
-    return { low: mixLow(RECORD, low), high: mixHigh(RECORD, high) };
+    return { low, high };
   }
 }
 

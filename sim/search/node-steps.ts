@@ -9,6 +9,7 @@ import { endingsOf, stopped } from './endings.ts';
 import type { Ending } from './endings.ts';
 import { NOT_SET } from './parts.ts';
 import type { Exchange, Local, Moment, NodeCondition, Outcome, Stimulus } from './parts.ts';
+import { SearchError } from './search-error.ts';
 import type { SearchSubject, SearchedNode } from './search-subject.ts';
 import type { Symmetry } from './symmetry.ts';
 
@@ -211,7 +212,11 @@ export class NodeSteps {
     const { name, group } = this.node(node);
     const isUp = state !== undefined;
     const isFailed = isUp ? group === 'member' && faultModel.isRecovering?.(state) === true : starts > 0;
-    const isWithin = !isUp || defaults.within?.(state as never, name) !== false;
+    const isWithin: unknown = !isUp || defaults.within === undefined || defaults.within(state as never, name);
+    if (typeof isWithin !== 'boolean')
+      throw new SearchError(
+        `explore.within must return true or false, and returned ${typeof isWithin} for ${name}`,
+      );
     this.bytes += 400 + 24 * this.symmetry.permutations.length;
     this.count += 1;
     const id = this.count;

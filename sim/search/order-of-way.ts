@@ -45,15 +45,18 @@ export function orderOfWay({ nodes }: SearchSubject, space: StateSpace, way: rea
   };
   for (const outcome of space.starts) record(outcome, 0);
   let state = space.first;
-  return way.map((code, position) => {
+  const steps = way.map((code, position): OrderedStep => {
     const move = space.move(state, code);
     if (move === undefined) throw new Error('a way of the search cannot be gone again');
     const { crashAtSave } = move.outcome;
     const step = stepOf(move.stimulus);
     record(move.outcome, position + 1);
     state = space.after(state, move);
-    return crashAtSave === 0 ? step : { ...step, crashAtSave };
+    return crashAtSave === 0 ? step : ({ ...step, crashAtSave } as OrderedStep);
   });
+  // A node that no step starts would do so by itself, before all others.
+  const waiting = space.late.filter((node) => state.locals[node]?.starts === 0);
+  return [...steps, ...waiting.map((node) => ({ kind: 'start', node: nodes[node]?.name ?? '' }) as const)];
 }
 
 function areCountedTogether(one: Stimulus, other: Stimulus): boolean {

@@ -163,7 +163,7 @@ describe('what a system looks at', () => {
     expect(searchHere(office(true)).isComplete).toBe(true);
   });
 
-  it('crashes a node while it starts again', () => {
+  it('crashes a node while it starts', () => {
     const start: Small<number[], number, number>['start'] = (self, disk, _incarnation, _now, out) => {
       const nonce = disk.kind === 'durable' ? disk.durable + 1 : 1;
       out.send(self, nonce);
@@ -174,16 +174,16 @@ describe('what a system looks at', () => {
       input.kind === 'receive' ? [...heard, input.message] : heard;
     const fresh = always<number[]>(
       'no nonce is used twice',
-      (world) => world.state('node')?.join() !== '2,2',
+      (world) => world.state('node')?.join() !== '1,1',
     );
     const system = defineSystem({ nodes: { node: { timers: [], start, step } }, properties: [fresh] });
-    expect(searchHere(system, { crashes: 2, duplicates: 0 }).found?.order).toMatchObject([
-      { kind: 'crash' },
+    expect(searchHere(system, { duplicates: 0 }).found?.order).toMatchObject([
       { kind: 'start', crashAtSave: 1 },
       { kind: 'start' },
-      { sent: 2 },
-      { sent: 3 },
+      { kind: 'deliver' },
+      { kind: 'deliver' },
     ]);
+    expect(searchHere(system, { duplicates: 0, crashes: 0 }).isComplete).toBe(true);
   });
 
   it('tells states apart by the memory of an invariant', () => {
@@ -204,6 +204,18 @@ describe('what a system looks at', () => {
       'request crash start',
     );
     expect(searchHere(counter(true)).isComplete).toBe(true);
+  });
+
+  it('tells objects apart by the order of their keys', () => {
+    const step: Small<object>['step'] = (state, input) =>
+      input.kind === 'request' ? { ...state, [String(input.body)]: true } : state;
+    const notLast = always<object>(
+      'b is not before a',
+      (world) => Object.keys(world.state('node') ?? {}).join() !== 'b,a',
+    );
+    const node = { timers: [], start: () => ({}), step };
+    const system = defineSystem({ nodes: { node }, requests: { node: ['a', 'b'] }, properties: [notLast] });
+    expect(kindsOf(searchHere(system))).toBe('request request');
   });
 
   it('finds an error that a process throws', () => {
@@ -229,6 +241,8 @@ describe('what a system looks at', () => {
       }
     }
     expect(() => searchHere(single(new Hidden(), {}))).toThrow('holds a Hidden');
+    const closure = single(() => 0, { step: (last) => () => last() + 1 });
+    expect(() => searchHere(closure)).toThrow('holds a closure');
     let calls = 0;
     const impure = single(0, { step: () => (calls += 1) });
     expect(() => searchHere(impure, {}, { cacheBytes: 0 })).toThrow(

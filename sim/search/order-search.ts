@@ -66,6 +66,8 @@ export class OrderSearch {
   private alike: TaskResult['alike'] = [];
   private exercised: readonly boolean[] = [];
   private found: { readonly order: EventOrder; readonly by: 'breadth' | 'walk' } | null = null;
+  /** The steps of that way before the world has shortened it, as breadth first counts them. */
+  private foundAfter = Infinity;
   /** How many more states are gone on from. */
   private statesLeft = Infinity;
 
@@ -80,7 +82,7 @@ export class OrderSearch {
   get progress(): SearchProgress {
     const { subject, seen, found, depth, transitions, walks, isFull } = this;
     const isComplete = found === null && this.isExhausted;
-    const isShortest = found !== null && (found.by === 'breadth' || depth >= found.order.length - 1);
+    const isShortest = found !== null && (found.by === 'breadth' || depth >= this.foundAfter - 1);
     return {
       ...{ states: seen.size, transitions, depth, isComplete, isFull, walks, needs: this.assumptions.needs },
       alike: this.alike.map((nodes) => nodes.map((node) => subject.nodes[node]?.name ?? '')),
@@ -99,7 +101,7 @@ export class OrderSearch {
         const from = walks + at * WALKS_PER_TASK;
         return { kind: 'walks', assumptions, from, to: from + WALKS_PER_TASK };
       });
-    const deepest = Math.min(course.depth, found === null ? Infinity : found.order.length - 1);
+    const deepest = Math.min(course.depth, this.foundAfter - 1);
     const canExpand = course.strategy !== 'walks' && !this.isFull && this.statesLeft > 0;
     if (!canExpand) return found === null ? walking(TASKS_PER_ROUND) : [];
     if (this.depth >= deepest) return [];
@@ -139,6 +141,7 @@ export class OrderSearch {
       order: this.course.shortened(answer.order),
       by: task.kind === 'walks' ? 'walk' : 'breadth',
     };
+    this.foundAfter = answer.order.length;
     this.statesLeft = STATES_FOR_SHORTER;
     return false;
   }

@@ -8,6 +8,7 @@ import type { Memory } from './invariant-checks.ts';
 import { NodeSteps } from './node-steps.ts';
 import { NOT_SET } from './parts.ts';
 import type { Local, Moment, Outcome, Stimulus } from './parts.ts';
+import { SearchError } from './search-error.ts';
 import { timesOf } from './search-subject.ts';
 import type { SearchBounds, SearchSubject } from './search-subject.ts';
 import { Symmetry } from './symmetry.ts';
@@ -58,6 +59,8 @@ export class StateSpace {
   readonly first: SystemState;
   readonly starts: readonly Outcome[];
   readonly isFirstViolated: boolean;
+  /** The nodes whose first start is a step, because a crash can cut it short. Nothing else happens before they have started. */
+  readonly late: NodeIndex[] = [];
   /** Whether a message that has arrived can always arrive again: then the network is a set, which only grows. */
   readonly keepsMessages: boolean;
   /** The fingerprint that {@link StateSpace.fingerprint} has computed last. */
@@ -181,6 +184,8 @@ export class StateSpace {
   private addOutside(state: SystemState, slot: number, moves: Move[]): void {
     const { stimulus, bound } = this.outside[slot] as Outside;
     if (bound !== FREE && !this.isLeft(state, bound)) return;
+    if (this.isStarting(state) && (stimulus.kind !== 'start' || !this.isToStart(state, stimulus.node)))
+      return;
     const local = state.locals[stimulus.node] as Local;
     if ((local.state === undefined) !== (stimulus.kind === 'start')) return;
     if (stimulus.kind === 'timer' && local.timers[stimulus.from] === NOT_SET) return;
@@ -192,6 +197,7 @@ export class StateSpace {
     const { network } = state;
     const message = network[at];
     if (message === undefined || state.locals[message.node]?.state === undefined) return;
+    if (this.isStarting(state)) return;
     const code = (this.outside.length + at) << SLOT_SHIFT;
     // Of equal messages, the first stands for all.
     if (!this.keepsMessages && at > 0 && network[at - 1] === message) return;
@@ -215,6 +221,14 @@ export class StateSpace {
       if (outcome.local === local ? !this.isIdle(state, outcome) : outcome.local.isWithin)
         moves.push({ code: code | (variant << 1), stimulus, outcome, bound });
     }
+  }
+
+  private isStarting(state: SystemState): boolean {
+    return this.late.length > 0 && this.late.some((node) => this.isToStart(state, node));
+  }
+
+  private isToStart({ locals }: SystemState, node: NodeIndex): boolean {
+    return locals[node]?.starts === 0 && this.late.includes(node);
   }
 
   private isLeft({ used }: SystemState, bound: number): boolean {
@@ -312,8 +326,13 @@ export class StateSpace {
     for (const local of locals) {
       const stimulus = steps.outside('start', local.node);
       if (this.subject.nodes[local.node]?.autostart !== true) continue;
-      const [outcome] = steps.outcomes(local, stimulus, state.moment);
-      if (outcome === undefined) continue;
+      const [outcome, cutShort] = steps.outcomes(local, stimulus, state.moment);
+      if (outcome?.local.isWithin === false)
+        throw new SearchError(
+          `explore.within is false for the first state of ${this.subject.nodes[local.node]?.name}`,
+        );
+      if (cutShort !== undefined && this.mayCrash(state, local.node)) this.late.push(local.node);
+      if (outcome === undefined || this.late.includes(local.node)) continue;
       const move = { code: 0, stimulus, outcome, bound: FREE };
       if (this.isViolated(state, move)) return { state, starts, isViolated: true };
       starts.push(outcome);

@@ -67,6 +67,11 @@ export class GivenOrder<T extends ProcessTypes> {
     return { onTimerSet: (node, timer, _min, max) => this.delays.set(`${node} ${timer}`, max) };
   }
 
+  /** Whether the first thing that happens to a node is its start: then it does not start by itself. */
+  starts(name: string): boolean {
+    return this.order.find(({ node }) => node === name)?.kind === 'start';
+  }
+
   push(event: WorldEvent<T>): void {
     if (event.kind === MESSAGE || event.kind === CLIENT_REQUEST) this.sent.push({ step: this.taken, event });
     else if (event.kind !== TIMER) this.due.push(event);

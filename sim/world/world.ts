@@ -313,7 +313,8 @@ export class World<T extends ProcessTypes> {
   private schedule(): void {
     const { world, spec } = this;
     spec.system.nodes.forEach((node, index) => {
-      if (node.autostart) this.power.scheduleStart(world.machine(index), 0);
+      if (node.autostart && this.order?.starts(node.name) !== true)
+        this.power.scheduleStart(world.machine(index), 0);
     });
     if (this.order === undefined) this.agenda.schedule(spec.span.chaos, this.end);
   }
