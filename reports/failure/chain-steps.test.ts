@@ -72,3 +72,20 @@ it('tells what is changed, and what is read if something in the chain has change
     expect.not.stringContaining('reads y'),
   ]);
 });
+
+it('keeps with an action that has failed the last change of what it uses by each sender', () => {
+  const change = (n: number, from: string, what: string, did = 'done'): TraceEvent => {
+    return { n, t: n, e: 'deliver', node: 'db', from, message: 'do', effects: [{ did, changes: [what] }] };
+  };
+  const chain = [
+    change(1, 'b', 'orders where id = 1'),
+    change(2, 'migrate', 'orders'),
+    change(3, 'b', 'orders where id = 1'),
+    change(4, 'c', 'orders where id = 2'),
+    change(5, 'migrate', 'items'),
+    change(6, 'a', 'orders where id = 1', 'failed'),
+    change(7, 'b', 'orders'),
+  ];
+  const steps = chainSteps(chain, { ...plainVocabulary, hasFailed: (did) => did === 'failed' });
+  expect(steps.filter(({ isEvidence }) => isEvidence).map(({ n }) => n)).toEqual([2, 3, 6]);
+});

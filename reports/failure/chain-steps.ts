@@ -30,7 +30,7 @@ export interface ChainStep {
   readonly words: string;
   /** The violation is known to need it: a short account leaves others out first. */
   readonly isNeeded?: true;
-  /** The property names it as what shows the violation, or it is the last action that has failed: it is left out last. */
+  /** The property names it as what shows the violation, or it is the last action that has failed or a change that this has met: it is left out last. */
   readonly isEvidence?: true;
   /** A node has noted something, or it is about what several steps change, such as a file: others are left out first. */
   readonly isAction?: true;
@@ -83,9 +83,7 @@ export function chainSteps(
   const last = chain.at(-1);
   const ending = new Set(last === undefined ? [] : wholesOf(last));
   const isOfEnd = (event: TraceEvent): boolean => wholesOf(event).some((each) => ending.has(each));
-  const failed = chain.findLast((event) =>
-    effectsOf(event).some((effect) => 'did' in effect && vocabulary.hasFailed?.(effect['did']) === true),
-  );
+  const failure = lastFailure(chain, vocabulary);
   let first = 0;
   for (const [i, ended] of chain.entries()) {
     const after = chain.slice(i + 1);
@@ -112,13 +110,28 @@ export function chainSteps(
           ...(changes.has(ended.n) || isOfEnd(ended) || (isShrunk && isOfPlan(ended))
             ? { isNeeded: true }
             : {}),
-          ...(ended === failed ? { isEvidence: true } : {}),
+          ...(failure.includes(ended) ? { isEvidence: true } : {}),
           ...(isTurn(ended, change, after, changeOf !== undefined) ? { isAction: true } : {}),
         });
       first = i + 1;
     }
   }
   return steps;
+}
+
+/** The last action that has failed, and the last change of what it uses that each sender has made before: one of these is its cause. */
+function lastFailure(chain: readonly TraceEvent[], vocabulary: Vocabulary): readonly TraceEvent[] {
+  const at = chain.findLastIndex((event) =>
+    effectsOf(event).some((effect) => 'did' in effect && vocabulary.hasFailed?.(effect['did']) === true),
+  );
+  const failed = chain[at];
+  if (failed === undefined) return [];
+  const used = [...usedBy(failed, 'reads'), ...usedBy(failed, 'changes')];
+  const changes = chain
+    .slice(0, at)
+    .filter((event) => nodeOf(event) === nodeOf(failed))
+    .filter((event) => usedBy(event, 'changes').some((what) => used.some((each) => canBeSame(what, each))));
+  return [...new Map(changes.map((event) => [senderOf(event), event])).values(), failed];
 }
 
 /**
