@@ -25,6 +25,13 @@ it.each([
   ['select 1 from orders where id in (select id from old where n = 3)', ['orders', 'old'], []],
   ['copy orders (id, item) from stdin', [], ['orders']],
   ['copy orders to stdout', ['orders'], []],
+  ['INSERT IGNORE INTO orders (id) VALUES (3)', [], ['orders where id = 3']],
+  ['replace into orders (id) values (3)', [], ['orders where id = 3']],
+  ['update low_priority ignore orders set n = 1 where id = 3', [], ['orders where id = 3']],
+  ['delete quick from orders where id = 3', [], ['orders where id = 3']],
+  ['update delayed set n = 1', [], ['delayed']],
+  ['rename table orders to old', [], ['orders']],
+  ['create unique index concurrently if not exists one on orders (item)', [], ['orders']],
   ['commit', [], []],
 ])('tells the rows that are touched by %s', (statement, reads, changes) => {
   expect(touchedBy(statement).rows).toEqual({ reads, changes });

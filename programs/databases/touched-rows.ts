@@ -11,9 +11,13 @@ interface Uses {
 }
 
 const CHANGED =
-  /(?:\binsert\s+into|\bdelete\s+from|\bmerge\s+into|\b(?:alter|drop)\s+table(?:\s+if\s+exists)?|\btruncate(?:\s+table)?|\bcopy(?=\s+[\w.]+\s*(?:\([^)]*\)\s*)?from\b)|(?<!\b(?:for|key|do)\s+)\bupdate)\s+(?:only\s+)?([\w.]+)/g;
+  /(?:\binsert\s+into|\bdelete\s+from|\bmerge\s+into|\b(?:alter|drop)\s+table(?:\s+if\s+exists)?|\brename\s+table|\bcreate\s+(?:unique\s+)?index\s+(?:\w+\s+){0,5}?on|\btruncate(?:\s+table)?|\bcopy(?=\s+[\w.]+\s*(?:\([^)]*\)\s*)?from\b)|(?<!\b(?:for|key|do)\s+)\bupdate)\s+(?:only\s+)?([\w.]+)/g;
 const READ =
   /(?:(?<!\bdelete\s+)\b(?:from(?!\s+stdin\b)|join)|\bcopy(?=\s+[\w.]+\s*(?:\([^)]*\)\s*)?to\b))\s+(?:only\s+)?([\w.]+)/g;
+
+/** MariaDB has words between a verb and its table, which say nothing of the rows: `insert ignore into`. */
+const MODIFIERS =
+  /\b(insert|replace|update|delete)(?:\s+(?:ignore|low_priority|high_priority|delayed|quick)(?!\w|\s+set\b))+/g;
 
 /** A text stands for its place in the list of them: it can say anything. */
 const VALUE = /^(?:'\d+'|-?\d+)(?=$|::)/;
@@ -25,7 +29,9 @@ export function touchedBy(statement: string): Touched {
   const text = statement
     .replace(/'(?:[^']|'')*'/g, (value) => `'${texts.push(value) - 1}'`)
     .toLowerCase()
-    .replaceAll('"', '');
+    .replaceAll('"', '')
+    .replace(MODIFIERS, '$1')
+    .replace(/\breplace(?=\s+into\b)/g, 'insert');
   const named = (pattern: RegExp): string[] => [
     ...new Set(Array.from(text.matchAll(pattern), ([, name = '']) => name)),
   ];

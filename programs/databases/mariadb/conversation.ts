@@ -9,6 +9,8 @@ const TLS_REQUEST_BYTES = 32;
 const [OK, OTHER_METHOD, ERROR] = [0, 0xfe, 0xff];
 const DEADLOCK = 1213;
 const SCRAMBLE_BYTES = 20;
+/** The server commits an open transaction before such a statement, which is no part of it. */
+const DEFINITION = /^\s*(?:alter|create|drop|rename|truncate)\b/i;
 
 /** Follows what one client and the server say to each other. Only the login is changed on its way. */
 export class Conversation {
@@ -65,7 +67,9 @@ export class Conversation {
     }
     const goesOn =
       answer.kind === 'error' ? before !== null && answer.code !== DEADLOCK : answer.isInTransaction;
-    const transaction = before ?? (goesOn ? this.nextTransaction() : null);
+    const commitsFirst = before !== null && answer.kind !== 'error' && DEFINITION.test(asked.text) && !goesOn;
+    if (commitsFirst) tell(() => toldStatement('commit', 'COMMIT', { transaction: before, then: 'ends' }));
+    const transaction = commitsFirst ? null : (before ?? (goesOn ? this.nextTransaction() : null));
     this.transaction = goesOn ? transaction : null;
     const text = unquoted(asked.text);
     const result = resultInWords(answer, text);

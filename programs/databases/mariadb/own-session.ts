@@ -1,9 +1,7 @@
-import { CAN, COMMAND, answerIn, encoded, packetsIn } from './protocol.ts';
+import { CAN, answerIn, login, packetsIn, query } from './protocol.ts';
 import type { Answer } from './protocol.ts';
 import type { MariaServer } from './server.ts';
 import type { Connection } from './server-threads.ts';
-
-const UTF8MB4 = 45;
 
 /** A session of the simulator itself, for use while the server's clock may run ahead or stand still. */
 export class OwnSession {
@@ -22,14 +20,8 @@ export class OwnSession {
       await server.wait();
       if (connection.isClosed) connection = await server.threads.connect();
     }
-    const request = Buffer.alloc(32);
-    request.writeUInt32LE(CAN.protocol41 | CAN.secureConnection | CAN.multiResults);
-    request[8] = UTF8MB4;
     const session = new OwnSession(server, connection);
-    await server.threads.send(
-      connection,
-      encoded({ sequence: 1, body: Buffer.concat([request, Buffer.from('lockstep\0\0')]) }),
-    );
+    await server.threads.send(connection, login('lockstep', CAN.multiResults));
     await session.awaited();
     return session;
   }
@@ -47,8 +39,7 @@ export class OwnSession {
   }
 
   send(statement: string): Promise<void> {
-    const body = Buffer.concat([Buffer.of(COMMAND.query), Buffer.from(statement)]);
-    return this.server.threads.send(this.connection, encoded({ sequence: 0, body }));
+    return this.server.threads.send(this.connection, query(statement));
   }
 
   /** The answer to what was sent; null: the server is not done yet. @throws {Error} if it never will be */

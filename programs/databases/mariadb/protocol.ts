@@ -17,6 +17,7 @@ export const CAN = {
   tls: 0x800,
   secureConnection: 0x8000,
   multiResults: 0x2_0000,
+  namedMethod: 0x8_0000,
 } as const;
 
 /** The whole packets at the beginning of these bytes, and what follows them. */
@@ -37,6 +38,22 @@ export function encoded({ sequence, body }: Packet): Buffer {
   const head = Buffer.alloc(HEAD_BYTES, sequence);
   head.writeUIntLE(body.length, 0, 3);
   return Buffer.concat([head, body]);
+}
+
+const UTF8MB4 = 45;
+
+/** A request for a session, without a password. `can`: what the client can do beside the least. */
+export function login(user: string, can: number): Buffer {
+  const request = Buffer.alloc(32);
+  request.writeUInt32LE(CAN.protocol41 | CAN.secureConnection | can);
+  request[8] = UTF8MB4;
+  const method = (can & CAN.namedMethod) === 0 ? '' : 'mysql_native_password\0';
+  return encoded({ sequence: 1, body: Buffer.concat([request, Buffer.from(`${user}\0\0${method}`)]) });
+}
+
+/** A statement as it travels. */
+export function query(statement: string): Buffer {
+  return encoded({ sequence: 0, body: Buffer.concat([Buffer.of(COMMAND.query), Buffer.from(statement)]) });
 }
 
 /** Reads the fields of a packet one after the other. What is missing is 0. */
