@@ -68,6 +68,7 @@ const LONG = [
   'programs/compatibility/compatibility.test.ts',
   'programs/databases/left-over.test.ts',
   'programs/databases/mariadb/mariadb.test.ts',
+  'programs/deployment/mariadb-dialect.test.ts',
   'programs/sqlite/better-sqlite3.test.ts',
   'rules/ci-gate.test.ts',
   'scenarios/prepare.test.ts',

@@ -16,7 +16,7 @@ export type MigrationOptions = Pick<ProgramOptions, 'args' | 'env' | 'envFile' |
 
 /**
  * A step of a deployment that changes a database, as a node. It does nothing until its turn has come, and then runs until it has
- * succeeded once: after an error or a crash it starts again. `path` is a Node program, a file of SQL for PostgreSQL, or a folder of
+ * succeeded once: after an error or a crash it starts again. `path` is a Node program, a file of SQL, or a folder of
  * such files, from the folder of the module that calls this.
  *
  * ```ts

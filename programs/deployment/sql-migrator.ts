@@ -2,48 +2,54 @@ import { createHash } from 'node:crypto';
 import { basename, dirname } from 'node:path';
 import type { Code } from '../code.ts';
 import { program as current } from '../current.ts';
-import { MessageReader, bytesOf, startMessage } from '../databases/messages.ts';
-import type { Message } from '../databases/messages.ts';
 import type { SchemaFile } from '../databases/schema-files.ts';
-import { fieldOf } from '../databases/statements.ts';
 import { isProgram } from '../load-programs.ts';
 import { log } from '../node/console.ts';
 import { connect } from '../node/net.ts';
 import type { RunningProgram } from '../running-program.ts';
+import type { Dialect } from './dialect.ts';
+import { mariadbDialect } from './mariadb-dialect.ts';
+import { postgresDialect } from './postgres-dialect.ts';
 
 /** Where a migration finds its database. */
 export interface Database {
+  readonly dialect: Dialect;
   readonly host: string;
   readonly port: number;
   readonly user: string;
   readonly name: string;
 }
 
-/** The files that have been carried out, as migration tools keep them. */
-const TABLE = 'public.lockstep_migrations';
+const DIALECTS: Readonly<Record<string, Dialect>> = {
+  'postgres:': postgresDialect,
+  'postgresql:': postgresDialect,
+  'mysql:': mariadbDialect,
+  'mariadb:': mariadbDialect,
+};
 
 /** After so long without an answer it connects again: the machine of the database may have lost power. */
 const PATIENCE_MS = 5000;
 
 /** @throws {TypeError} if the URL names no database */
 export function databaseAt(url = ''): Database {
-  if (!/^postgres(?:ql)?:\/\//.test(url) || !URL.canParse(url))
+  const dialect = URL.canParse(url) ? DIALECTS[new URL(url).protocol] : undefined;
+  if (dialect === undefined)
     throw new TypeError(
-      "migration: SQL needs its database: { env: { DATABASE_URL: 'postgres://shop@db/shop' } }",
+      "migration: SQL needs its database: { env: { DATABASE_URL: 'postgres://shop@db/shop' } }, or 'mysql://…'",
     );
   const { hostname, port, username, pathname } = new URL(url);
-  const user = decodeURIComponent(username) || 'postgres';
+  const user = decodeURIComponent(username) || dialect.user;
   return {
+    dialect,
     host: hostname,
-    port: Number(port || 5432),
+    port: Number(port || dialect.port),
     user,
     name: decodeURIComponent(pathname.slice(1)) || user,
   };
 }
 
 /**
- * A program that carries out the files which the database has not had, neither in its schema nor from an earlier attempt. Each file
- * is one transaction, together with the row that says so.
+ * A program that carries out the files which the database has not had, neither in its schema nor from an earlier attempt.
  */
 export function sqlMigrator(files: readonly SchemaFile[], database: Database): Code {
   const hash = createHash('sha256');
@@ -62,6 +68,7 @@ export function sqlMigrator(files: readonly SchemaFile[], database: Database): C
         queries(
           files.filter(({ file }) => !inSchema.includes(file)),
           program.name,
+          database,
         ),
       );
       return {};
@@ -69,48 +76,41 @@ export function sqlMigrator(files: readonly SchemaFile[], database: Database): C
   };
 }
 
-/** What is asked of the database, one after the other. Each is given the answer to the one before. */
-type Queries = Generator<string, void, readonly Message[]>;
+/** What is asked of the database, one after the other. Each is given the first column of the answer to the one before. */
+type Queries = Generator<string, void, readonly string[]>;
 
-function* queries(files: readonly SchemaFile[], node: string): Queries {
+function* queries(
+  files: readonly SchemaFile[],
+  node: string,
+  { dialect, name: database }: Database,
+): Queries {
   if (files.length === 0) return;
-  const answer =
-    yield `create table if not exists ${TABLE} (name text primary key); select name from ${TABLE}`;
-  // A row has the number of its columns and the length of the first before its text.
-  const done = answer.filter(({ kind }) => kind === 'D').map(({ body }) => body.toString('utf8', 6));
+  let done: readonly string[] = [];
+  for (const query of dialect.opening(database, PATIENCE_MS)) done = yield query;
   for (const { file, up } of files) {
     const name = `${node} ${basename(dirname(file))}/${basename(file)}`;
     if (done.includes(name)) continue;
-    // The locks of a migration whose machine has lost power would stay for hours.
-    const begin = `begin; set local idle_in_transaction_session_timeout = ${PATIENCE_MS}`;
-    yield `${begin}; insert into ${TABLE} values ('${name.replaceAll("'", "''")}')`;
-    yield up;
-    yield 'commit';
+    for (const query of dialect.migrating(`'${name.replaceAll("'", "''")}'`, up, PATIENCE_MS)) yield query;
   }
 }
 
 function attempt(program: RunningProgram, database: Database, begin: () => Queries): void {
-  const { host, port, user, name } = database;
+  const { dialect, host, port, user, name } = database;
   const asked = begin();
-  const reader = new MessageReader();
-  let answer: Message[] = [];
   const socket = connect({ host, port, timeout: PATIENCE_MS });
   const end = (error: string | null): void => {
     socket.removeAllListeners('close').destroy();
     if (error !== null) log('error', error);
     program.termination.exit(program.process, error === null ? 0 : 1);
   };
-  socket.write(startMessage({ user, database: name }));
+  const session = dialect.session(user, name, (bytes) => socket.write(bytes));
   socket.on('data', (data: Buffer) => {
-    for (const message of reader.take(data)) {
-      if (message.kind === 'E') return end(fieldOf(message.body, 'M'));
-      answer.push(message);
-      if (message.kind !== 'Z') continue;
-      const query = asked.next(answer);
-      if (query.done === true) return end(null);
-      answer = [];
-      socket.write(bytesOf({ kind: 'Q', body: Buffer.from(`${query.value}\0`) }));
-    }
+    const reply = session.take(data);
+    if (reply === null) return;
+    if (reply.kind === 'error') return end(reply.message);
+    const query = asked.next(reply.column);
+    if (query.done === true) end(null);
+    else session.ask(query.value);
   });
   socket.on('timeout', () => {
     socket.removeAllListeners('close').destroy();

@@ -80,11 +80,13 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
     return new MariaMachine(database, program, own);
   };
 
+  let inSchema: readonly string[] = [];
   const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
     const paths = [schema].flat().map((path) => pathOf(path, folderOf(calledHere)));
     const files = schemaFiles(
       await Promise.all(paths.map(async (path) => (await earlier?.files(path)) ?? path)),
     );
+    inSchema = files.map(({ file }) => file);
     const texts = JSON.stringify(files.map(({ text }) => text));
     const digest = createHash('sha256').update(texts).digest('hex').slice(0, 16);
     const template = await awake(() => Template.of(name, files, digest));
@@ -119,6 +121,7 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
   return {
     ...processOf(load, { file: '/mariadb', args: [], env: {}, files: {} }, seen, () => undefined),
     properties: () => [],
+    schemaFiles: () => inSchema,
     invariants: Object.keys(invariants).map(invariant),
   };
 }

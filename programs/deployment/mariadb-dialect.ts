@@ -1,0 +1,46 @@
+import { CAN, answerIn, login, packetsIn, query, rowsOf } from '../databases/mariadb/protocol.ts';
+import { statementsIn } from '../databases/mariadb/statements-in.ts';
+import { identifier } from '../databases/mariadb/template.ts';
+import type { Dialect } from './dialect.ts';
+
+/** The files that have been carried out, as migration tools keep them. */
+const TABLE = 'lockstep_migrations';
+
+/** MariaDB commits with each change of a table's definition, so a file is recorded last, together with what follows these. */
+export const mariadbDialect: Dialect = {
+  port: 3306,
+  user: 'root',
+  opening: (database, idleMs) => [
+    `use ${identifier(database)}`,
+    `set autocommit = 0, idle_transaction_timeout = ${Math.ceil(idleMs / 1000)}`,
+    `create table if not exists ${TABLE} (name varchar(500) primary key)`,
+    `select name from ${TABLE}`,
+  ],
+  migrating: (name, sql) => [
+    ...statementsIn(sql).map(({ text }) => text),
+    `insert into ${TABLE} values (${name})`,
+    'commit',
+  ],
+  session(user, _database, write) {
+    let said: Buffer = Buffer.alloc(0);
+    let isGreeted = false;
+    return {
+      ask: (statement) => write(query(statement)),
+      take(data) {
+        said = Buffer.concat([said, data]);
+        const { packets, rest } = packetsIn(said);
+        const answer = answerIn(packets);
+        if (!isGreeted && packets.length > 0 && answer?.kind !== 'error') {
+          [isGreeted, said] = [true, rest];
+          write(login(user, CAN.namedMethod));
+          return null;
+        }
+        if (answer === null) return null;
+        said = rest;
+        if (answer.kind === 'error') return answer;
+        const rows = answer.kind === 'rows' ? rowsOf(answer) : [];
+        return { kind: 'done', column: rows.map((row) => String(Object.values(row)[0])) };
+      },
+    };
+  },
+};

@@ -1,0 +1,35 @@
+import { MessageReader, bytesOf, startMessage } from '../databases/messages.ts';
+import { fieldOf } from '../databases/statements.ts';
+import type { Dialect } from './dialect.ts';
+
+/** The files that have been carried out, as migration tools keep them. */
+const TABLE = 'public.lockstep_migrations';
+
+/** Each file is one transaction, together with the row that records it. */
+export const postgresDialect: Dialect = {
+  port: 5432,
+  user: 'postgres',
+  opening: () => [`create table if not exists ${TABLE} (name text primary key); select name from ${TABLE}`],
+  migrating: (name, sql, idleMs) => [
+    `begin; set local idle_in_transaction_session_timeout = ${idleMs}; insert into ${TABLE} values (${name})`,
+    sql,
+    'commit',
+  ],
+  session(user, database, write) {
+    const reader = new MessageReader();
+    const column: string[] = [];
+    write(startMessage({ user, database }));
+    return {
+      ask: (query) => write(bytesOf({ kind: 'Q', body: Buffer.from(`${query}\0`) })),
+      take(data) {
+        for (const { kind, body } of reader.take(data)) {
+          if (kind === 'E') return { kind: 'error', message: fieldOf(body, 'M') };
+          // A row has the number of its columns and the length of the first before its text.
+          if (kind === 'D') column.push(body.toString('utf8', 6));
+          if (kind === 'Z') return { kind: 'done', column: column.splice(0) };
+        }
+        return null;
+      },
+    };
+  },
+};
