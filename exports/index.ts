@@ -80,7 +80,7 @@ export type { PaymentServiceOptions } from '../programs/services/payments/paymen
 export type { PaymentState } from '../programs/services/payments/payment-objects.ts';
 export { storageService } from '../programs/services/storage/storage-service.ts';
 export type { StorageServiceOptions } from '../programs/services/storage/storage-service.ts';
-export type { StorageState } from '../programs/services/storage/objects.ts';
+export type { StorageState } from '../programs/services/storage/storage-state.ts';
 export type { HttpResponse, ProgramRequest } from '../programs/requests.ts';
 export { sometimes } from '../programs/properties/assertions.ts';
 export { linearizable } from '../programs/properties/linearizable.ts';

@@ -4,7 +4,7 @@ import type { ServiceAnswer } from './routes.ts';
 export interface SentAnswer {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
-  readonly bytes: Buffer;
+  readonly bytes: Uint8Array;
 }
 
 /** Later changes of the state no longer change it. */
@@ -22,8 +22,8 @@ export function asSent({ status = 200, headers = {}, body }: ServiceAnswer): Sen
 }
 
 /** What a request says: JSON, a form, or else a text. What is no JSON although its type says so is a text, too. */
-export function contentOf(bytes: Buffer, type = ''): unknown {
-  const text = bytes.toString();
+export function contentOf(bytes: Uint8Array, type = ''): unknown {
+  const text = Buffer.from(bytes).toString();
   if (type.startsWith('application/x-www-form-urlencoded')) return formOf(text);
   if (!/[/+]json\b/.test(type)) return text;
   try {

@@ -38,7 +38,7 @@ export interface Arrived {
   /** The path with the query. */
   readonly target: string;
   readonly headers: Readonly<Record<string, string>>;
-  readonly bytes: Buffer;
+  readonly bytes: Uint8Array;
 }
 
 /** What the client gets, and when. */

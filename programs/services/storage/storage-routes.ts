@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import { unescape } from 'node:querystring';
 import type { Routes, ServiceAnswer, ServiceRequest } from '../routes.ts';
 import { Objects, etagOf } from './objects.ts';
-import type { StorageState, Stored, Upload } from './objects.ts';
+import type { Stored, Upload } from './objects.ts';
+import type { StorageState } from './storage-state.ts';
 import { textsOf, xmlAnswer, xmlError } from './xml.ts';
 
 /** A request for a bucket, or for an object in it. */

@@ -2,7 +2,7 @@ import type { ProgramProcess } from '../../load-programs.ts';
 import { expectKnown } from '../../program.ts';
 import { COMMON_OPTIONS, serviceNode } from '../http-service.ts';
 import type { CommonServiceOptions } from '../http-service.ts';
-import type { StorageState } from './objects.ts';
+import type { StorageState } from './storage-state.ts';
 import { STORAGE_ROUTES } from './storage-routes.ts';
 import { xmlError } from './xml.ts';
 
