@@ -31,7 +31,8 @@ export function onHeartbeat(
   const online = context.now < deadlineOf(seen, context.settings.heartbeat) && seen.provenAt >= 0;
   const current = online === seen.online ? seen : withOnline(seen, online);
   const newer = message.sentAt >= peer.saidAt;
-  const told = newer ? toldBy(status, from, message.view, online) : status.told;
+  // An overtaken heartbeat says nothing new, but its delay can show that the sender is out of reach.
+  const told = newer || !online ? toldBy(status, from, message.view, online) : status.told;
   const peers = status.peers.slice();
   while (peers.length <= from) peers.push(undefined);
   peers[from] = current;

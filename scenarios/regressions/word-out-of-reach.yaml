@@ -1,0 +1,18 @@
+# yaml-language-server: $schema=../schema/scenario.schema.json
+# A heartbeat that another had overtaken could take the leader offline, and left the leader's view in force. No timer
+# dropped it later, for the leader was offline already.
+# npm run sim -- --scenario ./scenarios/regressions/word-out-of-reach.yaml --seed 1 --mutant word-outlives-late-heartbeat
+name: word-out-of-reach
+summary: heartbeats overtake each other, and arrive later than controllers wait for them
+system: controllers
+cluster:
+  {
+    nodes: 3,
+    config:
+      { controller: { heartbeat: { base_timeout: 300ms, dynamic_adjustment: false, interval: 140ms } } },
+  }
+network: { latency: 50ms..200ms, clientLatency: 1ms..5ms }
+workload: { clients: 1, rate: 1/s }
+duration: 20s
+recovery: 0s
+properties: [word-goes-with-its-leader]
