@@ -5,13 +5,13 @@ import { releasedText } from '../../released/testing/released-project.ts';
 import { createBackend } from '../create-backend.ts';
 import { Sandbox } from '../testing/sandbox.ts';
 
-const SHRUNK = './reports/out/tickets-43/scenario.yaml';
+const SHRUNK = './reports/out/tickets-37/scenario.yaml';
 
 it('what shrinking has left fails again without any option', async () => {
   const sandbox = new Sandbox();
   const backend = createBackend(sandbox.host());
   writeFileSync(join(sandbox.directory, 'tickets.ts'), releasedText('tickets.ts'));
-  expect(await sandbox.run(backend, '--system', './tickets.ts', '--seed', '43', '--quiet')).toBe(1);
+  expect(await sandbox.run(backend, '--system', './tickets.ts', '--seed', '37', '--quiet')).toBe(1);
   const text = readFileSync(join(sandbox.directory, SHRUNK), 'utf8');
   const seed = /^seed: (\d+)$/m.exec(text)?.[1] ?? 'none';
   expect(await sandbox.run(backend, '--scenario', SHRUNK, '--quiet')).toBe(1);

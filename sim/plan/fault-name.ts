@@ -14,7 +14,7 @@ export type FaultWord = FaultName | 'upgrade' | 'downgrade';
 
 /**
  * What a seed can draw. `kill` is a crash of a program's process alone, by SIGKILL, and any other crash where no program runs.
- * `clientCrash` is the crash of a node of the group `client`, which no other kind takes down.
+ * `clientCrash` is the crash of a node of the group `client`, which the usual kinds leave running.
  */
 export type DrawnFault = FaultWord | 'kill' | 'clientCrash';
 

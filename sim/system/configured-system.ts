@@ -10,7 +10,7 @@ import { isInvariant } from './always.ts';
 import { entriesAsWritten } from './as-written.ts';
 import { checkDefinition } from './check-definition.ts';
 import type { SettledDefinition } from './check-definition.ts';
-import { drawnFaults } from './drawn-faults.ts';
+import { drawnFaults, sparesClients } from './drawn-faults.ts';
 import { PayloadKinds, digestOfPayload } from './payloads.ts';
 import { pureProcess } from './pure-process.ts';
 import type { SettingValues, Settings } from './settings.ts';
@@ -98,11 +98,14 @@ function searchSubjectOf(
   const { requests = {}, properties, explore = {} } = definition;
   const faults = drawnFaults(definition.faults, definition.atMost);
   const crashes = faults.includes('crash') || faults.includes('kill');
+  const ofClients =
+    definition.atMost?.clientsDown !== 0 &&
+    (faults.includes('clientCrash') || (crashes && !sparesClients(definition.faults)));
   return {
     nodes: nodes.map((node) => ({
       ...node,
       requests: (requests[node.name] ?? []).map((body) => fromPortable(toPortable(body))),
-      mayCrash: node.group === 'client' ? faults.includes('clientCrash') : crashes,
+      mayCrash: node.group === 'client' ? ofClients : crashes,
     })),
     invariants: properties.flatMap((family) =>
       isInvariant(family) ? [{ ...family.invariant, id: family.name }] : [],

@@ -25,7 +25,7 @@ import { deliveryOfRequests } from './delivery.ts';
 import { completionOfDeployment } from './deployment-steps.ts';
 import type { DeploymentSteps } from './deployment-steps.ts';
 import { withDeployment } from './generate-deployment.ts';
-import { drawnFaults } from './drawn-faults.ts';
+import { drawnFaults, sparesClients } from './drawn-faults.ts';
 import type { StatedFaults } from './drawn-faults.ts';
 import { generateInput } from './generate-input.ts';
 import { withKnownHooks } from './known-hooks.ts';
@@ -269,7 +269,16 @@ export function defineSystem(
     const recovery = Math.max(definition.recovery ?? 10 * SECOND, recoveryNeededBy(properties));
     const span = { chaos: length, recovery };
     const habitsOrNone = programs.length > 0 ? habits : null;
-    const choices = { nodes, members, clients, faults, requests, span, programs: habitsOrNone };
+    const choices = {
+      nodes,
+      members,
+      clients,
+      sparesClients: sparesClients(definition.faults),
+      faults,
+      requests,
+      span,
+      programs: habitsOrNone,
+    };
     const input = {
       ...withWorkloads(withDeployment(generateInput(seed, choices), system, faults), properties, {
         nodes: system.nodes,

@@ -32,6 +32,11 @@ export function drawnFaults(
   return addsClients ? [...kinds, 'clientCrash'] : kinds;
 }
 
+/** Whether crashes, and the faults of disks that lead to them, leave clients alone. The kinds of a list strike any node. */
+export function sparesClients(stated: StatedFaults = {}): boolean {
+  return !isList(stated);
+}
+
 function isList(stated: StatedFaults): stated is readonly DrawnFault[] {
   return Array.isArray(stated);
 }

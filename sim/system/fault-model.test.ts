@@ -110,8 +110,15 @@ describe('the kinds of fault', () => {
 
   it('take a client down only where the system says so', () => {
     expect(
-      ([{}, { faults: { also: ['clientCrash'] } }, { atMost: { clientsDown: 1 } }] as const).map(stopsClient),
-    ).toEqual([false, true, true]);
+      (
+        [
+          {},
+          { faults: { also: ['clientCrash'] } },
+          { atMost: { clientsDown: 1 } },
+          { faults: ['crash'] },
+        ] as const
+      ).map(stopsClient),
+    ).toEqual([false, true, true, true]);
   });
 });
 

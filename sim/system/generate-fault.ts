@@ -14,6 +14,8 @@ export interface FaultTargets {
   readonly members: readonly string[];
   /** Those of the group `client`. */
   readonly clients: readonly string[];
+  /** Whether only `clientCrash` takes them down. */
+  readonly sparesClients?: boolean;
   /** What is known of the ordinary programs that the nodes run; null if they run none. */
   readonly programs: ProgramHabits | null;
 }
@@ -29,7 +31,8 @@ export function generateFault(kind: DrawnFault, targets: FaultTargets, stream: S
       ? null
       : faultOf('crash', { ...targets, nodes: clients, members: [] }, stream);
   const fault = faultOf(kind, targets, stream);
-  if (fault === null || !canStop(fault) || !clients.includes(fault.node)) return fault;
+  if (fault === null || targets.sparesClients !== true) return fault;
+  if (!canStop(fault) || !clients.includes(fault.node)) return fault;
   // It hits another node instead. That takes no draw, so the faults that follow stay what they are.
   const others = nodes.filter((node) => !clients.includes(node));
   const node = others[clients.indexOf(fault.node) % others.length];
