@@ -36,7 +36,7 @@ async function expectReplays({ run }: Document, mutant: string): Promise<void> {
 }
 
 describe('Viewstamped Replication', { timeout: 0 }, () => {
-  const system = ['--system', 'examples/viewstamped/system.ts'];
+  const system = ['--system', 'examples/viewstamped/viewstamped.ts'];
 
   it('is searched completely, with the same answer on one thread and on three', async () => {
     const [alone, together] = [

@@ -7,8 +7,8 @@ import type { Operation, Replica } from './replica.ts';
 /*
  * Viewstamped Replication with two clients. It is correct, and `bugs/` has four mistakes that need many steps in a certain order.
  *
- *   npm run sim -- explore --system examples/viewstamped/system.ts
- *   npm run sim -- explore --system examples/viewstamped/system.ts --mutant accepts-after-promise
+ *   npm run sim -- explore --system examples/viewstamped/viewstamped.ts
+ *   npm run sim -- explore --system examples/viewstamped/viewstamped.ts --mutant accepts-after-promise
  */
 
 /** An operation that is committed, and the earliest view in which a replica knew that. */
