@@ -18,6 +18,7 @@ import type { OpenScenario, SimulationBackend } from '../simulation-backend.ts';
 import { isSystemPath } from '../system/system-path.ts';
 import { runSearch } from './run-search.ts';
 import type { SearchOptions } from './run-search.ts';
+import { withTightHeaps } from './search-memory.ts';
 import { searchProgressOf } from './search-progress.ts';
 import type { Searchable } from './searchable.ts';
 
@@ -65,7 +66,12 @@ export async function explore(
   const searched = { scenario, changes, mutant, seed, digest: opened.digest };
   const display = searchProgressOf(request, host);
   const made = await interruptible(host, (interrupt) =>
-    runSearch({ ...request, bounds }, { searchable, searched, host, interrupt, onProgress: display.update }),
+    withTightHeaps(() =>
+      runSearch(
+        { ...request, bounds },
+        { searchable, searched, host, interrupt, onProgress: display.update },
+      ),
+    ),
   ).finally(display.end);
   const { found, neverExercised } = made.progress;
   const checked = subject.invariants.map(({ id }) => id);

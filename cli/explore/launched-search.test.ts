@@ -12,8 +12,9 @@ afterAll(() => {
   rmSync(out, { recursive: true, force: true });
 });
 
-const PEAK =
-  'data:text/javascript,process.on("exit",()=>process.stderr.write(`peak ${process.resourceUsage().maxRSS}`))';
+/** Not `maxRSS`: a process inherits that from the one that has started it. */
+const PEAK = `data:text/javascript,import { readFileSync } from 'node:fs';
+process.on('exit', () => process.stderr.write('peak ' + parseInt(readFileSync('/proc/self/status', 'utf8').split('VmHWM:')[1])));`;
 
 /** The document of the real command, and the most memory that it has had, in MB. */
 function launched(...argv: string[]): Promise<{ document: unknown; peak: number }> {

@@ -1,4 +1,5 @@
 import { totalmem } from 'node:os';
+import { setFlagsFromString } from 'node:v8';
 import { wordsWithin } from '../../sim/index.ts';
 import type { SearchSetup } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
@@ -13,11 +14,21 @@ const THREAD_BYTES = 90 * MB;
 const LEAST_BYTES = 256 * MB;
 const MOST_BYTES = 16 * GB;
 
-/** A heap holds about twice as much garbage as values before it is collected. */
+/** What the estimates leave out, and the garbage that {@link withTightHeaps} allows. */
 const HEAP_PER_VALUE = 3;
 
 /** The heap of a thread has a limit of its own. */
 const MOST_CACHE_BYTES = 512 * MB;
+
+/** By itself, V8 lets a heap grow to four times what lives in it before it collects. This holds for all threads. */
+export async function withTightHeaps<R>(work: () => Promise<R>): Promise<R> {
+  setFlagsFromString('--heap-growing-percent=30');
+  try {
+    return await work();
+  } finally {
+    setFlagsFromString('--heap-growing-percent=0');
+  }
+}
 
 /** 4 GB, or half of what the machine or its container has. */
 export function defaultMemory(): number {
