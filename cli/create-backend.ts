@@ -78,7 +78,7 @@ async function openTraceOfModule(
     throw error instanceof CommandError ? error.withNote(note) : error;
   });
   return openSystemTrace(trace, loaded, file, host, {
-    ...(mutant !== null && { mutant }),
+    ...(mutant !== null && loaded.isShipped !== true && { mutant }),
     ...(loaded.digest !== moduleDigest && { changed: module }),
   });
 }

@@ -3,7 +3,6 @@ import type { Bound, SearchBounds } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
 import { DEFAULT_SYSTEM } from '../default-system.ts';
 import { inputsOfRun, isScenarioPath } from '../input/inputs.ts';
-import { expectBundledWith } from '../mutants/expect-mutants.ts';
 import { jobsOf, outOf } from '../options/raw-options.ts';
 import type { RawOptions } from '../options/raw-options.ts';
 import {
@@ -72,7 +71,6 @@ Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had noth
   inputs: ({ scenario }) => (scenario.startsWith(SHIPPED) ? [] : inputsOfRun({ scenario, config: null })),
   async carryOut(request, show, host, backend) {
     const { scenario, mutant } = request;
-    if (scenario.startsWith(SHIPPED)) expectBundledWith(mutant, host, backend);
     const opened = await backendFor(scenario, backend, mutant);
     if (opened === backend) throw notSearched(scenario);
     return (await explore(request, show, { ...host, mutant }, opened)).code;

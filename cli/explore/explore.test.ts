@@ -181,6 +181,11 @@ describe('what is refused', () => {
     expect(sandbox.stderr).toMatch(message);
   });
 
+  it.each([['explore'], ['--seed=1']])('a misspelt known bug of the Raft core, with %s', async (word) => {
+    expect(await run(word, '--system', 'lockstep:raft', '--mutant', 'no-nop')).toBe(2);
+    expect(sandbox.stderr).toContain('did you mean no-noop?');
+  });
+
   it('a scenario of the controllers', async () => {
     expect(await run('explore', '--scenario', 'chaos')).toBe(2);
     expect(sandbox.stderr).toContain('raft-snapshots');

@@ -7,6 +7,7 @@ import { CommandError } from '../command-error.ts';
 import { searchableOf } from '../explore/searchable.ts';
 import type { Host } from '../host.ts';
 import { isScenarioPath } from '../input/inputs.ts';
+import { expectBundledWith } from '../mutants/expect-mutants.ts';
 import { expectUneditedHeader, replayed } from '../replay/replayed-run.ts';
 import { scenarioIn, textOf } from '../scenario-loader.ts';
 import { RunShrinking } from '../shrink/run-shrinking.ts';
@@ -44,6 +45,7 @@ export async function backendFor(
     throw new CommandError('usage', '--upgrade-from goes with a system of your own: name it with --system');
   if (opened === null) return shipped;
   const { loaded } = opened;
+  if (loaded.isShipped === true) expectBundledWith(mutant, host, shipped);
   const form = formOf(loaded, host);
   return {
     ...shipped,
