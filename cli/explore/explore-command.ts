@@ -41,9 +41,11 @@ export const EXPLORE: Subcommand<ExploreRequest> = {
     ['--no-reduction', 'tell mirror images apart, and try deliveries that commute in both orders'],
   ],
   accepts: [...SHOWING, 'system', 'scenario', 'seed', 'properties', 'mutant', 'for', 'jobs', 'out'],
-  help: asCalled(`Also accepted: --system, or --scenario with a file of your own system or one of
-${NAMES.join(', ')}; --for (default: 60s), --jobs, --seed (of the walks; default: 1),
+  help: asCalled(`Also accepted: --system, --scenario, --for (default: 60s), --jobs, --seed (of the walks; default: 1),
 --properties, --mutant, --out, --json, --quiet. A system can have other defaults: see docs/explore.md.
+
+--scenario takes a scenario file of your own system, or one of these, for the Raft core:
+  ${NAMES.join(', ')}
 
 Examples:
   npm run sim -- explore --system ./mine.ts --crashes 1 --timers 2 --for 60s

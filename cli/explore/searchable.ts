@@ -113,7 +113,7 @@ function faultOf({ message, isImpure }: SearchError, file: string): CommandError
   if (!isImpure) return new CommandError('system', message, { position: { file } });
   return new CommandError('nondeterminism', message, {
     notes: [
-      'A process or a property depends on more than the content of its arguments: on a variable of the module, the order of the keys of an object, or the number that a request has as its id.',
+      'A process or a property depends on more than the content of its arguments: on a variable of the module, or on the number that a request has as its id.',
     ],
   });
 }

@@ -146,11 +146,6 @@ export class OrderSearch {
     return false;
   }
 
-  /** Breadth first adds no more states. */
-  endBreadth(): void {
-    this.isFull ||= this.course.strategy !== 'walks';
-  }
-
   private get isExhausted(): boolean {
     return this.seen.size > 0 && this.expanded === this.seen.size;
   }
@@ -166,7 +161,10 @@ export class OrderSearch {
       const low = found[at] ?? 0;
       const high = found[at + 1] ?? 0;
       if (!seen.isFull) seen.add(low, high, found[at + 2] ?? 0, found[at + 3] ?? 0);
-      else if (!seen.has(low, high)) return this.endBreadth();
+      else if (!seen.has(low, high)) {
+        this.isFull = true;
+        return;
+      }
     }
     if (task.kind === 'first') this.levelEnd = seen.size;
     if (task.kind === 'first' || order !== null) return;
