@@ -49,7 +49,8 @@ function comparable(text: string): unknown {
 }
 
 it('gives the result of a single machine', async () => {
-  const campaign = ['--system', './lock.ts', '--seeds', '1..60', '--json'];
+  // The first failure of these seeds has the fewest events, so no other is shrunk, however the seeds are shared out.
+  const campaign = ['--system', './lock.ts', '--seeds', '5..64', '--json'];
   const worker = launch('worker', '--queue', redis.url, '--jobs', '1');
   const queued = launch('campaign', ...campaign, '--out', 'queued', '--queue', redis.url);
   expect(await queued.ended, queued.stderr).toBe(1);
@@ -60,7 +61,7 @@ it('gives the result of a single machine', async () => {
   expect(existsSync(join(directory, failures[0]?.files.trace ?? ''))).toBe(true);
   worker.signal('SIGINT');
   expect(await worker.ended).toBe(0);
-  expect(worker.stdout).toContain('60 runs made for lock, seeds 1..60, 1 failure shrunk');
+  expect(worker.stdout).toContain('60 runs made for lock, seeds 5..64, 1 failure shrunk');
 });
 
 /** Six processes start, and locks have to expire, on a machine that may be busy. */
