@@ -25,6 +25,8 @@ export interface ConfiguredSystem {
   readonly names: readonly string[];
   readonly members: readonly string[];
   readonly clients: readonly string[];
+  /** The nodes that run programs and are no clients. */
+  readonly servers: readonly string[];
   readonly programs: readonly SettlingProcess<ProcessTypes>[];
   readonly requests: Readonly<Record<string, readonly unknown[]>>;
   readonly properties: readonly PropertyFamily<ProcessTypes>[];
@@ -71,6 +73,9 @@ function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
     names: nodes.map(({ name }) => name),
     members: nodes.filter(({ group }) => group === 'member').map(({ name }) => name),
     clients: nodes.filter(({ group }) => group === 'client').map(({ name }) => name),
+    servers: nodes
+      .filter(({ group, process }) => group !== 'client' && isSettling(process) && process.isClient !== true)
+      .map(({ name }) => name),
     programs,
     requests,
     properties,

@@ -27,6 +27,7 @@ import type { DeploymentSteps } from './deployment-steps.ts';
 import { withDeployment } from './generate-deployment.ts';
 import { drawnFaults, sparesClients } from './drawn-faults.ts';
 import type { StatedFaults } from './drawn-faults.ts';
+import { withEpisodes } from './generate-episodes.ts';
 import { generateInput } from './generate-input.ts';
 import { withKnownHooks } from './known-hooks.ts';
 import type { InputParts } from './input-parts.ts';
@@ -279,11 +280,10 @@ export function defineSystem(
       span,
       programs: habitsOrNone,
     };
+    const deployed = withDeployment(generateInput(seed, choices), system, faults);
+    const asked = withWorkloads(deployed, properties, { nodes: system.nodes, habits });
     const input = {
-      ...withWorkloads(withDeployment(generateInput(seed, choices), system, faults), properties, {
-        nodes: system.nodes,
-        habits,
-      }),
+      ...withEpisodes(asked, { servers: system.servers, faults, habits }),
       ...(definition.settings !== undefined && { settings: values }),
       ...(objectives !== undefined && { objectives }),
     };

@@ -108,6 +108,16 @@ function faultOf(
   }
 }
 
+/**
+ * The fault, such that all it has slowed down has arrived when the faults are over. On a link that keeps order, a message that is
+ * under way for long holds up all that is sent after it, and what must come true in the recovery would come too late.
+ */
+export function overInTime(fault: Fault, left: Micros): Fault {
+  if (fault.kind !== 'slow' && fault.kind !== 'diskSlow') return fault;
+  const slowest = Math.min(fault.latency[1], Math.floor(left / 2));
+  return { ...fault, latency: [0, slowest], for: Math.min(fault.for ?? left, left - slowest) };
+}
+
 /** The machine loses power, or only the process ends. */
 function crashOfProgram(stream: Stream, node: string, programs: ProgramHabits, lasts: Micros): Fault {
   const signal = signalForPrograms(stream);

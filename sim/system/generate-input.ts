@@ -1,11 +1,11 @@
 import { MILLISECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { DrawnFault } from '../plan/fault-name.ts';
-import type { Fault, TimedFault, TimedRequest } from '../plan/fault-plan.ts';
+import type { TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import type { Stream } from '../random/stream.ts';
 import { streams } from '../random/streams.ts';
 import type { RunSpan, WorldProfile } from '../world/system.ts';
-import { generateFault } from './generate-fault.ts';
+import { generateFault, overInTime } from './generate-fault.ts';
 import type { FaultTargets } from './generate-fault.ts';
 import { lateCallbacks } from './program-faults.ts';
 import type { SystemInput } from './system-input.ts';
@@ -102,16 +102,6 @@ function faultsFrom(stream: Stream, choices: InputChoices): readonly TimedFault[
     if (fault !== null) faults.push({ at, fault: overInTime(fault, choices.span.chaos - at) });
   }
   return faults.toSorted((a, b) => a.at - b.at);
-}
-
-/**
- * The fault, such that all it has slowed down has arrived when the faults are over. On a link that keeps order, a message that is
- * under way for long holds up all that is sent after it, and what must come true in the recovery would come too late.
- */
-function overInTime(fault: Fault, left: Micros): Fault {
-  if (fault.kind !== 'slow' && fault.kind !== 'diskSlow') return fault;
-  const slowest = Math.min(fault.latency[1], Math.floor(left / 2));
-  return { ...fault, latency: [0, slowest], for: Math.min(fault.for ?? left, left - slowest) };
 }
 
 /** At least one where there is anything to ask for. */
