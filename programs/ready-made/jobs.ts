@@ -57,13 +57,16 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
     monitor(view, report) {
       const time = new QuietTime(view, report, quiet);
       const interruptions = new Interruptions(view);
+      const asked = new Set<string>();
       const submitted = new Map<string, Operation>();
       const done = new Set<string>();
       return {
         parts: [interruptions],
         ...operations(view, (operation) => {
           const job = submit.fieldsOf(operation.request)?.job;
-          if (job === undefined) return null;
+          // Another property may repeat a request in the end: that is no new job to wait for.
+          if (job === undefined || asked.has(job)) return null;
+          asked.add(job);
           time.disturb();
           return () => void (isConfirmed(operation) && submitted.set(job, operation));
         }),
@@ -95,8 +98,8 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
 }
 
 /**
- * No job is done twice. It assumes that a program calls `done(job)` of `lockstep/assert` where a job has its effect, and that each job
- * is handed in once. Without `submit`, the system's own requests and timers make the jobs.
+ * No job is done twice. It assumes that a program calls `done(job)` of `lockstep/assert` where a job has its effect. A job that is
+ * handed in again may be done again. Without `submit`, the system's own requests and timers make the jobs.
  *
  * ```ts
  * properties: [doneAtMostOnce({ submit: 'enqueue' })],
@@ -107,7 +110,10 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
 export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithWorkload {
   const id = 'done-at-most-once';
   expectKnown('doneAtMostOnce', options, ['submit', 'at', 'quiet']);
-  const { submit, at } = options;
+  const submit =
+    options.submit === undefined
+      ? undefined
+      : new RequestTemplate('doneAtMostOnce: submit', options.submit, ['job']).expect('job');
   return {
     name: id,
     properties: [
@@ -118,17 +124,22 @@ export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithW
         kind: 'always',
       },
     ],
-    ...(submit !== undefined && {
-      workload: jobWorkload(new RequestTemplate('doneAtMostOnce: submit', submit, ['job']).expect('job'), at),
-    }),
+    ...(submit !== undefined && { workload: jobWorkload(submit, options.at) }),
     // A job comes again when its first try seems to have timed out.
     recovery: new Quiet('doneAtMostOnce', options.quiet).length,
     monitor(view, report) {
       const done = new Map<string, { readonly node: number; readonly event: number }>();
+      const asked = new Set<string>();
+      const repeated = new Set<string>();
       return {
+        ...operations(view, ({ request }) => {
+          const job = submit?.fieldsOf(request)?.job;
+          if (job !== undefined) (asked.has(job) ? repeated : asked).add(job);
+          return null;
+        }),
         onNote(node, observed) {
           const note = assertionNote(observed);
-          if (note?.kind !== 'done') return;
+          if (note?.kind !== 'done' || repeated.has(note.job)) return;
           report.exercise(id);
           const first = done.get(note.job);
           done.set(note.job, { node, event: view.events });

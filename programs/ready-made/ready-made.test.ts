@@ -88,6 +88,15 @@ describe('jobs', () => {
     );
   });
 
+  it.each([
+    ['before', doneAtLeastOnce, 'A job that was accepted is not done.'],
+    ['before', doneAtMostOnce, 'passes'],
+  ])('are judged alike where another property repeats a request, %#', async (removes, property, verdict) => {
+    const nodes = { app: program('./testing/queue.ts', { args: [removes] }) };
+    const properties = [property({ submit: 'enqueue' }), answersInTheEnd()];
+    expect(await verdictOf({ nodes, faults: ['kill'], properties })).toBe(verdict);
+  });
+
   it('are handed in once for both properties', async () => {
     const nodes = { app: program('./testing/queue.ts', { args: ['after'] }) };
     const properties = [doneAtMostOnce({ submit: 'enqueue' }), doneAtLeastOnce({ submit: 'enqueue' })];
