@@ -51,7 +51,7 @@ describe('Viewstamped Replication', { timeout: 0 }, () => {
   it.each([
     ['accepts-after-promise', 7, []],
     ['any-log', 10, []],
-    ['no-nonce', 18, ['--crashes', '2']],
+    ['no-nonce', 17, ['--crashes', '2']],
     ['longest-log', 14, ['--requests', '2', '--timers', '2', '--crashes', '0']],
   ])('has %s found in %i steps', async (mutant, steps, bounds) => {
     const found = await explored(...system, '--mutant', mutant, ...bounds);

@@ -43,8 +43,8 @@ const STATES_PER_TASK = 1024;
 const WALKS_PER_TASK = 100;
 const TASKS_PER_ROUND = 64;
 
-/** Once a walk has found a violation, breadth first looks for a shorter way among so many more states. */
-const STATES_FOR_SHORTER = 20_000;
+/** Once a walk has found a violation, breadth first looks for a shorter way while so many more states may settle it. */
+const STATES_FOR_SHORTER = 2_000_000;
 
 /**
  * Shares a search out as tasks, and adds up their results. It takes them in the order of the tasks, and a round does not depend
@@ -68,8 +68,6 @@ export class OrderSearch {
   private found: { readonly order: EventOrder; readonly by: 'breadth' | 'walk' } | null = null;
   /** The steps of that way before the world has shortened it, as breadth first counts them. */
   private foundAfter = Infinity;
-  /** How many more states are gone on from. */
-  private statesLeft = Infinity;
 
   constructor(subject: SearchSubject, { memory, reduces }: SearchSetup, course: SearchCourse) {
     this.subject = subject;
@@ -102,15 +100,12 @@ export class OrderSearch {
         return { kind: 'walks', assumptions, from, to: from + WALKS_PER_TASK };
       });
     const deepest = Math.min(course.depth, this.foundAfter - 1);
-    const canExpand = course.strategy !== 'walks' && !this.isFull && this.statesLeft > 0;
+    const canExpand = course.strategy !== 'walks' && !this.isFull && this.isInReach(deepest);
     if (!canExpand) return found === null ? walking(TASKS_PER_ROUND) : [];
     if (this.depth >= deepest) return [];
     const owed = found === null && course.strategy === 'both' ? this.walkTasksOwed() : 0;
     if (owed > 0) return walking(Math.min(TASKS_PER_ROUND, owed));
-    const end = Math.min(
-      this.levelEnd,
-      this.expanded + Math.min(this.statesLeft, TASKS_PER_ROUND * STATES_PER_TASK),
-    );
+    const end = Math.min(this.levelEnd, this.expanded + TASKS_PER_ROUND * STATES_PER_TASK);
     const tasks: SearchTask[] = [];
     for (let from = this.expanded; from < end; from += STATES_PER_TASK)
       tasks.push({
@@ -142,12 +137,17 @@ export class OrderSearch {
       by: task.kind === 'walks' ? 'walk' : 'breadth',
     };
     this.foundAfter = answer.order.length;
-    this.statesLeft = STATES_FOR_SHORTER;
     return false;
   }
 
   private get isExhausted(): boolean {
     return this.seen.size > 0 && this.expanded === this.seen.size;
+  }
+
+  /** Whether a shorter way is worth looking for: each level up to that depth will have at least about as many states as wait now. */
+  private isInReach(depth: number): boolean {
+    const waiting = this.seen.size - this.expanded;
+    return this.found === null || waiting * (depth - this.depth) <= STATES_FOR_SHORTER;
   }
 
   private add(
@@ -168,7 +168,6 @@ export class OrderSearch {
     }
     if (task.kind === 'first') this.levelEnd = seen.size;
     if (task.kind === 'first' || order !== null) return;
-    this.statesLeft -= task.to - task.from;
     this.expanded = task.to;
     if (this.expanded < this.levelEnd || this.isExhausted) return;
     this.depth += 1;
