@@ -56,6 +56,8 @@ export interface Host {
   drawSeed(): Seed;
   /** Lets whatever else the process has to do happen, such as noticing Ctrl-C. */
   yieldNow(): Promise<void>;
+  /** Asks the person at the terminal, and resolves with the line that is typed; with null if there is no terminal. */
+  ask?(question: string): Promise<string | null>;
   /** Calls `stop` on Ctrl-C, until the function returned is called. */
   onInterrupt(stop: () => void): () => void;
 }

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
+import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { reasonOf } from './command-error.ts';
 import { threadPool } from './campaign/workers/thread-pool.ts';
@@ -42,6 +43,7 @@ export function processHost(program: string): Host {
     drawSeed: () => randomInt(DRAWN_SEEDS),
     // Twice, because the first turn may be over without a look at the signals.
     yieldNow: () => new Promise((resolve) => setImmediate(() => setImmediate(resolve))),
+    ask,
     onInterrupt(stop) {
       for (const signal of STOPS) process.on(signal, stop);
       return () => {
@@ -53,6 +55,15 @@ export function processHost(program: string): Host {
 
 /** Ctrl-C, and what `timeout`, containers and CI servers send when time is up. */
 const STOPS = ['SIGINT', 'SIGTERM'] as const;
+
+async function ask(question: string): Promise<string | null> {
+  if (!process.stdin.isTTY) return null;
+  process.stderr.write(question);
+  const lines = createInterface({ input: process.stdin, terminal: false });
+  const first = await lines[Symbol.asyncIterator]().next();
+  lines.close();
+  return first.done === true ? null : first.value;
+}
 
 /** What starts the command. Bundles are made one folder below the root, as this file is. */
 export const LAUNCHER = fileURLToPath(new URL('../cli/launch.mjs', import.meta.url));

@@ -10,6 +10,9 @@ export { MEMBER_DEFAULTS } from '../live/member/member-defaults.ts';
 export { RaftError } from '../live/member/raft-error.ts';
 export type { RaftErrorCode } from '../live/member/raft-error.ts';
 export type { MemberSettings, RaftMember } from '../live/member/raft-member.ts';
+export { recoverMember, restoreMember } from '../live/member/recover-member.ts';
+export type { RecoverySettings } from '../live/member/recover-member.ts';
+export type { ConfirmRecovery, Recovered, RecoveryPlan } from '../live/recovery/recover.ts';
 export { startMember } from '../live/member/start-member.ts';
 
 // The member, and what decides how it behaves.

@@ -12,3 +12,6 @@ export { MergedTrace } from './recording/merged-trace.ts';
 export { RecordingError, readRecording } from './recording/read-recording.ts';
 export { RecordingReplay } from './recording/replay-recording.ts';
 export type { StepDifference } from './recording/replay-recording.ts';
+export { recoverController } from './controller/recover-controller.ts';
+export type { RecoveryPlan } from './recovery/recover.ts';
+export { writeNewFile } from './storage/durable-folder.ts';

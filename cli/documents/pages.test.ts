@@ -66,7 +66,7 @@ const RUN_BY: Readonly<Record<string, readonly [file: string, text: string]>> = 
   'npx tsx ring-seeds.ts': ['.ci/package.mjs', "['tsx', 'ring-seeds.ts']"],
   'npm install --save-dev tsx': ['.ci/package.mjs', "'tsx', "],
   ...Object.fromEntries(
-    ['keys.ts', 'store.ts a', 'store.ts b', 'store.ts c'].map((file) => [
+    ['keys.ts', 'recover.ts a', 'store.ts a', 'store.ts b', 'store.ts c'].map((file) => [
       `npx tsx ${file}`,
       ['examples/key-value/store.test.ts', `run('${file.split(' ')[0] ?? ''}'`],
     ]),

@@ -8,6 +8,6 @@ it('shows a script that is a test of an example', () => {
   expect(block('lock.test.ts')).toBe(example);
 });
 
-it.each(['store.ts', 'keys.ts'])('shows a service that is an example: %s', (file) => {
+it.each(['store.ts', 'keys.ts', 'recover.ts'])('shows a service that is an example: %s', (file) => {
   expect(block(file)).toBe(readFileSync(join(ROOT, 'examples/key-value', file), 'utf8'));
 });

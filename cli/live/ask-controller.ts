@@ -1,5 +1,6 @@
-import { askOwnController } from '../../live/index.ts';
-import { CommandError, messageOf } from '../command-error.ts';
+import { resolve } from 'node:path';
+import { askOwnController, writeNewFile } from '../../live/index.ts';
+import { CommandError, messageOf, reasonOf } from '../command-error.ts';
 import { EXIT } from '../exit-code.ts';
 import type { ExitCode } from '../exit-code.ts';
 import type { Host } from '../host.ts';
@@ -7,6 +8,7 @@ import type { Show } from '../output/show.ts';
 import { memberTable } from './member-table.ts';
 import type { ShownMember } from './member-table.ts';
 import { readPlace } from './read-place.ts';
+import { recoverCluster } from './recover-cluster.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 import { SHOWING } from '../subcommand.ts';
 import { asCalled } from '../../reports/index.ts';
@@ -15,7 +17,16 @@ import { pathValue } from '../options/values.ts';
 
 /** What operators ask a cluster for. */
 export type OperatorCommand =
-  'list' | 'init' | 'add' | 'remove' | 'promote' | 'demote' | 'transfer-leadership';
+  | 'list'
+  | 'init'
+  | 'add'
+  | 'remove'
+  | 'promote'
+  | 'demote'
+  | 'transfer-leadership'
+  | 'backup'
+  | 'restore'
+  | 'recover';
 
 /** A question to a controller that runs on this machine. */
 export interface CtlRequest extends Request {
@@ -24,11 +35,15 @@ export interface CtlRequest extends Request {
   readonly verb: OperatorCommand;
   /** The address of the controller that it is about, or its id; null: none was named. */
   readonly controller: string | null;
+  /** The file of a backup; null: none was named. */
+  readonly backup: string | null;
   readonly asLearner: boolean;
+  /** The question of a recovery is answered already. */
+  readonly isConfirmed: boolean;
 }
 
-/** What operators ask for, and which controller they have to name: none, or its address or id. */
-const VERBS: Readonly<Record<OperatorCommand, 'none' | 'address' | 'id' | 'id or none'>> = {
+/** What operators ask for, and what they have to name: nothing, the address or the id of a controller, or a file. */
+const VERBS: Readonly<Record<OperatorCommand, 'none' | 'address' | 'id' | 'id or none' | 'file'>> = {
   list: 'none',
   init: 'none',
   add: 'address',
@@ -36,18 +51,22 @@ const VERBS: Readonly<Record<OperatorCommand, 'none' | 'address' | 'id' | 'id or
   promote: 'id',
   demote: 'id',
   'transfer-leadership': 'id or none',
+  backup: 'file',
+  restore: 'file',
+  recover: 'none',
 };
 
 /** Passes an operator's request on to a controller on this machine, and shows the answer. */
 export async function askController(request: CtlRequest, show: Show, host: Host): Promise<ExitCode> {
-  const { config } = request;
+  const { config, verb, backup } = request;
+  if (verb === 'restore' || verb === 'recover') return recoverCluster(request, show, host);
   const { identity, web } = readPlace(config, host);
   const listener = web.find(({ isComplete }) => isComplete);
   if (listener === undefined)
     throw new CommandError('configuration', 'no listener of this controller has the API fabric', {
       position: { file: config },
     });
-  const answer = await askOwnController(identity, listener, httpRequestOf(request)).catch(
+  const answer = await askOwnController(identity, listener, httpRequestOf(verb, request)).catch(
     (error: unknown) => {
       const message = `the controller of ${config} does not answer: ${messageOf(error)}`;
       throw new CommandError('usage', message, { notes: ['Start it, or ask another member.'] });
@@ -55,19 +74,43 @@ export async function askController(request: CtlRequest, show: Show, host: Host)
   );
   if ('error' in answer) {
     const { code, message } = answer.error;
-    throw new CommandError('usage', message.startsWith(`${code}:`) ? message : `${code}: ${message}`);
+    const notes = code.endsWith('NO_LEADER')
+      ? ['If most members are lost for good, see docs/recovery.md.']
+      : [];
+    throw new CommandError('usage', message.startsWith(`${code}:`) ? message : `${code}: ${message}`, {
+      notes,
+    });
   }
+  if (backup !== null) return keepBackup(backup, answer.data as Buffer, show, host);
   if (show.json) show.document({ schema: 1, data: answer.data });
   else if (request.verb === 'list') show.lines(memberTable(answer.data as readonly ShownMember[], show));
   else if (!show.quiet) show.lines([doneLine(request, answer.data as { readonly unchanged?: boolean })]);
   return EXIT.passed;
 }
 
-function httpRequestOf({ verb, controller, asLearner }: CtlRequest): { method: string; path: string } {
+async function keepBackup(file: string, content: Buffer, show: Show, host: Host): Promise<ExitCode> {
+  await writeNewFile(resolve(host.directory, file), content).catch((error: unknown) => {
+    const notes = ['A backup replaces no file: name a new one, in a folder that is there.'];
+    throw new CommandError('output', `cannot write the backup: ${reasonOf(error)}`, {
+      position: { file },
+      notes,
+    });
+  });
+  if (show.json) show.document({ schema: 1, data: { file, bytes: content.length } });
+  else if (!show.quiet) show.lines([`backup ${file}: done, ${content.length} bytes`]);
+  return EXIT.passed;
+}
+
+function httpRequestOf(
+  verb: Exclude<OperatorCommand, 'restore' | 'recover'>,
+  { controller, asLearner }: CtlRequest,
+): { method: string; path: string } {
   const named = encodeURIComponent(controller ?? '');
   switch (verb) {
     case 'list':
       return { method: 'GET', path: '/members' };
+    case 'backup':
+      return { method: 'GET', path: '/backup' };
     case 'init':
       return { method: 'POST', path: '/init' };
     case 'add':
@@ -94,12 +137,15 @@ function doneLine({ verb, controller }: CtlRequest, { unchanged }: { readonly un
 /** The command `ctl`, in the words of OpenZiti's. */
 export const CTL: Subcommand<CtlRequest> = {
   name: 'ctl',
-  about: 'list, add and remove the members of a running cluster, or move its leadership',
+  about: 'list and change the members of a cluster, back it up, or recover it',
   words: [
     ['<request>', Object.keys(VERBS).join(', ')],
-    ['[controller]', 'its address to add it, otherwise its id'],
+    ['[controller]', 'its address to add it, otherwise its id; for backup and restore, a file'],
   ],
-  options: [['--learner', 'with add: it does not vote']],
+  options: [
+    ['--learner', 'with add: it does not vote'],
+    ['--yes', 'with recover and restore: go on without asking'],
+  ],
   accepts: [...SHOWING, 'config'],
   help: asCalled(`It needs --config: the YAML of a controller that runs on this machine. Also accepted: --json, --quiet.
 
@@ -107,10 +153,14 @@ Examples:
   npm run sim -- ctl list --config ctrl1.yml
   npm run sim -- ctl add tls:ctrl4.example:6262 --config ctrl1.yml
   npm run sim -- ctl transfer-leadership ctrl2 --config ctrl1.yml
+  npm run sim -- ctl backup monday.backup --config ctrl1.yml
 
 Any member can be asked. If the cluster refuses, the exit code is 2. See docs/live.md.
+
+recover and restore make a stopped controller the only member of a new cluster: with its own
+data, or with a backup's. They say what may be lost, and ask first. See docs/recovery.md.
 `),
-  read({ words: [word = '', controller], own: { learner }, raw: { config } }) {
+  read({ words: [word = '', controller], own: { learner, yes }, raw: { config } }) {
     if (config === undefined)
       throw new CommandError(
         'usage',
@@ -118,14 +168,18 @@ Any member can be asked. If the cluster refuses, the exit code is 2. See docs/li
       );
     const verb = verbOf(word);
     const wanted = VERBS[verb];
-    if (controller === undefined ? wanted === 'id' || wanted === 'address' : wanted === 'none')
+    if (controller === undefined ? wanted !== 'none' && wanted !== 'id or none' : wanted === 'none')
       throw new CommandError('usage', usageOf(verb));
     if (learner === true && verb !== 'add') throw new CommandError('usage', '--learner goes with add alone');
+    if (yes === true && verb !== 'recover' && verb !== 'restore')
+      throw new CommandError('usage', '--yes goes with recover and restore alone');
     return {
       config: pathValue('--config', config),
       verb,
-      controller: controller ?? null,
+      controller: wanted === 'file' ? null : (controller ?? null),
+      backup: wanted === 'file' ? pathValue(`ctl ${verb}`, controller ?? '') : null,
       asLearner: learner === true,
+      isConfirmed: yes === true,
     };
   },
   inputs: ({ config }) => [config],
@@ -145,6 +199,8 @@ function usageOf(verb: OperatorCommand): string {
   switch (VERBS[verb]) {
     case 'none':
       return `ctl ${verb} takes no controller`;
+    case 'file':
+      return `ctl ${verb} takes a file: ctl ${verb} monday.backup`;
     case 'address':
       return `ctl ${verb} takes an address: ctl ${verb} tls:ctrl4.example:6262`;
     case 'id':

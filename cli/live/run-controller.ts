@@ -31,7 +31,7 @@ export function runController({ config, record }: ControllerRequest, host: Host)
     };
     const controller = await RunningController.start(place, write, new PrometheusMonitor()).catch(
       (error: unknown) => {
-        throw startFailure(error, config);
+        throw startFailure(error, config, 'the controller cannot start');
       },
     );
     const stopped = new Promise<null>((stop) => {
@@ -47,7 +47,8 @@ export function runController({ config, record }: ControllerRequest, host: Host)
   });
 }
 
-function startFailure(error: unknown, file: string): unknown {
+/** An error as the command shows it, if the operator can remove its cause. `outcome` stands before an error of the system. */
+export function startFailure(error: unknown, file: string, outcome: string): unknown {
   const position = { file };
   if (error instanceof StartError) return new CommandError('configuration', error.message, { position });
   if (error instanceof StateFileError)
@@ -55,7 +56,7 @@ function startFailure(error: unknown, file: string): unknown {
   const { code, syscall } = error as NodeJS.ErrnoException;
   return syscall === undefined || code === undefined
     ? error
-    : new CommandError('configuration', `the controller cannot start: ${(error as Error).message}`);
+    : new CommandError('configuration', `${outcome}: ${(error as Error).message}`);
 }
 
 /** The command `controller`. */

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { controller, parseAddress } from '../../core/controller/index.ts';
 import type {
   ControllerRequest,
@@ -18,17 +18,17 @@ import { KnownControllers } from '../identity/known-controllers.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import type { ConnectedPeer } from '../peers/peer-network.ts';
-import { OwnClock } from '../process/own-clock.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
 import { recordedProcess } from '../recording/recorded-process.ts';
 import { RecordingFile } from '../recording/recording-file.ts';
+import { backupOf } from '../recovery/backup-file.ts';
 import { StartError } from '../start-error.ts';
-import { lockFolder } from '../storage/folder-lock.ts';
-import { StateFile } from '../storage/state-file.ts';
+import { INCARNATIONS, StateFolder } from '../storage/state-folder.ts';
 import { controllerApi } from '../web/controller-api.ts';
 import { WebServer } from '../web/web-server.ts';
 import type { HostAndPort } from '../web/web-server.ts';
 import { ControllerLog } from './controller-log.ts';
+import { CONTROLLER_STATE } from './controller-state.ts';
 import type { ControllerTypes } from './controller-types.ts';
 import { durableChanges } from './durable-changes.ts';
 
@@ -57,10 +57,6 @@ export interface ControllerPlace {
   readonly code?: string;
 }
 
-/** The files in the folder of a controller's state. */
-const STATE_FILE = 'controller.state';
-const CLOCK_FILE = 'clock';
-
 /** A transfer of leadership takes a moment, or fails. */
 const HANDOVER_MS = 3_000;
 
@@ -68,8 +64,8 @@ const HANDOVER_MS = 3_000;
 const SEARCH_MS = 5_000;
 const SEARCH_EVERY_MS = 100;
 
-/** Incarnations are below this (see `core/controller/joining/ticket.ts`). */
-const INCARNATIONS = 2 ** 40;
+/** How long a backup waits for the leader, and then for the entries that are missing here. */
+const BACKUP_MS = 10_000;
 
 /**
  * The number of the service that tells the process which other controllers there are: those that are connected with this
@@ -88,11 +84,10 @@ export class RunningController {
   private readonly network: PeerNetwork;
   private readonly monitor: ControllerMonitor | undefined;
   private readonly recording: RecordingFile | null;
-  /** Lets another process use the folder. */
-  private unlock: (() => Promise<void>) | null = null;
-  private state: StateFile<ControllerTypes['Durable']> | null = null;
   /** Null until the start. */
-  private clock: OwnClock | null = null;
+  private folder: StateFolder<ControllerTypes['Durable']> | null = null;
+  /** The last append that has arrived: it has the commit index of the leader of its term. */
+  private lastAppend: { readonly term: number; readonly commit: number } | null = null;
   private web: readonly WebServer[] = [];
 
   private constructor(
@@ -113,19 +108,23 @@ export class RunningController {
     const { settings, discovery } = place;
     const { trustDomain: deployment } = identity;
     const log = new ControllerLog(
-      { nameOf: (node) => known.nameOf(node), epoch: () => this.clock?.epoch ?? 0 },
+      { nameOf: (node) => known.nameOf(node), epoch: () => this.folder?.clock.epoch ?? 0 },
       write,
     );
     // Without discovery, a controller that belongs to no cluster waits until an operator adds it.
     const discovers = place.seeds.length > 0 || discovery.bootstrapExpect > 0;
     const services = discovers ? [DIRECTORY] : [];
     this.network = new PeerNetwork(identity, settings.address, {
+      standing: () => this.folder,
+      overtaken: (generation) => this.folder?.overtaken(generation, this.runtime),
       connected: (peer) => {
         known.add(peer.id);
         if (discovers) this.tellOf([peer]);
       },
-      message: (from, message) => {
-        this.runtime.receive(from, message as ControllerTypes['Message']);
+      message: (from, received) => {
+        const message = received as ControllerTypes['Message'];
+        if (message.kind === 'append') this.lastAppend = message;
+        this.runtime.receive(from, message);
       },
       log: (message) => {
         log.line('INFO', 'mesh', message);
@@ -147,16 +146,16 @@ export class RunningController {
             settings: own,
             code: place.code ?? '',
             changes: durableChanges,
-            epoch: () => this.clock?.epoch ?? 0,
+            epoch: () => this.folder?.clock.epoch ?? 0,
             write: this.recording.write,
           }),
       {
         save: async (image) => {
           const begun = performance.now();
-          await this.state?.save(image);
+          await this.folder?.state.save(image);
           monitor?.saved((performance.now() - begun) / 1000);
         },
-        clock: () => this.clock?.now() ?? 0,
+        clock: () => this.folder?.clock.now() ?? 0,
         send: (to, message) => {
           if (to !== DIRECTORY) this.network.send(to, message);
           else if (message.kind === 'lookup') this.tellOf(this.network.peers());
@@ -206,8 +205,7 @@ export class RunningController {
   async stop(): Promise<void> {
     this.runtime.stop();
     await Promise.all([this.network.close(), ...this.web.map((server) => server.close())]);
-    await Promise.all([this.state?.close(), this.clock?.close()]);
-    await this.unlock?.();
+    await this.folder?.close();
     this.recording?.close();
   }
 
@@ -219,9 +217,10 @@ export class RunningController {
       const api = controllerApi({
         ask: (request, closed) => this.ask(request, closed),
         nameOf: (node) => this.known.nameOf(node),
-        epoch: () => this.clock?.epoch ?? 0,
+        epoch: () => this.folder?.clock.epoch ?? 0,
         isComplete,
         find: (address, closed) => this.find(address, closed),
+        backup: (closed) => this.backup(closed),
         knows: (id) => this.knows(id),
         trustDomain: this.identity.trustDomain,
         ...(this.monitor === undefined ? {} : { monitor: this.monitor }),
@@ -233,15 +232,35 @@ export class RunningController {
   private async goOn(): Promise<void> {
     const { dataDir, seeds } = this.place;
     const { uri: owner, id } = this.identity;
-    this.unlock = await lockFolder(resolve(dataDir));
-    const path = join(resolve(dataDir), STATE_FILE);
-    this.state = await StateFile.open({ path, owner, changes: durableChanges });
-    this.clock = await OwnClock.open(join(resolve(dataDir), CLOCK_FILE));
-    const { image } = this.state;
+    this.folder = await StateFolder.open(resolve(dataDir), owner, CONTROLLER_STATE);
+    const { image } = this.folder.state;
     const disk =
       image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
     this.runtime.start(nodeNumber(id), disk, randomInt(1, INCARNATIONS));
     for (const seed of seeds) this.network.reach(seed, true);
+  }
+
+  /** The content of a backup; null if no leader confirms in time that this controller is up to date. */
+  private async backup(closed: AbortSignal): Promise<Buffer | null> {
+    const index = await this.leaderCommit(closed);
+    if (index === null) return null;
+    const state = await this.runtime.when(({ raft }) => raft.commit >= index, BACKUP_MS);
+    return state === null ? null : backupOf(state.raft, this.identity, this.folder?.generation ?? null);
+  }
+
+  /** The commit index of the leader: from its next append, or from a read if this controller leads. */
+  private async leaderCommit(closed: AbortSignal): Promise<number | null> {
+    const before = this.lastAppend;
+    const heard = (term: number): number | null =>
+      this.lastAppend !== before && this.lastAppend?.term === term ? this.lastAppend.commit : null;
+    const state = await this.runtime.when(
+      ({ raft }) => isLeader(raft) || (raft.leader >= 0 && heard(raft.durable.term) !== null),
+      BACKUP_MS,
+    );
+    if (state === null) return null;
+    if (!isLeader(state.raft)) return heard(state.raft.durable.term);
+    const answer = await this.ask({ kind: 'read', tag: 0, query: { kind: 'get', key: 0 } }, closed);
+    return answer.kind === 'answer' ? answer.index : null;
   }
 
   /** The number of the controller at an address; null if it does not answer in time. */

@@ -4,6 +4,8 @@ import { optionErrors } from '../../core/raft/index.ts';
 import type { MachineTypes, RaftOptions } from '../../core/raft/index.ts';
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 import { nodeNumber } from '../identity/node-number.ts';
+import { StartError } from '../start-error.ts';
+import { StateFileError } from '../storage/state-file-error.ts';
 import type { HostAndPort } from '../web/web-server.ts';
 import { MEMBER_DEFAULTS } from './member-defaults.ts';
 import { RaftError } from './raft-error.ts';
@@ -53,6 +55,14 @@ export function checkedSettings<M extends MachineTypes>(
 /** Why a member does not start. */
 export function cannotStart(message: string): RaftError {
   return new RaftError('CANNOT_START', message);
+}
+
+/** An error as a {@link RaftError}, if the user can remove its cause. */
+export function startFailure(error: unknown): unknown {
+  if (error instanceof StartError) return cannotStart(error.message);
+  if (error instanceof StateFileError) return cannotStart(`${error.message}: ${error.advice}`);
+  // Such as a port that is taken, or a folder that may not be written to.
+  return error instanceof Error && 'syscall' in error ? cannotStart(error.message) : error;
 }
 
 /** What the others and the disk give back for a value; it has to be as good as the value itself. */

@@ -39,6 +39,14 @@ export function reads<M extends MachineTypes>(ask: Ask<M>): CarryOut<M['Query'],
   };
 }
 
+/** Asks for an index of the log up to which it has every acknowledged write. */
+export function readIndexes<M extends MachineTypes>(ask: Ask<M>): CarryOut<null, number> {
+  return async (askers, progress) => {
+    const answer = await ask({ kind: 'read', tag: 0, query: [] }, progress);
+    return answer?.kind === 'answer' ? askers.map(() => ({ value: answer.index })) : outOfReach();
+  };
+}
+
 /** Nothing has been done. */
 export function outOfReach(): RaftError {
   return new RaftError(

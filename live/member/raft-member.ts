@@ -65,6 +65,12 @@ export interface RaftMember<M extends MachineTypes> {
    * @throws {RaftError} if the cluster does not answer in time, or the last voter is to be removed
    */
   remove(name: string): Promise<void>;
+  /**
+   * Writes a new file with every write that was acknowledged before, for {@link restoreMember}. The cluster goes on meanwhile.
+   *
+   * @throws {RaftError} if the cluster does not answer in time, or the file is there already or cannot be written
+   */
+  backup(file: string): Promise<void>;
   /** Stops the member; a leader makes another member lead first. */
   stop(): Promise<void>;
 }

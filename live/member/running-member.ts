@@ -1,26 +1,26 @@
 import { randomInt } from 'node:crypto';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { isLeader } from '../../core/raft/index.ts';
 import type { MachineTypes } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
-import { OwnClock } from '../process/own-clock.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
-import { lockFolder } from '../storage/folder-lock.ts';
-import { StateFile } from '../storage/state-file.ts';
+import { backupOf } from '../recovery/backup-file.ts';
+import { writeNewFile } from '../storage/durable-folder.ts';
+import { INCARNATIONS, StateFolder } from '../storage/state-folder.ts';
 import { Batches } from './batches.ts';
 import { cannotStart } from './check-settings.ts';
 import type { CheckedSettings } from './check-settings.ts';
 import { LeaderRequests } from './leader-requests.ts';
 import type { ClientMessage } from './leader-requests.ts';
-import { memberChanges } from './member-changes.ts';
 import { MemberProcess } from './member-process.ts';
+import { memberState } from './member-state.ts';
 import type { MemberDurable, MemberTypes } from './member-types.ts';
 import { packed } from './packed-machine.ts';
 import type { Packed } from './packed-machine.ts';
-import { outOfReach, proposals, reads, unknownOutcome } from './proposals.ts';
+import { outOfReach, proposals, readIndexes, reads, unknownOutcome } from './proposals.ts';
 import { RaftError } from './raft-error.ts';
 import type { MemberSettings, RaftMember } from './raft-member.ts';
 
@@ -28,8 +28,6 @@ const TIMEOUT_MS = 10_000;
 
 /** A transfer of leadership takes a moment, or fails. */
 const HANDOVER_MS = 3_000;
-
-const INCARNATIONS = 2 ** 40;
 
 /** A member on this machine: its process, with real clocks, disks and sockets. */
 export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
@@ -47,10 +45,11 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly requests: LeaderRequests<Packed<M>>;
   private readonly commands: Batches<M['Command'], M['Result']>;
   private readonly queries: Batches<M['Query'], M['Answer']>;
-  /** Lets another process use the folder. */
-  private unlock: (() => Promise<void>) | null = null;
-  private state: StateFile<MemberDurable<Packed<M>>> | null = null;
-  private clock: OwnClock | null = null;
+  private readonly readIndexes: Batches<null, number>;
+  private readonly timeout: number;
+  /** Null until the start. */
+  private folder: StateFolder<MemberDurable<Packed<M>>> | null = null;
+  private closing: Promise<void> | null = null;
   private stopping: Promise<void> | null = null;
   /** Why it takes nothing on any more. */
   private end: RaftError | null = null;
@@ -65,9 +64,12 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       this.settle = { resolve: done, reject };
     });
     const { timeout = TIMEOUT_MS, log = () => {} } = settings;
+    this.timeout = timeout;
     const { addresses, options } = checked;
     for (const name of addresses.keys()) this.names.set(nodeNumber(name), name);
     this.network = new PeerNetwork(identity, addresses.get(identity.id) ?? '', {
+      standing: () => this.folder,
+      overtaken: (generation) => this.folder?.overtaken(generation, this.runtime),
       connected: ({ node, id }) => this.names.set(node, id),
       message: (from, message) => {
         this.receive(from, message as MemberTypes<Packed<M>>['Message'] | ClientMessage<Packed<M>>);
@@ -76,8 +78,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     });
     const deployment = { name: identity.trustDomain, founders: [...this.names.keys()] };
     this.runtime = new ProcessRuntime(new MemberProcess(options, packed(settings.machine), deployment), {
-      clock: () => this.clock?.now() ?? 0,
-      save: async (image) => this.state?.save(image),
+      clock: () => this.folder?.clock.now() ?? 0,
+      save: async (image) => this.folder?.state.save(image),
       send: (to, message) => {
         this.network.send(to, message);
       },
@@ -104,6 +106,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       isSent ? unknownOutcome() : outOfReach(),
     );
     this.queries = new Batches(reads<M>(ask), timeout, outOfReach);
+    this.readIndexes = new Batches(readIndexes<M>(ask), timeout, outOfReach);
   }
 
   get voters(): readonly string[] {
@@ -116,20 +119,12 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     try {
       // Comes first: a second member with the same settings gets no further, and leaves the state alone.
       await this.network.listen(this.checked.listen);
-      const folder = resolve(this.settings.folder);
-      this.unlock = await lockFolder(folder);
-      const path = join(folder, 'member.state');
-      this.state = await StateFile.open({
-        path,
-        owner: this.identity.uri,
-        changes: memberChanges<Packed<M>>(),
-      });
-      this.clock = await OwnClock.open(join(folder, 'clock'));
+      this.folder = await StateFolder.open(resolve(this.settings.folder), this.identity.uri, memberState());
     } catch (error) {
       await this.close();
       throw error;
     }
-    const { image } = this.state;
+    const { image } = this.folder.state;
     if (image?.raft.removed === true) {
       await this.close();
       throw cannotStart(this.removal());
@@ -152,7 +147,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   async remove(name: string): Promise<void> {
     if (this.end !== null) throw this.end;
-    const late = performance.now() + (this.settings.timeout ?? TIMEOUT_MS);
+    const late = performance.now() + this.timeout;
     const change = { kind: 'remove', id: nodeNumber(name) } as const;
     const isOver = (): boolean => this.end !== null || performance.now() > late;
     const answer = await this.requests.ask({ kind: 'change', tag: 0, change }, { isOver, sent() {} });
@@ -165,13 +160,27 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     throw new RaftError('COMMAND_FAILED', `${name} cannot be removed: ${why}`);
   }
 
+  async backup(file: string): Promise<void> {
+    if (this.end !== null) throw this.end;
+    const index = await this.readIndexes.add(null);
+    const state = await this.runtime.when(({ raft }) => raft.commit >= index, this.timeout);
+    if (state === null) throw outOfReach();
+    const content = backupOf(state.raft, this.identity, this.folder?.generation ?? null);
+    await writeNewFile(resolve(file), content).catch((error: Error) => {
+      throw new RaftError(
+        'COMMAND_FAILED',
+        `the backup needs a new file that can be written: ${error.message}`,
+      );
+    });
+  }
+
   stop(): Promise<void> {
     this.stopping ??= this.stopGracefully();
     return this.stopping;
   }
 
   private async stopGracefully(): Promise<void> {
-    if (this.end !== null) return;
+    if (this.end !== null) return this.close();
     this.end = new RaftError('STOPPED', `${this.name} has been stopped`);
     const late = new Promise((over) => setTimeout(over, HANDOVER_MS).unref());
     await Promise.race([this.handOver(), late]);
@@ -189,13 +198,18 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     });
   }
 
-  private async close(): Promise<void> {
+  private close(): Promise<void> {
+    this.closing ??= this.release();
+    return this.closing;
+  }
+
+  private async release(): Promise<void> {
     this.runtime.stop();
     this.commands.close((isSent) => (isSent ? unknownOutcome() : outOfReach()));
     this.queries.close(outOfReach);
+    this.readIndexes.close(outOfReach);
     await this.network.close();
-    await Promise.all([this.state?.close(), this.clock?.close()]);
-    await this.unlock?.();
+    await this.folder?.close();
   }
 
   private receive(
@@ -233,14 +247,18 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   }
 
   private removal(): string {
-    return `${this.name} was removed from its cluster: remove ${this.settings.folder} if it is to join again`;
+    return `${this.name} was removed from its cluster: if it is to join again, give ${this.settings.folder} another name`;
   }
 
   private halt(reason: string): void {
     if (this.end !== null) return;
-    this.end = new RaftError('HALTED', reason);
-    void this.close();
-    this.settle.reject(this.end);
+    const error = new RaftError('HALTED', reason);
+    this.end = error;
+    // The program may end with the rejection, or use the folder again.
+    const reject = (): void => {
+      this.settle.reject(error);
+    };
+    this.close().then(reject, reject);
   }
 }
 

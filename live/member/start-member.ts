@@ -1,8 +1,6 @@
 import type { MachineTypes } from '../../core/raft/index.ts';
 import { loadIdentity } from '../identity/identity-files.ts';
-import { StartError } from '../start-error.ts';
-import { StateFileError } from '../storage/state-file-error.ts';
-import { cannotStart, checkedSettings } from './check-settings.ts';
+import { checkedSettings, startFailure } from './check-settings.ts';
 import type { MemberSettings, RaftMember } from './raft-member.ts';
 import { RunningMember } from './running-member.ts';
 
@@ -30,10 +28,6 @@ export async function startMember<M extends MachineTypes>(
     await member.start();
     return member;
   } catch (error) {
-    if (error instanceof StartError) throw cannotStart(error.message);
-    if (error instanceof StateFileError) throw cannotStart(`${error.message}: ${error.advice}`);
-    // Such as a port that is taken, or a folder that may not be written to.
-    if (error instanceof Error && 'syscall' in error) throw cannotStart(error.message);
-    throw error;
+    throw startFailure(error);
   }
 }

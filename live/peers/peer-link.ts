@@ -2,15 +2,26 @@ import type { TLSSocket } from 'node:tls';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { identityIn } from '../identity/peer-identity.ts';
 import type { PeerIdentity } from '../identity/peer-identity.ts';
+import type { Generation } from '../recovery/generation.ts';
 import { FrameReader, frameOf } from './frames.ts';
 
 /** Both ends have to speak the same version. */
 const PROTOCOL = 1;
 
+/** How one end introduces itself. */
+export interface Hello {
+  /** Where it listens. */
+  readonly address: string;
+  /** Null or absent: its cluster is as it was founded. */
+  readonly generation?: Generation | null;
+  /** It belongs to no cluster. */
+  readonly isBlank?: boolean;
+}
+
 /** What one end says to the other. A frame without content only shows that the other end is there. */
 interface Frame {
   /** Comes first. */
-  readonly hello?: { readonly protocol: number; readonly address: string };
+  readonly hello?: Hello & { readonly protocol: number };
   /** Addresses of others that the sender is connected with. */
   readonly peers?: readonly string[];
   readonly message?: unknown;
@@ -27,8 +38,8 @@ const MOST_UNREAD = 64 * 1024 * 1024;
 
 /** What a link reports. */
 export interface LinkEvents {
-  /** The other end has said hello. */
-  opened(link: PeerLink): void;
+  /** The other end has said hello. Returns whether it is listened to. */
+  opened(link: PeerLink, hello: Hello): boolean;
   peers(addresses: readonly string[]): void;
   message(link: PeerLink, message: unknown): void;
   /** Called once; `reason` is a sentence for the log, or null if there is nothing to tell. */
@@ -44,9 +55,10 @@ export class PeerLink {
   private readonly events: LinkEvents;
   private readonly beat: NodeJS.Timeout;
   private heardAt = performance.now();
+  private isAdmitted = false;
   private reason: string | null = null;
 
-  constructor(socket: TLSSocket, peer: PeerIdentity, address: string, events: LinkEvents) {
+  constructor(socket: TLSSocket, peer: PeerIdentity, own: Hello, events: LinkEvents) {
     this.socket = socket;
     this.peer = peer;
     this.events = events;
@@ -72,7 +84,7 @@ export class PeerLink {
       if (performance.now() - this.heardAt > SILENCE_MS) this.close(`nothing comes from ${peer.id} any more`);
       else this.write({});
     }, BEAT_MS);
-    this.write({ hello: { protocol: PROTOCOL, address } });
+    this.write({ hello: { protocol: PROTOCOL, ...own } });
   }
 
   send(message: unknown): void {
@@ -102,10 +114,9 @@ export class PeerLink {
         return;
       }
       this.address = hello.address;
-      this.events.opened(this);
+      this.isAdmitted = this.events.opened(this, hello);
     }
-    // Before the hello, nothing is listened to.
-    if (this.address === '') return;
+    if (!this.isAdmitted) return;
     if (peers !== undefined) this.events.peers(peers);
     if (message !== undefined) this.events.message(this, message);
   }

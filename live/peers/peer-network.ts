@@ -6,10 +6,12 @@ import type { Server, TLSSocket } from 'node:tls';
 import type { NodeIndex } from '../../sim/index.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
+import { compareGenerations, generationText } from '../recovery/generation.ts';
+import type { Generation } from '../recovery/generation.ts';
 import type { HostAndPort } from '../web/web-server.ts';
 import { Dialer } from './dialer.ts';
 import { PeerLink, peerAt } from './peer-link.ts';
-import type { LinkEvents } from './peer-link.ts';
+import type { Hello, LinkEvents } from './peer-link.ts';
 
 /** Another controller that this one is connected with. */
 export interface ConnectedPeer {
@@ -20,6 +22,10 @@ export interface ConnectedPeer {
 
 /** What the network of a controller reports. */
 export interface PeerEvents {
+  /** Which cluster this node belongs to. Null while that is unknown: then every connection is closed. */
+  standing(): Required<Omit<Hello, 'address'>> | null;
+  /** A peer is of a later generation. This node adopts that at once, halts, or is told again later. */
+  overtaken(generation: Generation): void;
   connected(peer: ConnectedPeer): void;
   message(from: NodeIndex, message: unknown): void;
   log(line: string): void;
@@ -43,6 +49,8 @@ export class PeerNetwork {
   private readonly dialer: Dialer;
   /** By node, the newest last. */
   private readonly links = new Map<NodeIndex, readonly PeerLink[]>();
+  /** All links, those included that are not listened to. */
+  private readonly open = new Set<PeerLink>();
   /** All connections, those included whose ends have not proven yet who they are. */
   private readonly sockets = new Set<Socket>();
   /** By the place where the other end was. */
@@ -137,8 +145,33 @@ export class PeerNetwork {
       this.refused(at, peer);
       return false;
     }
-    new PeerLink(socket, peer, this.address, this.linkEvents);
+    const standing = this.events.standing();
+    if (standing === null) socket.on('error', () => undefined).destroy();
+    else {
+      const { generation, isBlank } = standing;
+      const link = new PeerLink(
+        socket,
+        peer,
+        { address: this.address, generation, isBlank },
+        this.linkEvents,
+      );
+      this.open.add(link);
+    }
     return true;
+  }
+
+  /** Whether a peer is of the same generation. Of two that differ, the earlier one hangs up: so it gets the other's hello. */
+  private isOfGeneration(link: PeerLink, { generation = null, isBlank }: Hello): boolean {
+    const own = this.events.standing()?.generation ?? null;
+    const order = compareGenerations(generation, own);
+    if (order < 0 && own !== null && isBlank !== true)
+      this.refused(link.peer.id, `it belongs to a cluster that ${generationText(own)} has replaced`);
+    if (order > 0 && generation !== null) {
+      this.events.overtaken(generation);
+      // All others were told the generation from before.
+      for (const each of this.open) each.close(null);
+    }
+    return order === 0;
   }
 
   /** Logs why a connection was refused, unless that is the reason each time. */
@@ -150,7 +183,8 @@ export class PeerNetwork {
   }
 
   private readonly linkEvents: LinkEvents = {
-    opened: (link) => {
+    opened: (link, hello) => {
+      if (!this.isOfGeneration(link, hello)) return false;
       const node = nodeNumber(link.peer.id);
       const links = this.links.get(node) ?? [];
       const other = links.find(({ peer }) => peer.id !== link.peer.id)?.peer.id;
@@ -159,12 +193,13 @@ export class PeerNetwork {
         const same = other ?? this.identity.id;
         this.refused(id, `it has the same number as ${same}: give one of them a certificate with another id`);
         link.close(null);
-        return;
+        return false;
       }
       this.links.set(node, [...links, link]);
-      if (links.length > 0) return;
+      if (links.length > 0) return true;
       this.tellOthers(link);
       this.events.connected({ node, id: link.peer.id, address: link.address });
+      return true;
     },
     peers: (addresses) => {
       for (const address of addresses) this.reach(address);
@@ -173,6 +208,7 @@ export class PeerNetwork {
       this.events.message(nodeNumber(link.peer.id), message);
     },
     closed: (link, reason) => {
+      this.open.delete(link);
       const node = nodeNumber(link.peer.id);
       const left = (this.links.get(node) ?? []).filter((each) => each !== link);
       if (left.length === 0) this.links.delete(node);

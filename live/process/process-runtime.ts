@@ -52,6 +52,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
   private halting = false;
   private stopped = false;
   private requests = 0;
+  private readonly observers = new Set<(state: T['State'] | null) => void>();
 
   constructor(process: Process<T>, host: ProcessHost<T>) {
     this.process = process;
@@ -66,6 +67,40 @@ export class ProcessRuntime<T extends ProcessTypes> {
   /** The state after the last step; undefined before the start. */
   get state(): T['State'] | undefined {
     return this.current;
+  }
+
+  /** Whether it has taken every input, and saved all that followed. */
+  get isIdle(): boolean {
+    return !this.busy;
+  }
+
+  /**
+   * Shows `observer` the state whenever all of it is durable, and null when the process has stopped, until the function returned
+   * is called. The first call comes after this one has returned.
+   */
+  observe(observer: (state: T['State'] | null) => void): () => void {
+    this.observers.add(observer);
+    queueMicrotask(() => {
+      if (!this.observers.has(observer)) return;
+      if (this.stopped) observer(null);
+      else if (!this.busy) observer(this.current);
+    });
+    return () => this.observers.delete(observer);
+  }
+
+  /** The first durable state that fulfils a condition; null if there is none within `timeout` milliseconds. */
+  when(holds: (state: T['State']) => boolean, timeout: number): Promise<T['State'] | null> {
+    return new Promise((resolve) => {
+      const end = (state: T['State'] | null): void => {
+        clearTimeout(late);
+        unobserve();
+        resolve(state);
+      };
+      const late = setTimeout(end, timeout, null);
+      const unobserve = this.observe((state) => {
+        if (state === null || holds(state)) end(state);
+      });
+    });
   }
 
   /** Powers the process on. `incarnation`: a positive number that no other start has. */
@@ -99,6 +134,15 @@ export class ProcessRuntime<T extends ProcessTypes> {
     this.waiting = [];
     this.effects = [];
     this.answers.clear();
+    for (const observer of this.observers) observer(null);
+    this.observers.clear();
+  }
+
+  /** Stops, because going on would be unsafe. */
+  halt(reason: string): void {
+    if (this.stopped) return;
+    this.stop();
+    this.host.halted(reason);
   }
 
   private take(input: Input<T>): void {
@@ -112,6 +156,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
   private goOn(): void {
     this.busy = true;
     while (this.perform()) {
+      for (const observer of this.observers) observer(this.current);
       if (this.waiting.length === 0) {
         this.busy = false;
         return;
@@ -161,7 +206,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
       },
       (error: unknown) => {
         // Whether the image is durable is unknown, and stays so: a second attempt could not tell.
-        if (!this.stopped) this.halt(`the state could not be saved: ${textOf(error)}`);
+        this.halt(`the state could not be saved: ${textOf(error)}`);
       },
     );
   }
@@ -175,11 +220,6 @@ export class ProcessRuntime<T extends ProcessTypes> {
       this.effects.length = before;
       this.outbox.halt(error instanceof Error && error.stack !== undefined ? error.stack : textOf(error));
     }
-  }
-
-  private halt(reason: string): void {
-    this.stop();
-    this.host.halted(reason);
   }
 
   private readonly outbox: Outbox<T> = {

@@ -1,4 +1,4 @@
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { StartError } from '../start-error.ts';
 import { makeDurableFolder } from './durable-folder.ts';
@@ -6,30 +6,47 @@ import { makeDurableFolder } from './durable-folder.ts';
 /** Names the process that uses a folder. */
 const FILE = 'process';
 
+/** The folders that this process uses. Its own name in a file proves nothing: in a container, each start may have the same. */
+const held = new Set<string>();
+
 /**
- * Keeps a second process on this machine from using the same folder. The lock is void once its process has ended, whatever has
+ * Keeps a second process on this machine, or a second member in this process, from using the same folder. The lock is void once its process has ended, whatever has
  * ended that. Returns what releases it. `folder` is an absolute path.
  *
  * @throws {StartError} if another process uses the folder
  */
 export async function lockFolder(folder: string): Promise<() => Promise<void>> {
   await makeDurableFolder(folder);
+  const real = await realpath(folder);
+  if (held.has(real)) throw inUse(folder, process.pid);
+  held.add(real);
   const path = join(folder, FILE);
+  try {
+    await claim(folder, path);
+  } catch (error) {
+    held.delete(real);
+    throw error;
+  }
+  return () => rm(path, { force: true }).finally(() => held.delete(real));
+}
+
+async function claim(folder: string, path: string): Promise<void> {
   const own = `${process.pid} ${await beginningOf(process.pid)}`;
   for (;;) {
     try {
       await writeFile(path, own, { flag: 'wx' });
-      return () => rm(path, { force: true });
+      return;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     }
     const other = await readFile(path, 'utf8').catch(() => '');
-    if (other !== own && (await isAlive(other)))
-      throw new StartError(
-        `${folder} is in use by process ${Number.parseInt(other)}: give each a folder of its own, or end that process`,
-      );
+    if (other !== own && (await isAlive(other))) throw inUse(folder, Number.parseInt(other));
     await rm(path, { force: true });
   }
+}
+
+function inUse(folder: string, pid: number): StartError {
+  return new StartError(`${folder} is in use by process ${pid}: stop that first, or use another folder`);
 }
 
 async function isAlive(named: string): Promise<boolean> {

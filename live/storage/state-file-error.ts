@@ -8,3 +8,6 @@ export class StateFileError extends Error {
     this.advice = advice;
   }
 }
+
+/** A state file has lost some of its content. */
+export class DamagedStateFile extends StateFileError {}

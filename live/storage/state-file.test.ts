@@ -93,8 +93,8 @@ describe('a state file', () => {
     await saved(['one']);
     await expect(opened({ owner: 'bob' })).rejects.toThrow(/holds the state of ann, not of bob/);
     const { recordOf } = await import('./records.ts');
-    const title = { format: 'lockstep-state', version: 2, owner: 'ann' };
+    const title = { format: 'lockstep-state', version: 3, owner: 'ann' };
     await writeFile(path, Buffer.concat([title, ['one']].map((part) => recordOf(JSON.stringify(part)))));
-    await expect(found()).rejects.toThrow(/has version 2 of its format, .* versions up to 1/);
+    await expect(found()).rejects.toThrow(/has version 3 of its format, .* versions up to 2/);
   });
 });

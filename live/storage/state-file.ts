@@ -2,6 +2,7 @@ import { appendFileSync } from 'node:fs';
 import { open, readFile, rename, rm } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import type { Generation } from '../recovery/generation.ts';
 import { makeDurableFolder, syncFolder } from './durable-folder.ts';
 import { changeRecord, readState, wholeFile } from './state-format.ts';
 import type { StateFormat } from './state-format.ts';
@@ -25,6 +26,7 @@ export class StateFile<Image> {
   private readonly settings: StateFileSettings<Image>;
   private file: FileHandle | null = null;
   private last: Image | null = null;
+  private ownGeneration: Generation | null = null;
   private size = 0;
   /** The length at which the file is written anew. */
   private limit = 0;
@@ -43,12 +45,40 @@ export class StateFile<Image> {
     const file = new StateFile(settings);
     await makeDurableFolder(dirname(settings.path));
     await rm(unfinished(settings.path), { force: true });
-    const content = await readFile(settings.path).catch((error: NodeJS.ErrnoException) => {
+    const content = await StateFile.contentOf(settings.path);
+    if (content !== null) await file.goOnFrom(content);
+    return file;
+  }
+
+  /** The bytes of a file; null if there is none. */
+  static contentOf(path: string): Promise<Buffer | null> {
+    return readFile(path).catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOENT') return null;
       throw error;
     });
-    if (content !== null) await file.goOnFrom(content);
-    return file;
+  }
+
+  /** Puts a file with this image in the place of the one that is there. A crash leaves one of the two. */
+  static async replace<Image>(
+    format: StateFormat<Image>,
+    image: Image,
+    generation: Generation,
+  ): Promise<void> {
+    const file = new StateFile(format);
+    file.adopt(generation);
+    await file.save(image);
+    await file.close();
+  }
+
+  /** The generation that the images belong to. */
+  get generation(): Generation | null {
+    return this.ownGeneration;
+  }
+
+  /** The next image belongs to this generation: both become durable together. No save may be under way. */
+  adopt(generation: Generation): void {
+    this.ownGeneration = generation;
+    this.limit = 0;
   }
 
   /** The image that was saved last; null if there has never been one. */
@@ -83,7 +113,8 @@ export class StateFile<Image> {
   }
 
   private async goOnFrom(content: Buffer): Promise<void> {
-    const { image, size, wholeSize } = readState(content, this.settings);
+    const { image, generation, size, wholeSize } = readState(content, this.settings);
+    this.ownGeneration = generation;
     this.last = image;
     this.file = await open(this.settings.path, 'a');
     if (size < content.length) {
@@ -97,7 +128,7 @@ export class StateFile<Image> {
   /** A new file takes the place of the old one, which stays as it is until that is durable. */
   private async writeAnew(image: Image): Promise<void> {
     const { path } = this.settings;
-    const content = wholeFile(image, this.settings);
+    const content = wholeFile(image, this.settings, this.ownGeneration);
     const file = await open(unfinished(path), 'w');
     try {
       await file.appendFile(content);

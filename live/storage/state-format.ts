@@ -1,6 +1,7 @@
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
+import type { Generation } from '../recovery/generation.ts';
 import { readRecords, recordOf } from './records.ts';
-import { StateFileError } from './state-file-error.ts';
+import { DamagedStateFile, StateFileError } from './state-file-error.ts';
 
 /** The first record says what the file is. */
 interface Title {
@@ -8,10 +9,12 @@ interface Title {
   readonly version: number;
   /** Whose state it is. */
   readonly owner: string;
+  /** Absent: its cluster is as it was founded. */
+  readonly generation?: Generation;
 }
 
-/** The version of the format that is written, and the latest that can be read. */
-const VERSION = 1;
+/** The latest version of the format. Only a file with a generation needs it: a program that knows none must not use such a file. */
+const VERSION = 2;
 
 /** How images are written as changes. */
 export interface ImageChanges<Image> {
@@ -33,6 +36,7 @@ export interface StateFormat<Image> {
 export interface FoundState<Image> {
   /** The last image that it has completely. */
   readonly image: Image;
+  readonly generation: Generation | null;
   /** The bytes up to there; what follows is a torn record. */
   readonly size: number;
   /** The bytes of the title and the first image. */
@@ -40,8 +44,13 @@ export interface FoundState<Image> {
 }
 
 /** A file that holds this image alone. */
-export function wholeFile<Image>(image: Image, { owner, changes }: StateFormat<Image>): Buffer {
-  const title: Title = { format: 'lockstep-state', version: VERSION, owner };
+export function wholeFile<Image>(
+  image: Image,
+  { owner, changes }: StateFormat<Image>,
+  generation: Generation | null,
+): Buffer {
+  const first = { format: 'lockstep-state', version: 1, owner } as const;
+  const title: Title = generation === null ? first : { ...first, version: VERSION, generation };
   return Buffer.concat([title, changes.between(null, image)].map((part) => recordOf(toExactJson(part))));
 }
 
@@ -67,14 +76,15 @@ export function readState<Image>(content: Buffer, format: StateFormat<Image>): F
   const size = ends.at(-1) ?? 0;
   // The title and the first image were durable before the file had its name.
   if (isDamaged || title === undefined || wholeSize === undefined) throw damaged(path, size);
-  expectTitle(path, owner, fromExactJson(title) as Title);
+  const found = fromExactJson(title) as Title;
+  expectTitle(path, owner, found);
   let image: Image | null = null;
   try {
     for (const text of images) image = changes.applied(image, fromExactJson(text));
   } catch (error) {
     throw damaged(path, size, error);
   }
-  return { image: image as Image, size, wholeSize };
+  return { image: image as Image, generation: found.generation ?? null, size, wholeSize };
 }
 
 /** @throws {StateFileError} */
@@ -96,6 +106,6 @@ function expectTitle(path: string, owner: string, title: Title): void {
 
 function damaged(path: string, position: number, cause?: unknown): StateFileError {
   const advice =
-    'check the disk; then remove this controller from its cluster, move the file away and start again: the controller joins anew and gets all data from the others. Without others, restore the file from a backup';
-  return new StateFileError(`${path} is damaged at byte ${position}`, advice, { cause });
+    'check the disk, and keep the file. If the other members have a leader, move the file away and start again: this node joins anew (a controller after `ctl remove`) and gets all data from them. If they have none, recover one of them or restore a backup (docs/recovery.md)';
+  return new DamagedStateFile(`${path} is damaged at byte ${position}`, advice, { cause });
 }

@@ -19,7 +19,7 @@ export function requestFor(method: string, target: string, body: string): Contro
   if (asked === 'POST /sessions') return { kind: 'open-session', tag: 0 };
   const [, digits = ''] = /^\/store\/(\d{1,4})$/.exec(pathname) ?? [];
   if (digits === '') {
-    return /^\/(controllers|members|sessions|leader|init|metrics)(\/|$)/.test(pathname)
+    return /^\/(controllers|members|sessions|leader|init|metrics|backup)(\/|$)/.test(pathname)
       ? { status: 405, code: 'METHOD_NOT_ALLOWED', message: `${pathname} does not take ${method}` }
       : { status: 404, code: 'NOT_FOUND', message: `keys are /store/0 to /store/${LARGEST_KEY}` };
   }

@@ -6,7 +6,7 @@ import { loadIdentity } from '../identity/identity-files.ts';
 import type { IdentityFiles } from '../identity/identity-files.ts';
 import type { HostAndPort } from './web-server.ts';
 
-/** What a controller has answered: the content, or why there is none. */
+/** What a controller has answered: the content, which is a `Buffer` for a backup, or why there is none. */
 export type ControllerAnswer =
   { readonly data: unknown } | { readonly error: { readonly code: string; readonly message: string } };
 
@@ -36,11 +36,13 @@ export async function askOwnController(
   };
   return new Promise((resolve, reject) => {
     const asked = request(options, (response) => {
-      let text = '';
-      response.setEncoding('utf8').on('data', (piece: string) => (text += piece));
+      const pieces: Buffer[] = [];
+      response.on('data', (piece: Buffer) => pieces.push(piece));
       response.on('end', () => {
-        if (response.headers['content-type'] === 'application/json')
-          resolve(JSON.parse(text) as ControllerAnswer);
+        const type = response.headers['content-type'];
+        const content = Buffer.concat(pieces);
+        if (type === 'application/json') resolve(JSON.parse(content.toString()) as ControllerAnswer);
+        else if (type === 'application/octet-stream') resolve({ data: content });
         else reject(new Error(`its answer was ${response.statusCode ?? 0} without content`));
       });
       response.on('error', reject);

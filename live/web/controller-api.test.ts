@@ -43,6 +43,7 @@ beforeAll(async () => {
       nameOf: (node) => `ctrl${node}`,
       epoch: () => 0,
       find: (address) => Promise.resolve(address === 'tls:ctrl4.example:6262' ? 4 : null),
+      backup: () => Promise.resolve(null),
       knows: (id) => id !== 'ctrl8',
       trustDomain,
       isComplete,

@@ -17,6 +17,8 @@ export interface ControllerApi {
   readonly ask: AskController;
   /** Connects with the controller at an address, and returns its number; null if that fails. */
   readonly find: (address: string, closed: AbortSignal) => Promise<NodeIndex | null>;
+  /** The content of a backup; null if there is no leader. */
+  readonly backup: (closed: AbortSignal) => Promise<Buffer | null>;
   /** Whether there is, or was, a controller with this id. */
   readonly knows: (id: string) => boolean;
   /** The trust domain of this controller. */
@@ -34,13 +36,17 @@ export interface ControllerApi {
 /** The longest body of a request. */
 const LONGEST_BODY = 1024;
 
+/** Stands for the simulated controller's advice to wipe a data directory: a real one may hold the last copy of the data. */
+const KEEP_DATA =
+  'Keep its data directory. If its cluster has lost most members, recover it (docs/recovery.md). To start it empty, stop it and give that directory another name.';
+
 /** Answers what is asked over HTTP as the controller does in the simulation. */
 export function controllerApi(api: ControllerApi): WebHandler {
   const { ask, isComplete, monitor } = api;
   const handler: WebHandler = async (message, closed) => {
     const { method = 'GET', url: target = '/' } = message;
     const path = target.split('?')[0] ?? '';
-    if (isComplete && /^\/(controllers|members|leader|sessions|store|init|metrics)(\/|$)/.test(path)) {
+    if (isComplete && /^\/(controllers|members|leader|sessions|store|init|metrics|backup)(\/|$)/.test(path)) {
       const socket = message.socket as TLSSocket;
       if (!socket.authorized)
         return failed(401, 'UNAUTHORIZED', 'a certificate of a trusted authority is needed');
@@ -79,6 +85,16 @@ async function operated(
   closed: AbortSignal,
   api: ControllerApi,
 ): Promise<WebAnswer> {
+  if (operation.kind === 'backup') {
+    const content = await api.backup(closed);
+    return content === null
+      ? failed(
+          503,
+          'NO_LEADER',
+          'no leader has confirmed that this controller is up to date: ask another one',
+        )
+      : { status: 200, plain: { type: 'application/octet-stream', text: content } };
+  }
   if (operation.kind !== 'add') return answerFrom(await api.ask(operation, closed), api);
   const { address, suffrage } = operation;
   const node = await api.find(address, closed);
@@ -133,12 +149,12 @@ function answerFrom(response: ControllerResponse, { nameOf, epoch }: ControllerA
       const { outcome } = response;
       if (outcome.kind === 'joined') return found({ index: outcome.index, unchanged: outcome.repeated });
       const { code, found: reason, remedy } = outcome.refusal;
-      return failed(409, code, `${reason}: ${remedy}`);
+      return failed(409, code, `${reason}: ${/wipe/i.test(remedy) ? KEEP_DATA : remedy}`);
     }
     case 'init-done':
       return found({ cluster: response.cluster });
     case 'init-refused':
-      return failed(409, response.code, response.message);
+      return failed(409, response.code, response.message.replace(/; .*wipe.*/, `. ${KEEP_DATA}`));
     case 'connected':
     case 'changed':
     case 'transferred':

@@ -9,12 +9,17 @@ interface Addition {
 }
 
 /** What an operator asks for with a request over HTTP; null: it is no operator's request. */
-export function operatorRequestFor(method: string, target: string): ControllerRequest | Addition | null {
+export function operatorRequestFor(
+  method: string,
+  target: string,
+): ControllerRequest | Addition | { readonly kind: 'backup' } | null {
   const { pathname, searchParams } = new URL(target, 'https://controller');
   const suffrage = searchParams.get('as') === 'learner' ? 'learner' : 'voter';
   const [, path = '', id] = /^(\/[a-z]+)(?:\/([A-Za-z0-9._-]+))?$/.exec(pathname) ?? [];
   const node = id === undefined ? null : nodeNumber(id);
   switch (`${method} ${path}${node === null ? '' : '/ID'}`) {
+    case 'GET /backup':
+      return { kind: 'backup' };
     case 'POST /init':
       return { kind: 'init' };
     case 'POST /members':

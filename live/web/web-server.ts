@@ -18,7 +18,7 @@ export interface WebAnswer {
   /** Absent: there is none. */
   readonly json?: string;
   /** Instead of JSON. */
-  readonly plain?: { readonly type: string; readonly text: string };
+  readonly plain?: { readonly type: string; readonly text: string | Buffer };
 }
 
 /** Answers a request, or never does: `closed` is aborted when the client has gone. */

@@ -1,0 +1,11 @@
+import type { ControllerDurable } from '../../core/controller/index.ts';
+import type { StateKind } from '../storage/state-folder.ts';
+import { durableChanges } from './durable-changes.ts';
+
+/** How a controller keeps its state. */
+export const CONTROLLER_STATE: StateKind<ControllerDurable> = {
+  file: 'controller.state',
+  changes: durableChanges,
+  isBlank: ({ raft, membership: { founding, joining } }) =>
+    raft.snapshot.index === 0 && joining.cluster === 0 && (founding?.accepted ?? null) === null,
+};

@@ -1,0 +1,78 @@
+import { resolve } from 'node:path';
+import { UNFOUNDED } from '../../core/controller/founding/index.ts';
+import { blankSlice, replicatedMachine } from '../../core/controller/index.ts';
+import type { ControllerDurable, Replicated } from '../../core/controller/index.ts';
+import { raft } from '../../core/raft/index.ts';
+import type { Durable, RaftOptions, Replica } from '../../core/raft/index.ts';
+import type { NodeIndex } from '../../sim/index.ts';
+import { loadIdentity } from '../identity/identity-files.ts';
+import { KnownControllers } from '../identity/known-controllers.ts';
+import { nodeNumber } from '../identity/node-number.ts';
+import { recoverNode } from '../recovery/recover.ts';
+import type { ConfirmRecovery, Recovered } from '../recovery/recover.ts';
+import { CONTROLLER_STATE } from './controller-state.ts';
+import type { ControllerPlace } from './running-controller.ts';
+
+/**
+ * Makes a stopped controller the only member of a new cluster, with the data of a backup, or with its own if `backup` is null.
+ * Returns null if that is not confirmed.
+ *
+ * @throws {StartError | StateFileError} with what its operator has to do
+ */
+export async function recoverController(
+  { identity: files, dataDir, settings }: ControllerPlace,
+  backup: string | null,
+  confirm: ConfirmRecovery,
+): Promise<Recovered | null> {
+  const identity = await loadIdentity(files);
+  const known = await KnownControllers.in(dataDir, identity.id);
+  const node = nodeNumber(identity.id);
+  return recoverNode<Replicated, ControllerDurable>(
+    {
+      identity,
+      folder: resolve(dataDir),
+      kind: CONTROLLER_STATE,
+      nameOf: (other) => known.nameOf(other),
+      imageOf(alone, { at }) {
+        const { incarnation, term } = alone;
+        const founder = { node, incarnation, address: settings.address };
+        const { applied, machine, sessions } = replicaOf(alone, node, settings.raft);
+        // A session's id is an index, and clients may still use the ids of lost entries: the log goes on far above those.
+        const index = Math.max(applied, at);
+        const snapshot = {
+          index,
+          term,
+          configuration: { ...alone.snapshot.configuration, index },
+          machine: replicatedMachine.apply(machine, { kind: 'bound', ...founder }).state,
+          sessions,
+        };
+        return {
+          raft: { ...alone, snapshot, log: { baseIndex: index, baseTerm: term, entries: [], length: 0 } },
+          membership: {
+            founding: { ...UNFOUNDED, decided: { cluster: incarnation, founders: [founder] } },
+            joining: blankSlice(incarnation),
+          },
+          settled: 0,
+        };
+      },
+    },
+    backup,
+    confirm,
+  );
+}
+
+/** The state after the whole log: the only voter applies that when its election timer fires. */
+function replicaOf(durable: Durable<Replicated>, self: NodeIndex, options: RaftOptions): Replica<Replicated> {
+  const process = raft({ ...options, applyDelay: 0 }, replicatedMachine);
+  const ignore = (): void => {};
+  const out = {
+    ...{ send: ignore, save: ignore, setTimer: ignore, clearTimer: ignore },
+    ...{ respond: ignore, note: ignore, halt: ignore },
+  };
+  const started = process.start(self, { kind: 'durable', durable }, durable.incarnation, 0, out);
+  const election = { kind: 'timer', timer: process.timers.indexOf('election') } as const;
+  const { replica } = process.step(started, election, options.heartbeatTimeout, out);
+  if (replica.applied < durable.log.baseIndex + durable.log.length)
+    throw new Error('the only voter applies its whole log');
+  return replica;
+}

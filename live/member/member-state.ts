@@ -1,0 +1,13 @@
+import type { MachineTypes } from '../../core/raft/index.ts';
+import type { StateKind } from '../storage/state-folder.ts';
+import { memberChanges } from './member-changes.ts';
+import type { MemberDurable } from './member-types.ts';
+
+/** How a member keeps its state, whatever its machine is. */
+export function memberState<M extends MachineTypes>(): StateKind<MemberDurable<M>> {
+  return {
+    file: 'member.state',
+    changes: memberChanges<M>(),
+    isBlank: ({ raft, founding }) => raft.snapshot.index === 0 && founding.accepted === null,
+  };
+}

@@ -1,0 +1,76 @@
+import { expect, it } from 'vitest';
+import { program, simulate } from 'lockstep';
+import { issueCertificate } from '../certificates/issue-certificate.ts';
+import type { Authority, Issued } from '../certificates/issue-certificate.ts';
+import type { Seen } from './testing/operated-member.ts';
+
+type World = Parameters<Parameters<typeof simulate>[1]>[0];
+
+const NAMES = ['a', 'b', 'c'];
+
+/** Runs begin in 2026. */
+const dates = { from: new Date('2000-01-01'), to: new Date('2190-01-01') };
+const authorityOf = (name: string): Authority => ({ name, ...issueCertificate({ name, ...dates }) });
+const authority = authorityOf('first');
+
+function certificateOf(name: string, by: Authority): Issued {
+  return issueCertificate({ name, subjects: [`spiffe://simulation/member/${name}`], ...dates }, by);
+}
+
+const seenAt = (world: World, name: string): Seen => world.state(name) as Seen;
+
+/** Three members, which have applied `first`. */
+async function found(world: World): Promise<void> {
+  for (const name of NAMES) {
+    const { cert, key } = certificateOf(name, authority);
+    const files = { 'own.pem': cert, 'own.key': key, 'ca.pem': authority.cert };
+    const state = ({ seen }: { seen: () => Seen }): Seen => seen();
+    await world.start(name, program('./testing/operated-member.ts', { files, state }));
+    await world.call(name, 'start');
+  }
+  await world.call('a', 'propose', 'first');
+  await world.sleep('5s');
+}
+
+async function losePower(world: World, name: string): Promise<void> {
+  await world.crash(name);
+  await world.restart(name);
+}
+
+it.each([1, 2, 3, 4, 5, 6])(
+  'a recovery survives losses of power, and an old majority that was cut off: %i',
+  (seed) =>
+    simulate(seed, async (world) => {
+      await found(world);
+      await world.partition('a', ['b', 'c']);
+      await losePower(world, 'a');
+      // The power fails at another point of each attempt but the last.
+      for (const time of ['1ms', '3ms', '10ms', '30ms', '100ms', '10s'] as const) {
+        await world.call('a', 'recover');
+        await world.sleep(time);
+        await losePower(world, 'a');
+      }
+      await world.call('a', 'start');
+      await world.call('a', 'propose', 'new');
+      await world.call('b', 'propose', 'old');
+
+      await world.heal();
+      await world.until(() => ['b', 'c'].every((name) => seenAt(world, name).failure !== null));
+      await world.partition('a', ['b', 'c']);
+      for (const name of ['b', 'c']) {
+        await losePower(world, name);
+        await world.call(name, 'start');
+        expect(seenAt(world, name).failure).toMatch(/the recovery of a at .* has replaced/);
+        await world.call(name, 'moveFolder');
+        await world.call(name, 'start');
+      }
+      await world.heal();
+      await world.until(() => NAMES.every((name) => seenAt(world, name).voters.length === 3));
+      await world.sleep('1s');
+      for (const name of NAMES) await losePower(world, name);
+      for (const name of ['b', 'c']) await world.call(name, 'start');
+      expect(await world.call('b', 'read')).toEqual(['first', 'new']);
+      await world.call('a', 'start');
+      expect(await world.call('a', 'read')).toEqual(['first', 'new']);
+    }),
+);

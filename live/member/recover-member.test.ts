@@ -1,0 +1,88 @@
+import { readFile, readdir, rename, rm, writeFile } from 'node:fs/promises';
+import { expect, it } from 'vitest';
+import { recoverMember, restoreMember } from './recover-member.ts';
+import { LocalMembers, soon } from './testing/local-members.ts';
+
+const yes = (): boolean => true;
+const saying = (text: RegExp): object => ({ message: expect.stringMatching(text) as string });
+
+it('one of three members is recovered, and the two others neither harm it nor go on by themselves', async () => {
+  const local = await LocalMembers.named('a', 'b', 'c');
+  const old = await Promise.all([local.start('a'), local.start('b'), local.start('c')]);
+  await old[1].propose('before');
+  await old[1].backup(local.path('backup'));
+  await old[0].backup(local.path('up to date'));
+  await expect(recoverMember(local.settings('a'), yes)).rejects.toMatchObject(saying(/is in use/));
+  await old[0].stop();
+  await old[1].propose('lost');
+  await Promise.all(old.map((member) => member.stop()));
+
+  const before = await readFile(local.path('a/member.state'));
+  expect(await recoverMember(local.settings('a'), () => false)).toBeNull();
+  expect(await readFile(local.path('a/member.state'))).toEqual(before);
+  const recovered = await recoverMember(local.settings('a'), yes);
+  expect(recovered).toMatchObject({
+    dropped: ['b', 'c'],
+    text: expect.stringContaining('are lost') as string,
+  });
+  expect(await readFile(recovered?.kept ?? '')).toEqual(before);
+
+  // They have a majority of the old cluster, a later term and a longer log.
+  const [b, c] = await Promise.all([local.start('b'), local.start('c')]);
+  const a = await local.start('a');
+  for (const { stopped } of [b, c])
+    await expect(stopped).rejects.toMatchObject({
+      code: 'HALTED',
+      ...saying(/recovery of a .* Keep the folder/),
+    });
+  await a.propose('after');
+  expect([await a.read('all'), a.voters]).toEqual([['before', 'after'], ['a']]);
+  await a.stop();
+  await expect(local.start('b')).rejects.toMatchObject({ code: 'CANNOT_START', ...saying(/has replaced/) });
+
+  // Empty, they join; and they remember which cluster that was.
+  for (const name of ['b', 'c']) await rename(local.path(name), local.path(`${name}.old`));
+  const joined = await Promise.all([local.start('a'), local.start('b'), local.start('c')]);
+  await soon(() => {
+    for (const { voters } of joined) expect(voters).toEqual(['a', 'b', 'c']);
+  });
+  await Promise.all(joined.map((member) => member.stop()));
+  const [again] = await Promise.all([local.start('a'), local.start('b')]);
+  await again.propose('again');
+  expect(await again.read('all')).toEqual(['before', 'after', 'again']);
+
+  // A backup from before the recovery replaces the recovered cluster, too.
+  await rm(local.path('c'), { recursive: true });
+  expect(await restoreMember(local.settings('c'), local.path('backup'), yes)).toMatchObject({ kept: null });
+  const restored = await local.start('c');
+  await expect(again.stopped).rejects.toMatchObject(saying(/recovery of c/));
+  expect(await restored.read('all')).toEqual(['before']);
+});
+
+it('a backup replaces no file, and a restore takes only a complete one, also over a damaged state', async () => {
+  const local = await LocalMembers.named('a');
+  const settings = local.settings('a');
+  await expect(recoverMember(settings, yes)).rejects.toMatchObject(saying(/holds no data of a cluster/));
+  const a = await local.start('a');
+  await a.propose('kept');
+  await a.backup(local.path('backup'));
+  const backup = await readFile(local.path('backup'));
+  await a.propose('later');
+  await expect(a.backup(local.path('backup'))).rejects.toMatchObject({ code: 'COMMAND_FAILED' });
+  expect(await readFile(local.path('backup'))).toEqual(backup);
+  await a.stop();
+
+  await writeFile(local.path('half'), backup.subarray(0, -1));
+  for (const [file, reason] of [
+    ['half', /is incomplete or damaged/],
+    ['a/member.state', /is no backup/],
+    ['none', /ENOENT/],
+  ] as const)
+    await expect(restoreMember(settings, local.path(file), yes)).rejects.toMatchObject(saying(reason));
+  expect(await readdir(local.path('a'))).toEqual(['clock', 'member.state']);
+
+  await writeFile(local.path('a/member.state'), 'damaged');
+  const restored = await restoreMember(settings, local.path('backup'), yes);
+  expect(await readFile(restored?.kept ?? '', 'utf8')).toBe('damaged');
+  expect(await (await local.start('a')).read('all')).toEqual(['kept']);
+});

@@ -1,0 +1,75 @@
+import { resolve } from 'node:path';
+import { UNFOUNDED } from '../../core/controller/founding/index.ts';
+import type { MachineTypes } from '../../core/raft/index.ts';
+import { loadIdentity } from '../identity/identity-files.ts';
+import { nodeNumber } from '../identity/node-number.ts';
+import { recoverNode } from '../recovery/recover.ts';
+import type { ConfirmRecovery, Recovered } from '../recovery/recover.ts';
+import { startFailure } from './check-settings.ts';
+import { memberState } from './member-state.ts';
+import type { MemberDurable } from './member-types.ts';
+import type { MemberSettings } from './raft-member.ts';
+
+/** What a recovery needs of the settings of {@link startMember}. Without `members`, the plan has numbers instead of names. */
+export type RecoverySettings = Pick<MemberSettings<MachineTypes>, 'folder' | 'identity'> &
+  Partial<Pick<MemberSettings<MachineTypes>, 'members'>>;
+
+/**
+ * After most members are lost for good: makes a stopped member the only one of a new cluster, with the data that it has. `confirm`
+ * is told what may be lost. If it returns false, nothing changes and the result is null. See docs/recovery.md.
+ *
+ * ```ts
+ * await recoverMember(settings, ({ text }) => askOperator(text));
+ * const member = await startMember(settings);
+ * ```
+ *
+ * @throws {RaftError} if the member runs, or has no data
+ */
+export function recoverMember(
+  settings: RecoverySettings,
+  confirm: ConfirmRecovery,
+): Promise<Recovered | null> {
+  return recover(settings, null, confirm);
+}
+
+/**
+ * As {@link recoverMember}, with the data of a file that `member.backup` has written. The folder may be empty or damaged.
+ *
+ * @throws {RaftError} if the member runs, or the file is no complete backup
+ */
+export function restoreMember(
+  settings: RecoverySettings,
+  backup: string,
+  confirm: ConfirmRecovery,
+): Promise<Recovered | null> {
+  return recover(settings, backup, confirm);
+}
+
+async function recover(
+  { folder, identity: files, members = {} }: RecoverySettings,
+  backup: string | null,
+  confirm: ConfirmRecovery,
+): Promise<Recovered | null> {
+  try {
+    const identity = await loadIdentity(files, 'member');
+    return await recoverNode<MachineTypes, MemberDurable<MachineTypes>>(
+      {
+        identity,
+        folder: resolve(folder),
+        kind: memberState(),
+        nameOf: (node) => Object.keys(members).find((name) => nodeNumber(name) === node) ?? `node ${node}`,
+        imageOf(raft) {
+          const founder = { node: nodeNumber(identity.id), incarnation: raft.incarnation, address: '' };
+          return {
+            raft,
+            founding: { ...UNFOUNDED, decided: { cluster: raft.incarnation, founders: [founder] } },
+          };
+        },
+      },
+      backup,
+      confirm,
+    );
+  } catch (error) {
+    throw startFailure(error);
+  }
+}

@@ -1,0 +1,86 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { onTestFinished, vi } from 'vitest';
+import type { Machine } from '../../../core/raft/index.ts';
+import { availablePorts } from '../../cluster/available-ports.ts';
+import { createIdentities } from '../create-identities.ts';
+import type { MemberSettings, RaftMember } from '../raft-member.ts';
+import { startMember } from '../start-member.ts';
+
+/** Keeps the words that it is given. */
+export interface Words {
+  readonly State: readonly string[];
+  readonly Command: string;
+  readonly Result: null;
+  readonly Query: 'all' | 'count';
+  readonly Answer: readonly string[] | number;
+}
+
+const words: Machine<Words> = {
+  initial: [],
+  apply: (state, word) => ({ state: [...state, word], result: null }),
+  query: (state, query) => (query === 'all' ? state : state.length),
+};
+
+/** Elections take a moment. */
+const QUICK = {
+  heartbeatInterval: 30_000,
+  heartbeatTimeout: 200_000,
+  electionTimeout: 200_000,
+  leaderLeaseTimeout: 200_000,
+};
+
+/** Waits until a check passes. */
+export const soon = (check: () => unknown): Promise<unknown> =>
+  vi.waitFor(check, { timeout: 60_000, interval: 10 });
+
+/** Members on loopback, in a folder of their own. Both end with the test. */
+export class LocalMembers {
+  readonly folder: string;
+  /** What they have logged. */
+  readonly lines: string[] = [];
+  private readonly members: Readonly<Record<string, string>>;
+  private readonly running: RaftMember<Words>[] = [];
+
+  private constructor(folder: string, members: Readonly<Record<string, string>>) {
+    this.folder = folder;
+    this.members = members;
+  }
+
+  static async named(...names: readonly string[]): Promise<LocalMembers> {
+    const folder = await mkdtemp(join(tmpdir(), 'lockstep-members-'));
+    const ports = await availablePorts(names.map(() => 0));
+    await createIdentities(folder, names);
+    const addresses = names.map((name, at) => [name, `localhost:${String(ports[at])}`] as const);
+    const local = new LocalMembers(folder, Object.fromEntries(addresses));
+    onTestFinished(async () => {
+      await Promise.all(local.running.map((member) => member.stop()));
+      await rm(folder, { recursive: true });
+    });
+    return local;
+  }
+
+  path(name: string): string {
+    return join(this.folder, name);
+  }
+
+  settings(name: string): MemberSettings<Words> {
+    return {
+      machine: words,
+      folder: this.path(name),
+      identity: { cert: this.path(`${name}.pem`), key: this.path(`${name}.key`), ca: this.path('ca.pem') },
+      members: this.members,
+      timeout: 60_000,
+      raft: QUICK,
+      log: (line) => this.lines.push(line),
+    };
+  }
+
+  async start(name: string, others: Partial<MemberSettings<Words>> = {}): Promise<RaftMember<Words>> {
+    const member = await startMember({ ...this.settings(name), ...others });
+    member.stopped.catch(() => undefined);
+    this.running.push(member);
+    return member;
+  }
+}

@@ -1,0 +1,188 @@
+import { randomInt } from 'node:crypto';
+import { stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { configurationAt, termAt } from '../../core/raft/index.ts';
+import type { Durable, Entry, MachineTypes } from '../../core/raft/index.ts';
+import type { NodeIndex } from '../../sim/index.ts';
+import { nodeNumber } from '../identity/node-number.ts';
+import type { PeerIdentity } from '../identity/peer-identity.ts';
+import { writeNewFile } from '../storage/durable-folder.ts';
+import { lockFolder } from '../storage/folder-lock.ts';
+import { DamagedStateFile, StateFileError } from '../storage/state-file-error.ts';
+import { StateFile } from '../storage/state-file.ts';
+import { INCARNATIONS, successorIn } from '../storage/state-folder.ts';
+import type { StateKind } from '../storage/state-folder.ts';
+import { readState } from '../storage/state-format.ts';
+import type { FoundState } from '../storage/state-format.ts';
+import { readBackup } from './backup-file.ts';
+import { generationAfter, generationText } from './generation.ts';
+import type { Generation } from './generation.ts';
+
+/** What a recovery or a restore is about to do. */
+export interface RecoveryPlan {
+  /** What the new cluster will have and what may be lost, in sentences for an operator. */
+  readonly text: string;
+  /** The last entry of the log that is kept. The latest state has the highest term, and with that the highest index. */
+  readonly term: number;
+  readonly index: number;
+  /** The other members of the old cluster. The new one does not have them until they join anew. */
+  readonly dropped: readonly string[];
+}
+
+/** What a recovery or a restore has done. */
+export interface Recovered extends RecoveryPlan {
+  /** The file that keeps the state which was in the folder before; null if there was none. */
+  readonly kept: string | null;
+}
+
+/** Decides whether a plan is carried out. */
+export type ConfirmRecovery = (plan: RecoveryPlan) => boolean | Promise<boolean>;
+
+/** A stopped node that is to be the first member of a new cluster. */
+export interface RecoveredNode<M extends MachineTypes, Image extends { readonly raft: Durable<M> }> {
+  readonly identity: PeerIdentity;
+  /** An absolute path. */
+  readonly folder: string;
+  readonly kind: StateKind<Image>;
+  nameOf(node: NodeIndex): string;
+  /** Its whole image, around Raft's. */
+  imageOf(raft: Durable<M>, generation: Generation): Image;
+}
+
+/** Where the data of the new cluster comes from. */
+interface Source<M extends MachineTypes> {
+  readonly raft: Durable<M>;
+  /** The generations that the new one replaces. */
+  readonly known: readonly (Generation | null)[];
+  readonly name: string;
+  /** What may be lost, in sentences. */
+  readonly losses: readonly string[];
+}
+
+/**
+ * Makes a stopped node the only member of a new cluster, with the data of a backup, or with its own if `backup` is null. Returns
+ * null if that is not confirmed: then nothing has changed.
+ *
+ * @throws {StartError | StateFileError} if the node runs, or there is no such data
+ */
+export async function recoverNode<M extends MachineTypes, Image extends { readonly raft: Durable<M> }>(
+  node: RecoveredNode<M, Image>,
+  backup: string | null,
+  confirm: ConfirmRecovery,
+): Promise<Recovered | null> {
+  const { identity, folder, kind } = node;
+  const format = { path: join(folder, kind.file), owner: identity.uri, changes: kind.changes };
+  const unlock = await lockFolder(folder);
+  try {
+    const content = await StateFile.contentOf(format.path);
+    const read = (): FoundState<Image> | null => (content === null ? null : readState(content, format));
+    const successor = await successorIn(folder);
+    const source =
+      backup === null
+        ? await ownSource<M>(format.path, read(), successor)
+        : await backupSource<M>(backup, identity, unlessDamaged(read));
+    const plan = planOf(node, source);
+    if (!(await confirm(plan))) return null;
+    const generation = generationAfter([...source.known, successor], identity.id);
+    const image = node.imageOf(withOnlyVoter(source.raft, nodeNumber(identity.id)), generation);
+    const kept = `${format.path}.before-${new Date(generation.at).toISOString().replace(/[-:]/g, '')}`;
+    if (content !== null) await writeNewFile(kept, content);
+    await StateFile.replace(format, image, generation);
+    return { ...plan, kept: content === null ? null : kept };
+  } finally {
+    await unlock();
+  }
+}
+
+async function ownSource<M extends MachineTypes>(
+  path: string,
+  found: FoundState<{ readonly raft: Durable<M> }> | null,
+  successor: Generation | null,
+): Promise<Source<M>> {
+  if (found === null || found.image.raft.snapshot.index === 0)
+    throw new StateFileError(
+      `${path} holds no data of a cluster`,
+      'recover another member, or restore a backup',
+    );
+  const { raft } = found.image;
+  const losses = [
+    'Writes that only the other members have are lost, even if they were acknowledged.',
+    'Writes that this member has and that were never acknowledged take effect.',
+  ];
+  if (raft.removed) losses.push('It was removed from its cluster: it lacks every write since then.');
+  if (successor !== null && successor.at > (found.generation?.at ?? 0))
+    losses.push(`Its cluster was replaced by ${generationText(successor)}: every write since then is lost.`);
+  const name = `its own state, last changed at ${(await stat(path)).mtime.toISOString()}`;
+  return { raft, known: [found.generation], name, losses };
+}
+
+async function backupSource<M extends MachineTypes>(
+  path: string,
+  { role }: PeerIdentity,
+  found: FoundState<{ readonly raft: Durable<M> }> | null,
+): Promise<Source<M>> {
+  const { raft, generation, owner, at } = await readBackup<M>(path, role);
+  const losses = ['Every write since that backup is lost.'];
+  if (found !== null && found.image.raft.snapshot.index > 0)
+    losses.push(
+      `This member has a state of its own, up to entry ${lastIndexOf(found.image.raft)}. A recovery would use that instead.`,
+    );
+  const name = `the backup that ${owner} made at ${new Date(at).toISOString()}`;
+  return { raft, known: [generation, found?.generation ?? null], name, losses };
+}
+
+/** A restore is what helps when the state is damaged. The state of another node is still refused. */
+function unlessDamaged<Found>(read: () => Found): Found | null {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof DamagedStateFile) return null;
+    throw error;
+  }
+}
+
+function planOf<M extends MachineTypes>(
+  node: Pick<RecoveredNode<M, { readonly raft: Durable<M> }>, 'identity' | 'nameOf'>,
+  { raft, name, losses }: Source<M>,
+): RecoveryPlan {
+  const { id } = node.identity;
+  const index = lastIndexOf(raft);
+  const term = termAt(raft.log, index);
+  const dropped = configurationAt(raft.log, raft.snapshot, index)
+    .members.filter((member) => member.id !== nodeNumber(id))
+    .map((member) => node.nameOf(member.id));
+  const others = dropped.length === 0 ? '' : ` (${dropped.join(', ')})`;
+  const text = [
+    `${id} becomes the only member of a new cluster, with ${name}: term ${term}, entry ${index}.`,
+    ...losses,
+    `The other members${others} stop as soon as they reach ${id}, even if their cluster still works. They keep their data.`,
+  ].join('\n');
+  return { text, term, index, dropped };
+}
+
+function lastIndexOf({ log }: Durable<MachineTypes>): number {
+  return log.baseIndex + log.length;
+}
+
+/**
+ * The same data with one member, which commits its whole log when it starts. That member is another incarnation, and no
+ * entry names the old members any more.
+ */
+function withOnlyVoter<M extends MachineTypes>(
+  { term, log, snapshot }: Durable<M>,
+  id: NodeIndex,
+): Durable<M> {
+  const incarnation = randomInt(1, INCARNATIONS);
+  const members = [{ id, incarnation, suffrage: 'voter' }] as const;
+  const entries = log.entries
+    .slice(0, log.length)
+    .map((entry): Entry<M> => (entry.kind === 'configuration' ? { kind: 'noop', term: entry.term } : entry));
+  return {
+    incarnation,
+    term,
+    vote: -1,
+    log: { ...log, entries },
+    snapshot: { ...snapshot, configuration: { index: snapshot.index, members, removed: [] } },
+    removed: false,
+  };
+}
