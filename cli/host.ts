@@ -58,6 +58,8 @@ export interface Host {
   yieldNow(): Promise<void>;
   /** Asks the person at the terminal, and resolves with the line that is typed; with null if there is no terminal. */
   ask?(question: string): Promise<string | null>;
+  /** Calls `action` on SIGHUP, which then does not end the process, until the function returned is called. */
+  onHangUp?(action: () => void): () => void;
   /** Calls `stop` on Ctrl-C, until the function returned is called. */
   onInterrupt(stop: () => void): () => void;
 }

@@ -44,6 +44,10 @@ export function processHost(program: string): Host {
     // Twice, because the first turn may be over without a look at the signals.
     yieldNow: () => new Promise((resolve) => setImmediate(() => setImmediate(resolve))),
     ask,
+    onHangUp(action) {
+      process.on('SIGHUP', action);
+      return () => process.off('SIGHUP', action);
+    },
     onInterrupt(stop) {
       for (const signal of STOPS) process.on(signal, stop);
       return () => {

@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { availablePorts } from '../../live/cluster/available-ports.ts';
 import { writeClusterFiles } from '../../live/cluster/cluster-files.ts';
@@ -82,5 +84,20 @@ it('figures for Prometheus are served to those who have a certificate', async ()
   expect(text).toMatch(/^lockstep_raft_term [1-9]/m);
   expect(text).toMatch(/^lockstep_save_duration_seconds_count [1-9]/m);
   expect(text).toMatch(/^lockstep_http_request_duration_seconds_count\{method="GET",status="401"\} 1$/m);
+  expect(text).toMatch(/^lockstep_certificate_remaining_seconds 777\d{4}$/m);
   expect(text).toMatch(/^process_cpu_seconds_total/m);
+});
+
+it('a controller serves with renewed certificates, and refuses clients of the authority from before', async () => {
+  const port = webPorts[1] ?? 0;
+  const before = new WebClient(sandbox.directory);
+  await writeClusterFiles(sandbox.directory, {
+    controllers: [{ id: 'ctrl2', peerPort: peerPorts[1] ?? 0, webPort: port }],
+  });
+  await running[1]?.hangUp();
+  const after = new WebClient(sandbox.directory);
+  expect(await after.ask(port, '/metrics')).toMatchObject({ status: 200 });
+  writeFileSync(join(sandbox.directory, 'operator.pem'), before.identity.cert);
+  writeFileSync(join(sandbox.directory, 'operator.key'), before.identity.key);
+  expect((await new WebClient(sandbox.directory).ask(port, '/metrics'))?.status).not.toBe(200);
 });

@@ -49,6 +49,13 @@ describe('lockstep controller', () => {
     const second = started('controller', '--config', configuration);
     expect(await leading()).toMatchObject({ raft });
     expect(await client.ask(webPort, '/elsewhere')).toMatchObject({ status: 404, json: null });
+    second.signal('SIGHUP');
+    await vi.waitFor(
+      () => {
+        expect(second.output).toContain('SIGHUP: reading the certificates');
+      },
+      { timeout: 60_000, interval: 10 },
+    );
     expect(await second.end('SIGTERM')).toBe(0);
     // Founded once: the second start found the cluster on its disk.
     expect(first.output.match(/"members.changed".*"index":1,/g)).toHaveLength(1);
@@ -69,7 +76,7 @@ describe('lockstep cluster', () => {
       /curl --cacert (.*)\/ca.pem https:\/\/localhost:(\d+)/.exec(cluster.output) ?? [];
     const client = new WebClient(directory);
     expect([200, 429]).toContain((await client.ask(Number(port), LEADER))?.status);
-    expect(await cluster.end('SIGTERM')).toBe(0);
+    expect(await cluster.end('SIGHUP')).toBe(0);
     expect(existsSync(directory)).toBe(false);
     expect(await client.ask(Number(port), LEADER)).toBeNull();
   });

@@ -34,11 +34,15 @@ export function runCluster(host: Host): Promise<ExitCode> {
     await writeClusterFiles(folder, { controllers });
     const children = controllers.map(({ id }) => started(id, join(folder, `${id}.yml`), host));
     host.stdout.write(advice(folder, controllers, children));
+    let stopListening: (() => void) | undefined;
     await new Promise<void>((stop) => {
       interrupt.onPress(stop);
+      // The controllers would outlive a terminal that is closed.
+      stopListening = host.onHangUp?.(stop);
     });
     await Promise.all(children.map(ended));
     await rm(folder, { recursive: true });
+    stopListening?.();
     return EXIT.passed;
   });
 }

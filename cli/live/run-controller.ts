@@ -18,8 +18,10 @@ export interface ControllerRequest extends Request {
   readonly record: string | null;
 }
 
-/** Runs one controller until Ctrl-C or SIGTERM. */
+/** Runs one controller until Ctrl-C or SIGTERM. SIGHUP makes it read its certificates. */
 export function runController({ config, record }: ControllerRequest, host: Host): Promise<ExitCode> {
+  let running: RunningController | undefined;
+  const stopListening = host.onHangUp?.(() => void running?.hangUp());
   return interruptible(host, async (interrupt) => {
     const place = {
       ...readPlace(config, host),
@@ -34,6 +36,7 @@ export function runController({ config, record }: ControllerRequest, host: Host)
         throw startFailure(error, config, 'the controller cannot start');
       },
     );
+    running = controller;
     const stopped = new Promise<null>((stop) => {
       interrupt.onPress(() => {
         stop(null);
@@ -44,7 +47,7 @@ export function runController({ config, record }: ControllerRequest, host: Host)
     await controller.stop();
     if (reason === null) return EXIT.passed;
     throw new CommandError('output', `the controller has stopped, as going on would be unsafe: ${reason}`);
-  });
+  }).finally(stopListening);
 }
 
 /** An error as the command shows it, if the operator can remove its cause. `outcome` stands before an error of the system. */

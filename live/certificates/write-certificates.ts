@@ -4,7 +4,7 @@ import { issueCertificate } from './issue-certificate.ts';
 import type { Authority } from './issue-certificate.ts';
 
 /** Certificates for trying things out end after this time. */
-const LIFETIME_MS = 30 * 24 * 60 * 60 * 1000;
+const LIFETIME_MS = 90 * 24 * 60 * 60 * 1000;
 
 /** Before the runs of the simulator begin, in January 2026. */
 const FROM = new Date('2025-12-01');

@@ -16,6 +16,7 @@ import { loadIdentity } from '../identity/identity-files.ts';
 import type { IdentityFiles, LoadedIdentity } from '../identity/identity-files.ts';
 import { KnownControllers } from '../identity/known-controllers.ts';
 import { nodeNumber } from '../identity/node-number.ts';
+import { WatchedIdentity } from '../identity/watched-identity.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import type { ConnectedPeer } from '../peers/peer-network.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
@@ -82,6 +83,8 @@ export class RunningController {
   private readonly known: KnownControllers;
   private readonly runtime: ProcessRuntime<ControllerTypes>;
   private readonly network: PeerNetwork;
+  private readonly certificates: WatchedIdentity;
+  private readonly log: ControllerLog;
   private readonly monitor: ControllerMonitor | undefined;
   private readonly recording: RecordingFile | null;
   /** Null until the start. */
@@ -100,7 +103,9 @@ export class RunningController {
     this.monitor = monitor;
     monitor?.watch(() => {
       const { state } = this.runtime;
-      return state === undefined ? null : statusOf(state.raft, this.network.peers().length);
+      return state === undefined
+        ? null
+        : statusOf(state.raft, this.network.peers().length, this.certificates.secondsLeft);
     });
     this.place = place;
     this.identity = identity;
@@ -111,6 +116,15 @@ export class RunningController {
       { nameOf: (node) => known.nameOf(node), epoch: () => this.folder?.clock.epoch ?? 0 },
       write,
     );
+    this.log = log;
+    this.certificates = new WatchedIdentity(place.identity, identity, {
+      renewed: (renewed, isTrustReduced) => {
+        for (const server of [this.network, ...this.web]) server.renew(renewed, isTrustReduced);
+      },
+      log: (level, message) => {
+        log.line(level, 'identity', message);
+      },
+    });
     // Without discovery, a controller that belongs to no cluster waits until an operator adds it.
     const discovers = place.seeds.length > 0 || discovery.bootstrapExpect > 0;
     const services = discovers ? [DIRECTORY] : [];
@@ -202,8 +216,15 @@ export class RunningController {
     await Promise.race([this.ask(transfer, late), new Promise((over) => (late.onabort = over))]);
   }
 
+  /** Answers SIGHUP, which asks a server to read its files again. */
+  async hangUp(): Promise<void> {
+    this.log.line('INFO', 'identity', 'SIGHUP: reading the certificates; other settings take a restart');
+    await this.certificates.read();
+  }
+
   async stop(): Promise<void> {
     this.runtime.stop();
+    this.certificates.stop();
     await Promise.all([this.network.close(), ...this.web.map((server) => server.close())]);
     await this.folder?.close();
     this.recording?.close();
@@ -238,6 +259,7 @@ export class RunningController {
       image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
     this.runtime.start(nodeNumber(id), disk, randomInt(1, INCARNATIONS));
     for (const seed of seeds) this.network.reach(seed, true);
+    this.certificates.start();
   }
 
   /** The content of a backup; null if no leader confirms in time that this controller is up to date. */

@@ -1,9 +1,10 @@
-import { X509Certificate } from 'node:crypto';
+import { X509Certificate, createPrivateKey } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { createSecureContext } from 'node:tls';
 import { StartError } from '../start-error.ts';
 import { identityIn } from './peer-identity.ts';
 import type { PeerIdentity, Role } from './peer-identity.ts';
+import { certificatesIn, isCutShort } from './validity.ts';
 
 /** The files of an identity, in PEM. */
 export interface IdentityFiles {
@@ -28,13 +29,31 @@ export interface LoadedIdentity extends PeerIdentity {
   readonly ca: string;
 }
 
-/** @throws {StartError} if a file cannot be read, or the certificate is not for this role */
-export async function loadIdentity(files: IdentityFiles, role: Role = 'controller'): Promise<LoadedIdentity> {
+/**
+ * Returns `known` itself if the files still have that.
+ *
+ * @throws {StartError} if a file cannot be read or is incomplete, or the certificate is not for this role
+ */
+export async function loadIdentity(
+  files: IdentityFiles,
+  role: Role = 'controller',
+  known?: LoadedIdentity,
+): Promise<LoadedIdentity> {
   const [cert, serverCert, key, ca] = await Promise.all(
     [files.cert, files.serverCert ?? files.cert, files.key, files.ca].map(textOf),
   );
   if (cert === undefined || serverCert === undefined || key === undefined || ca === undefined)
     throw new Error('every file has a text');
+  if (
+    cert === known?.client.cert &&
+    serverCert === known.server.cert &&
+    key === known.client.key &&
+    ca === known.ca
+  )
+    return known;
+  expectCertificates(files.cert, cert);
+  expectCertificates(files.serverCert ?? files.cert, serverCert);
+  expectCertificates(files.ca, ca);
   expectPair(files.cert, cert, files.key, key);
   expectPair(files.serverCert ?? files.cert, serverCert, files.key, key);
   const certificate = new X509Certificate(cert);
@@ -55,10 +74,23 @@ async function textOf(path: string): Promise<string> {
   }
 }
 
+/** @throws {StartError} if the text is no list of certificates */
+function expectCertificates(file: string, text: string): void {
+  try {
+    if (certificatesIn(text).length > 0 && !isCutShort(text)) return;
+  } catch (error) {
+    throw new StartError(`${file} has a damaged certificate: ${(error as Error).message}`);
+  }
+  throw new StartError(`${file} has no certificate, or ends within one`);
+}
+
 /** @throws {StartError} if they are no certificate and its key */
 function expectPair(certFile: string, cert: string, keyFile: string, key: string): void {
   try {
     createSecureContext({ cert, key });
+    // That takes an empty key, and one of another kind.
+    if (!new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)))
+      throw new Error('the key is another one');
   } catch (error) {
     throw new StartError(
       `${certFile} and ${keyFile} are no certificate and its key: ${(error as Error).message}`,

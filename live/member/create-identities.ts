@@ -1,7 +1,7 @@
 import { writeCertificates } from '../certificates/write-certificates.ts';
 
 /**
- * Writes what members need to try things out on one machine into a folder: for each a certificate of 30 days, `NAME.pem`, with its
+ * Writes what members need to try things out on one machine into a folder: for each a certificate of 90 days, `NAME.pem`, with its
  * key, `NAME.key`, and the certificate of their authority, `ca.pem`.
  *
  * ```ts

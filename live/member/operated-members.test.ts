@@ -74,3 +74,46 @@ it.each([1, 2, 3, 4, 5, 6])(
       expect(await world.call('a', 'read')).toEqual(['first', 'new']);
     }),
 );
+
+it.each([1, 2])('an authority is renewed while the members run, without an election: %i', (seed) =>
+  simulate(seed, async (world) => {
+    await found(world);
+    const leaders = NAMES.map((name) => seenAt(world, name).leaders);
+    const next = authorityOf('second');
+    const write = async (name: string, file: string, text: string): Promise<void> => {
+      await world.call(name, 'write', file, text);
+      await world.sleep('3s');
+      await world.call(name, 'propose', file);
+    };
+    for (const name of NAMES) await write(name, 'ca.pem', authority.cert + next.cert);
+    for (const name of NAMES) {
+      const { cert, key } = certificateOf(name, next);
+      await write(name, 'own.pem', cert);
+      await write(name, 'own.key', key);
+    }
+    for (const name of NAMES) await write(name, 'ca.pem', next.cert);
+    expect(NAMES.map((name) => seenAt(world, name).leaders)).toEqual(leaders);
+    expect(world.logs('a').join()).toMatch(/stay in use: own.pem and own.key are no certificate and its key/);
+
+    // It knows the new authority alone, and the others have not been started again.
+    await losePower(world, 'c');
+    await world.call('c', 'start');
+    expect(await world.call('c', 'read')).toHaveLength(13);
+  }),
+);
+
+it('a member of an authority that is trusted no longer loses its connections', () =>
+  simulate(1, async (world) => {
+    await found(world);
+    const next = authorityOf('second');
+    for (const name of NAMES) await world.call(name, 'write', 'ca.pem', authority.cert + next.cert);
+    await world.sleep('3s');
+    for (const name of ['a', 'b']) {
+      const { cert, key } = certificateOf(name, next);
+      for (const [file, text] of Object.entries({ 'own.pem': cert, 'own.key': key, 'ca.pem': next.cert }))
+        await world.call(name, 'write', file, text);
+    }
+    await world.sleep('15s');
+    expect(seenAt(world, 'c').leaders.at(-1)).toBeNull();
+    expect(await world.call('a', 'read')).toEqual(['first']);
+  }));

@@ -11,7 +11,8 @@ export interface MemberSettings<M extends MachineTypes> {
   readonly folder: string;
   /**
    * The files of its certificate, of its key, and of the authorities that it trusts, in PEM. The certificate names the member:
-   * its URI is `spiffe://DOMAIN/member/NAME`. {@link createIdentities} makes such files to try things out.
+   * its URI is `spiffe://DOMAIN/member/NAME`. {@link createIdentities} makes such files to try things out. They are
+   * read again when they change.
    */
   readonly identity: { readonly cert: string; readonly key: string; readonly ca: string };
   /**
@@ -25,7 +26,7 @@ export interface MemberSettings<M extends MachineTypes> {
   readonly timeout?: number;
   /** Called with the name of the leader when that is another one, and with null when there is none. */
   readonly onLeader?: (leader: string | null) => void;
-  /** Called with a sentence when a connection is refused or lost. Absent: nothing is told. */
+  /** Called with a sentence when a connection is refused or lost, and about certificates. Absent: nothing is told. */
   readonly log?: (line: string) => void;
   /** Times and limits instead of {@link MEMBER_DEFAULTS}; the same on all members. */
   readonly raft?: Partial<RaftOptions>;

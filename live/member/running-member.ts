@@ -5,6 +5,7 @@ import type { MachineTypes } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
+import { WatchedIdentity } from '../identity/watched-identity.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
 import { backupOf } from '../recovery/backup-file.ts';
@@ -41,6 +42,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   /** Members that are to found the cluster with others than this one. */
   private readonly mismatched = new Set<string>();
   private readonly network: PeerNetwork;
+  private readonly certificates: WatchedIdentity;
   private readonly runtime: ProcessRuntime<MemberTypes<Packed<M>>>;
   private readonly requests: LeaderRequests<Packed<M>>;
   private readonly commands: Batches<M['Command'], M['Result']>;
@@ -75,6 +77,14 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
         this.receive(from, message as MemberTypes<Packed<M>>['Message'] | ClientMessage<Packed<M>>);
       },
       log,
+    });
+    this.certificates = new WatchedIdentity(settings.identity, identity, {
+      renewed: (renewed, isTrustReduced) => {
+        this.network.renew(renewed, isTrustReduced);
+      },
+      log: (_level, line) => {
+        log(line);
+      },
     });
     const deployment = { name: identity.trustDomain, founders: [...this.names.keys()] };
     this.runtime = new ProcessRuntime(new MemberProcess(options, packed(settings.machine), deployment), {
@@ -133,6 +143,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
     this.runtime.start(nodeNumber(this.name), disk, randomInt(1, INCARNATIONS));
     for (const address of this.checked.addresses.values()) this.network.reach(address, true);
+    this.certificates.start();
   }
 
   async propose(command: M['Command']): Promise<M['Result']> {
@@ -205,6 +216,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   private async release(): Promise<void> {
     this.runtime.stop();
+    this.certificates.stop();
     this.commands.close((isSent) => (isSent ? unknownOutcome() : outOfReach()));
     this.queries.close(outOfReach);
     this.readIndexes.close(outOfReach);

@@ -15,6 +15,8 @@ export interface ControllerStatus {
   readonly learners: number;
   /** Other controllers that it is connected with. */
   readonly peers: number;
+  /** Seconds until its certificate, or the authority of that, expires; negative after that. */
+  readonly certificateSecondsLeft: number;
 }
 
 /** Is told how a controller fares, and says it when asked over HTTP. Times are in seconds. */
@@ -28,7 +30,11 @@ export interface ControllerMonitor {
 }
 
 /** `peers`: how many controllers there is a connection with. */
-export function statusOf(raft: RaftState<MachineTypes>, peers: number): ControllerStatus {
+export function statusOf(
+  raft: RaftState<MachineTypes>,
+  peers: number,
+  certificateSecondsLeft: number,
+): ControllerStatus {
   const { members } = raft.configuration;
   const learners = members.filter(({ suffrage }) => suffrage === 'learner').length;
   return {
@@ -41,5 +47,6 @@ export function statusOf(raft: RaftState<MachineTypes>, peers: number): Controll
     voters: members.length - learners,
     learners,
     peers,
+    certificateSecondsLeft,
   };
 }

@@ -16,6 +16,11 @@ const GAUGES: readonly (readonly [
   ['lockstep_raft_voters', 'Voters in the latest configuration', ({ voters }) => voters],
   ['lockstep_raft_learners', 'Learners in the latest configuration', ({ learners }) => learners],
   ['lockstep_connected_peers', 'Other controllers that this one is connected with', ({ peers }) => peers],
+  [
+    'lockstep_certificate_remaining_seconds',
+    'Time until the certificate in use, or its authority, expires',
+    ({ certificateSecondsLeft }) => certificateSecondsLeft,
+  ],
 ];
 
 /** From a tenth of a millisecond to about 13 s. */

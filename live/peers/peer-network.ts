@@ -3,6 +3,7 @@ import { isIP } from 'node:net';
 import type { Socket } from 'node:net';
 import { connect, createServer } from 'node:tls';
 import type { Server, TLSSocket } from 'node:tls';
+import { parseAddress } from '../../core/controller/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
@@ -37,12 +38,15 @@ const MOST_REFUSALS = 1_000;
 /** An end that has not proven who it is after this time is given up. */
 const HANDSHAKE_MS = 10_000;
 
+/** A connection that has to be replaced stays for so long. */
+const REPLACEMENT_MS = 5_000;
+
 /**
  * The connections of a controller with all others, over mutual TLS. Both ends dial, so there may be two connections with one
  * peer: each receives, and the newest one sends. Whom one controller is connected with, it tells the others.
  */
 export class PeerNetwork {
-  private readonly identity: LoadedIdentity;
+  private identity: LoadedIdentity;
   private readonly address: string;
   private readonly events: PeerEvents;
   private readonly server: Server;
@@ -83,6 +87,22 @@ export class PeerNetwork {
   async listen({ host, port }: HostAndPort): Promise<void> {
     this.server.listen(port, host);
     await once(this.server, 'listening');
+  }
+
+  /** New connections use this identity. `isTrustReduced`: those that are there are replaced. */
+  renew(identity: LoadedIdentity, isTrustReduced: boolean): void {
+    this.server.setSecureContext({ ...identity.server, ...secure(identity.ca) });
+    this.identity = identity;
+    if (!isTrustReduced) return;
+    const before = [...this.sockets];
+    // The new ones come first: a leader without any would lose its quorum.
+    for (const { address } of this.peers()) {
+      const parsed = parseAddress(address);
+      if (parsed.kind === 'address') void this.dial(parsed.address);
+    }
+    setTimeout(() => {
+      for (const socket of before) socket.destroy();
+    }, REPLACEMENT_MS).unref();
   }
 
   /** Keeps up a connection with whom listens at an address. `isSeed`: never gives up. */

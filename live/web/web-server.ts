@@ -3,6 +3,7 @@ import { createServer } from 'node:https';
 import type { Server } from 'node:https';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
+import type { SecureContextOptions } from 'node:tls';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 
 /** A host and a port. */
@@ -47,12 +48,12 @@ export class WebServer {
   /** Listens; rejects if the address is taken. */
   static async listen(
     { host, port }: HostAndPort,
-    { server: certificate, ca }: Pick<LoadedIdentity, 'server' | 'ca'>,
+    identity: Pick<LoadedIdentity, 'server' | 'ca'>,
     handler: WebHandler,
   ): Promise<WebServer> {
     const limits = { headersTimeout: HEAD_MS, requestTimeout: REQUEST_MS, maxHeaderSize: 8 * 1024 };
-    const clients = { ca, requestCert: true, rejectUnauthorized: false };
-    const server = createServer({ ...certificate, ...clients, ...limits, minVersion: 'TLSv1.2' });
+    const clients = { requestCert: true, rejectUnauthorized: false };
+    const server = createServer({ ...contextOf(identity), ...clients, ...limits });
     server.maxConnections = MOST_CONNECTIONS;
     server.on('request', (request, response) => void answer(request, response, handler));
     server.listen(port, host);
@@ -66,6 +67,12 @@ export class WebServer {
     return typeof address === 'object' && address !== null ? address.port : 0;
   }
 
+  /** New connections use this identity. `isTrustReduced`: those that are there are closed. */
+  renew(identity: LoadedIdentity, isTrustReduced: boolean): void {
+    this.server.setSecureContext(contextOf(identity));
+    if (isTrustReduced) for (const socket of this.sockets) socket.destroy();
+  }
+
   async close(): Promise<void> {
     const closed = once(this.server, 'close');
     this.server.close();
@@ -73,6 +80,10 @@ export class WebServer {
     for (const socket of this.sockets) socket.destroy();
     await closed;
   }
+}
+
+function contextOf({ server, ca }: Pick<LoadedIdentity, 'server' | 'ca'>): SecureContextOptions {
+  return { ...server, ca, minVersion: 'TLSv1.2' };
 }
 
 async function answer(

@@ -1,4 +1,4 @@
-import { rename } from 'node:fs/promises';
+import { rename, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import type { Machine } from '../../../core/raft/index.ts';
 import type { RaftMember } from '../raft-member.ts';
@@ -71,3 +71,6 @@ export function recover(): void {
 
 /** Gives the folder another name. */
 export const moveFolder = (): Promise<void> => rename('/data', '/data.old');
+
+/** Replaces a file. */
+export const write = (file: string, text: string): Promise<void> => writeFile(file, text, { flush: true });
