@@ -67,6 +67,7 @@ const LONG = [
   'gates/readme-gates.test.ts',
   'live/controller/power-loss.test.ts',
   'live/controller/simulated-cluster.test.ts',
+  'live/member/large-commands.test.ts',
   'live/member/operated-members.test.ts',
   'programs/compatibility/compatibility.test.ts',
   'programs/databases/left-over.test.ts',

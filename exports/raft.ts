@@ -5,6 +5,7 @@
  */
 
 // A member on this machine, with real clocks, disks and sockets.
+export { CommandTooLargeError, MAX_COMMAND_BYTES } from '../live/member/command-size.ts';
 export { createIdentities } from '../live/member/create-identities.ts';
 export { MEMBER_DEFAULTS } from '../live/member/member-defaults.ts';
 export { RaftError } from '../live/member/raft-error.ts';

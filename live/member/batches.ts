@@ -1,9 +1,11 @@
+import { MAX_COMMAND_BYTES } from './command-size.ts';
 import type { Outcome } from './packed-machine.ts';
 import { RaftError } from './raft-error.ts';
 
 /** Something that is asked for, and waits for what comes of it. */
 interface Waiting<Item, Value> {
   readonly item: Item;
+  readonly bytes: number;
   readonly resolve: (value: Value) => void;
   readonly reject: (error: RaftError) => void;
   readonly late: NodeJS.Timeout;
@@ -43,12 +45,13 @@ export class Batches<Item, Value> {
     this.lateError = lateError;
   }
 
-  add(item: Item): Promise<Value> {
+  /** `bytes`: the size of the item. A batch is no larger than one command may be. */
+  add(item: Item, bytes = 0): Promise<Value> {
     return new Promise((resolve, reject) => {
       const late = setTimeout(() => {
         this.end(each, this.lateError(each.isSent));
       }, this.timeout);
-      const each: Waiting<Item, Value> = { item, resolve, reject, late, isSent: false, isOver: false };
+      const each: Waiting<Item, Value> = { item, bytes, resolve, reject, late, isSent: false, isOver: false };
       this.waiting.add(each);
       this.running ??= this.run();
     });
@@ -68,7 +71,7 @@ export class Batches<Item, Value> {
     // What arrives in the same turn of the event loop goes together.
     await new Promise((turn) => setImmediate(turn));
     while (this.waiting.size > 0) {
-      const batch = [...this.waiting].slice(0, LARGEST);
+      const batch = this.nextBatch();
       const outcomes = await this.carryOut(
         batch.map(({ item }) => item),
         {
@@ -84,6 +87,17 @@ export class Batches<Item, Value> {
       }
     }
     this.running = null;
+  }
+
+  private nextBatch(): readonly Waiting<Item, Value>[] {
+    const batch: Waiting<Item, Value>[] = [];
+    let bytes = 0;
+    for (const each of this.waiting) {
+      bytes += each.bytes;
+      if (batch.length === LARGEST || (batch.length > 0 && bytes > MAX_COMMAND_BYTES)) break;
+      batch.push(each);
+    }
+    return batch;
   }
 
   private end(each: Waiting<Item, Value>, outcome: Outcome<Value> | RaftError): void {

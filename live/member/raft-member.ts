@@ -52,6 +52,7 @@ export interface RaftMember<M extends MachineTypes> {
    * after a change of leaders.
    *
    * @throws {RaftError} if the cluster does not answer in time
+   * @throws {CommandTooLargeError} at once, if the command has more than {@link MAX_COMMAND_BYTES}
    */
   propose(command: M['Command']): Promise<M['Result']>;
   /**

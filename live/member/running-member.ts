@@ -14,11 +14,13 @@ import { INCARNATIONS, StateFolder } from '../storage/state-folder.ts';
 import { Batches } from './batches.ts';
 import { cannotStart } from './check-settings.ts';
 import type { CheckedSettings } from './check-settings.ts';
+import { CommandTooLargeError, MAX_COMMAND_BYTES } from './command-size.ts';
 import { LeaderRequests } from './leader-requests.ts';
 import type { ClientMessage } from './leader-requests.ts';
 import { MemberProcess } from './member-process.ts';
 import { memberState } from './member-state.ts';
 import type { MemberDurable, MemberTypes } from './member-types.ts';
+import { PacedAppends } from './paced-appends.ts';
 import { packed } from './packed-machine.ts';
 import type { Packed } from './packed-machine.ts';
 import { outOfReach, proposals, readIndexes, reads, unknownOutcome } from './proposals.ts';
@@ -42,6 +44,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   /** Members that are to found the cluster with others than this one. */
   private readonly mismatched = new Set<string>();
   private readonly network: PeerNetwork;
+  private readonly appends: PacedAppends<Packed<M>>;
   private readonly certificates: WatchedIdentity;
   private readonly runtime: ProcessRuntime<MemberTypes<Packed<M>>>;
   private readonly requests: LeaderRequests<Packed<M>>;
@@ -78,6 +81,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       },
       log,
     });
+    this.appends = new PacedAppends(this.network);
     this.certificates = new WatchedIdentity(settings.identity, identity, {
       renewed: (renewed, isTrustReduced) => {
         this.network.renew(renewed, isTrustReduced);
@@ -91,7 +95,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       clock: () => this.folder?.clock.now() ?? 0,
       save: async (image) => this.folder?.state.save(image),
       send: (to, message) => {
-        this.network.send(to, message);
+        if (message.kind === 'append') this.appends.send(to, message);
+        else this.network.send(to, message);
       },
       note: (observation) => {
         this.observe(observation);
@@ -148,12 +153,12 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   async propose(command: M['Command']): Promise<M['Result']> {
     if (this.end !== null) throw this.end;
-    return this.commands.add(asSent(command, 'command'));
+    return this.commands.add(...asSent(command, 'command'));
   }
 
   async read(query: M['Query']): Promise<M['Answer']> {
     if (this.end !== null) throw this.end;
-    return this.queries.add(asSent(query, 'query'));
+    return this.queries.add(...asSent(query, 'query'));
   }
 
   async remove(name: string): Promise<void> {
@@ -228,6 +233,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     from: NodeIndex,
     message: MemberTypes<Packed<M>>['Message'] | ClientMessage<Packed<M>>,
   ): void {
+    if (message.kind === 'append-response') this.appends.answered(from, message);
     if (message.kind === 'ask' || message.kind === 'answer') this.requests.receive(from, message);
     else this.runtime.receive(from, message);
   }
@@ -274,11 +280,20 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   }
 }
 
-/** What the others get: the own process must not apply anything else. */
-function asSent<Value>(value: Value, what: string): Value {
-  try {
-    return JSON.parse(JSON.stringify(value)) as Value;
-  } catch {
+/** What the others get, and its size: the own process must not apply anything else. */
+function asSent<Value>(value: Value, what: string): readonly [sent: Value, bytes: number] {
+  const text = jsonOf(value);
+  if (text === undefined)
     throw new RaftError('COMMAND_FAILED', `a ${what} has to be plain data, as JSON has it`);
+  const bytes = Buffer.byteLength(text);
+  if (bytes > MAX_COMMAND_BYTES) throw new CommandTooLargeError(what, bytes);
+  return [JSON.parse(text) as Value, bytes];
+}
+
+function jsonOf(value: unknown): string | undefined {
+  try {
+    return JSON.stringify(value);
+  } catch {
+    return undefined;
   }
 }

@@ -87,6 +87,11 @@ export class PeerLink {
     this.write({ hello: { protocol: PROTOCOL, ...own } });
   }
 
+  /** The bytes that wait to be sent. */
+  get unsent(): number {
+    return this.socket.writableLength;
+  }
+
   send(message: unknown): void {
     this.write({ message });
   }

@@ -115,6 +115,11 @@ export class PeerNetwork {
     this.links.get(to)?.at(-1)?.send(message);
   }
 
+  /** The bytes that wait to be sent to a peer. */
+  unsent(to: NodeIndex): number {
+    return this.links.get(to)?.at(-1)?.unsent ?? 0;
+  }
+
   /** All that it is connected with. */
   peers(): readonly ConnectedPeer[] {
     return [...this.links].flatMap(([node, links]) => {

@@ -160,3 +160,8 @@ it('has health checks for all, and nothing else where only those are asked for',
     expect(await client.ask(port(false), path, { anonymous: true })).toMatchObject({ status: 200 });
   expect(asked).toEqual({ kind: 'http', tag: 0, method: 'GET', target: '/members' });
 });
+
+it('refuses a number above the limit of a body, with a code of its own', async () => {
+  const answer = await client.ask(port(), '/store/1', { method: 'PUT', body: '7'.padStart(1025, '0') });
+  expect(answer).toMatchObject({ status: 400, json: { error: { code: 'COMMAND_TOO_LARGE' } } });
+});

@@ -65,7 +65,9 @@ export function controllerApi(api: ControllerApi): WebHandler {
           ? operated(operation, closed, api)
           : failed(409, 'NOT_A_MEMBER', `${unknown} is no member: name one that is listed`);
       }
-      const request = requestFor(method, target, await bodyOf(message));
+      const body = await bodyOf(message);
+      if (body === null) return failed(400, 'COMMAND_TOO_LARGE', `a body has at most ${LONGEST_BODY} bytes`);
+      const request = requestFor(method, target, body);
       if ('status' in request) return failed(request.status, request.code, request.message);
       return answerFrom(await ask(request, closed), api);
     }
@@ -107,11 +109,13 @@ async function operated(
   return answerFrom(await api.ask({ kind: 'join', tag: 0, node, address, suffrage }, closed), api);
 }
 
-async function bodyOf(message: IncomingMessage): Promise<string> {
+/** Null if it is too long. */
+async function bodyOf(message: IncomingMessage): Promise<string | null> {
+  if (Number(message.headers['content-length']) > LONGEST_BODY) return null;
   let body = '';
   for await (const piece of message.setEncoding('utf8'))
     if (body.length <= LONGEST_BODY) body += String(piece);
-  return body;
+  return Buffer.byteLength(body) > LONGEST_BODY ? null : body;
 }
 
 function answerFrom(response: ControllerResponse, { nameOf, epoch }: ControllerApi): WebAnswer {

@@ -1,0 +1,74 @@
+import { expect, it } from 'vitest';
+import type { MachineTypes } from '../../core/raft/index.ts';
+import { Batches } from './batches.ts';
+import { MAX_COMMAND_BYTES } from './command-size.ts';
+import { PacedAppends } from './paced-appends.ts';
+import { outOfReach } from './proposals.ts';
+import { LocalMembers } from './testing/local-members.ts';
+
+it('a command or a query above the limit is refused at once, even without a leader', async () => {
+  const lonely = await (await LocalMembers.named('a', 'b')).start('a', { timeout: 1 });
+  // With its quotes, it has the largest size in bytes, and half as many characters.
+  const largest = 'é'.repeat(MAX_COMMAND_BYTES / 2 - 1);
+  const refusal = { code: 'COMMAND_TOO_LARGE', bytes: MAX_COMMAND_BYTES + 1 };
+  await expect(lonely.propose(`${largest}.`)).rejects.toMatchObject(refusal);
+  await expect(lonely.read(`${largest}.` as 'all')).rejects.toMatchObject(refusal);
+  await expect(lonely.propose(largest)).rejects.toMatchObject({ code: 'NO_LEADER' });
+});
+
+it('commands that arrive together share an entry only up to the limit', async () => {
+  const entries: (readonly number[])[] = [];
+  const batches = new Batches<number, null>(
+    (items) => {
+      entries.push(items);
+      return Promise.resolve(items.map(() => ({ value: null })));
+    },
+    60_000,
+    outOfReach,
+  );
+  await Promise.all([0.5, 0.25, 0.5, 1, 0.25].map((share) => batches.add(share, share * MAX_COMMAND_BYTES)));
+  expect(entries).toEqual([[0.5, 0.25], [0.5], [1], [0.25]]);
+});
+
+it('a large append goes in parts, each after the answer to the last, and heartbeats pass it', () => {
+  let unsent = 0;
+  const sent: (readonly [prevIndex: number, prevTerm: number, entries: number])[] = [];
+  const appends = new PacedAppends<MachineTypes>({
+    send: (_to, { prevIndex, prevTerm, entries }) => sent.push([prevIndex, prevTerm, entries.length]),
+    unsent: () => unsent,
+  });
+  const common = { term: 2, round: 1, sentAt: 0 };
+  const send = (prevIndex: number, ...shares: number[]): unknown => {
+    const entries = shares.map((share) => {
+      return {
+        kind: 'command',
+        term: 2,
+        session: 0,
+        sequence: 0,
+        command: 'x'.repeat(share * MAX_COMMAND_BYTES),
+      } as const;
+    });
+    appends.send(1, { kind: 'append', ...common, to: 1, prevIndex, prevTerm: 1, commit: 0, entries });
+    return sent.splice(0);
+  };
+  const answer = (index: number): unknown => {
+    appends.answered(1, {
+      kind: 'append-response',
+      ...common,
+      incarnation: 1,
+      success: true,
+      index,
+      conflictTerm: 0,
+      conflictIndex: 0,
+    });
+    return sent.splice(0);
+  };
+  expect(send(10, 0.25, 0.5, 1, 0.5)).toEqual([[10, 1, 2]]);
+  expect([send(14, 0.25), send(10), answer(10)]).toEqual([[], [[10, 1, 0]], []]);
+  expect(answer(12)).toEqual([[12, 2, 1]]);
+  // That part is lost, and the leader begins anew.
+  expect(send(12, 1, 0.5, 0.25)).toEqual([[12, 1, 1]]);
+  expect([answer(13), answer(15)]).toEqual([[[13, 2, 2]], []]);
+  unsent = 3 * MAX_COMMAND_BYTES;
+  expect([send(15, 0.25), send(15)]).toEqual([[], [[15, 1, 0]]]);
+});
