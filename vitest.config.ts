@@ -24,6 +24,7 @@ const SLOW = [
   'gates/scenarios.test.ts',
   'gates/system/part-of-gate.test.ts',
   'gates/system/system-gate.test.ts',
+  'live/member/operations.test.ts',
   'live/member/recover-member.test.ts',
   'live/member/simulated-members.test.ts',
   'live/member/start-member.test.ts',

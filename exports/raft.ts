@@ -10,7 +10,7 @@ export { createIdentities } from '../live/member/create-identities.ts';
 export { MEMBER_DEFAULTS } from '../live/member/member-defaults.ts';
 export { RaftError } from '../live/member/raft-error.ts';
 export type { RaftErrorCode } from '../live/member/raft-error.ts';
-export type { MemberSettings, RaftMember } from '../live/member/raft-member.ts';
+export type { MemberMetrics, MemberSettings, RaftMember } from '../live/member/raft-member.ts';
 export { recoverMember, restoreMember } from '../live/member/recover-member.ts';
 export type { RecoverySettings } from '../live/member/recover-member.ts';
 export type { ConfirmRecovery, Recovered, RecoveryPlan } from '../live/recovery/recover.ts';

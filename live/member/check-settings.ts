@@ -21,7 +21,7 @@ export interface CheckedSettings {
 
 /** @throws {RaftError} with what has to be changed */
 export function checkedSettings<M extends MachineTypes>(
-  { machine, members, listen, raft }: MemberSettings<M>,
+  { machine, members, learners = [], listen, raft }: MemberSettings<M>,
   name: string,
 ): CheckedSettings {
   const options = { ...MEMBER_DEFAULTS, ...raft };
@@ -38,6 +38,11 @@ export function checkedSettings<M extends MachineTypes>(
       `the certificate is that of ${name}, and the members are ${names}: add it, or use another`,
     );
   }
+  const stranger = learners.find((each) => !Object.hasOwn(members, each));
+  if (stranger !== undefined)
+    throw cannotStart(`learners has ${stranger}, and members does not: add it there`);
+  if (Object.keys(members).every((each) => learners.includes(each)))
+    throw cannotStart('all members are among the learners: at least one member has to vote');
   const byNumber = new Map<number, string>();
   for (const each of Object.keys(members)) {
     const other = byNumber.get(nodeNumber(each));

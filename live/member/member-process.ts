@@ -29,6 +29,8 @@ export interface Deployment {
   readonly name: string;
   /** The nodes that found it together. */
   readonly founders: readonly NodeIndex[];
+  /** The nodes that join it without a vote. Absent: none. */
+  readonly learners?: readonly NodeIndex[];
 }
 
 type Out<M extends MachineTypes> = Outbox<MemberTypes<M>>;
@@ -110,7 +112,8 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
   ): MemberState<M> {
     const { node, incarnation } = message;
     const others = state.blank.filter((other) => other.node !== node);
-    const heard = { ...state, blank: [...others, { node, incarnation, address: '' }] };
+    const blank = message.isLearner === true ? others : [...others, { node, incarnation, address: '' }];
+    const heard = { ...state, blank };
     const contact = { node, incarnation, address: '', cluster: 0 };
     const context = this.contextOf(heard.raft, heard.blank);
     const founding = contactSeen(heard.founding, contact, context, port);
@@ -121,7 +124,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
       if (leader >= 0 && from === node) port.tell(leader, message);
       return next;
     }
-    const change = changeFor(next, node, incarnation);
+    const change = changeFor(next, message);
     if (change === null) return next;
     // Nothing waits for the answer: a member that is still blank is heard of again.
     const request = { kind: 'request', id: -1, body: { kind: 'change', tag: -1, change } } as const;
@@ -143,9 +146,11 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
   }
 
   private saysThatItIsBlank({ raft: { fixed, durable } }: MemberState<M>, out: Out<M>): void {
-    for (const node of this.deployment.founders)
+    const { founders, learners = [] } = this.deployment;
+    const isLearner = learners.includes(fixed.self);
+    for (const node of [...founders, ...learners])
       if (node !== fixed.self)
-        out.send(node, { kind: 'blank', node: fixed.self, incarnation: durable.incarnation });
+        out.send(node, { kind: 'blank', node: fixed.self, incarnation: durable.incarnation, isLearner });
     out.setTimer(this.presenceTimer, ...PRESENCE);
   }
 
@@ -153,14 +158,15 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     { fixed: { self }, durable: { incarnation }, configuration }: MemberState<M>['raft'],
     contacts: MemberState<M>['blank'],
   ): FoundingContext {
-    const { name, founders } = this.deployment;
+    const { name, founders, learners = [] } = this.deployment;
+    const bootstrapExpect = learners.includes(self) ? 0 : founders.length;
     return {
       self: { node: self, incarnation, address: '' },
       cluster: configuration.members.length > 0 ? 1 : 0,
       reserved: false,
       connected: false,
       contacts,
-      settings: { deployment: name, seeds: [], services: [], bootstrapExpect: founders.length, retry: RETRY },
+      settings: { deployment: name, seeds: [], services: [], bootstrapExpect, retry: RETRY },
     };
   }
 }
@@ -188,11 +194,12 @@ function votersOf({ founders }: Charter): Parameters<typeof initialDurable>[0] {
 /** What has to be changed so that a blank member becomes one of the cluster; null if nothing. */
 function changeFor<M extends MachineTypes>(
   { raft: { configuration } }: MemberState<M>,
-  id: NodeIndex,
-  incarnation: number,
+  { node: id, incarnation, isLearner }: BlankMember,
 ): MembershipChange | null {
   const known = configuration.members.find((member) => member.id === id);
   // What it had said before it was removed may arrive late.
   if (known?.incarnation === incarnation || wasRemoved(configuration, id, incarnation)) return null;
-  return known === undefined ? { kind: 'add', id, incarnation, as: 'staging' } : { kind: 'remove', id };
+  return known === undefined
+    ? { kind: 'add', id, incarnation, as: isLearner === true ? 'learner' : 'staging' }
+    : { kind: 'remove', id };
 }

@@ -32,6 +32,8 @@ export interface BlankMember {
   readonly kind: 'blank';
   readonly node: NodeIndex;
   readonly incarnation: number;
+  /** It founds no cluster, and joins without a vote. */
+  readonly isLearner?: boolean;
 }
 
 /** What a member keeps across crashes. */

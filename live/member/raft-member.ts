@@ -1,4 +1,5 @@
 import type { Machine, MachineTypes, RaftOptions } from '../../core/raft/index.ts';
+import type { NodeStatus } from '../metrics/controller-monitor.ts';
 
 /** What {@link startMember} needs to know. */
 export interface MemberSettings<M extends MachineTypes> {
@@ -20,6 +21,8 @@ export interface MemberSettings<M extends MachineTypes> {
    * cluster together when they are started for the first time; one that is started later joins it.
    */
   readonly members: Readonly<Record<string, string>>;
+  /** Those of `members` that get the state without a vote. The others found the cluster without them. Absent: none. */
+  readonly learners?: readonly string[];
   /** Where it listens, such as `0.0.0.0:7000`. Absent: at its address in `members`. */
   readonly listen?: string;
   /** How long `propose` and `read` try, in milliseconds. Absent: 10,000. */
@@ -32,6 +35,14 @@ export interface MemberSettings<M extends MachineTypes> {
   readonly raft?: Partial<RaftOptions>;
 }
 
+/** The figures of a member, for a monitoring system. */
+export interface MemberMetrics extends NodeStatus {
+  /** How often it has written and synced its state since its start. */
+  readonly saves: number;
+  /** How long those saves took together. */
+  readonly saveSeconds: number;
+}
+
 /** A running member of a Raft cluster. */
 export interface RaftMember<M extends MachineTypes> {
   readonly name: string;
@@ -42,6 +53,8 @@ export interface RaftMember<M extends MachineTypes> {
    * stop another one.
    */
   readonly voters: readonly string[];
+  /** The members that do not vote: learners, and those that are still catching up. */
+  readonly learners: readonly string[];
   /**
    * Rejects when the member can go on no longer, such as with a disk that fails; resolves after {@link stop}. If nothing
    * handles it, Node ends the process.
@@ -61,6 +74,32 @@ export interface RaftMember<M extends MachineTypes> {
    * @throws {RaftError} if the cluster does not answer in time
    */
   read(query: M['Query']): Promise<M['Answer']>;
+  /**
+   * Calls `onChange` with the answer to a query, and again whenever that is another one, until the function returned is called.
+   * The first answer has every write that was acknowledged before. Later ones come from this member's own state: they never go
+   * back, they pause while it is cut off, and commands that are applied together give one answer.
+   */
+  watch(query: M['Query'], onChange: (answer: M['Answer']) => void): () => void;
+  /** Its figures as they are now. */
+  metrics(): MemberMetrics;
+  /**
+   * Gives a learner a vote, as soon as it has caught up: then it is among the `voters`.
+   *
+   * @throws {RaftError} if the cluster does not answer in time, or there is no such member
+   */
+  promote(name: string): Promise<void>;
+  /**
+   * Makes a learner of a voter. If it leads, it makes another member lead first.
+   *
+   * @throws {RaftError} if the cluster does not answer in time, or could not go on without that vote
+   */
+  demote(name: string): Promise<void>;
+  /**
+   * Makes a voter the leader; without a name, the one with the longest log among those that do not lead.
+   *
+   * @throws {RaftError} if there is no such voter, or it does not take over in time
+   */
+  transferLeadership(name?: string): Promise<void>;
   /**
    * Removes a member that will not come back under its name, so that it does not count any more. One that runs is stopped by that.
    *

@@ -1,11 +1,12 @@
 import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
 import { isLeader } from '../../core/raft/index.ts';
-import type { MachineTypes } from '../../core/raft/index.ts';
+import type { MachineTypes, RaftState } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { WatchedIdentity } from '../identity/watched-identity.ts';
+import { statusOf } from '../metrics/controller-monitor.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
 import { backupOf } from '../recovery/backup-file.ts';
@@ -25,9 +26,12 @@ import { packed } from './packed-machine.ts';
 import type { Packed } from './packed-machine.ts';
 import { outOfReach, proposals, readIndexes, reads, unknownOutcome } from './proposals.ts';
 import { RaftError } from './raft-error.ts';
-import type { MemberSettings, RaftMember } from './raft-member.ts';
+import type { MemberMetrics, MemberSettings, RaftMember } from './raft-member.ts';
+import { watch } from './watch.ts';
 
 const TIMEOUT_MS = 10_000;
+
+const DONE = { remove: 'removed', promote: 'promoted', demote: 'demoted' } as const;
 
 /** A transfer of leadership takes a moment, or fails. */
 const HANDOVER_MS = 3_000;
@@ -41,6 +45,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly checked: CheckedSettings;
   private readonly identity: LoadedIdentity;
   private readonly names = new Map<NodeIndex, string>();
+  private readonly founders: readonly NodeIndex[];
   /** Members that are to found the cluster with others than this one. */
   private readonly mismatched = new Set<string>();
   private readonly network: PeerNetwork;
@@ -52,6 +57,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly queries: Batches<M['Query'], M['Answer']>;
   private readonly readIndexes: Batches<null, number>;
   private readonly timeout: number;
+  private readonly saved = { saves: 0, saveSeconds: 0 };
   /** Null until the start. */
   private folder: StateFolder<MemberDurable<Packed<M>>> | null = null;
   private closing: Promise<void> | null = null;
@@ -90,10 +96,17 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
         log(line);
       },
     });
-    const deployment = { name: identity.trustDomain, founders: [...this.names.keys()] };
+    const learners = (settings.learners ?? []).map(nodeNumber);
+    this.founders = [...this.names.keys()].filter((node) => !learners.includes(node));
+    const deployment = { name: identity.trustDomain, founders: this.founders, learners };
     this.runtime = new ProcessRuntime(new MemberProcess(options, packed(settings.machine), deployment), {
       clock: () => this.folder?.clock.now() ?? 0,
-      save: async (image) => this.folder?.state.save(image),
+      save: async (image) => {
+        const begun = performance.now();
+        await this.folder?.state.save(image);
+        this.saved.saves += 1;
+        this.saved.saveSeconds += (performance.now() - begun) / 1000;
+      },
       send: (to, message) => {
         if (message.kind === 'append') this.appends.send(to, message);
         else this.network.send(to, message);
@@ -125,9 +138,18 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   }
 
   get voters(): readonly string[] {
-    const members = this.runtime.state?.raft.configuration.members ?? [];
-    const voters = members.filter(({ suffrage }) => suffrage === 'voter');
-    return voters.map(({ id }) => this.names.get(id) ?? `node ${id}`);
+    return this.namesOf(true);
+  }
+
+  get learners(): readonly string[] {
+    return this.namesOf(false);
+  }
+
+  metrics(): MemberMetrics {
+    return {
+      ...statusOf(this.raft, this.network.peers().length, this.certificates.secondsLeft),
+      ...this.saved,
+    };
   }
 
   async start(): Promise<void> {
@@ -161,19 +183,84 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     return this.queries.add(...asSent(query, 'query'));
   }
 
-  async remove(name: string): Promise<void> {
+  watch(query: M['Query'], onChange: (answer: M['Answer']) => void): () => void {
     if (this.end !== null) throw this.end;
-    const late = performance.now() + this.timeout;
-    const change = { kind: 'remove', id: nodeNumber(name) } as const;
-    const isOver = (): boolean => this.end !== null || performance.now() > late;
-    const answer = await this.requests.ask({ kind: 'change', tag: 0, change }, { isOver, sent() {} });
+    const [own] = asSent(query, 'query');
+    const { machine, log = () => {} } = this.settings;
+    return watch<M>(
+      {
+        readIndex: async (isOver) => {
+          while (this.end === null && !isOver()) {
+            const index = await this.readIndexes.add(null).catch(() => null);
+            if (index !== null) return index;
+          }
+          return null;
+        },
+        observe: (observer) =>
+          this.runtime.observe((state) => {
+            observer(state?.raft.replica ?? null);
+          }),
+        answer: (state) => machine.query(state, own),
+        log,
+      },
+      onChange,
+    );
+  }
+
+  remove(name: string): Promise<void> {
+    return this.change('remove', name);
+  }
+
+  promote(name: string): Promise<void> {
+    return this.change('promote', name);
+  }
+
+  demote(name: string): Promise<void> {
+    return this.change('demote', name);
+  }
+
+  async transferLeadership(name?: string): Promise<void> {
+    if (this.end !== null) throw this.end;
+    const isLate = this.deadline();
+    await this.readIndexes.add(null);
+    const first = this.raft.leader;
+    const target = name === undefined ? null : nodeNumber(name);
+    const isDone = ({ leader }: RaftState<Packed<M>>): boolean =>
+      target === null ? leader >= 0 && leader !== first : leader === target;
+    // The new leader must not be asked, too.
+    const isOver = (): boolean => isDone(this.raft) || isLate();
+    const answer = await this.requests.ask({ kind: 'transfer', tag: 0, target }, { isOver, sent() {} });
+    if (answer?.kind === 'transferred') await this.runtime.when(({ raft }) => isDone(raft), this.timeout);
+    if (isDone(this.raft)) return;
+    if (answer?.kind !== 'refused') throw unknownOutcome();
+    const invalid = name === undefined ? 'there is no other voter' : 'it is no voter';
+    const why = answer.reason === 'INVALID_CHANGE' ? invalid : 'it has not taken over in time';
+    throw new RaftError('COMMAND_FAILED', `${name ?? 'another member'} cannot become the leader: ${why}`);
+  }
+
+  private async change(kind: keyof typeof DONE, name: string): Promise<void> {
+    if (this.end !== null) throw this.end;
+    const change = { kind, id: nodeNumber(name) };
+    const answer = await this.requests.ask(
+      { kind: 'change', tag: 0, change },
+      { isOver: this.deadline(), sent() {} },
+    );
     if (answer === null) throw unknownOutcome();
     if (answer.kind === 'changed') return;
-    const why =
-      answer.kind === 'refused' && answer.reason === 'NOT_CAUGHT_UP'
-        ? 'no majority of the voters that would be left answers: start them, or remove a lost one first'
-        : 'it is the last voter';
-    throw new RaftError('COMMAND_FAILED', `${name} cannot be removed: ${why}`);
+    const invalid =
+      kind === 'remove' || this.voters.includes(name) ? 'it is the last voter' : 'it is no member';
+    const lagging =
+      kind === 'promote'
+        ? 'it has not caught up yet, and gets its vote when it has'
+        : 'no majority of the voters that would be left answers: start them, or remove a lost one first';
+    const why = answer.kind === 'refused' && answer.reason === 'NOT_CAUGHT_UP' ? lagging : invalid;
+    throw new RaftError('COMMAND_FAILED', `${name} cannot be ${DONE[kind]}: ${why}`);
+  }
+
+  /** Returns what says whether a request that begins now is given up. */
+  private deadline(): () => boolean {
+    const late = performance.now() + this.timeout;
+    return () => this.end !== null || performance.now() > late;
   }
 
   async backup(file: string): Promise<void> {
@@ -229,6 +316,18 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     await this.folder?.close();
   }
 
+  private get raft(): RaftState<Packed<M>> {
+    const { state } = this.runtime;
+    if (state === undefined) throw new Error('a member is used only after its start');
+    return state.raft;
+  }
+
+  private namesOf(areVoters: boolean): readonly string[] {
+    return (this.runtime.state?.raft.configuration.members ?? [])
+      .filter(({ suffrage }) => (suffrage === 'voter') === areVoters)
+      .map(({ id }) => this.names.get(id) ?? `node ${id}`);
+  }
+
   private receive(
     from: NodeIndex,
     message: MemberTypes<Packed<M>>['Message'] | ClientMessage<Packed<M>>,
@@ -260,7 +359,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     if (this.mismatched.has(other)) return;
     this.mismatched.add(other);
     this.settings.log?.(
-      `${other} has ${expected} members in its settings, and ${this.name} has ${this.checked.addresses.size}: they found a cluster when both have the same`,
+      `${other} has ${expected} members in its settings, and ${this.name} has ${this.founders.length}: they found a cluster when both have the same`,
     );
   }
 

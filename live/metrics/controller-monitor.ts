@@ -1,8 +1,8 @@
 import { isLeader } from '../../core/raft/index.ts';
 import type { MachineTypes, RaftState } from '../../core/raft/index.ts';
 
-/** How a controller is, as of its last step. */
-export interface ControllerStatus {
+/** How a controller or a member is, as of its last step. */
+export interface NodeStatus {
   readonly term: number;
   readonly isLeader: boolean;
   /** Whether it knows a leader. */
@@ -12,8 +12,9 @@ export interface ControllerStatus {
   /** Entries of the log that are kept. */
   readonly logEntries: number;
   readonly voters: number;
+  /** Members without a vote, those included that get one when they have caught up. */
   readonly learners: number;
-  /** Other controllers that it is connected with. */
+  /** Other nodes that it is connected with. */
   readonly peers: number;
   /** Seconds until its certificate, or the authority of that, expires; negative after that. */
   readonly certificateSecondsLeft: number;
@@ -22,7 +23,7 @@ export interface ControllerStatus {
 /** Is told how a controller fares, and says it when asked over HTTP. Times are in seconds. */
 export interface ControllerMonitor {
   /** `status`: null before the start. */
-  watch(status: () => ControllerStatus | null): void;
+  watch(status: () => NodeStatus | null): void;
   /** The state was written and synced. */
   saved(seconds: number): void;
   answered(method: string, status: number, seconds: number): void;
@@ -34,9 +35,9 @@ export function statusOf(
   raft: RaftState<MachineTypes>,
   peers: number,
   certificateSecondsLeft: number,
-): ControllerStatus {
+): NodeStatus {
   const { members } = raft.configuration;
-  const learners = members.filter(({ suffrage }) => suffrage === 'learner').length;
+  const learners = members.filter(({ suffrage }) => suffrage !== 'voter').length;
   return {
     term: raft.durable.term,
     isLeader: isLeader(raft),

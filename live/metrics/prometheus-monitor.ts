@@ -1,12 +1,8 @@
 import { Gauge, Histogram, Registry, collectDefaultMetrics } from 'prom-client';
-import type { ControllerMonitor, ControllerStatus } from './controller-monitor.ts';
+import type { ControllerMonitor, NodeStatus } from './controller-monitor.ts';
 
 /** What is shown of a controller's status. */
-const GAUGES: readonly (readonly [
-  name: string,
-  help: string,
-  value: (status: ControllerStatus) => number,
-])[] = [
+const GAUGES: readonly (readonly [name: string, help: string, value: (status: NodeStatus) => number])[] = [
   ['lockstep_raft_term', 'Current term', ({ term }) => term],
   ['lockstep_raft_is_leader', '1 if this controller leads', ({ isLeader }) => Number(isLeader)],
   ['lockstep_raft_has_leader', '1 if this controller knows a leader', ({ hasLeader }) => Number(hasLeader)],
@@ -31,7 +27,7 @@ export class PrometheusMonitor implements ControllerMonitor {
   private readonly registry = new Registry();
   private readonly saves: Histogram;
   private readonly requests: Histogram<'method' | 'status'>;
-  private status: () => ControllerStatus | null = () => null;
+  private status: () => NodeStatus | null = () => null;
 
   constructor() {
     const registers = [this.registry];
@@ -62,7 +58,7 @@ export class PrometheusMonitor implements ControllerMonitor {
     });
   }
 
-  watch(status: () => ControllerStatus | null): void {
+  watch(status: () => NodeStatus | null): void {
     this.status = status;
   }
 

@@ -1,0 +1,55 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { MachineTypes, Replica } from '../../core/raft/index.ts';
+
+/** What a watch needs of its member. */
+export interface WatchPort<M extends MachineTypes> {
+  /** An index up to which the log has every acknowledged write; null if `isOver` comes first. */
+  readIndex(isOver: () => boolean): Promise<number | null>;
+  /** Shows each durable state, and null when the member stops, until the function returned is called. */
+  observe(observer: (replica: Pick<Replica<M>, 'applied' | 'machine'> | null) => void): () => void;
+  answer(state: M['State']): M['Answer'];
+  log(line: string): void;
+}
+
+/** Reports the answer to a query, and then each other one, from the member's own state. Returns what ends that. */
+export function watch<M extends MachineTypes>(
+  port: WatchPort<M>,
+  onChange: (answer: M['Answer']) => void,
+): () => void {
+  let isOver = false;
+  let unobserve = (): void => {};
+  let seen: { readonly state: M['State'] } | null = null;
+  let last: { readonly answer: M['Answer'] } | { readonly error: string } | null = null;
+
+  const report = (state: M['State']): void => {
+    if (isOver) return;
+    const before = last;
+    try {
+      last = { answer: port.answer(state) };
+    } catch (error) {
+      last = { error: String(error) };
+    }
+    if (isDeepStrictEqual(before, last)) return;
+    if ('error' in last) port.log(`the query of a watch has thrown: ${last.error}`);
+    // The answer may be a part of the state, which the program must not change.
+    else onChange(structuredClone(last.answer));
+  };
+
+  // A member that has just started applies old entries again: their answers are no news.
+  void port
+    .readIndex(() => isOver)
+    .then((index) => {
+      if (index === null || isOver) return;
+      unobserve = port.observe((replica) => {
+        if (replica === null || replica.applied < index || (seen !== null && seen.state === replica.machine))
+          return;
+        seen = { state: replica.machine };
+        // Not within a step of the member: the program may throw, or use the member.
+        setImmediate(report, replica.machine);
+      });
+    });
+  return () => {
+    isOver = true;
+    unobserve();
+  };
+}
