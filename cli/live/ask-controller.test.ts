@@ -9,10 +9,16 @@ import { createBackend } from '../create-backend.ts';
 import { Sandbox } from '../testing/sandbox.ts';
 import { readPlace } from './read-place.ts';
 
-const settings = ['electionTimeout: 1s', 'heartbeatTimeout: 1s', 'leaderLeaseTimeout: 1s'];
+const settings = [
+  'electionTimeout: 1s',
+  'heartbeatTimeout: 1s',
+  'leaderLeaseTimeout: 1s',
+  'snapshotTreshold: 5',
+];
 
 const sandbox = new Sandbox();
 const running: RunningController[] = [];
+const lines: string[] = [];
 let webPorts: readonly number[];
 let peerPorts: readonly number[];
 
@@ -28,7 +34,7 @@ beforeAll(async () => {
   for (const id of ['ctrl1', 'ctrl2']) {
     const place = readPlace(`${id}.yml`, sandbox.host());
     const alone = { ...place, seeds: [], discovery: { ...place.discovery, bootstrapExpect: 0 } };
-    running.push(await RunningController.start(alone, () => undefined, new PrometheusMonitor()));
+    running.push(await RunningController.start(alone, (line) => lines.push(line), new PrometheusMonitor()));
   }
 });
 afterAll(async () => {
@@ -74,6 +80,12 @@ describe('ctl', () => {
     expect(await ctl('ctrl3.yml', 'list')).toBe(2);
     expect(sandbox.stderr).toMatch(/the controller of ctrl3.yml does not answer: .*ECONNREFUSED/);
   });
+});
+
+it('a controller warns of a misspelt setting at its start, with the time of day', () => {
+  expect(lines[0]).toMatch(
+    /^\[\d{4}-\d\d-\d\dT[\d:.]{12}Z\] WARNING config: ctrl1.yml:\d+:\d+: .*snapshotTreshold is ignored.*snapshotThreshold/,
+  );
 });
 
 it('figures for Prometheus are served to those who have a certificate', async () => {

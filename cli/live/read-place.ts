@@ -4,7 +4,7 @@ import type { ControllerFile } from '../default-system.ts';
 import { readController } from '../default-system.ts';
 import { CommandError } from '../command-error.ts';
 import type { Host } from '../host.ts';
-import { refusal, textOf } from '../scenario-loader.ts';
+import { notesOf, refusal, textOf } from '../scenario-loader.ts';
 
 /** The API that load balancers ask, and that for all the rest. */
 const HEALTH_CHECKS = 'health-checks';
@@ -49,6 +49,7 @@ export function readPlace(path: string, { directory, environment }: Host): Contr
     },
     dataDir: located(dataDir),
     seeds: value.seeds,
+    warnings: notesOf(path, reading.ignored ?? []),
     listener: hostAndPort(path, 'ctrl.listener', listener.replace(/^tls:/, '')),
     web: server.web
       .filter(({ apis }) => apis.includes(HEALTH_CHECKS) || apis.includes(FABRIC))

@@ -37,8 +37,8 @@ export class ControllerLog {
     }
   }
 
-  /** With the time since the start, as OpenZiti has it. */
+  /** With the time of day where OpenZiti has the time since the start: so the logs of several machines can be compared. */
   private print(line: LogLine): void {
-    this.write(printLogLine(line, performance.now() * 1000));
+    this.write(printLogLine(line, 0).replace(/^\[.*?\]/, `[${new Date().toISOString()}]`));
   }
 }

@@ -52,6 +52,8 @@ export interface ControllerPlace {
   readonly listener: HostAndPort;
   /** Where it answers clients. */
   readonly web: readonly WebListener[];
+  /** What is doubtful in its configuration, which it logs at its start. */
+  readonly warnings?: readonly string[];
   /** The file in which its steps are recorded. Absent: they are not. */
   readonly record?: string;
   /** A digest of the code that runs, which recordings name. */
@@ -117,6 +119,7 @@ export class RunningController {
       write,
     );
     this.log = log;
+    for (const warning of place.warnings ?? []) log.line('WARNING', 'config', warning);
     this.certificates = new WatchedIdentity(place.identity, identity, {
       renewed: (renewed, isTrustReduced) => {
         for (const server of [this.network, ...this.web]) server.renew(renewed, isTrustReduced);
