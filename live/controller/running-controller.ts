@@ -107,7 +107,7 @@ export class RunningController {
       const { state } = this.runtime;
       return state === undefined
         ? null
-        : statusOf(state.raft, this.network.peers().length, this.certificates.secondsLeft);
+        : statusOf(state.raft, this.network.heard(), this.certificates.secondsLeft);
     });
     this.place = place;
     this.identity = identity;
@@ -245,6 +245,7 @@ export class RunningController {
         isComplete,
         find: (address, closed) => this.find(address, closed),
         backup: (closed) => this.backup(closed),
+        hears: (node) => node === nodeNumber(this.identity.id) || this.network.heard().includes(node),
         knows: (id) => this.knows(id),
         trustDomain: this.identity.trustDomain,
         ...(this.monitor === undefined ? {} : { monitor: this.monitor }),

@@ -117,3 +117,13 @@ it('a member of an authority that is trusted no longer loses its connections', (
     expect(seenAt(world, 'c').leaders.at(-1)).toBeNull();
     expect(await world.call('a', 'read')).toEqual(['first']);
   }));
+
+it('the metrics miss a peer that is cut off within three seconds', () =>
+  simulate(1, async (world) => {
+    await found(world);
+    expect(await world.call('a', 'metrics')).toMatchObject({ peers: 2, hasLeader: true });
+    await world.isolate('a');
+    await world.sleep('2900ms');
+    expect(await world.call('a', 'metrics')).toMatchObject({ peers: 0, hasLeader: false });
+    expect(await world.call('b', 'metrics')).toMatchObject({ peers: 1 });
+  }));

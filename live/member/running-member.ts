@@ -147,7 +147,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   metrics(): MemberMetrics {
     return {
-      ...statusOf(this.raft, this.network.peers().length, this.certificates.secondsLeft),
+      ...statusOf(this.raft, this.network.heard(), this.certificates.secondsLeft),
       ...this.saved,
     };
   }

@@ -1,11 +1,12 @@
 import { isLeader } from '../../core/raft/index.ts';
 import type { MachineTypes, RaftState } from '../../core/raft/index.ts';
+import type { NodeIndex } from '../../sim/index.ts';
 
 /** How a controller or a member is, as of its last step. */
 export interface NodeStatus {
   readonly term: number;
   readonly isLeader: boolean;
-  /** Whether it knows a leader. */
+  /** Whether it leads, or hears the leader. */
   readonly hasLeader: boolean;
   readonly commitIndex: number;
   readonly appliedIndex: number;
@@ -30,10 +31,10 @@ export interface ControllerMonitor {
   report(): Promise<{ readonly type: string; readonly text: string }>;
 }
 
-/** `peers`: how many controllers there is a connection with. */
+/** `heard`: the peers from which something has arrived lately. */
 export function statusOf(
   raft: RaftState<MachineTypes>,
-  peers: number,
+  heard: readonly NodeIndex[],
   certificateSecondsLeft: number,
 ): NodeStatus {
   const { members } = raft.configuration;
@@ -41,13 +42,13 @@ export function statusOf(
   return {
     term: raft.durable.term,
     isLeader: isLeader(raft),
-    hasLeader: raft.leader !== -1,
+    hasLeader: isLeader(raft) || heard.includes(raft.leader),
     commitIndex: raft.commit,
     appliedIndex: raft.replica.applied,
     logEntries: raft.durable.log.length,
     voters: members.length - learners,
     learners,
-    peers,
+    peers: heard.length,
     certificateSecondsLeft,
   };
 }

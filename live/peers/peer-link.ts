@@ -30,6 +30,9 @@ interface Frame {
 /** Something is sent at least this often. */
 const BEAT_MS = 1_000;
 
+/** An end that has sent nothing for so long does not count as connected, although its connection stays. */
+const QUIET_MS = 2_500;
+
 /** An end that has sent nothing for so long is gone, or cut off. */
 const SILENCE_MS = 5_000;
 
@@ -85,6 +88,11 @@ export class PeerLink {
       else this.write({});
     }, BEAT_MS);
     this.write({ hello: { protocol: PROTOCOL, ...own } });
+  }
+
+  /** Whether something has arrived lately. */
+  get isHeard(): boolean {
+    return performance.now() - this.heardAt <= QUIET_MS;
   }
 
   /** The bytes that wait to be sent. */

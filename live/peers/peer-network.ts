@@ -128,6 +128,11 @@ export class PeerNetwork {
     });
   }
 
+  /** The peers from which something has arrived lately. A connection with a machine that is gone stays open for longer. */
+  heard(): readonly NodeIndex[] {
+    return [...this.links].filter(([, links]) => links.some(({ isHeard }) => isHeard)).map(([node]) => node);
+  }
+
   async close(): Promise<void> {
     this.dialer.stop();
     for (const socket of this.sockets) socket.destroy();

@@ -44,6 +44,7 @@ beforeAll(async () => {
       epoch: () => 0,
       find: (address) => Promise.resolve(address === 'tls:ctrl4.example:6262' ? 4 : null),
       backup: () => Promise.resolve(null),
+      hears: (node) => node !== 9,
       knows: (id) => id !== 'ctrl8',
       trustDomain,
       isComplete,
@@ -164,4 +165,27 @@ it('has health checks for all, and nothing else where only those are asked for',
 it('refuses a number above the limit of a body, with a code of its own', async () => {
   const answer = await client.ask(port(), '/store/1', { method: 'PUT', body: '7'.padStart(1025, '0') });
   expect(answer).toMatchObject({ status: 400, json: { error: { code: 'COMMAND_TOO_LARGE' } } });
+});
+
+it('names no leader that is not heard any more', async () => {
+  response = { kind: 'refused', tag: 0, reason: 'NOT_LEADER', leader: 9 };
+  expect((await client.ask(port(), '/store/1'))?.json).toMatchObject({
+    error: { message: 'the request was not served' },
+  });
+  const member = {
+    addr: '',
+    isVoter: true,
+    isLeader: true,
+    version: '',
+    isConnected: true,
+    isPreferredLeader: false,
+  };
+  response = {
+    kind: 'members',
+    tag: 0,
+    members: [2, 9].map((id) => ({ ...member, id, isSelf: false, raftConnCount: 1 })),
+  };
+  expect((await client.ask(port(), '/members'))?.json).toMatchObject({
+    data: [{ isLeader: true }, { isLeader: false }],
+  });
 });

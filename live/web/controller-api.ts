@@ -19,6 +19,8 @@ export interface ControllerApi {
   readonly find: (address: string, closed: AbortSignal) => Promise<NodeIndex | null>;
   /** The content of a backup; null if there is no leader. */
   readonly backup: (closed: AbortSignal) => Promise<Buffer | null>;
+  /** Whether a node is this one, or was heard lately. Raft keeps the name of a dead leader until its election timer fires. */
+  readonly hears: (node: NodeIndex) => boolean;
   /** Whether there is, or was, a controller with this id. */
   readonly knows: (id: string) => boolean;
   /** The trust domain of this controller. */
@@ -118,7 +120,7 @@ async function bodyOf(message: IncomingMessage): Promise<string | null> {
   return Buffer.byteLength(body) > LONGEST_BODY ? null : body;
 }
 
-function answerFrom(response: ControllerResponse, { nameOf, epoch }: ControllerApi): WebAnswer {
+function answerFrom(response: ControllerResponse, { nameOf, epoch, hears }: ControllerApi): WebAnswer {
   const noLeader = noLeaderError(response);
   if (noLeader !== null) return { status: noLeader.status, json: apiErrorJson(noLeader) };
   switch (response.kind) {
@@ -129,8 +131,13 @@ function answerFrom(response: ControllerResponse, { nameOf, epoch }: ControllerA
     }
     case 'controllers':
       return found(response.controllers.map((each) => ({ ...each, id: nameOf(each.id) })));
-    case 'members':
-      return found(JSON.parse(memberListJson(response.members, nameOf)));
+    case 'members': {
+      const members = response.members.map((each) => ({
+        ...each,
+        isLeader: each.isLeader && hears(each.id),
+      }));
+      return found(JSON.parse(memberListJson(members, nameOf)));
+    }
     case 'session':
       return found({ session: response.session });
     case 'result':
@@ -140,7 +147,8 @@ function answerFrom(response: ControllerResponse, { nameOf, epoch }: ControllerA
     case 'refused': {
       const { reason, leader } = response;
       const isFinal = reason === 'SESSION_EXPIRED' || reason === 'STALE_SEQUENCE';
-      const hint = reason === 'NOT_LEADER' && leader !== null ? `: ${nameOf(leader)} leads` : '';
+      const hint =
+        reason === 'NOT_LEADER' && leader !== null && hears(leader) ? `: ${nameOf(leader)} leads` : '';
       return failed(isFinal ? 409 : 503, reason, `the request was not served${hint}`);
     }
     case 'operated': {

@@ -74,3 +74,6 @@ export const moveFolder = (): Promise<void> => rename('/data', '/data.old');
 
 /** Replaces a file. */
 export const write = (file: string, text: string): Promise<void> => writeFile(file, text, { flush: true });
+
+/** Its figures. */
+export const metrics = (): unknown => member?.metrics();
