@@ -39,8 +39,8 @@ async function losePower(world: World, name: string): Promise<void> {
 
 it.each([1, 2, 3, 4, 5, 6])(
   'a recovery survives losses of power, and an old majority that was cut off: %i',
-  (seed) =>
-    simulate(seed, async (world) => {
+  async (seed) => {
+    await simulate(seed, async (world) => {
       await found(world);
       await world.partition('a', ['b', 'c']);
       await losePower(world, 'a');
@@ -72,11 +72,12 @@ it.each([1, 2, 3, 4, 5, 6])(
       expect(await world.call('b', 'read')).toEqual(['first', 'new']);
       await world.call('a', 'start');
       expect(await world.call('a', 'read')).toEqual(['first', 'new']);
-    }),
+    });
+  },
 );
 
-it.each([1, 2])('an authority is renewed while the members run, without an election: %i', (seed) =>
-  simulate(seed, async (world) => {
+it.each([1, 2])('an authority is renewed while the members run, without an election: %i', async (seed) => {
+  await simulate(seed, async (world) => {
     await found(world);
     const leaders = NAMES.map((name) => seenAt(world, name).leaders);
     const next = authorityOf('second');
@@ -99,11 +100,11 @@ it.each([1, 2])('an authority is renewed while the members run, without an elect
     await losePower(world, 'c');
     await world.call('c', 'start');
     expect(await world.call('c', 'read')).toHaveLength(13);
-  }),
-);
+  });
+});
 
-it('a member of an authority that is trusted no longer loses its connections', () =>
-  simulate(1, async (world) => {
+it('a member of an authority that is trusted no longer loses its connections', async () => {
+  await simulate(1, async (world) => {
     await found(world);
     const next = authorityOf('second');
     for (const name of NAMES) await world.call(name, 'write', 'ca.pem', authority.cert + next.cert);
@@ -116,14 +117,16 @@ it('a member of an authority that is trusted no longer loses its connections', (
     await world.sleep('15s');
     expect(seenAt(world, 'c').leaders.at(-1)).toBeNull();
     expect(await world.call('a', 'read')).toEqual(['first']);
-  }));
+  });
+});
 
-it('the metrics miss a peer that is cut off within three seconds', () =>
-  simulate(1, async (world) => {
+it('the metrics miss a peer that is cut off within three seconds', async () => {
+  await simulate(1, async (world) => {
     await found(world);
     expect(await world.call('a', 'metrics')).toMatchObject({ peers: 2, hasLeader: true });
     await world.isolate('a');
     await world.sleep('2900ms');
     expect(await world.call('a', 'metrics')).toMatchObject({ peers: 0, hasLeader: false });
     expect(await world.call('b', 'metrics')).toMatchObject({ peers: 1 });
-  }));
+  });
+});
