@@ -10,6 +10,7 @@ import type {
   Branch,
   CatalogueEntry,
   ClientTerms,
+  ClientWait,
   FaultPlan,
   FileMistake,
   NodeSettings,
@@ -214,6 +215,8 @@ export interface Outcome extends RunEvidence {
   readonly observations: ReadonlyMap<string, readonly number[]>;
   /** What operators would have seen; absent without operators, or where the run was not watched. */
   readonly operator?: ReportText;
+  /** What clients waited for; absent where they asked for nothing, or the run was not watched. */
+  readonly waits?: readonly ClientWait[];
   /** What the system says of the run in a form of its own. */
   readonly account?: () => RunAccount;
 }

@@ -30,7 +30,7 @@ export function showOnPage(
  * them, if clients waited longer than without faults in a run that passes or misses an objective.
  */
 export async function waitsAfterRun(
-  { prepared, report }: Pick<ExecutedRun, 'prepared' | 'report'>,
+  { prepared, report, waits }: Pick<ExecutedRun, 'prepared' | 'report' | 'waits'>,
   request: RunRequest,
   host: Host,
   interrupt: Interrupt,
@@ -44,11 +44,12 @@ export async function waitsAfterRun(
     if (report.files.page !== undefined) showOnPage(report.files.page, explanation, host);
     return { explanation };
   }
-  const { violation, events } = report.result;
+  const { violation, events, virtualMicros: end } = report.result;
   const isOtherFailure =
     violation !== null && !objectiveProperties().some(({ id }) => id === violation.property);
   if (isOtherFailure || events > MOST_EVENTS || json || quiet) return {};
-  const isBad = await isDisturbed(prepared, { host, interrupt, yieldNow: () => host.yieldNow() });
+  const known = waits === undefined ? null : { waits, end, strikes: new Map() };
+  const isBad = await isDisturbed(prepared, known, { host, interrupt, yieldNow: () => host.yieldNow() });
   return isBad
     ? { explain: explainCommand(prepared.seed, rerunOptions({ ...request, properties: null })) }
     : {};

@@ -1,7 +1,7 @@
 import { faultInWords } from '../../format/words/fault.ts';
 import type { ExplainedPart, ExplainedWait, Explanation, OpenWait } from '../../reports/index.ts';
 import { Explainer } from '../../sim/index.ts';
-import type { Cause, Disturbance, Part } from '../../sim/index.ts';
+import type { Cause, Disturbance, Part, TrialOutcome } from '../../sim/index.ts';
 import type { Host } from '../host.ts';
 import type { Interrupt } from '../interrupt.ts';
 import type { PreparedRun } from '../simulation-backend.ts';
@@ -45,10 +45,17 @@ export async function explainWaits(prepared: PreparedRun, course: Course): Promi
   };
 }
 
-/** Whether clients waited longer than without faults. */
-export async function isDisturbed(prepared: PreparedRun, course: Omit<Course, 'forMs'>): Promise<boolean> {
-  const { explainer } = await searched(prepared, { ...course, forMs: LOOK_MS }, (each) => each.look());
-  return explainer.disturbances.length > 0;
+/** Whether clients waited longer than without faults. `known`: how the run came out; null: it has to be made again. */
+export async function isDisturbed(
+  prepared: PreparedRun,
+  known: TrialOutcome | null,
+  course: Omit<Course, 'forMs'>,
+): Promise<boolean> {
+  let isSo = false;
+  await searched(prepared, { ...course, forMs: LOOK_MS }, function* (explainer) {
+    isSo = yield* explainer.look(known);
+  });
+  return isSo;
 }
 
 async function searched(

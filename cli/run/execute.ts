@@ -38,6 +38,8 @@ export interface ExecutedRun {
   readonly prepared: PreparedRun;
   readonly report: RunReport;
   readonly observations: Outcome['observations'];
+  /** What clients waited for, up to the planned end of the run. Absent: that is not known. */
+  readonly waits?: Outcome['waits'];
   /** What led to the violation; null if there was none, or its files were not wanted, or Ctrl-C came before them. */
   readonly context: FailureContext | null;
 }
@@ -93,7 +95,8 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
   if (result.violation === null || !execution.wantsFiles(result.violation)) {
     const page = execution.page === true ? await writePage(report, null, traced, execution) : {};
     const files = { ...report.files, ...page };
-    return { prepared, report: { ...report, files }, observations, context: null };
+    const waits = result.violation === null ? outcome.waits : undefined;
+    return { prepared, report: { ...report, files }, observations, waits, context: null };
   }
   try {
     return { prepared, ...(await writeFailureFiles(report, prepared, execution, traced)), observations };

@@ -83,6 +83,15 @@ export function disturbancesIn({ waits, end }: TrialOutcome, usual: Baseline): r
   return disturbances.sort((a, b) => lengthOf(b) - lengthOf(a));
 }
 
+/** Runs without a fault hardly ever differ by so much. */
+const FAR = 4;
+
+/** Whether clients waited so much longer than in one run without faults that no others are needed to see it. */
+export function isFarBeyond(outcome: TrialOutcome, { start, outage, answer }: Baseline): boolean {
+  const most = FAR * Math.max(outage, answer);
+  return disturbancesIn(outcome, { start: FAR * start, outage: most, answer: most }).length > 0;
+}
+
 /** How much longer than usual clients waited within this time: without any of them being served, or for what was late. */
 export function harmIn({ waits, end }: TrialOutcome, time: Disturbance, usual: Baseline): Micros {
   if (time.kind === 'late') return waitedIn(waits, end, CLEARLY * usual.answer, time);

@@ -109,12 +109,7 @@ export class Experiments {
   /** How much of it there is in the very run without these parts, with the draws of its seed. */
   *leftOfRun(time: Disturbance, parts: readonly Part[]): Search<number> {
     const { input, actual, usual } = this;
-    const { plan } = input;
-    const isKept = (kind: Part['kind'], at: number): boolean =>
-      !parts.some((part) => part.kind === kind && part.position === at);
-    const faults = plan.faults.filter((_, at) => isKept('fault', at));
-    const requests = plan.requests.filter((_, at) => isKept('request', at));
-    const outcome = yield { input: { ...input, plan: { ...plan, faults, requests } }, branch: null };
+    const outcome = yield trialWithout(input, parts);
     return Math.min(1, harmIn(outcome, time, usual) / harmIn(actual, time, usual));
   }
 
@@ -209,6 +204,16 @@ export class Experiments {
 export interface Again {
   readonly draws: readonly number[];
   readonly of: number;
+}
+
+/** The very run without these parts, with the draws of its seed. */
+export function trialWithout(input: SystemInput, parts: readonly Part[]): Trial {
+  const { plan } = input;
+  const isKept = (kind: Part['kind'], at: number): boolean =>
+    !parts.some((part) => part.kind === kind && part.position === at);
+  const faults = plan.faults.filter((_, at) => isKept('fault', at));
+  const requests = plan.requests.filter((_, at) => isKept('request', at));
+  return { input: { ...input, plan: { ...plan, faults, requests } }, branch: null };
 }
 
 /** Everything of a plan but those of the parts that are not kept. */

@@ -10,6 +10,7 @@ import type { SystemInput } from '../system/system-input.ts';
 import { createWorld } from '../world/run.ts';
 import { Explainer } from './explainer.ts';
 import { TrialWatch } from './trial-watch.ts';
+import type { Trial, TrialOutcome } from './trial.ts';
 
 interface State {
   readonly askedAt: number;
@@ -64,19 +65,22 @@ function inputWith(faults: readonly TimedFault[], node = 'server'): SystemInput 
   };
 }
 
+function outcomeOf({ input, branch }: Trial): TrialOutcome {
+  const spec = system.build(input, true);
+  const watch = new TrialWatch(input, ANY_CLIENT, spec.system, branch === null);
+  const world = createWorld({ ...spec, families: [], watch: watch.watches });
+  const run = branch === null ? world : new BranchedRun(world, branch);
+  while (run.step());
+  return watch.outcome(world.view.now);
+}
+
 /** The search is left before a run that `isLast` picks. */
 function explain(input: SystemInput, isLast: (tried: SystemInput) => boolean = () => false): Explainer {
   const explainer = new Explainer({ input, variations: system.variations?.(input) ?? [] }, ANY_CLIENT);
   const search = explainer.search();
   for (let next = search.next(); next.done !== true;) {
-    const { input: tried, branch } = next.value;
-    if (isLast(tried)) break;
-    const spec = system.build(tried, true);
-    const watch = new TrialWatch(tried, ANY_CLIENT, spec.system, branch === null);
-    const world = createWorld({ ...spec, families: [], watch: watch.watches });
-    const run = branch === null ? world : new BranchedRun(world, branch);
-    while (run.step());
-    next = search.next(watch.outcome(world.view.now));
+    if (isLast(next.value.input)) break;
+    next = search.next(outcomeOf(next.value));
   }
   return explainer;
 }
@@ -142,4 +146,26 @@ it('names the setting whose default would have prevented it', () => {
   const input = { ...inputWith([pause('server', 10, 3)]), settings: { rests: true } };
   const [cause] = explain(input).causes.values();
   expect(cause).toMatchObject({ because: 'parts', remedies: [{ setting: 'rests', value: false }] });
+});
+
+it.each([
+  ['far longer than without faults', { actual: 9, without: 1, calm: 1 }, true, 1],
+  ['somewhat longer', { actual: 3, without: 1, calm: 1 }, true, 4],
+  ['as long as with other draws', { actual: 3, without: 1, calm: 3 }, false, 2],
+  ['as long as the same seed without faults', { actual: 9, without: 9, calm: 1 }, false, 4],
+])('looks at a wait that is %s with no more runs than that takes', (_, seconds, isDisturbed, runs) => {
+  const waiting = (longest: number): TrialOutcome => {
+    const waits = [1, 1, longest].map((length, n) => {
+      const from = 3 * n * SECOND;
+      return { client: 0, what: '', from, after: n, until: from + length * SECOND, isServed: true };
+    });
+    return { waits, end: 30 * SECOND, strikes: new Map() };
+  };
+  const input = inputWith([pause('server', 6, 9)]);
+  const look = new Explainer({ input, variations: [] }, ANY_CLIENT).look(waiting(seconds.actual));
+  let made = 0;
+  let next = look.next();
+  for (; next.done !== true; made += 1)
+    next = look.next(waiting(next.value.branch === null ? seconds.without : seconds.calm));
+  expect([next.value, made]).toEqual([isDisturbed, runs]);
 });

@@ -2,11 +2,12 @@ import { faultWord } from '../plan/fault-name.ts';
 import type { FaultWord } from '../plan/fault-name.ts';
 import type { ClientTerms } from '../service/client-waits.ts';
 import { lengthOf } from '../service/client-waits.ts';
-import { baselineOf, disturbancesIn, firstServed } from './baseline.ts';
+import type { SystemInput } from '../system/system-input.ts';
+import { baselineOf, disturbancesIn, firstServed, harmIn, isFarBeyond } from './baseline.ts';
 import type { Baseline, Disturbance } from './baseline.ts';
 import { CauseSearch } from './cause-search.ts';
 import type { Cause } from './cause-search.ts';
-import { Experiments, HALF, keptOf } from './experiments.ts';
+import { Experiments, HALF, keptOf, trialWithout } from './experiments.ts';
 import type { Explained, Part, Search } from './experiments.ts';
 import type { Trial, TrialOutcome } from './trial.ts';
 
@@ -59,16 +60,27 @@ export class Explainer {
       if (!(yield* inTurn(next))) open.push(next);
   }
 
-  /** Finds only whether faults made clients wait. If the same seed has all waits without them, no disturbance is left. */
-  *look(): Search<void> {
-    const actual = yield* this.disturbed();
-    if (this.usual === null) return;
+  /**
+   * Finds only whether faults made clients wait, with as few runs as that takes: nobody has asked for it. `known`: how the run itself
+   * came out; null: it has to be made again.
+   */
+  *look(known: TrialOutcome | null): Search<boolean> {
+    const { input } = this.explained;
+    const actual = known ?? (yield { input, branch: null });
     const parts = this.partsOf(actual);
-    const experiments = new Experiments(this.explained, parts, actual, this.usual);
-    for (const time of this.disturbances) {
-      if ((yield* experiments.leftOfRun(time, parts)) <= HALF) return;
-      this.disturbances = this.disturbances.slice(1);
+    if (parts.length === 0) return false;
+    const without = yield trialWithout(input, parts);
+    if (isFarBeyond(actual, baselineOf([without]))) return true;
+    const calm: TrialOutcome[] = [];
+    for (const trial of calmTrials(input, parts)) {
+      calm.push(yield trial);
+      // With further runs, only more is usual.
+      if (disturbancesIn(actual, baselineOf(calm)).length === 0) return false;
     }
+    const usual = baselineOf(calm);
+    return longestIn(actual, usual).some(
+      (time) => harmIn(without, time, usual) / harmIn(actual, time, usual) <= HALF,
+    );
   }
 
   /** Finds the times in which clients waited longer than without faults. Returns how the run itself came out. */
@@ -78,13 +90,9 @@ export class Explainer {
     const parts = this.partsOf(actual);
     if (parts.length === 0) return actual;
     const calm: TrialOutcome[] = [];
-    const kept = keptOf(input, parts, []);
-    for (let draw = 1; draw <= CALM_RUNS; draw += 1)
-      calm.push(yield { input, branch: { after: 0, seed: `calm ${draw}`, until: Infinity, kept } });
+    for (const trial of calmTrials(input, parts)) calm.push(yield trial);
     this.usual = baselineOf(calm);
-    const found = disturbancesIn(actual, this.usual);
-    const least = LEAST_SHARE * (found[0] === undefined ? 0 : lengthOf(found[0]));
-    this.disturbances = found.filter((time) => lengthOf(time) >= least).slice(0, MOST_DISTURBANCES);
+    this.disturbances = longestIn(actual, this.usual);
     return actual;
   }
 
@@ -101,6 +109,22 @@ export class Explainer {
     );
     return [...struck, ...asked].sort((a, b) => a.at - b.at);
   }
+}
+
+/** The runs without a fault that show what is usual. */
+function calmTrials(input: SystemInput, parts: readonly Part[]): readonly Trial[] {
+  const kept = keptOf(input, parts, []);
+  return Array.from({ length: CALM_RUNS }, (_, n) => ({
+    input,
+    branch: { after: 0, seed: `calm ${n + 1}`, until: Infinity, kept },
+  }));
+}
+
+/** The disturbances that are looked at. */
+function longestIn(actual: TrialOutcome, usual: Baseline): readonly Disturbance[] {
+  const found = disturbancesIn(actual, usual);
+  const least = LEAST_SHARE * (found[0] === undefined ? 0 : lengthOf(found[0]));
+  return found.filter((time) => lengthOf(time) >= least).slice(0, MOST_DISTURBANCES);
 }
 
 /** A search that others take turns with. */

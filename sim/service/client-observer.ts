@@ -44,7 +44,7 @@ export function clientObserver(
           ...(unserved > 0 && { unserved: { asked: known.length, unserved } }),
           ...(outage && { outage }),
         },
-        ...(service && { service }),
+        ...(service && { service, waits: waits.all }),
       };
     },
   };

@@ -1,6 +1,7 @@
 import type { FaultPlan } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { PropertyInfo, Watch } from '../property/property.ts';
+import type { ClientWait } from '../service/client-waits.ts';
 import type { RunResult, RunSpec } from '../world/run-spec.ts';
 import type { Attempts } from './attempts.ts';
 import type { Finding, RunAccount, RunCounts } from './finding.ts';
@@ -45,6 +46,8 @@ export interface RunFindings {
   readonly counts?: RunCounts;
   /** What clients got; absent: they asked for nothing, or the run is one of a campaign. */
   readonly service?: ServiceLevel;
+  /** Each of their waits. Absent where {@link RunFindings.service} is. */
+  readonly waits?: readonly ClientWait[];
   /** What a report says in a form of the system's own; worked out only where it is told. Absent: the findings are all there is. */
   readonly account?: () => RunAccount;
   /** What became of the programs that nodes run, in the order of their first start. Absent: the system has none. */
