@@ -1,9 +1,13 @@
 import type { RunningProgram } from './running-program.ts';
 import { running, takeStarted, uncaught } from './current.ts';
 import { setLineEnds } from './line-ends.ts';
+import { keepTicksQuick } from './quick-ticks.ts';
 import { isWaitedFor, whenDone } from './real-work.ts';
 import { setWarnings } from './own-warnings.ts';
 import { setStreams } from './same-streams.ts';
+
+// As early as can be: by the first run of a program it may be too late.
+keepTicksQuick();
 
 /** A run whose steps may go on after the call, as those of programs do. */
 export interface UnsettledRun {
