@@ -196,7 +196,7 @@ export type { Stream } from './random/stream.ts';
 export { run, createWorld } from './world/run.ts';
 export { World } from './world/world.ts';
 export { digestOfPayload } from './system/payloads.ts';
-export { continuedDigest, digestOfText } from './world/rolling-hash.ts';
+export { continuedDigest, digestOfText, digestWith } from './world/rolling-hash.ts';
 
 // Properties.
 export { isShare, shareOf } from './property/measure.ts';

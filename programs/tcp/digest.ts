@@ -1,4 +1,4 @@
-import { continuedDigest, digestOfPayload, digestOfText } from '../../sim/index.ts';
+import { continuedDigest, digestOfPayload, digestOfText, digestWith } from '../../sim/index.ts';
 import { isSegment } from './segment.ts';
 
 /**
@@ -19,10 +19,18 @@ export function digestOfSegment(payload: unknown): number {
   return withText(withNumber(received, payload.at), kind === 'data' ? payload.data : '');
 }
 
+const SPACE = ' '.charCodeAt(0);
+const ZERO = '0'.charCodeAt(0);
+
 function withText(before: number, text: string): number {
-  return continuedDigest(continuedDigest(before, ' '), text);
+  return continuedDigest(digestWith(before, SPACE), text);
 }
 
+/** The same with the digits of a whole number that is not negative. */
 function withNumber(before: number, value: number): number {
-  return withText(before, String(value));
+  let unit = 1;
+  while (unit * 10 <= value) unit *= 10;
+  let digest = digestWith(before, SPACE);
+  for (; unit >= 1; unit /= 10) digest = digestWith(digest, ZERO + (Math.floor(value / unit) % 10));
+  return digest;
 }

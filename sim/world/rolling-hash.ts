@@ -1,5 +1,6 @@
 const A = 0x85ebca6b;
 const B = 0xc2b2ae35;
+const FNV_PRIME = 0x01000193;
 
 /**
  * A 64-bit hash over a sequence of integers, rolled forward number by number. Two lanes of 32 bits with different
@@ -54,6 +55,11 @@ export function digestOfText(text: string): number {
 /** The digest of two texts as if they were one. `before`: that of the first. */
 export function continuedDigest(before: number, text: string): number {
   let hash = before;
-  for (let i = 0; i < text.length; i += 1) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+  for (let i = 0; i < text.length; i += 1) hash = Math.imul(hash ^ text.charCodeAt(i), FNV_PRIME);
   return hash;
+}
+
+/** The same for one character, given by its code. */
+export function digestWith(before: number, code: number): number {
+  return Math.imul(before ^ code, FNV_PRIME);
 }
