@@ -7,14 +7,8 @@ import { setFlagsFromString } from 'node:v8';
  * package has one bundle, which was built with it, and no sources. What goes wrong before the entry runs, and what it does
  * not catch itself, is a fault in Lockstep: exit code 5.
  */
-// Node 20 has one optimising compiler, and it is slow: without these limits it takes most of the time of the first hundred runs.
-if (process.versions.node.startsWith('20.'))
-  for (const option of [
-    'always-sparkplug',
-    'interrupt-budget=300000',
-    'max-inlined-bytecode-size-cumulative=300',
-  ])
-    setFlagsFromString(`--${option}`);
+// Node 20 has one optimising compiler, and it is slow: this limit saves a tenth of the processor time of the first runs.
+if (process.versions.node.startsWith('20.')) setFlagsFromString('--max-inlined-bytecode-size-cumulative=300');
 process.on('uncaughtException', fail);
 const STOPS = ['SIGINT', 'SIGTERM'];
 for (const signal of STOPS) process.on(signal, interrupted);
