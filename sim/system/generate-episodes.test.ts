@@ -22,7 +22,7 @@ function episodesOf(faults: readonly DrawnFault[]): readonly (readonly TimedFaul
 }
 
 describe('episodes', () => {
-  const all = episodesOf(FAULT_KINDS);
+  const all = episodesOf(FAULT_KINDS.filter((kind) => kind !== 'clog'));
   const some = all.filter((faults) => faults.length > 0);
 
   it('leave many runs as they are', () => {
@@ -51,6 +51,18 @@ describe('episodes', () => {
       faults.some(({ fault }) => fault.kind === 'crash' && (fault.for ?? 0) <= SECOND),
     );
     expect(quick.length / full.length).toBeGreaterThan(0.7);
+  });
+
+  it('hold back what a server sends for most of a timeout, and then cut the other off', () => {
+    const runs = episodesOf(['clog', 'cut']).filter((faults) => faults.length > 1);
+    expect(runs.length).toBeGreaterThan(40);
+    for (const [clog, cut] of runs) {
+      if (clog?.fault.kind !== 'clog') throw new Error('no clog comes first');
+      const { link, for: held } = clog.fault;
+      expect(held / (2 * SECOND)).toBeGreaterThanOrEqual(0.8);
+      expect(held / (2 * SECOND)).toBeLessThan(1);
+      expect(cut).toMatchObject({ at: clog.at + held, fault: { link: { from: link.to, to: link.from } } });
+    }
   });
 
   it('keep to the kinds of fault of the system', () => {

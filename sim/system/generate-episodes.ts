@@ -37,7 +37,11 @@ export function withEpisodes(input: SystemInput, choices: EpisodeChoices): Syste
   // Programs that nobody asks for anything are taken to be busy all the time.
   const busy =
     asked.length > 0 ? asked : Array.from({ length: span.chaos / SECOND }, (_, second) => second * SECOND);
-  const episodes = episodesOfOneServer(stream, choices, busy, span.chaos)
+  const lateAnswers = streams(seed).stream('generate/late-answers');
+  const episodes = [
+    ...episodesOfOneServer(stream, choices, busy, span.chaos),
+    ...(lateAnswers.chance(0.3) ? lastAnswers(lateAnswers, choices, span.chaos) : []),
+  ]
     .filter(({ at }) => at < span.chaos)
     .map(({ at, fault }) => ({ at, fault: overInTime(fault, span.chaos - at) }));
   return {
@@ -53,10 +57,9 @@ function episodesOfOneServer(
   busy: readonly Micros[],
   chaos: Micros,
 ): readonly TimedFault[] {
-  const writes = (node: string): boolean => [...habits.syncing, ...(habits.changing ?? [])].includes(node);
-  const node = stream.weighted(servers.map((each) => [each, writes(each) ? 2 * servers.length : 1] as const));
+  const node = serverFrom(stream, servers, habits);
   const troubles = (Object.keys(TROUBLES) as Trouble[]).filter(
-    (kind) => faults.includes(kind) && (writes(node) || !kind.startsWith('disk')),
+    (kind) => faults.includes(kind) && (writes(node, habits) || !kind.startsWith('disk')),
   );
   if (troubles.length === 0) return [];
   const trouble = stream.weighted(troubles.map((kind) => [kind, TROUBLES[kind]] as const));
@@ -80,6 +83,45 @@ function episodesOfOneServer(
     over = Math.max(over, add(later + shortTime(stream), stream.pick(ends)));
   }
   return timed;
+}
+
+/**
+ * Again and again, what one server sends another is held back for most of a timeout, and then the other is cut off from it. What
+ * that one has heard last, such as the grant of a lease, is much older than it seems.
+ */
+function lastAnswers(
+  stream: Stream,
+  { servers, faults, habits }: EpisodeChoices,
+  chaos: Micros,
+): readonly TimedFault[] {
+  const { delays } = habits;
+  if (servers.length < 2 || delays.length === 0 || !faults.includes('clog') || !faults.includes('cut'))
+    return [];
+  const from = serverFrom(stream, servers, habits);
+  const others = servers.filter((node) => node !== from);
+  const timed: TimedFault[] = [];
+  for (let at = shortTime(stream); at < chaos && timed.length < MOST_FAULTS; at += shortTime(stream)) {
+    const to = stream.pick(others);
+    // The longer delays of a program are its timeouts.
+    const timeout = Math.max(stream.pick(delays), stream.pick(delays));
+    const held = wholeMilliseconds((timeout * stream.int(80, 99)) / 100);
+    const cut = wholeMilliseconds(timeout * stream.int(1, 2));
+    timed.push({ at, fault: { kind: 'clog', link: { from, to }, for: held } });
+    timed.push({ at: at + held, fault: { kind: 'cut', link: { from: to, to: from }, for: cut } });
+    at += held + cut;
+  }
+  return timed;
+}
+
+/** Mostly one that keeps data, if there is one. */
+function serverFrom(stream: Stream, servers: readonly string[], habits: ProgramHabits): string {
+  return stream.weighted(
+    servers.map((node) => [node, writes(node, habits) ? 2 * servers.length : 1] as const),
+  );
+}
+
+function writes(node: string, { syncing, changing = [] }: ProgramHabits): boolean {
+  return syncing.includes(node) || changing.includes(node);
 }
 
 /** A crash is over so soon that the others go on with what they had begun before it. */
