@@ -1,6 +1,6 @@
 import type { Absence, DownServers, Micros, NodeIndex, RunFacts } from '../../sim/index.ts';
 import type { ClusterMonitor, Configuration, View } from '../properties/cluster.ts';
-import { clusterConfigurations, votersOf } from './members.ts';
+import { clusterConfigurations, votersOf, memberNodes } from './members.ts';
 
 /** How a member can be away: it does not run, it stands still, or no other one can talk with it. */
 type AbsenceKind = 'down' | 'paused' | 'cutOff';
@@ -27,8 +27,7 @@ export class Absences implements ClusterMonitor {
   onConditions(): void {
     const { view } = this;
     if (this.atPlanEnd !== null) return;
-    const nodes = Array.from({ length: view.nodeCount }, (_, node) => node);
-    const members = nodes.filter((node) => view.isMember(node) && view.starts(node) > 0);
+    const members = memberNodes(view).filter((node) => view.starts(node) > 0);
     const isOver = view.now >= view.recoveryFrom;
     if (isOver)
       this.atPlanEnd = {

@@ -22,3 +22,10 @@ export function clusterConfigurations(view: View): ReadonlyMap<number, Configura
 export function votersOf(members: Configuration['members']): readonly NodeIndex[] {
   return members.filter(({ suffrage }) => suffrage === 'voter').map(({ id }) => id);
 }
+
+/** The nodes that are members or may become so: no clients, balancers or services. */
+export function memberNodes(view: View): readonly NodeIndex[] {
+  const nodes: NodeIndex[] = [];
+  for (let node = 0; node < view.nodeCount; node += 1) if (view.isMember(node)) nodes.push(node);
+  return nodes;
+}

@@ -2,7 +2,7 @@ import type { ControllerNote, ControllerState } from '../../core/controller/inde
 import type { NodeIndex, NonMember } from '../../sim/index.ts';
 import { duration, moment } from '../../format/words/number-format.ts';
 import type { Facts } from '../facts/facts.ts';
-import { clusterConfigurations, votersOf } from '../facts/members.ts';
+import { clusterConfigurations, votersOf, memberNodes } from '../facts/members.ts';
 import type { ClusterMonitor, Configuration, MemberState } from '../properties/cluster.ts';
 import { majorityOf, takesPart } from '../properties/log-reading.ts';
 import { asController, asMember } from '../raft-cluster/types.ts';
@@ -101,8 +101,7 @@ export class NonMembers implements ClusterMonitor {
   private blankRemedy({ fixed }: ControllerState): string {
     const { view } = this.facts;
     const { bootstrapExpect } = fixed.settings.discovery;
-    let controllers = 0;
-    for (let node = 0; node < view.nodeCount; node += 1) if (view.isMember(node)) controllers += 1;
+    const controllers = memberNodes(view).length;
     return controllers < bootstrapExpect
       ? `Start more controllers, or lower bootstrapExpect: it is ${bootstrapExpect}, and there are ${controllers}.`
       : 'Check its seeds and its network: it joins the first cluster that it finds.';

@@ -9,13 +9,10 @@ import type { Fault, Reporter } from '../../sim/index.ts';
 export class ListTruth {
   private readonly view: View;
   private readonly truth: StatusTruth;
-  private readonly report: Pick<Reporter, 'wakeAt'>;
-  private readonly leaseWakes: number[] = [];
 
   constructor(context: ClusterContext, view: View, report: Pick<Reporter, 'wakeAt'>) {
     this.view = view;
-    this.truth = new StatusTruth(context, view);
-    this.report = report;
+    this.truth = new StatusTruth(context, view, report);
   }
 
   fault(fault: Fault, ended: boolean): void {
@@ -38,11 +35,7 @@ export class ListTruth {
     }
     const before = was.raft;
     const after = now.raft;
-    if (before.role !== after.role && this.truth.lease(node)) {
-      const end = this.truth.leaseEnd(node);
-      if (end > this.view.now && (this.leaseWakes[node] ?? 0) === 0) this.wakeAt(node, end);
-      return this.refresh();
-    }
+    if (before.role !== after.role && this.truth.roleChanged(node)) return this.refresh();
     if (before.configuration === after.configuration && before.commit === after.commit) return false;
     const { index } = after.configuration;
     const settled = index > before.commit && index <= after.commit;
@@ -51,15 +44,7 @@ export class ListTruth {
 
   /** Some leases may have ended. Returns whether the truth may be another. */
   woken(): boolean {
-    let ended = false;
-    this.leaseWakes.forEach((at, node) => {
-      if (at === 0 || at > this.view.now) return;
-      this.leaseWakes[node] = 0;
-      const end = this.truth.leaseEnd(node);
-      if (end > this.view.now) this.wakeAt(node, end);
-      else ended = true;
-    });
-    return ended && this.refresh();
+    return this.truth.woken() && this.refresh();
   }
 
   /** Whether A ought to list B as online; undefined where that is not judged. */
@@ -80,11 +65,5 @@ export class ListTruth {
       }
     }
     return wrong;
-  }
-
-  private wakeAt(node: number, end: number): void {
-    while (this.leaseWakes.length <= node) this.leaseWakes.push(0);
-    this.leaseWakes[node] = end;
-    this.report.wakeAt(end);
   }
 }

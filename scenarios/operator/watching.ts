@@ -1,10 +1,11 @@
 import type { PropertyResult, RunResult, Watch } from '../../sim/index.ts';
-import type { MeasureBound, OperatorView } from './operator-view.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { contextOf } from '../prepare.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
-import { OperatorWatch } from './operator-watch.ts';
 import { hasArticlesSettings } from '../properties/status-convergence/status-convergence.ts';
+import { WORKING_LOSS } from '../properties/bounds.ts';
+import type { MeasureBound, OperatorView } from './operator-view.ts';
+import { OperatorWatch } from './operator-watch.ts';
 
 /** A watch of a run as its operators would see it. */
 interface Watching {
@@ -32,7 +33,6 @@ const WARNED = 1_000;
 
 /** With loss; without any, every single observation has to be right (S1.6). */
 const ACCURATE = 0.999;
-const MOST_LOSS = 0.05;
 
 /**
  * What was promised of the measures of a run: a bound counts where the property that stands for it was checked and
@@ -47,7 +47,7 @@ export function measureBounds(
   const when = (id: string, bound: number): number | null => (tested(id) ? bound : null);
   const { loss } = generated.profile.network;
   const articles = generated.controller !== undefined && hasArticlesSettings(generated.controller);
-  const accurate = articles && loss <= MOST_LOSS ? ACCURATE : null;
+  const accurate = articles && loss <= WORKING_LOSS ? ACCURATE : null;
   // With other settings, a missing bound must not look like one that holds.
   const why = articles || generated.controller === undefined ? {} : { why: "not the articles' settings" };
   return [

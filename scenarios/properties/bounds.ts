@@ -5,6 +5,9 @@ import type { ClusterContext } from './context.ts';
 /** Where a save takes longer than this, a node does not count as running: liveness is not judged. */
 export const SLOW_SAVE = 100_000;
 
+/** The most that a link may lose and still count as working. */
+export const WORKING_LOSS = 0.05;
+
 /** The longest save that leaves heartbeats on time. */
 const PROMPT_SAVE = 10_000;
 
@@ -69,7 +72,7 @@ export function livenessIsJudged(context: ClusterContext): boolean {
   const { network, disk } = context.profile;
   return (
     timeoutsLeaveTime(context) &&
-    network.loss <= 0.05 &&
+    network.loss <= WORKING_LOSS &&
     network.bandwidth === undefined &&
     disk.latency[1] <= SLOW_SAVE
   );

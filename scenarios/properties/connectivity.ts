@@ -1,12 +1,7 @@
 import type { Fault } from '../../sim/index.ts';
 import type { ClusterContext } from './context.ts';
 import type { ClusterMonitor, View } from './cluster.ts';
-
-/** A node with a save outstanding for longer than this does not count as running. */
-const SLOW_SAVE = 100_000;
-
-/** The most that a link may lose and still count as working. */
-const WORKING_LOSS = 0.05;
+import { SLOW_SAVE, WORKING_LOSS } from './bounds.ts';
 
 /** How well a pair of nodes gets on with each other. */
 type Standard =
@@ -121,6 +116,11 @@ export class Connectivity implements ClusterMonitor {
     return since >= 0 && since <= from;
   }
 
+  /** Whether these nodes have all run, and worked with each other, without a break since `from`. */
+  allWork(nodes: readonly number[], from: number): boolean {
+    return nodes.every((a) => nodes.every((b) => b > a || this.heldSince('works', a, b, from)));
+  }
+
   /**
    * Whether a node has taken in every timer that was due at `from`: it has been steady since, and does not save. While it saves,
    * a timer may wait behind other inputs.
@@ -135,8 +135,8 @@ export class Connectivity implements ClusterMonitor {
     return !link.cut && !link.clogged && link.loss <= WORKING_LOSS && link.latency[1] <= this.slowest;
   }
 
-  /** From when on what is sent takes no longer than the profile says, in either direction. */
-  private inTimeFrom(a: number, b: number): number {
+  /** From when on what is sent takes no longer than the profile says, in either direction: on links that keep order it may wait. */
+  inTimeFrom(a: number, b: number): number {
     const { view } = this;
     if (a === b) return view.now;
     const heldUp = Math.max(view.heldUpUntil(a, b), view.heldUpUntil(b, a));

@@ -1,6 +1,8 @@
-import type { Charter, FoundingDurable } from '../../core/controller/index.ts';
 import { compareBallots } from '../../core/controller/index.ts';
+import type { Charter, FoundingDurable } from '../../core/controller/index.ts';
+import { diskOf } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
+import type { ClusterMonitor } from './cluster.ts';
 
 /** What orders the attempts to found a cluster. */
 export type Ballot = FoundingDurable['promised'];
@@ -111,7 +113,7 @@ export class FoundingRecord {
 
 /** What a controller's disk holds of its founding; null if it holds nothing of it. */
 export function foundingOn(durable: ClusterTypes['Durable'] | undefined): FoundingDurable | null {
-  return durable !== undefined && 'membership' in durable ? durable.membership.founding : null;
+  return diskOf(durable)?.membership.founding ?? null;
 }
 
 /** Whether two charters found the same cluster with the same members. */
@@ -123,4 +125,43 @@ export function sameCharter(a: Charter, b: Charter): boolean {
       return b.founders[at]?.node === node && b.founders[at].incarnation === incarnation;
     })
   );
+}
+
+/**
+ * The clusters that operators have founded: of one node alone, which was asked to, and has neither refused nor crashed
+ * before its disk held the charter. Such a charter needs no quorum.
+ */
+export class AskedFoundings implements ClusterMonitor {
+  /** Nodes whose answer to an `init` is still to come, by request. */
+  private readonly open = new Map<number, number>();
+  private readonly clusters = new Set<number>();
+
+  onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
+    if (body.kind === 'init') this.open.set(id, node);
+  }
+
+  /** A request is answered, in whatever way. */
+  onRespond(_node: number, id: number): void {
+    this.open.delete(id);
+  }
+
+  /** A node goes down, and forgets what it was asked. */
+  onStop(node: number): void {
+    for (const [id, asked] of this.open) if (asked === node) this.open.delete(id);
+  }
+
+  /** Whether an operator has founded this cluster; `node` is the one whose disk shows the charter now. */
+  isAskedFor(node: number, { cluster, founders }: Charter): boolean {
+    if (this.clusters.has(cluster)) return true;
+    const [founder] = founders;
+    if (founders.length !== 1 || founder?.node !== node || founder.incarnation !== cluster) return false;
+    if (![...this.open.values()].includes(node)) return false;
+    this.clusters.add(cluster);
+    return true;
+  }
+
+  /** Whether a cluster is one of those of which {@link isAskedFor} was told. */
+  has(cluster: number): boolean {
+    return this.clusters.has(cluster);
+  }
 }

@@ -114,6 +114,11 @@ export function memberOf(configuration: Configuration, id: number): Member | und
   return undefined;
 }
 
+/** Whether this very member is in the configuration. */
+export function hasMember(configuration: Configuration, id: number, incarnation: number): boolean {
+  return memberOf(configuration, id)?.incarnation === incarnation;
+}
+
 /** Whether this very member votes in the configuration. */
 export function votes(configuration: Configuration, id: number, incarnation: number): boolean {
   const member = memberOf(configuration, id);

@@ -141,6 +141,11 @@ export function asImage(durable: ClusterTypes['Durable'] | undefined): Durable<R
   return durable !== undefined && 'raft' in durable ? durable.raft : durable;
 }
 
+/** What a controller's disk holds; undefined where it is blank or corrupt, or the node is no controller. */
+export function diskOf(durable: ClusterTypes['Durable'] | undefined): ControllerDurable | undefined {
+  return durable !== undefined && 'membership' in durable ? durable : undefined;
+}
+
 /** What is asked of a member's Raft, or undefined if it is something else. */
 export function asRaftRequest(body: ClusterTypes['Request']): RaftRequest<Replicated> | undefined {
   if (isMembershipPayload(body)) return undefined;

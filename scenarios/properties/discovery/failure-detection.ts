@@ -3,9 +3,11 @@ import type { GossipSettings } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
+import { memberNodes } from '../../facts/members.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
 import type { ClusterContext } from '../context.ts';
 import { Connectivity } from '../connectivity.ts';
+import { reminder } from '../alarms.ts';
 import { BURIES } from './discovery-properties.ts';
 
 /** Whether the gossip calls the dead dead (S0.2). */
@@ -51,17 +53,16 @@ class Burying implements ClusterMonitor {
   private readonly nodes: readonly number[];
   /** By node that is down, and by node that knows of it. */
   private readonly beliefs = new Map<number, (Belief | undefined)[]>();
-  private againAt: Micros = -1;
+  private readonly lookAgain: () => void;
 
   constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
     this.view = view;
     this.report = report;
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
-    const nodes: number[] = [];
-    for (let node = 0; node < view.nodeCount; node += 1) if (view.isMember(node)) nodes.push(node);
-    this.nodes = nodes;
-    this.bound = buriesWithin(nodes.length, controller.gossip);
+    this.nodes = memberNodes(view);
+    this.bound = buriesWithin(this.nodes.length, controller.gossip);
+    this.lookAgain = reminder(view, report, this.bound);
   }
 
   onStart(node: number): void {
@@ -114,14 +115,6 @@ class Burying implements ClusterMonitor {
     }
     // A newer update from before the stop may have come through others, or the node could not probe all the time.
     beliefs[knower] = { refutation, since: view.now };
-  }
-
-  /** Once for all who want it. */
-  private lookAgain(): void {
-    const { now } = this.view;
-    if (this.againAt > now) return;
-    this.againAt = now + this.bound;
-    this.report.wakeAt(this.againAt);
   }
 
   /** The number of the gossip update by which `knower` lists the node as alive or suspect; -1 if it does neither. */

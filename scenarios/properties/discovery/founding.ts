@@ -1,12 +1,11 @@
 // Properties: founding-agrees.
-import type { Charter } from '../../../core/controller/index.ts';
 import { compareBallots } from '../../../core/controller/index.ts';
+import type { Charter } from '../../../core/controller/index.ts';
 import type { Disk } from '../../../sim/index.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
-import { AskedFoundings } from '../asked-foundings.ts';
-import { FoundingRecord, foundingOn, sameCharter } from '../founding-record.ts';
+import { AskedFoundings, FoundingRecord, foundingOn, sameCharter } from '../founding-record.ts';
 import type { Ballot, BallotRecord } from '../founding-record.ts';
 import { AGREES } from './discovery-properties.ts';
 
@@ -26,6 +25,7 @@ class Agreeing implements ClusterMonitor {
   private readonly report: Reporter;
   private readonly record: FoundingRecord;
   private readonly asked = new AskedFoundings();
+  readonly parts = [this.asked];
   /** Clusters that were there before the run, on prepared disks. */
   private readonly prepared = new Set<number>();
   /** The first charter that a quorum held in one ballot. */
@@ -46,18 +46,6 @@ class Agreeing implements ClusterMonitor {
     if (this.view.starts(node) > 1 || disk.kind !== 'durable') return;
     const charter = foundingOn(disk.durable)?.decided ?? null;
     if (charter !== null) this.prepared.add(charter.cluster);
-  }
-
-  onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
-    this.asked.request(node, id, body);
-  }
-
-  onRespond(_node: number, id: number): void {
-    this.asked.respond(id);
-  }
-
-  onStop(node: number): void {
-    this.asked.stop(node);
   }
 
   onDurable(node: number, before: ClusterTypes['Durable'] | undefined, after: ClusterTypes['Durable']): void {

@@ -3,6 +3,7 @@ import { isMember } from '../../../core/raft/index.ts';
 import type { ControllerState } from '../../../core/controller/index.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
+import { memberNodes } from '../../facts/members.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
 import type { ClusterContext } from '../context.ts';
 import { Connectivity } from '../connectivity.ts';
@@ -40,13 +41,11 @@ class Spreading implements ClusterMonitor {
     this.report = report;
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
-    const nodes: number[] = [];
-    for (let node = 0; node < view.nodeCount; node += 1) if (view.isMember(node)) nodes.push(node);
-    this.nodes = nodes;
+    this.nodes = memberNodes(view);
     // Where no answer to a probe can be in time, a suspected node refutes it for ever. On full links none is.
     const { latency, bandwidth } = context.profile.network;
     this.promised = bandwidth === undefined && 2 * latency[1] <= controller.gossip.probeTimeout;
-    this.bound = (PROBES_FOR_EACH * nodes.length + PROBES_MORE) * controller.gossip.probeInterval;
+    this.bound = (PROBES_FOR_EACH * this.nodes.length + PROBES_MORE) * controller.gossip.probeInterval;
   }
 
   onConditions(): void {
@@ -62,7 +61,8 @@ class Spreading implements ClusterMonitor {
     const { view } = this;
     if (!this.promised || this.judged === this.since || view.now < this.since + this.bound) return;
     this.judged = this.since;
-    if (!this.runningWork()) return;
+    const running = this.nodes.filter((node) => view.isUp(node));
+    if (!this.connectivity.allWork(running, this.since)) return;
     for (const knower of this.nodes) {
       const state = asController(view.state(knower));
       if (state === undefined || !belongs(state)) continue;
@@ -94,13 +94,6 @@ class Spreading implements ClusterMonitor {
   private changed(): void {
     this.since = Math.max(this.view.now, this.connectivity.clearFrom);
     this.report.wakeAt(this.since + this.bound);
-  }
-
-  private runningWork(): boolean {
-    const running = this.nodes.filter((node) => this.view.isUp(node));
-    return running.every((a) =>
-      running.every((b) => b > a || this.connectivity.heldSince('works', a, b, this.since)),
-    );
   }
 }
 

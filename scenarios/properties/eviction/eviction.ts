@@ -6,7 +6,7 @@ import type { AboveRaft } from '../../raft-cluster/system.ts';
 import type { ClusterFamily, ClusterMonitor, Member, MemberState, Reporter, View } from '../cluster.ts';
 import type { ClusterContext } from '../context.ts';
 import { votersIn } from '../log-reading.ts';
-import { RemovalRequests } from '../removal-requests.ts';
+import { OperatorRequests } from '../operator-requests.ts';
 import { MembershipTimes } from './departure.ts';
 import type { Departure } from './departure.ts';
 import { Hearing } from './hearing.ts';
@@ -67,7 +67,7 @@ interface Rule {
 }
 
 class EvictionWatch implements ClusterMonitor {
-  readonly parts: readonly ClusterMonitor[] = [];
+  readonly parts: readonly ClusterMonitor[];
   readonly stepsOf = ['raft', 'contact', 'progress'];
   /** Contact between nodes matters only where members are evicted. */
   readonly onDeliver?: NonNullable<ClusterMonitor['onDeliver']>;
@@ -78,7 +78,7 @@ class EvictionWatch implements ClusterMonitor {
   private readonly hearing: Hearing;
   private readonly leaseTimes: LeaseTimes;
   private readonly replacement: Replacement;
-  private readonly requests: RemovalRequests;
+  private readonly requests: OperatorRequests;
   private readonly membershipTimes = new MembershipTimes();
   /** By node: its own clock, and true time, when its present step began. */
   private readonly local: Micros[] = [];
@@ -88,7 +88,8 @@ class EvictionWatch implements ClusterMonitor {
     const { after, minimumVoters } = controller.eviction;
     this.view = view;
     this.report = report;
-    this.requests = new RemovalRequests(view);
+    this.requests = OperatorRequests.of(view);
+    this.parts = [this.requests];
     this.hearing = new Hearing(view);
     this.leaseTimes = new LeaseTimes(view);
     this.replacement = new Replacement(view, report, this.leaseTimes);
@@ -99,7 +100,7 @@ class EvictionWatch implements ClusterMonitor {
     const least = Math.floor(after * (1 - (2 * context.options.clockDriftPpm) / 1_000_000));
     const overdue = new Overdue(context, view, report, { after, minimumVoters });
     this.rule = { after, least, minimumVoters, quota: new Quota(least), overdue };
-    this.parts = [overdue.connectivity];
+    this.parts = [this.requests, overdue.connectivity];
     this.onDeliver = (from, to, _payload, sentAt) => {
       this.hearing.delivered(from, to, sentAt);
       this.begins(to);
@@ -115,13 +116,8 @@ class EvictionWatch implements ClusterMonitor {
     this.rule?.overdue.begin();
   }
 
-  onRespond(_node: number, id: number, body: ClusterTypes['Response']): void {
-    if (body.kind === 'operated') this.requests.answered(id, body.outcome);
-  }
-
   onStop(node: number): void {
     this.leaseTimes.stopped(node);
-    this.requests.stopped(node);
   }
 
   /** A leader evicts a member: that must not be as new as one whose join may still come to nothing. */
@@ -134,11 +130,8 @@ class EvictionWatch implements ClusterMonitor {
     this.expectSilence(this.rule, node, member, this.at[node] ?? this.view.now);
   }
 
-  onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
+  onRequest(node: number): void {
     this.begins(node);
-    if (body.kind === 'operate' && body.wish.verb === 'remove') {
-      this.requests.ask(id, node, body.wish.node);
-    }
   }
 
   onStep(node: number, before: ClusterTypes['State'] | undefined, after: ClusterTypes['State']): void {
@@ -215,7 +208,7 @@ class EvictionWatch implements ClusterMonitor {
   private departed(departure: Departure, state: MemberState): void {
     const { member } = departure;
     this.report.exercise('removed-for-a-reason');
-    if (this.requests.excuse(member.id, state.durable.term)) return;
+    if (this.requests.explaining(member.id, 'removed', state.durable.term).length > 0) return;
     if (member.suffrage !== 'voter' && (!this.hearing.tookPart(member) || this.isJoining(member, state)))
       return;
     if (this.rule === null) {

@@ -6,11 +6,9 @@ import type {
 import type { Micros } from '../../../sim/index.ts';
 import type { Reporter, View } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
+import { Deadlines } from '../alarms.ts';
 import { STEPS } from './join-progress.ts';
 import type { Audit, Step } from './join-progress.ts';
-
-/** So much later than asked for a timer may be taken in, and an answer be under way on the node itself. */
-const SLACK: Micros = 250_000;
 
 /** A request for a join that waits for its answer. */
 interface Question {
@@ -35,12 +33,10 @@ type Ended = Extract<MembershipNote, { kind: 'join-ended' }>;
 export class Answering {
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly connectivity: Connectivity;
+  private readonly deadlines: Deadlines;
   private readonly timeout: Micros;
   private readonly stepTimeout: Micros;
   private readonly questions = new Map<number, Question>();
-  /** When it looks next, beside the times that answers are due at. */
-  private againAt: Micros = -1;
   /** By leader. */
   private readonly paces: (Pace | undefined)[] = [];
   /** When a join of a node was last said to have ended so, by node and outcome. */
@@ -54,17 +50,15 @@ export class Answering {
   ) {
     this.view = view;
     this.report = report;
-    this.connectivity = connectivity;
+    this.deadlines = new Deadlines(view, report, connectivity);
     this.timeout = timeout;
     this.stepTimeout = stepTimeout;
   }
 
   /** A node is asked for a join. */
   asked(node: number, id: number, target: number): void {
-    const { view } = this;
-    const deadline = view.localClock(node) + this.timeout;
-    this.questions.set(id, { node, target, askedAt: view.now, deadline });
-    this.report.wakeAt(view.trueTimeOf(node, deadline) + SLACK);
+    const deadline = this.deadlines.after(node, this.timeout);
+    this.questions.set(id, { node, target, askedAt: this.view.now, deadline });
   }
 
   /** A node has answered. */
@@ -118,16 +112,13 @@ export class Answering {
   }
 
   private enters(node: number, join: number, step: Step): void {
-    const { view } = this;
-    const deadline = view.localClock(node) + this.stepTimeout;
-    this.paces[node] = { join, step, deadline };
-    this.report.wakeAt(view.trueTimeOf(node, deadline) + SLACK);
+    this.paces[node] = { join, step, deadline: this.deadlines.after(node, this.stepTimeout) };
   }
 
   /** Looks for what is overdue. */
   look(): void {
     for (const [id, { node, target, deadline }] of this.questions) {
-      if (!this.isOverdue(node, deadline)) continue;
+      if (!this.deadlines.isMissed(node, deadline)) continue;
       this.questions.delete(id);
       this.violate(node, target, `has not answered the request to join ${this.view.name(target)}`, {
         expected: `an answer within ${this.timeout} µs`,
@@ -135,29 +126,13 @@ export class Answering {
       });
     }
     for (const [node, pace] of this.paces.entries()) {
-      if (pace === undefined || !this.isOverdue(node, pace.deadline)) continue;
+      if (pace === undefined || !this.deadlines.isMissed(node, pace.deadline)) continue;
       this.paces[node] = undefined;
       this.violate(node, node, `is still in step ${pace.step} of a join`, {
         expected: `at most ${this.stepTimeout} µs`,
         seen: 'no end of it',
       });
     }
-  }
-
-  /** Whether the node has been running ever since the time was over, and a little longer. */
-  private isOverdue(node: number, deadline: Micros): boolean {
-    const { view } = this;
-    if (view.localClock(node) < deadline + SLACK / 2) return false;
-    if (this.connectivity.isUpToDate(node, view.now - SLACK)) return true;
-    if (view.isUp(node)) this.lookAgain();
-    return false;
-  }
-
-  /** A little later, once for all who want it. */
-  private lookAgain(): void {
-    if (this.againAt > this.view.now) return;
-    this.againAt = this.view.now + SLACK;
-    this.report.wakeAt(this.againAt);
   }
 
   private violate(

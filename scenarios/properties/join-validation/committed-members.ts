@@ -1,6 +1,7 @@
 import type { ControllerDurable } from '../../../core/controller/index.ts';
 import { committedConfiguration, configurationAt } from '../../../core/raft/index.ts';
 import type { Configuration, Member, MemberState } from '../cluster.ts';
+import { hasMember } from '../log-reading.ts';
 
 /** Names a member of a cluster: cluster, node and incarnation. */
 export function memberKey(cluster: number, node: number, incarnation: number): string {
@@ -48,7 +49,8 @@ export class CommittedMembers {
       if (before?.suffrage !== member.suffrage) come.push(member);
     }
     this.enter(cluster, configuration);
-    for (const member of known?.members ?? []) if (!isIn(configuration, member)) gone.push(member);
+    for (const member of known?.members ?? [])
+      if (!hasMember(configuration, member.id, member.incarnation)) gone.push(member);
     return { come, gone };
   }
 
@@ -62,7 +64,7 @@ export class CommittedMembers {
     const shown = this.latest.get(cluster);
     const kept = this.latestKept.get(cluster);
     const latest = (kept?.index ?? 0) > (shown?.index ?? 0) ? kept : shown;
-    return latest !== undefined && isIn(latest, { id: node, incarnation });
+    return latest !== undefined && hasMember(latest, node, incarnation);
   }
 
   /** Whether it has ever been one. */
@@ -73,10 +75,6 @@ export class CommittedMembers {
   private enter(cluster: number, { members }: Configuration): void {
     for (const { id, incarnation } of members) this.ever.add(memberKey(cluster, id, incarnation));
   }
-}
-
-function isIn({ members }: Configuration, { id, incarnation }: Pick<Member, 'id' | 'incarnation'>): boolean {
-  return members.some((each) => each.id === id && each.incarnation === incarnation);
 }
 
 const NOTHING = { come: [], gone: [] };

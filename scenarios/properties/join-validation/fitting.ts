@@ -1,7 +1,7 @@
 import type { ControllerState, MembershipMessage } from '../../../core/controller/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { Reporter, View } from '../cluster.ts';
-import { diskOf } from './initialised.ts';
+import { foundingOn } from '../founding-record.ts';
 import type { Audit } from './join-progress.ts';
 
 type Finding = Extract<MembershipMessage, { kind: 'join-finding' }>;
@@ -41,7 +41,7 @@ export class Fitting {
   /** A node says what it is. */
   says(target: number, { join, finding }: Finding): void {
     if (finding.layer !== 'consistency') return;
-    const founding = diskOf(this.view.durable(target))?.membership.founding ?? null;
+    const founding = foundingOn(this.view.durable(target));
     const undecided = founding !== null && founding.decided === null && founding.promised.round > 0;
     if (!undecided) this.free.add(`${join}/${target}`);
   }

@@ -1,10 +1,6 @@
-import type { ControllerDurable, JoinSlice } from '../../../core/controller/index.ts';
+import type { JoinSlice } from '../../../core/controller/index.ts';
+import { diskOf } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-
-/** What a controller's disk holds; undefined where it is blank or corrupt, or the node is no controller. */
-export function diskOf(durable: ClusterTypes['Durable'] | undefined): ControllerDurable | undefined {
-  return durable !== undefined && 'membership' in durable ? durable : undefined;
-}
 
 /** What a disk keeps of joining. */
 export function sliceOf(durable: ClusterTypes['Durable'] | undefined): JoinSlice | undefined {

@@ -1,8 +1,9 @@
 import { committedConfiguration } from '../../../core/raft/index.ts';
-import type { ControllerState, MembershipMessage, MembershipNote } from '../../../core/controller/index.ts';
+import type { MembershipMessage, MembershipNote } from '../../../core/controller/index.ts';
+import { diskOf, asController } from '../../raft-cluster/types.ts';
 import type { Member, Reporter, View } from '../cluster.ts';
 import { memberOf } from '../log-reading.ts';
-import { diskOf, isInitialised } from './initialised.ts';
+import { isInitialised } from './initialised.ts';
 import type { Promises } from './promises.ts';
 import { BEFORE_ENTRY, STEPS, JoinProgress } from './join-progress.ts';
 import type { Audit } from './join-progress.ts';
@@ -56,7 +57,7 @@ export class JoinChecks {
   heard(leader: number, target: number, message: Answer): void {
     const progress = this.joins[leader];
     if (progress?.join !== message.join || progress.target !== target) return;
-    const job = this.controller(leader)?.membership.joining.leading.job;
+    const job = asController(this.view.state(leader))?.membership.joining.leading.job;
     if (job?.join === message.join) progress.asked = job.question.suffrage;
     if (message.kind === 'join-reserved') {
       progress.hear('reservation');
@@ -132,7 +133,7 @@ export class JoinChecks {
    * lost its disk since it said so.
    */
   private isMember(leader: number, node: number, incarnation: number): boolean {
-    const state = this.controller(leader);
+    const state = asController(this.view.state(leader));
     if (state === undefined) return false;
     // Who is being removed is a member until that is committed.
     return memberOf(committedConfiguration(state.raft), node)?.incarnation === incarnation;
@@ -182,7 +183,7 @@ export class JoinChecks {
 
   /** A leader says that nothing need be done: the node is what it was to become, or staging, on the way to a voter. */
   private repeats(leader: number, node: number, asked: JoinProgress['asked']): void {
-    const state = this.controller(leader);
+    const state = asController(this.view.state(leader));
     if (state === undefined || asked === null) return;
     const suffrage = memberOf(committedConfiguration(state.raft), node)?.suffrage;
     if ((suffrage === 'staging' ? 'voter' : suffrage) === asked) return;
@@ -236,7 +237,7 @@ export class JoinChecks {
         },
       );
     }
-    const cluster = this.controller(leader)?.cluster ?? 0;
+    const cluster = asController(this.view.state(leader))?.cluster ?? 0;
     if (progress.ticket !== incarnation || this.promises.isRefused(cluster, id, incarnation)) {
       this.violate(
         'join-atomic',
@@ -257,11 +258,6 @@ export class JoinChecks {
     const progress = new JoinProgress(join, target);
     this.joins[leader] = progress;
     return progress;
-  }
-
-  private controller(node: number): ControllerState | undefined {
-    const state = this.view.state(node);
-    return state !== undefined && 'membership' in state ? state : undefined;
   }
 
   private name(node: number): string {

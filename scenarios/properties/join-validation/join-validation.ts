@@ -1,6 +1,6 @@
-import type { MembershipNote, OperatorOutcome } from '../../../core/controller/index.ts';
+import type { MembershipNote } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { asController } from '../../raft-cluster/types.ts';
+import { asController, diskOf } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import type {
@@ -14,6 +14,8 @@ import type {
 } from '../cluster.ts';
 import type { ClusterContext } from '../context.ts';
 import { Connectivity } from '../connectivity.ts';
+import { OperatorRequests } from '../operator-requests.ts';
+import { hasMember } from '../log-reading.ts';
 import { Answering } from './answering.ts';
 import { JoinChecks } from './join-checks.ts';
 import { Fitting } from './fitting.ts';
@@ -22,7 +24,6 @@ import { Promises } from './promises.ts';
 import { Reservations } from './reservations.ts';
 import { CommittedMembers } from './committed-members.ts';
 import { Settling } from './settling.ts';
-import { RemovalRequests } from '../removal-requests.ts';
 
 type State = ClusterTypes['State'];
 type Durable = ClusterTypes['Durable'];
@@ -56,7 +57,9 @@ class JoinValidation implements ClusterMonitor {
   private readonly promises: Promises;
   private readonly reservations: Reservations;
   private readonly fitting: Fitting;
-  private readonly reasons: Reasons;
+  private readonly requests: OperatorRequests;
+  /** Members that a leader has said it removes, as `node/incarnation`: they are dead, or cannot be bound. */
+  private readonly givenUp = new Set<string>();
   private readonly settling: Settling;
   private readonly answering: Answering;
   private readonly times: JoinTimes;
@@ -64,12 +67,12 @@ class JoinValidation implements ClusterMonitor {
 
   constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
     this.connectivity = Connectivity.of(context, view);
-    this.parts = [this.connectivity];
+    this.requests = OperatorRequests.of(view);
+    this.parts = [this.connectivity, this.requests];
     this.promises = new Promises(view, report, this.committedMembers);
     this.conduct = new JoinChecks(view, report, this.promises);
     this.reservations = new Reservations(view, this.promises);
     this.fitting = new Fitting(view, report);
-    this.reasons = new Reasons(view);
     const { connectivity, committedMembers, promises } = this;
     this.settling = new Settling(context, controller, view, report, connectivity, committedMembers, promises);
     this.answering = new Answering(view, report, connectivity, controller.join);
@@ -79,7 +82,7 @@ class JoinValidation implements ClusterMonitor {
 
   onDurable(node: number, before: Durable | undefined, after: Durable): void {
     if (before === after || !('membership' in after)) return;
-    const was = before !== undefined && 'membership' in before ? before : undefined;
+    const was = diskOf(before);
     if (was?.settled !== after.settled || was.raft.snapshot !== after.raft.snapshot)
       this.committedMembers.kept(after);
     if (was !== undefined) {
@@ -109,7 +112,7 @@ class JoinValidation implements ClusterMonitor {
         this.conduct.entered(node, member);
         this.suffrage.entered(node, member);
       }
-      this.reasons.changed(node, before, raft, this.promises);
+      this.removesForReasons(node, before, raft);
     }
     const isNews = before?.commit !== raft.commit || before.configuration !== raft.configuration;
     if (!isNews || cluster === 0) return;
@@ -138,9 +141,21 @@ class JoinValidation implements ClusterMonitor {
       this.fitting.audited(node, note);
       this.answering.audited(node, note);
     }
-    if (note.kind === 'join-given-up') this.reasons.leader(note.node, note.ticket);
-    else if (note.kind === 'evicted') this.reasons.leader(note.node, note.incarnation);
+    if (note.kind === 'join-given-up') this.givenUp.add(`${note.node}/${note.ticket}`);
+    else if (note.kind === 'evicted') this.givenUp.add(`${note.node}/${note.incarnation}`);
     else if (note.kind === 'join-ended') this.ended(node, note);
+  }
+
+  /** A leader's configuration has changed: each missing member needs a reason. */
+  private removesForReasons(leader: number, was: MemberState, now: MemberState): void {
+    for (const { id, incarnation } of was.configuration.members) {
+      if (hasMember(now.configuration, id, incarnation) || this.givenUp.has(`${id}/${incarnation}`)) continue;
+      if (this.requests.explaining(id, 'removed', now.durable.term).length > 0) continue;
+      this.promises.violate(leader, `removes node ${id} without a reason`, {
+        expected: 'a change of suffrage without a gap, or a reason to remove it',
+        seen: 'a configuration without it',
+      });
+    }
   }
 
   private ended(node: number, note: Ended): void {
@@ -170,19 +185,15 @@ class JoinValidation implements ClusterMonitor {
       this.times.begin(body.node);
       this.answering.asked(node, id, body.node);
       this.suffrage.request(body.node, body.suffrage);
-    } else if (body.kind === 'operate' && body.wish.verb === 'remove') {
-      this.reasons.operator(id, node, body.wish.node);
     }
   }
 
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
     if (body.kind === 'joined') this.answering.answered(node, id, body);
-    else if (body.kind === 'operated') this.reasons.answered(id, body.outcome);
   }
 
   onStop(node: number): void {
     this.answering.stopped(node);
-    this.reasons.stopped(node);
     this.settling.stopped(node);
   }
 
@@ -231,52 +242,6 @@ class JoinTimes {
 
 function toMillis(micros: Micros): number {
   return Math.round(micros / 1000);
-}
-
-/** Why members are removed: an operator requests it, or a leader evicts a dead member or one that cannot be bound. */
-class Reasons {
-  private readonly requests: RemovalRequests;
-  private readonly given = new Set<string>();
-
-  constructor(view: View) {
-    this.requests = new RemovalRequests(view);
-  }
-
-  /** An operator asks for the removal of a node. */
-  operator(request: number, asked: number, node: number): void {
-    this.requests.ask(request, asked, node);
-  }
-
-  /** The operator has an answer. */
-  answered(request: number, outcome: OperatorOutcome): void {
-    this.requests.answered(request, outcome);
-  }
-
-  /** A node is down, and with it what it was asked for. */
-  stopped(node: number): void {
-    this.requests.stopped(node);
-  }
-
-  /** A leader says that it removes this member. */
-  leader(node: number, incarnation: number): void {
-    this.given.add(`${node}/${incarnation}`);
-  }
-
-  /** A leader's configuration has changed: each missing member needs a reason. */
-  changed(leader: number, was: MemberState, now: MemberState, promises: Promises): void {
-    for (const { id, incarnation } of was.configuration.members) {
-      if (isAmong(now.configuration.members, id, incarnation)) continue;
-      if (this.given.has(`${id}/${incarnation}`) || this.requests.excuse(id, now.durable.term)) continue;
-      promises.violate(leader, `removes node ${id} without a reason`, {
-        expected: 'a change of suffrage without a gap, or a reason to remove it',
-        seen: 'a configuration without it',
-      });
-    }
-  }
-}
-
-function isAmong(members: readonly Member[], id: number, incarnation: number): boolean {
-  return members.some((member) => member.id === id && member.incarnation === incarnation);
 }
 
 type Suffrage = 'voter' | 'learner';

@@ -1,7 +1,8 @@
 import type { MembershipMessage } from '../../../core/controller/index.ts';
+import { diskOf } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { Member, Reporter, View } from '../cluster.ts';
-import { diskOf, isInitialised, sliceOf } from './initialised.ts';
+import { isInitialised, sliceOf } from './initialised.ts';
 import { memberKey } from './committed-members.ts';
 import type { CommittedMembers } from './committed-members.ts';
 

@@ -1,4 +1,5 @@
 import type { ControllerState } from '../../../core/controller/index.ts';
+import { SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
@@ -6,12 +7,11 @@ import { livenessIsJudged, longestRoundTrip } from '../bounds.ts';
 import type { Member, Reporter, View } from '../cluster.ts';
 import type { ClusterContext } from '../context.ts';
 import type { Connectivity } from '../connectivity.ts';
+import { reminder } from '../alarms.ts';
 import { sliceOf } from './initialised.ts';
 import type { Promises } from './promises.ts';
 import { memberKey } from './committed-members.ts';
 import type { CommittedMembers } from './committed-members.ts';
-
-const SECOND: Micros = 1_000_000;
 
 /** A member of which it is not settled that its join has come about. */
 interface Unsettled {
@@ -60,8 +60,7 @@ export class Settling {
   /** By node: since when it has led without a break; -1 while it does not. */
   private readonly ledSince: number[] = [];
   private awake = false;
-  /** When it looks next, beside the times that reservations end at. */
-  private againAt: Micros = -1;
+  private readonly lookAgain: () => void;
 
   constructor(
     context: ClusterContext,
@@ -85,6 +84,7 @@ export class Settling {
     this.bindBound = bindTimeout + 2 * electionTimeout + trips + 2 * SECOND;
     this.leaveBound = 2 * standingInterval + 3 * electionTimeout + trips + 2 * SECOND;
     this.releaseBound = trips + SECOND;
+    this.lookAgain = reminder(view, report, SECOND);
   }
 
   /** A node has begun to lead, or does so no longer. */
@@ -143,13 +143,6 @@ export class Settling {
     }
     if (this.awake && this.unsettled.size === 0 && this.goneAt.size === 0) this.awake = false;
     if (this.awake) this.lookAgain();
-  }
-
-  /** In a second, once for all who want it. */
-  private lookAgain(): void {
-    if (this.againAt > this.view.now) return;
-    this.againAt = this.view.now + SECOND;
-    this.report.wakeAt(this.againAt);
   }
 
   private stayAwake(): void {

@@ -1,13 +1,11 @@
 import type { Micros } from '../../../sim/index.ts';
 import type { View } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
+import { SLOW_SAVE } from '../bounds.ts';
 import type { EpisodeAccount } from './episode.ts';
 
 /** This much running time without a leader may go by past a threshold until it is reported. */
 const GRACE: Micros = 1_000_000;
-
-/** A save outstanding for longer than this is blocked. */
-const SLOW_SAVE: Micros = 100_000;
 
 /**
  * For how long one controller has run without a leader past each threshold, within the present episode, without having

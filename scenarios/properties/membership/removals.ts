@@ -1,10 +1,9 @@
-import { hasMember } from '../../../core/raft/index.ts';
 import type { VoteRequest, VoteResponse } from '../../../core/raft/index.ts';
 import type { Input } from '../../../sim/index.ts';
 import { asImage, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { Image, Member, MemberState, Reporter, View } from '../cluster.ts';
-import { entryOf, lastIndexOf, termOf } from '../log-reading.ts';
+import { entryOf, lastIndexOf, termOf, hasMember } from '../log-reading.ts';
 
 /**
  * removal-is-final: who was removed can come back only blank, as another incarnation. It reads the committed

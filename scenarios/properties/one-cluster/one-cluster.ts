@@ -3,11 +3,11 @@ import { isMember } from '../../../core/raft/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
+import { memberNodes } from '../../facts/members.ts';
 import { leaderReturnsWithin, timeoutsLeaveTime } from '../bounds.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
 import type { ClusterContext } from '../context.ts';
-import { AskedFoundings } from '../asked-foundings.ts';
-import { FoundingRecord, foundingOn } from '../founding-record.ts';
+import { AskedFoundings, FoundingRecord, foundingOn } from '../founding-record.ts';
 import { Connectivity } from '../connectivity.ts';
 import { PossibleFounders, truthfulSince } from './possible-founders.ts';
 
@@ -73,7 +73,7 @@ class OneCluster implements ClusterMonitor {
     this.view = view;
     this.report = report;
     this.connectivity = Connectivity.of(context, view);
-    this.parts = [this.connectivity];
+    this.parts = [this.connectivity, this.asked];
     this.founds = controller.bootstrapExpect > 0;
     this.leads = timeoutsLeaveTime(context);
     this.bound = WAITS * controller.retry.max + leaderReturnsWithin(context);
@@ -84,18 +84,6 @@ class OneCluster implements ClusterMonitor {
   onConditions(): void {
     this.since = this.view.now;
     if (this.founds) this.report.wakeAt(this.since + this.bound);
-  }
-
-  onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
-    this.asked.request(node, id, body);
-  }
-
-  onRespond(_node: number, id: number): void {
-    this.asked.respond(id);
-  }
-
-  onStop(node: number): void {
-    this.asked.stop(node);
   }
 
   onDurable(node: number, before: ClusterTypes['Durable'] | undefined, after: ClusterTypes['Durable']): void {
@@ -148,7 +136,8 @@ class OneCluster implements ClusterMonitor {
     );
     this.mustHaveFormed(candidates);
     if (this.cluster !== 0 && !this.leads) return;
-    if (!this.allWork() || !candidates.isConnected(candidates.all)) return;
+    if (!this.connectivity.allWork(candidates.all, this.since) || !candidates.isConnected(candidates.all))
+      return;
     this.report.exercise('forms');
     for (let node = 0; node < view.nodeCount; node += 1) {
       const state = asController(view.state(node));
@@ -183,8 +172,7 @@ class OneCluster implements ClusterMonitor {
   /** What to add where no cluster can ever be founded. */
   private tooFew(): string {
     const { view, expect } = this;
-    let members = 0;
-    for (let node = 0; node < view.nodeCount; node += 1) if (view.isMember(node)) members += 1;
+    const members = memberNodes(view).length;
     return this.cluster === 0 && members < expect
       ? ` A founding waits for bootstrapExpect: ${expect} controllers, and there are ${members}.`
       : '';
@@ -194,16 +182,5 @@ class OneCluster implements ClusterMonitor {
   private isExcused(cluster: number): boolean {
     if (this.asked.has(cluster)) return true;
     return this.record.isFoundedApart(cluster, this.cluster, this.asked.has(this.cluster));
-  }
-
-  private allWork(): boolean {
-    const { view } = this;
-    for (let a = 0; a < view.nodeCount; a += 1) {
-      if (!view.isMember(a)) continue;
-      for (let b = 0; b <= a; b += 1) {
-        if (view.isMember(b) && !this.connectivity.heldSince('works', a, b, this.since)) return false;
-      }
-    }
-    return true;
   }
 }

@@ -1,6 +1,8 @@
-import type { FoundingDurable } from '../../../core/controller/index.ts';
 import { asController, asService } from '../../raft-cluster/types.ts';
+import { memberNodes } from '../../facts/members.ts';
 import type { View } from '../cluster.ts';
+import { foundingOn } from '../founding-record.ts';
+import { WORKING_LOSS } from '../bounds.ts';
 
 /** Who can found a cluster together at this instant, and find each other. */
 export class PossibleFounders {
@@ -15,9 +17,7 @@ export class PossibleFounders {
     this.view = view;
     this.expect = expect;
     this.works = works;
-    const all: number[] = [];
-    for (let node = 0; node < view.nodeCount; node += 1) if (view.isMember(node)) all.push(node);
-    this.all = all;
+    this.all = memberNodes(view);
   }
 
   /**
@@ -27,7 +27,7 @@ export class PossibleFounders {
   founders(): readonly number[] | null {
     const founders = new Set<number>();
     for (const node of this.all) {
-      const accepted = this.foundingOf(node)?.accepted ?? null;
+      const accepted = foundingOn(this.view.durable(node))?.accepted ?? null;
       if (accepted === null) continue;
       founders.add(node);
       for (const founder of accepted.charter.founders) founders.add(founder.node);
@@ -72,17 +72,12 @@ export class PossibleFounders {
     const state = asService(view.state(service));
     if (state === undefined || state.lying !== null) return false;
     const reach = [view.link(from, service), view.link(service, from)];
-    if (reach.some(({ cut, clogged, loss }) => cut || clogged || loss > 0.05)) return false;
+    if (reach.some(({ cut, clogged, loss }) => cut || clogged || loss > WORKING_LOSS)) return false;
     return state.service.kind === 'registry' || to < state.service.named;
   }
 
   private fits(node: number, others: readonly number[]): boolean {
     return others.every((other) => this.works(node, other));
-  }
-
-  private foundingOf(node: number): FoundingDurable | null {
-    const disk = this.view.durable(node);
-    return disk !== undefined && 'membership' in disk ? disk.membership.founding : null;
   }
 }
 

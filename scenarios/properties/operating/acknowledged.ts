@@ -1,9 +1,7 @@
 import { knownConfiguration } from '../../../core/controller/index.ts';
 import type { OperatorOutcome, OperatorVerb } from '../../../core/controller/index.ts';
 import { isMember } from '../../../core/raft/index.ts';
-import type { Micros } from '../../../sim/index.ts';
-import { asController } from '../../raft-cluster/types.ts';
-import { diskOf } from '../join-validation/initialised.ts';
+import { asController, diskOf } from '../../raft-cluster/types.ts';
 import type { Configuration, Reporter, View } from '../cluster.ts';
 import type { CommittedConfigurations } from './committed-configurations.ts';
 
@@ -13,7 +11,6 @@ type Done = Extract<OperatorOutcome, { kind: 'done' }>;
 export interface Question {
   readonly node: number;
   readonly verb: OperatorVerb;
-  readonly askedAt: Micros;
   /** Index of the latest committed configuration then. */
   readonly latestThen: number;
   /** The leader of the highest term then; -1 for none. */

@@ -1,8 +1,8 @@
 import type { OperatorOutcome } from '../../../core/controller/index.ts';
 import type { Configuration, Member, MemberState, Reporter, View } from '../cluster.ts';
 import { sameMembers } from '../log-reading.ts';
-import { isCertain } from './operator-requests.ts';
-import type { Change, OperatorRequest, OperatorRequests } from './operator-requests.ts';
+import { isCertain } from '../operator-requests.ts';
+import type { Change, OperatorRequest, OperatorRequests } from '../operator-requests.ts';
 
 /** A change that a leader has appended, and the requests that explain it. */
 interface Made {

@@ -1,16 +1,16 @@
-import type { PropertyInfo } from '../../../sim/index.ts';
+import type { PropertyInfo, Micros } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import type { ClusterFamily, ClusterMonitor, Configuration, Reporter, View } from '../cluster.ts';
 import type { ClusterContext } from '../context.ts';
 import { Connectivity } from '../connectivity.ts';
-import { Acknowledged } from './acknowledged.ts';
+import { OperatorRequests } from '../operator-requests.ts';
+import { Deadlines } from '../alarms.ts';
+import { Acknowledged, wordOf } from './acknowledged.ts';
 import type { Question } from './acknowledged.ts';
-import { AnswersInTime } from './answers-in-time.ts';
 import { MadeChanges } from './made-changes.ts';
 import { CommittedConfigurations } from './committed-configurations.ts';
-import { OperatorRequests } from './operator-requests.ts';
 
 /** What {@link operating} checks. */
 const OPERATING: readonly PropertyInfo[] = [
@@ -74,22 +74,25 @@ class Operating implements ClusterMonitor {
   readonly stepsOf = ['raft'];
   private readonly view: View;
   readonly parts: readonly ClusterMonitor[];
-  private readonly connectivity: Connectivity;
-  private readonly requests: OperatorRequests;
+  private readonly report: Reporter;
   private readonly configurations = new CommittedConfigurations();
   private readonly acknowledged: Acknowledged;
   private readonly changes: MadeChanges;
-  private readonly answers: AnswersInTime;
-  private readonly questions = new Map<number, Question>();
+  private readonly deadlines: Deadlines;
+  private readonly timeout: Micros;
+  /** By request, with when it must be answered by the own clock of the asked node. A stopped node owes no answer. */
+  private readonly questions = new Map<number, Question & { deadline: Micros }>();
 
   constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
     this.view = view;
-    this.connectivity = Connectivity.of(context, view);
-    this.parts = [this.connectivity];
-    this.requests = new OperatorRequests(view);
+    this.report = report;
+    const connectivity = Connectivity.of(context, view);
+    const requests = OperatorRequests.of(view);
+    this.parts = [connectivity, requests];
     this.acknowledged = new Acknowledged(view, report, this.configurations);
-    this.changes = new MadeChanges(view, report, this.requests);
-    this.answers = new AnswersInTime(view, report, this.connectivity, controller.operate.timeout);
+    this.changes = new MadeChanges(view, report, requests);
+    this.deadlines = new Deadlines(view, report, connectivity);
+    this.timeout = controller.operate.timeout;
   }
 
   onStep(node: number, before: State | undefined, after: State): void {
@@ -116,17 +119,14 @@ class Operating implements ClusterMonitor {
 
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
     if (body.kind !== 'operate') return;
-    const question: Question = {
+    this.questions.set(id, {
       node,
       verb: body.wish,
-      askedAt: this.view.now,
       latestThen: this.configurations.latest,
       leaderThen: this.acknowledged.leader,
       termThen: this.acknowledged.highestTerm,
-    };
-    this.questions.set(id, question);
-    this.requests.open(id, node, body.wish);
-    this.answers.asked(id, question);
+      deadline: this.deadlines.after(node, this.timeout),
+    });
   }
 
   onRespond(_node: number, id: number, body: ClusterTypes['Response']): void {
@@ -135,32 +135,31 @@ class Operating implements ClusterMonitor {
     if (question === undefined) return;
     this.questions.delete(id);
     const { outcome } = body;
-    this.answers.answered(id);
+    this.report.exercise('wish-answered');
     if (outcome.kind === 'done') this.acknowledged.told(question, outcome);
     this.changes.answered(id, outcome);
-    this.requests.close(id, outcome, this.latestTerm());
   }
 
   onStop(node: number): void {
-    this.answers.stopped(node);
-    this.requests.stopped(node);
     for (const [id, question] of this.questions) if (question.node === node) this.questions.delete(id);
   }
 
   onWake(): void {
-    this.answers.look();
+    const { view } = this;
+    for (const question of this.questions.values()) {
+      const { node, verb, deadline } = question;
+      if (!this.deadlines.isMissed(node, deadline)) continue;
+      question.deadline = Infinity;
+      this.report.violate('wish-answered', {
+        node,
+        message: `${view.name(node)} has not answered an operator's request: ${wordOf(verb, view)}.`,
+        expected: `an answer within ${this.timeout} µs`,
+        seen: 'none',
+      });
+    }
   }
 
   private learn(configuration: Configuration): void {
     if (this.configurations.learn(configuration)) this.changes.committed(configuration);
-  }
-
-  private latestTerm(): number {
-    let latest = 0;
-    for (let node = 0; node < this.view.nodeCount; node += 1) {
-      const state = asController(this.view.state(node));
-      if (state !== undefined) latest = Math.max(latest, state.raft.durable.term);
-    }
-    return latest;
   }
 }

@@ -1,5 +1,6 @@
 import type { Replicated } from '../../../core/controller/index.ts';
 import type { RaftState } from '../../../core/raft/index.ts';
+import { SECOND } from '../../../sim/index.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
@@ -9,6 +10,7 @@ import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.t
 import type { ClusterContext } from '../context.ts';
 import { lastIndexOf, memberOf } from '../log-reading.ts';
 import { Connectivity } from '../connectivity.ts';
+import { reminder } from '../alarms.ts';
 
 /** What {@link PreferredLeader} checks. */
 const PREFERRED_LEADER: readonly PropertyInfo[] = [
@@ -27,8 +29,6 @@ const PREFERRED_LEADER: readonly PropertyInfo[] = [
     kind: 'eventually',
   },
 ];
-
-const SECOND = 1_000_000;
 
 /** Until it is seen that a peer is there; between two looks; and for clocks and saves. */
 const SEEN = 3 * SECOND;
@@ -78,7 +78,7 @@ class PreferredLeader implements ClusterMonitor {
   private readonly laggedAt = new Map<string, number>();
   /** By node: how far it had committed at the last look, and at the one before. */
   private readonly commits: (readonly [latest: number, before: number])[] = [];
-  private nextLook = 0;
+  private readonly lookAgain: () => void;
 
   constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
     this.view = view;
@@ -89,6 +89,7 @@ class PreferredLeader implements ClusterMonitor {
     this.electionTimeout = context.options.electionTimeout;
     // A leader whose lease has gaps cannot judge whether another node would be a better one.
     this.judged = livenessIsJudged(context) && leadersAreSteady(context);
+    this.lookAgain = reminder(view, report, LOOK);
     for (let node = 0; node < view.nodeCount; node += 1) {
       this.leaderships.push(null);
       this.attemptedAt.push(0);
@@ -185,10 +186,7 @@ class PreferredLeader implements ClusterMonitor {
   private due(node: number): void {
     const leadership = this.leaderships[node] ?? null;
     if (!this.judged || leadership === null || this.preferred[node] === true) return;
-    // Once for all who want it.
-    if (this.nextLook > this.view.now || !this.preferred.includes(true)) return;
-    this.nextLook = this.view.now + LOOK;
-    this.report.wakeAt(this.nextLook);
+    if (this.preferred.includes(true)) this.lookAgain();
   }
 
   private look(node: number): void {

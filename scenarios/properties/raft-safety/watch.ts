@@ -1,7 +1,8 @@
+import type { Charter } from '../../../core/controller/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { memberNodes } from '../../facts/members.ts';
 import type { Image, MemberState, Reporter, View } from '../cluster.ts';
-import type { Charter } from '../../../core/controller/index.ts';
 
 /** What all checkers of a run look at: the members' latest released states and disk images. */
 export class Watch {
@@ -16,16 +17,9 @@ export class Watch {
   constructor(view: View, report: Reporter) {
     this.view = view;
     this.report = report;
-    const nodes: number[] = [];
-    const isMember: boolean[] = [];
-    for (let node = 0; node < view.nodeCount; node += 1) {
-      const member = view.isMember(node);
-      isMember.push(member);
-      if (member) nodes.push(node);
-      this.images.push(undefined);
-    }
-    this.nodes = nodes;
-    this.isMember = isMember;
+    this.nodes = memberNodes(view);
+    this.isMember = Array.from({ length: view.nodeCount }, (_, node) => view.isMember(node));
+    for (let node = 0; node < view.nodeCount; node += 1) this.images.push(undefined);
   }
 
   /** The released state of a member; undefined while it is down. */

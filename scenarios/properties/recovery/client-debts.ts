@@ -1,4 +1,5 @@
 import type { ClientOutcome } from '../../raft-cluster/client-state.ts';
+import { memberNodes } from '../../facts/members.ts';
 import { isHeld } from '../balancer-of.ts';
 import type { View } from '../cluster.ts';
 import type { ClusterContext } from '../context.ts';
@@ -75,7 +76,7 @@ export class ClientDebts {
     this.isSwarm = context.drawnTimeouts === true;
     // A client gives up at the first attempt that ends after its patience, by a clock that may run slow.
     this.patience = SLOW_CLOCK * (context.clientPatience ?? 0) + 4 * (context.clientAttempt ?? 0);
-    const round = (membersOf(view) + 1) * (context.clientAttempt ?? 0);
+    const round = (memberNodes(view).length + 1) * (context.clientAttempt ?? 0);
     this.attempt = SLOW_CLOCK * (context.clientAttempt ?? 0) + PAUSE;
     this.persistent = (context.clientPatience ?? 0) >= round;
     this.inVain = ROUNDS * SLOW_CLOCK * round;
@@ -139,7 +140,7 @@ export class ClientDebts {
     const losses = this.losses.get(id) ?? 0;
     if (losses === 0) return false;
     const took = this.view.now - Math.max(at, this.endedAt.get(node) ?? 0);
-    return took / this.attempt - losses < ROUNDS * (membersOf(this.view) + 1);
+    return took / this.attempt - losses < ROUNDS * (memberNodes(this.view).length + 1);
   }
 
   private hasOpen(node: number): boolean {
@@ -158,10 +159,4 @@ export class ClientDebts {
     }
     return owed;
   }
-}
-
-function membersOf(view: View): number {
-  let members = 0;
-  for (let node = 0; node < view.nodeCount; node += 1) if (view.isMember(node)) members += 1;
-  return members;
 }

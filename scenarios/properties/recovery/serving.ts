@@ -1,17 +1,18 @@
 import { SECOND } from '../../../sim/index.ts';
 import type { Fault, Micros, PropertyInfo, WorldProfile } from '../../../sim/index.ts';
+import { duration } from '../../../format/words/number-format.ts';
 import type { ClientOutcome } from '../../raft-cluster/client-state.ts';
 import { asClient, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { memberNodes } from '../../facts/members.ts';
 import { SLOW_SAVE, leaderReturnsWithin, timeoutsLeaveTime } from '../bounds.ts';
 import { isHeld } from '../balancer-of.ts';
 import type { ClusterFamily, ClusterMonitor, Configuration, Reporter, View } from '../cluster.ts';
 import type { ClusterContext } from '../context.ts';
 import { majorityIsLeft } from '../single-leader/working-majority.ts';
+import { takesPart, votersIn } from '../log-reading.ts';
 import { ServedShare } from './served-share.ts';
 import { Undisturbed } from './undisturbed.ts';
-import { duration } from '../../../format/words/number-format.ts';
-import { takesPart, votersIn } from '../log-reading.ts';
 
 /** What {@link serving} checks. */
 const SERVING: readonly PropertyInfo[] = [
@@ -78,8 +79,7 @@ class Serving implements ClusterMonitor {
     this.context = context;
     this.undisturbed = new Undisturbed(context, view);
     this.votersLost = new VotersLost(view);
-    let members = 0;
-    for (let node = 0; node < view.nodeCount; node += 1) if (view.isMember(node)) members += 1;
+    const members = memberNodes(view).length;
     const withoutLosses =
       leaderReturnsWithin(context) +
       SAVES * context.profile.disk.latency[1] +

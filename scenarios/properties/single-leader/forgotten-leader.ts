@@ -2,6 +2,7 @@ import { asMember } from '../../raft-cluster/types.ts';
 import { leaderMissedWithin } from '../bounds.ts';
 import type { MemberState, Reporter, View } from '../cluster.ts';
 import type { ClusterContext } from '../context.ts';
+import { NodeAlarms } from '../alarms.ts';
 
 /**
  * leader-forgotten: a member that has heard nothing of its leader for three heartbeat timeouts, by its own clock, knows
@@ -13,8 +14,8 @@ export class ForgottenLeader {
   private readonly patience: number;
   private readonly again: number;
   private readonly slack: number;
-  /** True time at which each member is looked at next; -1 for who knows no leader but itself. */
-  private readonly wakes: number[] = [];
+  /** When each member is looked at next; not set for who knows no leader but itself. */
+  private readonly alarms: NodeAlarms;
   /** When each member began its last saves without a break between them, and when they were done, by its own clock. */
   private readonly savingSince: number[] = [];
   private readonly savedAt: number[] = [];
@@ -27,14 +28,14 @@ export class ForgottenLeader {
     this.again = heartbeatInterval + 4 * context.profile.disk.latency[1];
     // The timer may have to wait for saves.
     this.slack = 10_000 + 4 * context.profile.disk.latency[1];
-    for (let node = 0; node < view.nodeCount; node += 1) this.wakes.push(-1);
+    this.alarms = new NodeAlarms(view, report);
   }
 
   /** Whom a member takes for leader has changed. */
   changed(node: number, state: MemberState): void {
     if (state.leader < 0) this.report.exercise('leader-forgotten');
-    else if (state.leader !== node && (this.wakes[node] ?? -1) < 0)
-      this.watch(node, this.patience + this.slack);
+    else if (state.leader !== node && !this.alarms.isSet(node))
+      this.alarms.setAfter(node, this.patience + this.slack);
   }
 
   saving(node: number): void {
@@ -48,14 +49,10 @@ export class ForgottenLeader {
 
   /** A node may be overdue. */
   wake(): void {
-    const { view } = this;
-    for (let node = 0; node < this.wakes.length; node += 1) {
-      const at = this.wakes[node] ?? -1;
-      if (at < 0 || view.now < at) continue;
-      this.wakes[node] = -1;
-      const state = asMember(view.state(node));
+    this.alarms.ring((node) => {
+      const state = asMember(this.view.state(node));
       if (state !== undefined && state.leader >= 0 && state.leader !== node) this.look(node, state);
-    }
+    });
   }
 
   private look(node: number, state: MemberState): void {
@@ -65,11 +62,11 @@ export class ForgottenLeader {
     const since = heldUp ? Math.max(state.heardAt, this.savedAt[node] ?? 0) : state.heardAt;
     const silentFor = view.localClock(node) - since;
     if (silentFor <= this.patience + this.slack) {
-      this.watch(node, this.patience + this.slack - silentFor);
+      this.alarms.setAfter(node, this.patience + this.slack - silentFor);
       return;
     }
     if (view.isPaused(node) || view.savingSince(node) >= 0) {
-      this.watch(node, this.again);
+      this.alarms.setAfter(node, this.again);
       return;
     }
     this.report.violate('leader-forgotten', {
@@ -79,13 +76,5 @@ export class ForgottenLeader {
       expected: `no known leader after ${this.patience} µs without a message from it`,
       seen: `${silentFor} µs on its own clock since the last message`,
     });
-  }
-
-  /** Has another look once the node's clock has gone on by so much. */
-  private watch(node: number, micros: number): void {
-    const { view } = this;
-    const at = Math.max(view.now + 1, view.trueTimeOf(node, view.localClock(node) + micros + 1));
-    this.wakes[node] = at;
-    this.report.wakeAt(at);
   }
 }

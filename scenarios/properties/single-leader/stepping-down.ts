@@ -1,6 +1,7 @@
 import { asMember } from '../../raft-cluster/types.ts';
 import type { MemberState, Reporter, View } from '../cluster.ts';
 import type { ClusterContext } from '../context.ts';
+import { NodeAlarms } from '../alarms.ts';
 
 /** Clocks are read in whole microseconds: a timer may fire up to one late. */
 const ROUNDING = 1;
@@ -17,20 +18,21 @@ export class SteppingDown {
   private readonly interval: number;
   /** Own clock from which the next heartbeat counts at the earliest: another configuration may have made contact older. */
   private readonly from: number[] = [];
-  /** True time at which each leader is looked at next; -1 for who is not watched. */
-  private readonly wakes: number[] = [];
+  /** When each leader is looked at next. */
+  private readonly alarms: NodeAlarms;
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     this.view = view;
     this.report = report;
     this.patience = context.options.leaderLeaseTimeout;
     this.interval = context.options.heartbeatInterval;
+    this.alarms = new NodeAlarms(view, report);
   }
 
   /** A member has become leader. */
   elected(node: number): void {
     this.from[node] = this.view.localClock(node);
-    this.watch(node, this.patience + this.interval);
+    this.alarms.setAfter(node, this.patience + this.interval);
   }
 
   /** A leader steps down by itself. */
@@ -45,14 +47,10 @@ export class SteppingDown {
 
   /** A leader may be overdue. */
   wake(): void {
-    const { view } = this;
-    for (let node = 0; node < this.wakes.length; node += 1) {
-      const at = this.wakes[node] ?? -1;
-      if (at < 0 || view.now < at) continue;
-      this.wakes[node] = -1;
-      const state = asMember(view.state(node));
+    this.alarms.ring((node) => {
+      const state = asMember(this.view.state(node));
       if (state?.role.kind === 'leader') this.look(node, state);
-    }
+    });
   }
 
   private look(node: number, state: MemberState): void {
@@ -62,11 +60,11 @@ export class SteppingDown {
     const waited = view.localClock(node) - (this.from[node] ?? 0);
     const left = Math.max(this.patience + this.interval - silentFor, this.interval - waited) + ROUNDING;
     if (left >= 0) {
-      this.watch(node, left);
+      this.alarms.setAfter(node, left);
       return;
     }
     if (view.isPaused(node) || view.savingSince(node) >= 0) {
-      this.watch(node, this.interval);
+      this.alarms.setAfter(node, this.interval);
       return;
     }
     this.report.violate('leader-steps-down', {
@@ -75,16 +73,5 @@ export class SteppingDown {
       expected: `no leader without quorum contact for more than ${this.patience} µs at a heartbeat, of which there is one every ${this.interval} µs`,
       seen: `${silentFor} µs on its own clock since it sent what a quorum answered, or was elected`,
     });
-  }
-
-  /** Has another look once the node's clock has gone on by so much. */
-  private watch(node: number, micros: number): void {
-    const at = Math.max(
-      this.view.now + 1,
-      this.view.trueTimeOf(node, this.view.localClock(node) + micros + 1),
-    );
-    while (this.wakes.length <= node) this.wakes.push(-1);
-    this.wakes[node] = at;
-    this.report.wakeAt(at);
   }
 }

@@ -2,9 +2,11 @@ import { isOnline, isOnlineLocally } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
+import { memberNodes } from '../../facts/members.ts';
 import type { Reporter, View } from '../cluster.ts';
 import type { ClusterContext } from '../context.ts';
 import type { StatusTruth } from './truth.ts';
+import { word } from './agreed-records.ts';
 
 /** Delays up to here are documented: converges-in-3s has more to say of them. Microseconds. */
 const USUAL = 200_000;
@@ -87,9 +89,7 @@ export class SlowNetwork {
     this.applies = isSlowAndHealthy(context, controller);
     this.driftPpm = context.options.clockDriftPpm;
     this.slowest = context.profile.network.latency[1];
-    let members = 0;
-    for (let node = 0; node < view.nodeCount; node += 1) if (view.isMember(node)) members += 1;
-    this.members = members;
+    this.members = memberNodes(view).length;
   }
 
   /** The conditions have changed. */
@@ -189,8 +189,4 @@ export class SlowNetwork {
     }
     return true;
   }
-}
-
-function word(online: boolean): string {
-  return online ? 'online' : 'offline';
 }

@@ -7,6 +7,7 @@ import type { AboveRaft } from '../../raft-cluster/system.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
 import type { ClusterContext } from '../context.ts';
+import { WORKING_LOSS } from '../bounds.ts';
 import { StatusAudits } from './audit.ts';
 import { Convergence } from './convergence.ts';
 import { NewestWord } from './newest-word.ts';
@@ -16,6 +17,7 @@ import { SlowNetwork } from './slow-network.ts';
 import { ActiveSync } from './sync.ts';
 import { Threshold } from './threshold.ts';
 import { StatusTruth } from './truth.ts';
+import { word } from './agreed-records.ts';
 
 type State = ClusterTypes['State'];
 
@@ -28,15 +30,12 @@ export function statusConvergence(context: ClusterContext, controller: AboveRaft
   };
 }
 
-/** The most that the network may lose for the accuracy of lists to be measured. */
-const MEASURED_LOSS = 0.05;
-
 /** The documented conditions, apart from what the network loses: here it is measured how lists follow. */
 function isMeasured({ profile }: ClusterContext): boolean {
   const { network, disk } = profile;
   return (
     network.latency[1] <= 200_000 &&
-    network.loss <= MEASURED_LOSS &&
+    network.loss <= WORKING_LOSS &&
     network.bandwidth === undefined &&
     disk.latency[1] <= 10_000
   );
@@ -60,7 +59,6 @@ class StatusConvergence implements ClusterMonitor {
   readonly deliversOf = ['heartbeat'];
   readonly parts: readonly ClusterMonitor[];
   private readonly view: View;
-  private readonly report: Reporter;
   private readonly truth: StatusTruth;
   private readonly convergence: Convergence | null;
   private readonly threshold: Threshold;
@@ -70,16 +68,13 @@ class StatusConvergence implements ClusterMonitor {
   private readonly audits: StatusAudits;
   private readonly proposals: Proposals;
   private readonly reach: WithinReach;
-  /** True time at which each node's lease was to end when a wake was last asked for; 0 for none. */
-  private readonly leaseWakes: number[] = [];
   /** True time at which a save or a change of the conditions may last have kept each node from its timers. */
   private readonly heldUpAt: number[] = [];
 
   constructor(context: ClusterContext, controller: AboveRaft, view: View, report: Reporter) {
     this.view = view;
-    this.report = report;
     this.parts = [Connectivity.of(context, view)];
-    this.truth = new StatusTruth(context, view);
+    this.truth = new StatusTruth(context, view, report);
     this.convergence = isMeasured(context)
       ? new Convergence(
           context,
@@ -97,10 +92,7 @@ class StatusConvergence implements ClusterMonitor {
     this.audits = new StatusAudits(view, report);
     this.proposals = new Proposals(view, report);
     this.reach = new WithinReach(view, report);
-    for (let node = 0; node < view.nodeCount; node += 1) {
-      this.leaseWakes.push(0);
-      this.heldUpAt.push(0);
-    }
+    for (let node = 0; node < view.nodeCount; node += 1) this.heldUpAt.push(0);
   }
 
   onStart(node: number): void {
@@ -174,14 +166,7 @@ class StatusConvergence implements ClusterMonitor {
   }
 
   onWake(): void {
-    for (let node = 0; node < this.leaseWakes.length; node += 1) {
-      const at = this.leaseWakes[node] ?? 0;
-      if (at === 0 || at > this.view.now) continue;
-      this.leaseWakes[node] = 0;
-      const end = this.truth.leaseEnd(node);
-      if (end > this.view.now) this.wakeAtEnd(node, end);
-      else this.refresh();
-    }
+    if (this.truth.woken()) this.refresh();
     this.convergence?.wake();
   }
 
@@ -201,9 +186,7 @@ class StatusConvergence implements ClusterMonitor {
     const configured = before.configuration !== after.configuration || before.commit !== after.commit;
     const handing = isHandingOver(after);
     if (isHandingOver(before) !== handing) this.convergence?.handingOver(node, handing);
-    if (before.role !== after.role && this.truth.lease(node)) {
-      const end = this.truth.leaseEnd(node);
-      if (end > this.view.now && this.leaseWakes[node] === 0) this.wakeAtEnd(node, end);
+    if (before.role !== after.role && this.truth.roleChanged(node)) {
       this.refresh();
     } else if (configured && before.configuration.members !== after.configuration.members) {
       this.refresh();
@@ -265,11 +248,6 @@ class StatusConvergence implements ClusterMonitor {
   private refresh(): void {
     if (this.truth.refresh()) this.convergence?.changed();
   }
-
-  private wakeAtEnd(node: number, end: number): void {
-    this.leaseWakes[node] = end;
-    this.report.wakeAt(end);
-  }
 }
 
 function isHandingOver({ role }: ControllerState['raft']): boolean {
@@ -324,8 +302,4 @@ export class WithinReach {
       return;
     }
   }
-}
-
-function word(online: boolean): string {
-  return online ? 'online' : 'offline';
 }

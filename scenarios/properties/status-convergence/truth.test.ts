@@ -13,7 +13,7 @@ const LEASE = context.options.leaderLeaseTimeout;
 /** Five members that run and work both ways with each other, and the truth about them. */
 class Stand {
   readonly world = new FakeWorld(COUNT);
-  readonly truth = new StatusTruth(context, this.world);
+  readonly truth = new StatusTruth(context, this.world, { wakeAt: () => undefined });
 
   constructor() {
     for (let node = 0; node < COUNT; node += 1) {

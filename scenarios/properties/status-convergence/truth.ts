@@ -6,6 +6,8 @@ import { Connectivity } from '../connectivity.ts';
 import { settledConfiguration } from '../settled-configuration.ts';
 import type { ClusterContext } from '../context.ts';
 import { memberOf, takesPart } from '../log-reading.ts';
+import { NodeAlarms } from '../alarms.ts';
+import type { Waker } from '../alarms.ts';
 import { CONDITIONS, LinkStates } from './link-states.ts';
 import type { Reach } from './link-states.ts';
 
@@ -59,7 +61,9 @@ const INPUTS = 5;
 export class StatusTruth {
   private readonly links: LinkStates;
   private readonly view: View;
-  private readonly slowest: number;
+  private readonly connectivity: Connectivity;
+  /** Set to the end of each lease, as of when it began or last seemed to end. */
+  private readonly alarms: NodeAlarms;
   private readonly count: number;
   private readonly truths: (Truth | undefined)[] = [];
   /** What the truth of each pair followed from, as a few numbers each: other ones begin another span. */
@@ -70,10 +74,11 @@ export class StatusTruth {
   private lastLeader = -1;
   private quorate = false;
 
-  constructor(context: ClusterContext, view: View) {
-    this.links = new LinkStates(Connectivity.of(context, view), view);
+  constructor(context: ClusterContext, view: View, report: Waker) {
+    this.connectivity = Connectivity.of(context, view);
+    this.links = new LinkStates(this.connectivity, view);
     this.view = view;
-    this.slowest = context.profile.network.latency[1];
+    this.alarms = new NodeAlarms(view, report);
     this.count = view.nodeCount;
     for (let node = 0; node < this.count; node += 1) this.leaseEnds.push(0);
     for (let i = 0; i < this.count * this.count; i += 1) {
@@ -110,6 +115,25 @@ export class StatusTruth {
   /** True time at which the node's lease ends, if it is not renewed; 0 for none. */
   leaseEnd(node: number): number {
     return this.leaseEnds[node] ?? 0;
+  }
+
+  /** The same as {@link lease} after a change of the node's role; the monitor is woken when a new lease ends. */
+  roleChanged(node: number): boolean {
+    if (!this.lease(node)) return false;
+    const end = this.leaseEnd(node);
+    if (end > this.view.now && !this.alarms.isSet(node)) this.alarms.set(node, end);
+    return true;
+  }
+
+  /** The monitor was woken. Returns whether a lease has ended. */
+  woken(): boolean {
+    let ended = false;
+    this.alarms.ring((node) => {
+      const end = this.leaseEnd(node);
+      if (end > this.view.now) this.alarms.set(node, end);
+      else ended = true;
+    });
+    return ended;
   }
 
   /** The node that holds a lease now; -1 for none. */
@@ -192,17 +216,12 @@ export class StatusTruth {
       this.truths[at] = { online, reference, since: unheard };
       return true;
     }
-    const since = Math.max(this.inTimeFrom(a, reference), this.inTimeFrom(reference, b));
+    const since = Math.max(
+      this.connectivity.inTimeFrom(a, reference),
+      this.connectivity.inTimeFrom(reference, b),
+    );
     this.truths[at] = { online, reference, since };
     return true;
-  }
-
-  /** From when on what two nodes send each other takes no longer than the profile says: on links that keep order it may wait. */
-  private inTimeFrom(a: number, b: number): number {
-    const { view } = this;
-    if (a === b) return view.now;
-    const heldUp = Math.max(view.heldUpUntil(a, b), view.heldUpUntil(b, a));
-    return Math.max(view.now, heldUp - this.slowest);
   }
 
   /** Whether B, if it runs, has A in its own configuration: it does not answer nodes that are no members. */

@@ -62,7 +62,7 @@ export class Bench {
     );
   }
 
-  /** It and what it builds on, which asks for no more than faults and conditions. */
+  /** It and what it builds on, which asks for no more than faults, conditions, requests, responses and stops. */
   private get monitors(): readonly ClusterMonitor[] {
     return [...(this.monitor.parts ?? []), this.monitor];
   }
@@ -115,7 +115,7 @@ export class Bench {
     const at = this.world.node(node);
     at.up = false;
     at.state = undefined;
-    this.monitor.onStop?.(node, null);
+    for (const each of this.monitors) each.onStop?.(node, null);
     return this.conditions();
   }
 
@@ -179,12 +179,12 @@ export class Bench {
   request(node: number, body: ClusterTypes['Request'], origin = -1): number {
     this.requests += 1;
     this.world.events += 1;
-    this.monitor.onRequest?.(node, this.requests, body, origin, this.world.now);
+    for (const each of this.monitors) each.onRequest?.(node, this.requests, body, origin, this.world.now);
     return this.requests;
   }
 
   respond(node: number, id: number, body: ClusterTypes['Response'], origin = -1): this {
-    this.monitor.onRespond?.(node, id, body, origin);
+    for (const each of this.monitors) each.onRespond?.(node, id, body, origin);
     return this;
   }
 

@@ -7,10 +7,10 @@ import type {
 } from '../../../../core/controller/index.ts';
 import type { Suffrage } from '../../../../core/raft/index.ts';
 import { DEFAULTS } from '../../../file/defaults.ts';
+import { diskOf } from '../../../raft-cluster/types.ts';
 import type { Member } from '../../cluster.ts';
 import { leaderReturnsWithin } from '../../bounds.ts';
 import { ControllerBench, documented } from '../../testing/controllers.ts';
-import { diskOf } from '../initialised.ts';
 import { joinValidation } from '../join-validation.ts';
 import type { Step } from '../join-progress.ts';
 

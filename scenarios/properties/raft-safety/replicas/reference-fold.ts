@@ -2,7 +2,7 @@ import type { KeyValueCommand, Value } from '../../../../core/key-value/index.ts
 import { NO_SESSION } from '../../../../core/raft/index.ts';
 import type { ClusterEntry, ClusterSnapshot, CommandResult, StateMachine } from '../../cluster.ts';
 import { IndexWindow } from '../logs/index-window.ts';
-import { digestOfBound, digestOfRecords, ReferenceRecords } from './reference-records.ts';
+import { digestOfBound, digestOfRecords, ReferenceRecords, mix } from './reference-records.ts';
 
 /** What the reference remembers of one client session. */
 interface ReferenceSession {
@@ -236,10 +236,4 @@ export function sameResult(a: CommandResult | undefined, b: CommandResult | unde
     case 'bound':
       return b.kind === 'bound' && a.changed === b.changed;
   }
-}
-
-/** Well mixed also where both are small. */
-function mix(digest: number, value: number): number {
-  const mixed = Math.imul(Math.imul(digest, 0x01000193) ^ value, 0x2c1b3c6d);
-  return mixed ^ (mixed >>> 15);
 }

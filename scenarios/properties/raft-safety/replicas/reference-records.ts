@@ -110,7 +110,8 @@ export function digestOfBound(bound: readonly (Bound | undefined)[]): number {
 const WORDS: readonly string[] = ['unknown', 'online', 'offline'];
 const CAUSES: readonly string[] = ['observed', 'elected', 'sync', 'repair'];
 
-function mix(digest: number, value: number): number {
+/** Mixes one integer into a digest. */
+export function mix(digest: number, value: number): number {
   const mixed = Math.imul(Math.imul(digest, 0x01000193) ^ value, 0x2c1b3c6d);
   return mixed ^ (mixed >>> 15);
 }

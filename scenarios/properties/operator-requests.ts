@@ -1,6 +1,8 @@
-import type { OperatorOutcome, OperatorVerb } from '../../../core/controller/index.ts';
-import type { Micros } from '../../../sim/index.ts';
-import type { View } from '../cluster.ts';
+import type { OperatorOutcome, OperatorVerb } from '../../core/controller/index.ts';
+import type { Micros } from '../../sim/index.ts';
+import { asMember } from '../raft-cluster/types.ts';
+import type { ClusterTypes } from '../raft-cluster/types.ts';
+import type { View, ClusterMonitor } from './cluster.ts';
 
 /** A request with an unknown outcome may still be carried out for so long. */
 const REQUEST_AGE: Micros = 120_000_000;
@@ -27,9 +29,7 @@ export interface OperatorRequest {
 }
 
 /** What a verb asks of the membership; undefined for one that is no change of it. */
-export function changeOf(
-  verb: OperatorVerb,
-): { readonly target: number; readonly change: Change } | undefined {
+function changeOf(verb: OperatorVerb): { readonly target: number; readonly change: Change } | undefined {
   switch (verb.verb) {
     case 'remove':
       return { target: verb.node, change: 'removed' };
@@ -47,45 +47,55 @@ export function isCertain(outcome: OperatorOutcome): boolean {
   );
 }
 
-/** Every request for a change that may still be carried out: it explains what leaders do. */
-export class OperatorRequests {
+const ofRuns = new WeakMap<View, OperatorRequests>();
+
+/**
+ * Every request for a change that may still be carried out: it explains what leaders do. A request names a node, whichever member
+ * that is when the leader takes it. One with an unknown outcome counts for a while after its answer, and a deposed leader may
+ * carry out a request that its successor has answered.
+ */
+export class OperatorRequests implements ClusterMonitor {
   private readonly view: View;
   private requests: OperatorRequest[] = [];
 
-  constructor(view: View) {
+  private constructor(view: View) {
     this.view = view;
   }
 
-  /** A controller is asked. */
-  open(request: number, asked: number, verb: OperatorVerb): void {
-    const requested = changeOf(verb);
+  /** The one of a run. A monitor that asks it has it among its parts. */
+  static of(view: View): OperatorRequests {
+    const known = ofRuns.get(view) ?? new OperatorRequests(view);
+    ofRuns.set(view, known);
+    return known;
+  }
+
+  onRequest(asked: number, request: number, body: ClusterTypes['Request']): void {
+    const requested = body.kind === 'operate' ? changeOf(body.wish) : undefined;
     if (requested === undefined) return;
-    const { target, change } = requested;
     this.requests = this.requests.filter(({ until }) => until >= this.view.now);
     this.requests.push({
       request,
       asked,
-      target,
-      change,
+      ...requested,
       until: Infinity,
       before: Infinity,
       answeredIn: NEVER,
     });
   }
 
-  /** The controller has answered; `latest` is the highest term that any node knows. */
-  close(request: number, outcome: OperatorOutcome, latest: number): void {
+  onRespond(_node: number, request: number, body: ClusterTypes['Response']): void {
+    if (body.kind !== 'operated') return;
+    const isUnknown = body.outcome.kind === 'refused' && !isCertain(body.outcome);
     for (const pending of this.requests) {
       if (pending.request !== request) continue;
-      const isUnknown = outcome.kind === 'refused' && !isCertain(outcome);
       pending.until = this.view.now + REQUEST_AGE;
-      pending.before = isUnknown ? Infinity : latest;
+      pending.before = isUnknown ? Infinity : latestTerm(this.view);
       pending.answeredIn = this.view.events;
     }
   }
 
   /** A stopped node answers no more. */
-  stopped(node: number): void {
+  onStop(node: number): void {
     for (const pending of this.requests) {
       if (pending.asked === node && pending.until === Infinity) pending.until = this.view.now + REQUEST_AGE;
     }
@@ -102,4 +112,12 @@ export class OperatorRequests {
         (term < pending.before || pending.answeredIn === this.view.events),
     );
   }
+}
+
+/** The highest term that a running node knows. */
+function latestTerm(view: View): number {
+  let latest = 0;
+  for (let node = 0; node < view.nodeCount; node += 1)
+    latest = Math.max(latest, asMember(view.state(node))?.durable.term ?? 0);
+  return latest;
 }
