@@ -6,7 +6,6 @@ import { parseConfiguration } from './configuration/parse-configuration.ts';
 import { parseScenario } from './file/parse-scenario.ts';
 import { tooLarge } from './file/plan-size.ts';
 import type { Scenario } from './file/scenario.ts';
-import { withConfiguration } from './file/with-configuration.ts';
 import { generateRun } from './generate/generate-run.ts';
 import type { GeneratedRun } from './generate/generated-run.ts';
 import { VOCABULARY, complaintAbout, propertiesOf } from './known-properties.ts';
@@ -15,6 +14,8 @@ import { frozen } from './shrink/freeze.ts';
 import { fileOf, runShrinker, sameFailure } from './shrink/shrink-run.ts';
 import { strangeRequest } from './trace/plan-requests.ts';
 import { configurationOf, runInputOf } from './trace/run-input.ts';
+import { completed } from './configuration/defaults.ts';
+import type { ControllerConfiguration } from './configuration/settings.ts';
 
 const configuration: NodeConfiguration<Scenario> = {
   settingsOf(file, text, environment) {
@@ -91,3 +92,16 @@ export const scenarioForm: ScenarioForm<Scenario, GeneratedRun, Candidate> = {
     return { input: generated, selected: checked.length === 0 ? null : checked };
   },
 };
+
+/**
+ * The scenario with every controller configured as a file says, with the defaults for what the file leaves out, so that a
+ * swarm draws nothing of it. How the simulated nodes find each other stays the scenario's affair, and so does what it
+ * states for single nodes. The controller's own address is left out: it has no effect, and may hold the value of a variable
+ * of the environment, which no trace and no scenario file is to repeat.
+ */
+function withConfiguration(scenario: Scenario, configuration: ControllerConfiguration): Scenario {
+  const discovery = scenario.cluster?.config?.discovery ?? {};
+  const { raft, controller, eviction } = completed(configuration);
+  const config = { raft, controller, eviction, discovery };
+  return { ...scenario, cluster: { ...scenario.cluster, config } };
+}

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { BALANCER_PROFILES } from './balancer-settings.ts';
 import type { BalancerSettings } from './balancer-settings.ts';
-import { haproxyConfiguration } from './haproxy-configuration.ts';
+import { haproxyConfiguration } from './testing/haproxy-configuration.ts';
 import { simulatedChoices } from './testing/simulated-choices.ts';
 
 describe('balance', () => {

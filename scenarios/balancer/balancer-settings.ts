@@ -63,3 +63,6 @@ export const BALANCER_PROFILES = {
 
 /** The path that the checks ask for: 200 from the leader alone (requirement S3.3). */
 export const CHECK_TARGET = '/health-checks/controller/raft';
+
+/** What closes the connections to a server that is marked down. */
+export const SHUTDOWN_SESSIONS = 'on-marked-down shutdown-sessions';

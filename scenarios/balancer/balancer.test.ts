@@ -5,7 +5,7 @@ import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { balancerProcess } from './balancer.ts';
 import { BALANCER_PROFILES } from './balancer-settings.ts';
 import type { BalancerMode, BalancerSettings } from './balancer-settings.ts';
-import { haproxyConfiguration } from './haproxy-configuration.ts';
+import { haproxyConfiguration } from './testing/haproxy-configuration.ts';
 
 type Message = ClusterTypes['Message'];
 

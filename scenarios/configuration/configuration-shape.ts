@@ -1,16 +1,242 @@
 import { optional, record } from '../../format/yaml/record.ts';
 import { UNREADABLE } from '../../format/yaml/shape.ts';
 import type { Shape } from '../../format/yaml/shape.ts';
+import { HOUR, SECOND, MILLISECOND } from '../../sim/index.ts';
+import { listOf } from '../../format/yaml/list-shape.ts';
+import { partsPerMillion, single } from '../../format/yaml/quantity.ts';
+import { oneOf } from '../../format/yaml/scalars.ts';
 import { address } from './address-shape.ts';
-import { controllerShape } from './controller-shape.ts';
-import { discoveryShape } from './discovery-shape.ts';
-import { evictionShape } from './eviction-shape.ts';
 import { DRAWN, PLAIN } from './form.ts';
 import type { Form } from './form.ts';
-import { IDLE_CTRL_KEYS, IDLE_CTRL_OPTIONS, IDLE_SECTIONS } from './idle-keys.ts';
+import { IDLE_CTRL_KEYS, IDLE_CTRL_OPTIONS, IDLE_SECTIONS, IDLE_RAFT_KEYS } from './idle-keys.ts';
 import { keyIn } from './key-in.ts';
-import { raftShape } from './raft-shape.ts';
-import type { ControllerConfiguration } from './settings.ts';
+import type {
+  ControllerConfiguration,
+  EvictionConfig,
+  DiscoveryConfig,
+  ControllerConfig,
+  RaftSettings,
+} from './settings.ts';
+
+/** `raft:` */
+function raftShape(form: Form): Shape<RaftSettings> {
+  /** Shorter ones make no sense, and would flood a run with heartbeats, longer ones let nothing happen. */
+  const timeout = form.duration(MILLISECOND, HOUR);
+  /** OpenZiti ignores shorter ones; here they are a mistake (S4.1). */
+  const patience = form.duration(10 * SECOND, 24 * HOUR);
+  return record(
+    'the Raft settings of a controller',
+    [
+      optional(
+        'electionTimeout',
+        timeout,
+        'A candidacy not decided after a time from once to twice this starts anew. Default 5s.',
+      ),
+      optional(
+        'heartbeatTimeout',
+        timeout,
+        'A follower that hears no leader stands for election after one to three times this; for this long after hearing one it grants no vote. Default 3s.',
+      ),
+      optional(
+        'leaderLeaseTimeout',
+        timeout,
+        'A leader without contact to a quorum for this long steps down; at most heartbeatTimeout. Default 3s.',
+      ),
+      optional(
+        'heartbeatInterval',
+        timeout,
+        'A leader sends to all members at least this often. Default: a tenth of heartbeatTimeout.',
+      ),
+      optional(
+        'clockDriftBound',
+        single(partsPerMillion, [0, 100_000]),
+        "The bound on every clock's error that leases allow for. Default 500ppm.",
+      ),
+      optional(
+        'reads',
+        oneOf(['lease', 'read-index']),
+        'lease: a leader with a valid lease answers reads at once; read-index: after a round of heartbeats. Default lease.',
+      ),
+      optional('maxAppendEntries', form.count(1, 10_000), 'Most entries in one message. Default 64.'),
+      optional(
+        'maxInflight',
+        form.count(1, 1_000),
+        'Most messages with entries on their way to one peer. Default 16.',
+      ),
+      optional(
+        'snapshotThreshold',
+        form.count(1, 1_000_000),
+        'A snapshot is taken when this many entries have been applied since the last. Default 500.',
+      ),
+      optional('trailingLogs', form.count(0, 1_000_000), 'Entries kept behind a snapshot. Default 500.'),
+      optional(
+        'maxPending',
+        form.count(1, 100_000),
+        'Most proposals, and most reads, waiting at a leader. Default 256.',
+      ),
+      optional('maxSessions', form.count(1, 100_000), 'Most client sessions. Default 64.'),
+      optional('maxApplyBatch', form.count(1, 100_000), 'Most entries applied in one go. Default 64.'),
+      optional(
+        'applyDelay',
+        form.duration(0, HOUR),
+        'Time between two batches of applying while entries wait; one that finds none waiting is applied at once. Default 0s.',
+      ),
+      optional(
+        'preferredLeader',
+        form.truth,
+        'Whether this controller is to lead rather than those that are not preferred. Default false.',
+      ),
+      optional(
+        'warnWhenLeaderlessFor',
+        patience,
+        'A controller that has known no leader for longer than this warns. Default 1m.',
+      ),
+      optional(
+        'criticalWhenLeaderlessFor',
+        patience,
+        'The same at the second level. Default: five times warnWhenLeaderlessFor.',
+      ),
+      optional(
+        'leaderlessEndsAfter',
+        timeout,
+        'A leader must have been known for this long without a break to end a leaderless episode. Default: electionTimeout.',
+      ),
+    ],
+    form.idle(IDLE_RAFT_KEYS),
+  );
+}
+
+/**
+ * `controller:`. The articles' indentation is lost: `state_sync_interval` may stand beside `heartbeat:` or inside it, but
+ * not in both places.
+ */
+function controllerShape(form: Form): Shape<ControllerConfig> {
+  const timeout = form.duration(MILLISECOND, HOUR);
+  const syncInterval = optional(
+    'state_sync_interval',
+    timeout,
+    'Time between two runs of the task that compares what a controller sees with what the cluster has agreed on. Default 5s.',
+  );
+  const written = record('what a controller does above Raft', [
+    optional(
+      'heartbeat',
+      record('how controllers watch each other: { base_timeout, dynamic_adjustment, interval }', [
+        optional(
+          'base_timeout',
+          timeout,
+          'A controller of which nothing proves for this long (and twice the average delay) that it is there is offline. Default 2s.',
+        ),
+        optional('dynamic_adjustment', form.truth, 'Whether the average delay counts. Default true.'),
+        optional('interval', timeout, 'Time between two heartbeats to the same controller. Default 250ms.'),
+        syncInterval,
+      ]),
+      'How controllers watch each other.',
+    ),
+    syncInterval,
+    optional(
+      'join',
+      record('how joins are timed: { timeout, stepTimeout, bindTimeout, reservationTime }', [
+        optional(
+          'timeout',
+          timeout,
+          'A controller that is asked for a join answers within this time. Default 30s.',
+        ),
+        optional(
+          'stepTimeout',
+          timeout,
+          'Each check of a node, its reservation and the entry take at most this long. Default 5s.',
+        ),
+        optional(
+          'bindTimeout',
+          timeout,
+          'A member whose node has not been bound after this time is removed again. Default 15s.',
+        ),
+        optional(
+          'reservationTime',
+          timeout,
+          'A node is reserved for a cluster for this long; longer than all steps together, or joins fail for nothing. Default 1m.',
+        ),
+      ]),
+      'How joins are timed.',
+    ),
+  ]);
+  return {
+    expected: written.expected,
+    read(node, place) {
+      const value = written.read(node, place);
+      if (value === UNREADABLE) return UNREADABLE;
+      const { heartbeat, state_sync_interval: beside, join } = value;
+      if (heartbeat === undefined) return value;
+      const { state_sync_interval: inside, ...rest } = heartbeat;
+      if (beside !== undefined && inside !== undefined) {
+        const key = keyIn(keyIn(node, 'heartbeat')?.value, 'state_sync_interval')?.key ?? node;
+        place.key('heartbeat').complain(key, {
+          found: 'state_sync_interval a second time',
+          expected: 'it once, beside heartbeat or inside it',
+        });
+        return UNREADABLE;
+      }
+      const sync = beside ?? inside;
+      return {
+        heartbeat: rest,
+        ...(sync === undefined ? {} : { state_sync_interval: sync }),
+        ...(join === undefined ? {} : { join }),
+      };
+    },
+    print: (value) => written.print(value),
+    schema: () => written.schema(),
+  };
+}
+
+/** `discovery:`: where to look for the cluster, never who is in it (requirement S0.1). */
+function discoveryShape(form: Form): Shape<DiscoveryConfig> {
+  const wait = form.duration(MILLISECOND, HOUR);
+  return record(
+    'where a controller looks for the others: { seeds, dns, registries, bootstrapExpect, retry }',
+    [
+      optional(
+        'bootstrapExpect',
+        form.count(0, 101),
+        'So many blank nodes found a cluster together. Default 0: the cluster is there from the start.',
+      ),
+      optional(
+        'seeds',
+        listOf(address, 'addresses', { max: 101, distinct: true }),
+        'Who is asked first. No effect in a simulation: its nodes know of each other by themselves.',
+      ),
+      optional(
+        'dns',
+        listOf(address, 'addresses', { max: 5, distinct: true }),
+        'DNS resolvers that are asked next. No effect in a simulation: its services are in discovery of the scenario.',
+      ),
+      optional(
+        'registries',
+        listOf(address, 'addresses', { max: 5, distinct: true }),
+        'Registries that are asked next, and told where this controller is. No effect in a simulation, as dns.',
+      ),
+      optional(
+        'retry',
+        record('the waits between two attempts: { min, max }', [
+          optional('min', wait, 'The shortest, with which they begin. Default 1s.'),
+          optional('max', wait, 'The longest; twice min at least. Default 1m.'),
+        ]),
+        'How long it waits before it looks for the others again.',
+      ),
+    ],
+  );
+}
+
+/** `eviction:`: when members that have gone are removed (requirement S0.4). */
+function evictionShape(form: Form): Shape<EvictionConfig> {
+  return record('when members that have gone are removed: { after, minVoters }', [
+    optional(
+      'after',
+      form.duration(SECOND, 24 * HOUR),
+      'A leader removes a member from which it has heard nothing for longer than this. Default: no member is removed for silence.',
+    ),
+    optional('minVoters', form.count(1, 101), 'So many voters stay, however many are gone. Default 3.'),
+  ]);
+}
 
 /** What a controller's file must hold, in words. */
 export const A_CONFIGURATION =

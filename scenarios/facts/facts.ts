@@ -1,10 +1,28 @@
-import type { Finding } from '../../sim/index.ts';
+import type { Finding, NodeIndex } from '../../sim/index.ts';
+import { enumerated } from '../../format/words/enumeration.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { contextOf } from '../prepare.ts';
-import type { ClusterMonitor, View } from '../properties/cluster.ts';
-import type { ClusterContext } from '../properties/context.ts';
+import type { ClusterMonitor, View, ClusterContext } from '../properties/cluster.ts';
 import { Absences } from './absences.ts';
-import { Names } from './names.ts';
+
+/** Tells what was found of nodes, by their names. */
+class Names {
+  readonly name: (node: NodeIndex) => string;
+
+  constructor(name: (node: NodeIndex) => string) {
+    this.name = name;
+  }
+
+  /** The names of nodes in a sentence. */
+  names(nodes: readonly NodeIndex[]): string {
+    return enumerated(nodes.map(this.name));
+  }
+
+  /** `subjects`: the nodes that the text names. */
+  finding(kind: string, subjects: readonly NodeIndex[], text: string, remedy?: string): Finding {
+    return { kind, subjects: subjects.map(this.name), text, ...(remedy !== undefined && { remedy }) };
+  }
+}
 
 /** Watches a run for one thing that there is to say of it. */
 export interface Watcher extends ClusterMonitor {

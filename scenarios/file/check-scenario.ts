@@ -1,22 +1,22 @@
 import { isNode, isScalar, isMap, isSeq } from 'yaml';
 import type { Node } from 'yaml';
-import { clientName, memberName, OPERATOR } from '../raft-cluster/system.ts';
-import { wordOf } from './action.ts';
-import { settingsUnheeded } from './check-system.ts';
-import { DEFAULTS } from './defaults.ts';
 import { formatDuration, objectiveProperties } from '../../sim/index.ts';
 import type { PropertyInfo } from '../../sim/index.ts';
 import { nearestWord } from '../../format/yaml/nearest-word.ts';
-import { SYMBOLS } from './node-shapes.ts';
-import { tooLarge } from './plan-size.ts';
 import { Place } from '../../format/yaml/place.ts';
 import type { Mention } from '../../format/yaml/place.ts';
-import type { Vocabulary } from './parse-scenario.ts';
-import type { ClusterSettings, Scenario, WorkloadSettings } from './scenario.ts';
-import { chaosShape, clusterShape, systemShape, workloadShape } from './scenario-shape.ts';
 import { UNREADABLE } from '../../format/yaml/shape.ts';
 import type { Shape } from '../../format/yaml/shape.ts';
 import type { Found, YamlSource } from '../../format/yaml/yaml-source.ts';
+import { clientName, memberName, OPERATOR } from '../raft-cluster/system.ts';
+import type { ControllerConfiguration } from '../configuration/settings.ts';
+import { wordOf } from './scenario.ts';
+import type { ClusterSettings, Scenario, WorkloadSettings } from './scenario.ts';
+import { DEFAULTS } from './defaults.ts';
+import { SYMBOLS } from './node-shapes.ts';
+import { tooLarge } from './plan-size.ts';
+import type { Vocabulary } from './parse-scenario.ts';
+import { chaosShape, clusterShape, systemShape, workloadShape } from './scenario-shape.ts';
 
 type Path = readonly (string | number)[];
 
@@ -297,4 +297,46 @@ function nodeAt(source: YamlSource, path: Path): Node {
 
 function placeOf(top: Place, path: Path): Place {
   return path.reduce((place, step) => (typeof step === 'number' ? place.item(step) : place.key(step)), top);
+}
+
+/** What a scenario states that plain Raft members would never look at. */
+interface Unheeded {
+  readonly path: readonly string[];
+  readonly found: string;
+}
+
+/** What of the `raft` section belongs to controllers. */
+const RAFT_KEYS_OF_CONTROLLERS = [
+  'preferredLeader',
+  'warnWhenLeaderlessFor',
+  'criticalWhenLeaderlessFor',
+  'leaderlessEndsAfter',
+] as const;
+
+/** The settings of controllers in a scenario whose members are plain Raft members, in the order of the shape. */
+export function settingsUnheeded({ system, cluster }: Scenario): readonly Unheeded[] {
+  if (cluster === undefined || system === 'controllers' || system === 'either') return [];
+  const unheeded: Unheeded[] = [];
+  if (cluster.preferredLeaders !== undefined) {
+    unheeded.push({ path: ['cluster', 'preferredLeaders'], found: 'preferred leaders' });
+  }
+  if (cluster.config !== undefined) unheeded.push(...ofConfiguration(cluster.config));
+  const perNode = cluster.perNode ?? {};
+  for (const name of Object.keys(perNode).sort()) {
+    if (perNode[name]?.raft?.preferredLeader === undefined) continue;
+    const path = ['cluster', 'perNode', name, 'raft', 'preferredLeader'];
+    unheeded.push({ path, found: 'preferredLeader' });
+  }
+  return unheeded;
+}
+
+function ofConfiguration(config: ControllerConfiguration): readonly Unheeded[] {
+  const path = ['cluster', 'config'];
+  const sections = (['controller', 'discovery', 'eviction'] as const)
+    .filter((section) => config[section] !== undefined)
+    .map((section) => ({ path: [...path, section], found: `the section ${section}` }));
+  const keys = RAFT_KEYS_OF_CONTROLLERS.filter((key) => config.raft?.[key] !== undefined).map((key) => {
+    return { path: [...path, 'raft', key], found: key };
+  });
+  return [...keys, ...sections];
 }

@@ -1,6 +1,6 @@
 import type { Micros, NodeRef } from '../../sim/index.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
-import type { OperatorActionOf, OperatorKind, ScenarioAction } from './action.ts';
+import type { OperatorActionOf, OperatorKind, ScenarioAction } from './scenario.ts';
 import type { Variant } from '../../format/yaml/keyed-union.ts';
 import { given } from '../../format/faults/fault-variant.ts';
 import { asker, member } from './node-shapes.ts';

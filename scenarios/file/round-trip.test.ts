@@ -2,9 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DEFAULTS } from './defaults.ts';
 import { parseScenario } from './parse-scenario.ts';
-import { printScenario } from './print-scenario.ts';
+import { printScenario, scenarioShape } from './scenario-shape.ts';
 import { describeProblem } from '../../format/yaml/problem.ts';
-import { scenarioShape } from './scenario-shape.ts';
 import { ARBITRARY_PROPERTIES, scenarioArbitrary } from './testing/scenario-arbitrary.ts';
 
 const VOCABULARY = { properties: ARBITRARY_PROPERTIES };

@@ -1,15 +1,7 @@
 import { HOUR, MILLISECOND } from '../../sim/index.ts';
-import { drawnConfiguration } from '../configuration/configuration-shape.ts';
-import { perNodeShape } from '../configuration/node-configuration-shape.ts';
-import { wordOf } from './action.ts';
-import type { ScenarioAction } from './action.ts';
-import { balancerShape } from './balancer-shape.ts';
-import { discoveryShape } from './discovery-shape.ts';
 import { faultVariants } from '../../format/faults/fault-shapes.ts';
-import { FAULT_NAMES } from './node-shapes.ts';
 import { keyedUnion } from '../../format/yaml/keyed-union.ts';
 import { listOf } from '../../format/yaml/list-shape.ts';
-import { operatorVariants } from './operator-shapes.ts';
 import { LONGEST_RUN } from '../../format/scenario-defaults.ts';
 import {
   bandwidths,
@@ -31,20 +23,60 @@ import {
 import { OBJECTIVES } from '../../format/scenario/objectives.ts';
 import { optional, record, required } from '../../format/yaml/record.ts';
 import type { Field } from '../../format/yaml/record.ts';
-import { requestShape } from './request-shapes.ts';
 import { count, countRange, oneOf, text, truth } from '../../format/yaml/scalars.ts';
-import { CHAOS_KINDS, PARTITION_SHAPES, SYSTEM_KINDS, THROUGH } from './scenario.ts';
+import { UNREADABLE } from '../../format/yaml/shape.ts';
+import type { Shape } from '../../format/yaml/shape.ts';
+import type { DocumentKind } from '../../format/yaml/yaml-source.ts';
+import { printInLines } from '../../format/yaml/print-in-lines.ts';
+import { drawnConfiguration } from '../configuration/configuration-shape.ts';
+import { perNodeShape } from '../configuration/node-configuration-shape.ts';
+import { wordOf, CHAOS_KINDS, PARTITION_SHAPES, SYSTEM_KINDS, THROUGH, SEEDS_WORDS } from './scenario.ts';
 import type {
+  ScenarioAction,
   ChaosSettings,
   ClusterSettings,
   NetworkSettings,
   Scenario,
   SystemKind,
   WorkloadSettings,
+  DiscoveryKeys,
 } from './scenario.ts';
-import { UNREADABLE } from '../../format/yaml/shape.ts';
-import type { Shape } from '../../format/yaml/shape.ts';
-import type { DocumentKind } from '../../format/yaml/yaml-source.ts';
+import { balancerShape } from './balancer-shape.ts';
+import { FAULT_NAMES } from './node-shapes.ts';
+import { operatorVariants } from './operator-shapes.ts';
+import { requestShape } from './request-shapes.ts';
+
+/** `discovery:` */
+const discoveryShape: Shape<DiscoveryKeys> = record(
+  'where controllers look for each other: { seeds, dns, registries, lies, truth }',
+  [
+    optional(
+      'seeds',
+      oneOf(SEEDS_WORDS),
+      "Whom each node's settings name: `all` others, `some` of them, `none`, or `any` of the three, drawn for each seed; without a service, `any` is not `none`. Default all.",
+    ),
+    optional(
+      'dns',
+      countRange(0, 5),
+      'How many DNS resolvers there are: `dns1`, … Each names the nodes of `cluster.nodes`, running or not. Default 0.',
+    ),
+    optional(
+      'registries',
+      countRange(0, 5),
+      'How many registries there are: `registry1`, … Each names the nodes that have entered themselves lately. Default 0.',
+    ),
+    optional(
+      'lies',
+      range(percentages),
+      'Share of the time, up to `truth`, in which a service answers wrongly, for 5 s to a minute each: it names nodes that were there once or never (_stale_), some of the nodes only (_partial_), no node (_missing_), or unknown and invalid addresses (_wrong_), or does not answer at all (_silent_). Default 0%.',
+    ),
+    optional(
+      'truth',
+      durationRange(0, LONGEST_RUN),
+      "From then on all services tell the truth, at the latest when the run's faults end. Default: `duration`, when they end.",
+    ),
+  ],
+);
 
 /** What a scenario file must hold. */
 export const SCENARIO_DOCUMENT: DocumentKind = {
@@ -285,4 +317,9 @@ function weights<const W extends string>(
     optional(word, count(0, 1000), `Weight of ${word}.`),
   );
   return record(expected, fields);
+}
+
+/** Writes a scenario as a file that {@link parseScenario} reads as the same scenario. */
+export function printScenario(scenario: Scenario): string {
+  return printInLines(scenarioShape.print(scenario));
 }

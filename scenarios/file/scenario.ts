@@ -1,4 +1,6 @@
-import type { Micros, Objectives } from '../../sim/index.ts';
+import { faultName } from '../../sim/index.ts';
+import type { Micros, Objectives, NodeRef, TimedFault } from '../../sim/index.ts';
+import type { Range } from '../../format/yaml/quantity.ts';
 import type {
   BALANCER_CHECKS,
   BALANCER_PROFILES,
@@ -7,8 +9,7 @@ import type {
 } from '../balancer/balancer-settings.ts';
 import type { ControllerConfiguration, NodeConfiguration } from '../configuration/settings.ts';
 import type { ClientOperation } from '../raft-cluster/client-state.ts';
-import type { ScenarioAction } from './action.ts';
-import type { Range } from '../../format/yaml/quantity.ts';
+import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 
 /**
  * A scenario as its file states it. Durations are microseconds, shares are fractions. A {@link Range} is drawn from
@@ -215,4 +216,22 @@ export interface ScenarioRequest {
   readonly at: Micros;
   readonly client: string;
   readonly operation: Extract<ClientOperation, { readonly op: 'put' | 'cas' | 'get' }>;
+}
+
+/**
+ * One item of a scenario's list of faults: a fault, or an operator's action. `by` names the client that requests it;
+ * without `by` the generator chooses.
+ */
+export type ScenarioAction =
+  TimedFault | { readonly at: Micros; readonly operator: OperatorAction; readonly by?: NodeRef };
+
+/** The kinds of operator's action. */
+export type OperatorKind = OperatorAction['kind'];
+
+/** An operator's action of one kind. */
+export type OperatorActionOf<K extends OperatorKind> = Extract<OperatorAction, { readonly kind: K }>;
+
+/** What names the action in a scenario file. */
+export function wordOf(action: ScenarioAction): string {
+  return 'fault' in action ? faultName(action.fault) : action.operator.kind;
 }

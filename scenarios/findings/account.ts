@@ -9,10 +9,22 @@ import type {
   RunAccount,
   RunCounts,
   RunFacts,
+  UnservedOperations,
 } from '../../sim/index.ts';
-import type { Found } from './found.ts';
 import { enumerated } from '../../format/words/enumeration.ts';
 import { namesInWords } from './names-in-words.ts';
+
+/** What an operator has to look at after a run, whatever its verdict is. */
+export interface Found {
+  /** Operators' requests that were refused, in the order in which they first were. */
+  readonly refused: readonly RefusedRequest[];
+  /** Nodes that run at the end and are members of no cluster. */
+  readonly nonMembers: readonly NonMember[];
+  /** What clients asked for in vain; null: nothing. */
+  readonly unserved: UnservedOperations | null;
+  /** What else there is. */
+  readonly findings: readonly Finding[];
+}
 
 /** Most nodes, and most requests, that are named where the same is true of several. */
 const NODES_NAMED = 4;

@@ -1,10 +1,10 @@
 import { MILLISECOND } from '../../sim/index.ts';
 import type { Micros, Stream } from '../../sim/index.ts';
-import type { OperatorActionOf, ScenarioAction } from '../file/action.ts';
-import type { ChaosKind } from '../file/scenario.ts';
+import type { OperatorActionOf, ScenarioAction, ChaosKind } from '../file/scenario.ts';
 import { times } from './random-values.ts';
 import { faultDuration } from './fault-context.ts';
 import type { FaultContext } from './fault-context.ts';
+import { occurs } from './fault-kinds.ts';
 import type { Kinds } from './fault-kinds.ts';
 import { generateOperation } from './membership-actions.ts';
 import type { Allowance } from './membership-actions.ts';
@@ -21,9 +21,7 @@ export function generateAftermath(
   allowance: Allowance,
 ): ScenarioAction[] {
   const operations = operationsAmong(kinds);
-  const blows = (['isolate', 'crash', 'pause'] as const).filter((blow) =>
-    kinds.present.some(([kind]) => kind === blow),
-  );
+  const blows = (['isolate', 'crash', 'pause'] as const).filter((blow) => occurs(kinds, blow));
   const stream = context.streams.stream('draw/plan/aftermath');
   return actions.flatMap((action) => {
     if (isTransfer(action)) {

@@ -1,10 +1,9 @@
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros, Stream, Streams } from '../../sim/index.ts';
-import type { ScenarioAction } from '../file/action.ts';
+import type { ScenarioAction, ChaosKind } from '../file/scenario.ts';
 import type { Range } from '../../format/yaml/quantity.ts';
-import type { ChaosKind } from '../file/scenario.ts';
 import { generateAftermath, operationsAmong } from './aftermath-faults.ts';
-import { generateMissedRemovals } from './missed-removals.ts';
+import { generateMissedRemovals, generateMissedPromotions } from './missed-changes.ts';
 import { times, wordFrom } from './random-values.ts';
 import { generateFault } from './single-fault.ts';
 import type { FaultContext } from './fault-context.ts';
@@ -13,7 +12,6 @@ import type { Kinds } from './fault-kinds.ts';
 import { generateLoss, generateOperation } from './membership-actions.ts';
 import type { Allowance } from './membership-actions.ts';
 import { generateAmbush, generateFigureEight } from './fault-sequences.ts';
-import { generateMissedPromotions } from './missed-promotions.ts';
 import { generateSituationActions } from './situations.ts';
 import type { Situation } from './situations.ts';
 

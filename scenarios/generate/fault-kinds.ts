@@ -41,6 +41,11 @@ export interface Kinds {
   readonly total: number;
 }
 
+/** Whether one of these kinds occurs in the run. */
+export function occurs({ present }: Kinds, ...any: readonly ChaosKind[]): boolean {
+  return present.some(([kind]) => any.includes(kind));
+}
+
 /** Decides which kinds of fault occur at all. */
 export function generateKinds(
   chaos: ChaosSettings,

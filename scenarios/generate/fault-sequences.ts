@@ -1,5 +1,5 @@
 import type { Fault, Micros, NodeRef, Stream } from '../../sim/index.ts';
-import type { ScenarioAction } from '../file/action.ts';
+import type { ScenarioAction } from '../file/scenario.ts';
 import type { Operation } from './aftermath-faults.ts';
 import { times, wordFrom } from './random-values.ts';
 import { faultDuration } from './fault-context.ts';

@@ -11,10 +11,9 @@ import type {
   TimedRequest,
 } from '../../sim/index.ts';
 import type { RaftOptions } from '../../core/raft/index.ts';
-import type { ScenarioAction } from '../file/action.ts';
-import { DEFAULTS } from '../file/defaults.ts';
 import { PARTITION_SHAPES } from '../file/scenario.ts';
-import type { Scenario } from '../file/scenario.ts';
+import type { ScenarioAction, Scenario } from '../file/scenario.ts';
+import { DEFAULTS } from '../file/defaults.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import { OPERATOR, clientName, memberName } from '../raft-cluster/system.ts';
 import type { AboveRaft } from '../raft-cluster/system.ts';
@@ -26,13 +25,12 @@ import { intIn, times, weighted } from './random-values.ts';
 import type { ClientSettings, GeneratedRun, Overrides } from './generated-run.ts';
 import { chooseFaultBudget, swarmChaos } from './fault-context.ts';
 import type { FaultContext } from './fault-context.ts';
-import { generateKinds } from './fault-kinds.ts';
+import { generateKinds, occurs } from './fault-kinds.ts';
 import { generateNodeSettings } from './settings-per-node.ts';
 import { generateSituation, inSituation } from './situations.ts';
 import type { Situation } from './situations.ts';
 import { generateLoss, generateProfile } from './world-profile.ts';
 import { generateRaftOptions } from './raft-options.ts';
-import { generateDuration } from './run-length.ts';
 import { generateSize } from './cluster-size.ts';
 import type { Size } from './cluster-size.ts';
 import { generateTiming, generatesTimeouts, electionScale, leaderReturnsWithin } from './raft-timing.ts';
@@ -147,7 +145,6 @@ function generateActions(
       ? swarmChaos(streams, scale)
       : { lasts: DEFAULTS.lasts, atLeader: DEFAULTS.atLeader, armed: 0, absent: 0 };
   const kinds = generateKinds(chaos, chaos.absent ?? swarmed.absent, controller !== undefined, streams);
-  const occurs = (...any: readonly string[]): boolean => kinds.present.some(([kind]) => any.includes(kind));
   const voters = Array.from({ length: size.voters }, (_, index) => memberName(index));
   const spares = Array.from({ length: size.spares }, (_, index) => memberName(size.voters + index));
   const context: FaultContext = {
@@ -160,8 +157,8 @@ function generateActions(
     ...chooseFaultBudget(
       streams,
       { voters, spares },
-      occurs('diskWipe', 'diskCorrupt'),
-      occurs('remove', 'demote') || situation.removes === true,
+      occurs(kinds, 'diskWipe', 'diskCorrupt'),
+      occurs(kinds, 'remove', 'demote') || situation.removes === true,
       {
         fewest: fewestVoters(size, controller),
         withSpares: (controller?.eviction.after ?? null) !== null || (controller?.bootstrapExpect ?? 0) > 0,
@@ -285,4 +282,20 @@ function namedBy(action: OperatorAction): readonly NodeRef[] {
 
 function byTime<A extends { readonly at: Micros }>(items: readonly A[]): readonly A[] {
   return items.toSorted((a, b) => a.at - b.at);
+}
+
+/** Lengths are drawn in steps of a millionth of what lies between the ends of the range. */
+const MILLION = 1_000_000;
+
+/**
+ * How long the faults go on. Of a range, lengths from one value to its double are drawn twice as often as those of the next
+ * doubling, so that a campaign spends as much time on short runs as on long ones: most bugs show early, and some only late.
+ */
+function generateDuration({ duration }: Scenario, streams: Streams, overrides: Overrides): Micros {
+  const [shortest, longest] = duration ?? [DEFAULTS.duration, DEFAULTS.duration];
+  if (overrides.duration !== undefined) return overrides.duration;
+  if (shortest === longest) return shortest;
+  const share = streams.stream('draw/duration').int(0, MILLION) / MILLION;
+  const length = 1 / (share / shortest + (1 - share) / longest);
+  return Math.min(longest, Math.max(shortest, Math.round(length / SECOND) * SECOND));
 }

@@ -1,6 +1,6 @@
 import { MILLISECOND } from '../../sim/index.ts';
 import type { StrikePoint, Fault, Micros, NodeRef, Stream } from '../../sim/index.ts';
-import type { ScenarioAction } from '../file/action.ts';
+import type { ScenarioAction } from '../file/scenario.ts';
 import { times, wordFrom } from './random-values.ts';
 import { faultDuration } from './fault-context.ts';
 import type { FaultContext } from './fault-context.ts';

@@ -1,8 +1,13 @@
 import { MILLISECOND } from '../../sim/index.ts';
 import type { Micros, Stream, Streams } from '../../sim/index.ts';
 import type { RaftSettings } from '../configuration/settings.ts';
-import type { ScenarioAction } from '../file/action.ts';
-import type { ClusterSettings, NetworkSettings, Scenario, WorkloadSettings } from '../file/scenario.ts';
+import type {
+  ScenarioAction,
+  ClusterSettings,
+  NetworkSettings,
+  Scenario,
+  WorkloadSettings,
+} from '../file/scenario.ts';
 import type { FaultContext } from './fault-context.ts';
 import { generateFigureEight } from './fault-sequences.ts';
 import { times, wordFrom } from './random-values.ts';

@@ -1,9 +1,8 @@
 import { listControllers } from '../../core/controller/index.ts';
-import type { ControllerState, ListedController } from '../../core/controller/index.ts';
+import type { ControllerState, ListedController, ClusterEvent } from '../../core/controller/index.ts';
 import type { Micros } from '../../sim/index.ts';
-import type { EntryVerdict, ListedRow, ListMoment, ObservedList } from './operator-view.ts';
 import type { View } from '../properties/cluster.ts';
-import type { ConnectionTimes } from './last-connected.ts';
+import type { EntryVerdict, ListedRow, ListMoment, ObservedList } from './operator-view.ts';
 import type { ListTruth } from './list-truth.ts';
 
 /** All controllers that run at one moment; their states never change, so this costs next to nothing. */
@@ -90,4 +89,34 @@ function rowOf(
 
 function byName(a: ListedRow, b: ListedRow): number {
   return a.id.length - b.id.length || (a.id < b.id ? -1 : 1);
+}
+
+/** By observer, then by controller: when it connected last; undefined if it has not since the observer started. */
+type ConnectionTimes = readonly (readonly (Micros | undefined)[])[];
+
+/** When each controller last saw each other one connect. */
+export class LastConnected {
+  private readonly times: (Micros | undefined)[][] = [];
+
+  constructor(nodeCount: number) {
+    for (let node = 0; node < nodeCount; node += 1) this.times.push([]);
+  }
+
+  /** A controller knows of no connection but its own from before. */
+  started(node: number, now: Micros): void {
+    const own: (Micros | undefined)[] = [];
+    own[node] = now;
+    this.times[node] = own;
+  }
+
+  heard(node: number, { eventType, peers }: ClusterEvent, now: Micros): void {
+    const own = this.times[node];
+    if (eventType !== 'peer.connected' || own === undefined) return;
+    for (const { id } of peers ?? []) own[id] = now;
+  }
+
+  /** As of now. */
+  get now(): ConnectionTimes {
+    return this.times.map((own) => [...own]);
+  }
 }

@@ -1,7 +1,6 @@
 import { isOnline } from '../../core/controller/index.ts';
 import type { ControllerState } from '../../core/controller/index.ts';
-import type { View } from '../properties/cluster.ts';
-import type { ClusterContext } from '../properties/context.ts';
+import type { View, ClusterContext } from '../properties/cluster.ts';
 import { StatusTruth } from '../properties/status-convergence/truth.ts';
 import type { Fault, Reporter } from '../../sim/index.ts';
 

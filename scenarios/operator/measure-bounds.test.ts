@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { generateRun } from '../generate/generate-run.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
-import { measureBounds } from './watching.ts';
+import { measureBounds } from './operator-watch.ts';
 
 const generated = generateRun(openScenario('status-convergence'), 1);
 const held = [

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { MINUTE, SECOND, createWorld } from '../../sim/index.ts';
 import type { Fault, RunResult } from '../../sim/index.ts';
 import type { OperatorView } from './operator-view.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { prepare } from '../prepare.ts';
-import { MINUTE, SECOND, createWorld } from '../../sim/index.ts';
-import { operatorWatch } from './watching.ts';
+import { operatorWatch } from './operator-watch.ts';
 
 interface Watched {
   readonly result: RunResult;

@@ -1,17 +1,19 @@
 import { leaderlessLine, printLogLine } from '../../core/controller/index.ts';
 import type { ControllerNote, ControllerState, StatusAudit } from '../../core/controller/index.ts';
 import { faultInWords } from '../../format/words/fault.ts';
-import type { Fault, Reporter } from '../../sim/index.ts';
-import type { AuditedChange, LoggedLine, OperatorView } from './operator-view.ts';
-import type { ClusterMonitor, View } from '../properties/cluster.ts';
-import type { ClusterContext } from '../properties/context.ts';
+import type { Fault, Reporter, PropertyResult, RunResult, Watch } from '../../sim/index.ts';
+import type { ClusterMonitor, View, ClusterContext } from '../properties/cluster.ts';
 import { asController } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
+import type { GeneratedRun } from '../generate/generated-run.ts';
+import { contextOf } from '../prepare.ts';
+import { hasArticlesSettings } from '../properties/status-convergence/status-convergence.ts';
+import { WORKING_LOSS } from '../properties/bounds.ts';
+import type { AuditedChange, LoggedLine, OperatorView, MeasureBound } from './operator-view.ts';
 import { EpisodeBook } from './episode-book.ts';
-import { LastConnected } from './last-connected.ts';
-import { ListTruth } from './list-truth.ts';
-import { listMoment, snapshotOf } from './list-moment.ts';
+import { LastConnected, listMoment, snapshotOf } from './list-moment.ts';
 import type { Snapshot } from './list-moment.ts';
+import { ListTruth } from './list-truth.ts';
 
 type Warning = Extract<ControllerNote, { readonly kind: 'leaderless' }>;
 
@@ -23,7 +25,7 @@ const AUDIT_KEPT = 2_000;
  * Watches one run as its operators would: looks at `list controllers` in steady state, where it is wrong in most entries
  * after the first fault that matters, once all is right again, and in the end; and reads logs and audit.
  */
-export class OperatorWatch implements ClusterMonitor {
+class OperatorWatch implements ClusterMonitor {
   private readonly view: View;
   private readonly truth: ListTruth;
   private readonly taken: { readonly snapshot: Snapshot; readonly title: string }[] = [];
@@ -176,4 +178,63 @@ export class OperatorWatch implements ClusterMonitor {
     if (this.worst !== null) this.taken.push({ snapshot: this.worst, title: this.worstTitle() });
     this.taken.push({ snapshot: followed, title: 'all lists have followed' });
   }
+}
+
+/** A watch of a run as its operators would see it. */
+interface Watching {
+  /** To be given to the run. */
+  readonly watch: Watch<ClusterTypes>;
+  /** What was seen, once the run is over; null if it never began. */
+  seen(result: RunResult): OperatorView | null;
+}
+
+/** Watches a run that was generated like this. */
+export function operatorWatch(generated: GeneratedRun): Watching {
+  let made: OperatorWatch | null = null;
+  return {
+    watch: (view, report) => {
+      made = new OperatorWatch(contextOf(generated), view, report);
+      return made;
+    },
+    seen: (result) => made?.seen(measureBounds(generated, result.properties)) ?? null,
+  };
+}
+
+/** The bound of requirement S1.6, and how far behind its threshold a leaderless warning may come. Milliseconds. */
+const CONVERGED = 3_000;
+const WARNED = 1_000;
+
+/** With loss; without any, every single observation has to be right (S1.6). */
+const ACCURATE = 0.999;
+
+/**
+ * What was promised of the measures of a run: a bound counts where the property that stands for it was checked and
+ * exercised in this run; elsewhere its measure is reported only.
+ */
+export function measureBounds(
+  generated: GeneratedRun,
+  results: readonly PropertyResult[],
+): readonly MeasureBound[] {
+  const tested = (id: string): boolean =>
+    results.some((result) => result.id === id && result.status !== 'not-exercised');
+  const when = (id: string, bound: number): number | null => (tested(id) ? bound : null);
+  const { loss } = generated.profile.network;
+  const articles = generated.controller !== undefined && hasArticlesSettings(generated.controller);
+  const accurate = articles && loss <= WORKING_LOSS ? ACCURATE : null;
+  // With other settings, a missing bound must not look like one that holds.
+  const why = articles || generated.controller === undefined ? {} : { why: "not the articles' settings" };
+  return [
+    { measure: 'statusConvergenceMs', bound: when('converges-in-3s', CONVERGED), ...why },
+    {
+      measure: 'statusAccuracy',
+      bound: loss === 0 ? when('converges-in-3s', 1) : accurate,
+      ...why,
+    },
+    { measure: 'failoverMs', bound: null },
+    { measure: 'longestClientWaitMs', bound: null },
+    { measure: 'loadBalancerFailoverMs', bound: null },
+    { measure: 'leaderlessWarningDelayMs', bound: when('warns-when-leaderless', WARNED) },
+    { measure: 'joinMs', bound: null },
+    { measure: 'foundedMs', bound: null },
+  ];
 }

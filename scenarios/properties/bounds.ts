@@ -1,6 +1,6 @@
 import type { RaftOptions } from '../../core/raft/index.ts';
 import type { Micros } from '../../sim/index.ts';
-import type { ClusterContext } from './context.ts';
+import type { ClusterContext } from './cluster.ts';
 
 /** Where a save takes longer than this, a node does not count as running: liveness is not judged. */
 export const SLOW_SAVE = 100_000;

@@ -1,6 +1,5 @@
 import type { Fault, Micros } from '../../sim/index.ts';
-import type { ClusterContext } from './context.ts';
-import type { ClusterMonitor, View } from './cluster.ts';
+import type { ClusterContext, ClusterMonitor, View } from './cluster.ts';
 
 const ofRuns = new WeakMap<View, ClockTrust>();
 

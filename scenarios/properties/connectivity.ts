@@ -1,6 +1,5 @@
 import type { Fault } from '../../sim/index.ts';
-import type { ClusterContext } from './context.ts';
-import type { ClusterMonitor, View } from './cluster.ts';
+import type { ClusterContext, ClusterMonitor, View } from './cluster.ts';
 import { SLOW_SAVE, WORKING_LOSS } from './bounds.ts';
 
 /** How well a pair of nodes gets on with each other. */
@@ -156,4 +155,9 @@ export class Connectivity implements ClusterMonitor {
     for (let node = 0; node < this.count; node += 1) if (this.view.name(node) === name) return node;
     return -1;
   }
+}
+
+/** Whether two nodes cannot reach each other both ways: a link between them is cut, or one of them is down. */
+export function parted(view: View, a: number, b: number): boolean {
+  return !view.isUp(a) || !view.isUp(b) || view.link(a, b).cut || view.link(b, a).cut;
 }

@@ -4,7 +4,7 @@ import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { catchingUp } from './catching-up/catching-up.ts';
 import { clusterEventsFamily } from './cluster-events/cluster-events.ts';
 import { clientOperations } from './client-operations/client-operations.ts';
-import type { ClusterContext } from './context.ts';
+import type { ClusterContext } from './cluster.ts';
 import { controllerCoverage, raftCoverage } from './coverage/index.ts';
 import { founding } from './discovery/founding.ts';
 import { failureDetection } from './discovery/failure-detection.ts';
@@ -27,7 +27,7 @@ import { singleLeader } from './single-leader/single-leader.ts';
 import { statusConvergence } from './status-convergence/status-convergence.ts';
 import { stepRules } from './steps/step-rules.ts';
 
-export type { ClusterContext } from './context.ts';
+export type { ClusterContext } from './cluster.ts';
 
 /** The documented properties of what is simulated, by family, for runs with these settings. */
 export function clusterFamilies(context: ClusterContext): readonly PropertyFamily<ClusterTypes>[] {

@@ -1,4 +1,5 @@
-import type { RemovedMember } from '../../core/raft/index.ts';
+import type { RemovedMember, LogIndex } from '../../core/raft/index.ts';
+import type { ControllerState } from '../../core/controller/index.ts';
 import type {
   ClusterEntry,
   ClusterLog,
@@ -192,4 +193,40 @@ function describeCommand(command: Command, nodes: Names): string {
 export function describeConfiguration({ index, members, removed }: WholeConfiguration, nodes: Names): string {
   const gone = removed.length === 0 ? '' : `, ${removed.length} removed`;
   return `{${describeMembers(members, nodes)}}, set at ${index}${gone}`;
+}
+
+/**
+ * The configuration that a controller knows to be committed: the checker's own reading of its log and disk, so that what a
+ * controller lists is not held against the very function that lists it.
+ */
+export function settledConfiguration({
+  raft,
+  settled,
+}: Pick<ControllerState, 'raft' | 'settled'>): Configuration {
+  const { configuration, durable, commit } = raft;
+  const { log, snapshot } = durable;
+  const known = Math.max(commit, settled);
+  // The active one is the latest of all.
+  if (configuration.index <= known) return configuration;
+  for (let index = Math.min(known, log.baseIndex + log.length); index > log.baseIndex; index -= 1) {
+    const entry = entryOf(log, index);
+    if (entry?.kind === 'configuration') return { index, members: entry.members };
+  }
+  return snapshot.configuration;
+}
+
+/**
+ * Up to where a majority holds the log of a leader that cannot commit yet, since earlier leaders have left entries that a majority
+ * lacks: hundreds of them take long where each message has one. Null for any other member.
+ */
+export function inheritedBacklog({ role, configuration, durable, fixed }: MemberState): LogIndex | null {
+  // Without an entry of its own term, a leader never commits: there is nothing to wait for.
+  if (role.kind !== 'leader' || role.firstIndex > lastIndexOf(durable.log)) return null;
+  const { members } = configuration;
+  const held = members
+    .filter(({ suffrage }) => suffrage === 'voter')
+    .map(({ id }) => (id === fixed.self ? lastIndexOf(durable.log) : (role.progress[id]?.match ?? 0)))
+    .sort((one, other) => other - one);
+  const replicated = held[majorityOf(members) - 1] ?? 0;
+  return replicated < role.firstIndex ? replicated : null;
 }

@@ -2,12 +2,10 @@ import type { LeaderView, Replicated } from '../../core/controller/index.ts';
 import type { Entry, Member, RemovedMember } from '../../core/raft/index.ts';
 import { isMembershipPayload, MEMBERSHIP_KINDS } from './membership-words.ts';
 import type { MembershipPayload } from './membership-words.ts';
-import { mixValue } from './mix-value.ts';
-import { mix } from './mix.ts';
 import type { ClusterTypes } from './types.ts';
 
 /** Anything that goes over the cluster's network. */
-export type Payload = ClusterTypes['Message'] | ClusterTypes['Request'] | ClusterTypes['Response'];
+type Payload = ClusterTypes['Message'] | ClusterTypes['Request'] | ClusterTypes['Response'];
 
 /** The kinds of payload, in the order of {@link kindOf}. */
 export const payloadKinds = [
@@ -208,4 +206,61 @@ function mixMembers(digest: number, members: readonly Member[], removed: readonl
   for (const member of members) mixed = mix(mix(mixed, member.id), member.suffrage.length);
   for (const member of removed) mixed = mix(mix(mixed, member.id), member.incarnation);
   return mixed;
+}
+
+/**
+ * Mixes one integer into a 32-bit digest: another value gives another digest. One multiplication (FNV's) and no more,
+ * because a delivery waits for half a dozen in a row; scrambling the bits is left to the world's hash.
+ */
+function mix(digest: number, value: number): number {
+  return Math.imul(digest ^ (value | 0), 0x01000193);
+}
+
+/**
+ * Mixes any plain value into a digest, whatever its shape: objects by their sorted keys. For messages that are rare; those
+ * that come by the million have digests of their own.
+ */
+function mixValue(digest: number, value: unknown): number {
+  switch (typeof value) {
+    case 'number':
+      return mix(mix(digest, value | 0), Math.floor(value / 2 ** 32) | 0);
+    case 'boolean':
+      return mix(digest, value ? 1 : 2);
+    case 'string': {
+      let mixed = mix(digest, value.length);
+      for (let i = 0; i < value.length; i++) mixed = mix(mixed, value.charCodeAt(i));
+      return mixed;
+    }
+    case 'object': {
+      if (value === null) return mix(digest, 3);
+      let mixed = mix(digest, 4);
+      if (Array.isArray(value)) {
+        for (const item of value as readonly unknown[]) mixed = mixValue(mixed, item);
+        return mix(mixed, value.length);
+      }
+      for (const [key, item] of Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) {
+        mixed = mixValue(mixValue(mixed, key), item);
+      }
+      return mixed;
+    }
+    case 'undefined':
+    case 'bigint':
+    case 'symbol':
+    case 'function':
+      return mix(digest, 5);
+  }
+}
+
+/** What any payload takes with its kind, term and addresses; an entry or a session; a key with its value. Rough figures. */
+const ENVELOPE_BYTES = 64;
+const ENTRY_BYTES = 40;
+const VALUE_BYTES = 12;
+
+/** Size of a payload in bytes, as a compact encoding would have it: for links with limited bandwidth. */
+export function sizeOf(payload: Payload): number {
+  if (payload.kind === 'append') return ENVELOPE_BYTES + payload.entries.length * ENTRY_BYTES;
+  if (payload.kind !== 'snapshot') return ENVELOPE_BYTES;
+  const { machine, sessions, configuration } = payload.snapshot;
+  const parts = sessions.length + configuration.members.length;
+  return ENVELOPE_BYTES + parts * ENTRY_BYTES + machine.store.length * VALUE_BYTES;
 }

@@ -9,11 +9,10 @@ import { serviceProcess } from '../discovery/service.ts';
 import type { LieRequest, ServiceKind } from '../discovery/service-state.ts';
 import type { ClientFixed, ClientOperation } from './client-state.ts';
 import { clientProcess } from './client.ts';
-import { digestOf, kindOf, payloadKinds } from './digest.ts';
+import { digestOf, kindOf, payloadKinds, sizeOf } from './digest.ts';
 import { isDirectRequest, directRequest, operationOf, verbOf } from './operator-action.ts';
 import type { OperatorAction } from './operator-action.ts';
 import { resolveSymbol } from './resolve-symbol.ts';
-import { sizeOf } from './size.ts';
 import { stateParts } from './state-parts.ts';
 import type { ClusterTypes } from './types.ts';
 

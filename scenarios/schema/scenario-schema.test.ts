@@ -7,7 +7,7 @@ import { parse } from 'yaml';
 import { SCENARIO_NAMES, scenarioText } from '../testing/scenario-files.ts';
 import { scenarioShape } from '../file/scenario-shape.ts';
 import { scenarioArbitrary } from '../file/testing/scenario-arbitrary.ts';
-import { scenarioSchema } from './scenario-schema.ts';
+import { scenarioSchema } from './testing/scenario-schema.ts';
 import { scenarioReference } from './testing/scenario-reference.ts';
 
 const validate = new Ajv({ strict: true, strictRequired: false }).compile(scenarioSchema());

@@ -1,13 +1,11 @@
 import { mapNodes, nodesOfFault } from '../../sim/index.ts';
 import type { NodeRef, Violation } from '../../sim/index.ts';
-import type { ScenarioAction } from '../file/action.ts';
-import type { Scenario } from '../file/scenario.ts';
+import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import { scenariosTried } from './candidate.ts';
 import type { RunPass } from './candidate.ts';
-import { withSetting } from './settings.ts';
-import { alone } from './stated.ts';
+import { withSetting, alone } from './settings.ts';
 
 /**
  * Fewer members: only the most important ones, as few as possible; then without each in turn. The rest are renumbered,

@@ -1,13 +1,12 @@
 import { objectivesOf } from '../../sim/index.ts';
 import type { TimedRequest } from '../../sim/index.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
-import type { ScenarioAction } from '../file/action.ts';
+import type { ScenarioAction, Scenario, ScenarioRequest, WorkloadSettings } from '../file/scenario.ts';
 import { DEFAULTS } from '../file/defaults.ts';
-import type { Scenario, ScenarioRequest, WorkloadSettings } from '../file/scenario.ts';
 import { BALANCER, memberName } from '../raft-cluster/system.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 import { frozenConfiguration, frozenPerNode } from './frozen-settings.ts';
-import { alone, aloneIfAny, stated, unless } from './stated.ts';
+import { alone, aloneIfAny, stated, unless } from './settings.ts';
 
 /**
  * A scenario in which everything stands that a seed generates from another: settings, faults and requests, one by one. With

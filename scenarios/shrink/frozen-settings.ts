@@ -12,7 +12,7 @@ import type { GeneratedRun } from '../generate/generated-run.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { AboveRaft } from '../raft-cluster/system.ts';
-import { alone, orNothing, stated, unless } from './stated.ts';
+import { alone, orNothing, stated, unless, aloneIfAny } from './settings.ts';
 
 /** The settings that a run was generated with, as far as they are not what holds anyway. */
 export function frozenConfiguration({
@@ -42,18 +42,14 @@ export function frozenPerNode({
       const { snapshotThreshold, trailingLogs, maxInflight, maxPending } = options;
       const raft = stated<NonNullable<NodeConfiguration['raft']>>({
         preferredLeader,
-        snapshotThreshold: maybe(snapshotThreshold),
-        trailingLogs: maybe(trailingLogs),
-        maxInflight: maybe(maxInflight),
-        maxPending: maybe(maxPending),
+        snapshotThreshold: aloneIfAny(snapshotThreshold),
+        trailingLogs: aloneIfAny(trailingLogs),
+        maxInflight: aloneIfAny(maxInflight),
+        maxPending: aloneIfAny(maxPending),
       });
       return [memberName(node), { raft }];
     }),
   );
-}
-
-function maybe(value: number | undefined): ReturnType<typeof alone> | undefined {
-  return value === undefined ? undefined : alone(value);
 }
 
 function raftSettings(options: RaftOptions): RaftSettings {

@@ -2,10 +2,9 @@ import { farFewerItems, fewerItems, inTurn } from '../../sim/index.ts';
 import type { ListOf, Violation } from '../../sim/index.ts';
 import type { Scenario, ScenarioRequest } from '../file/scenario.ts';
 import { clientName } from '../raft-cluster/system.ts';
-import type { Candidate, RunPass } from './candidate.ts';
 import { scenariosTried } from './candidate.ts';
-import { withSetting } from './settings.ts';
-import { alone } from './stated.ts';
+import type { Candidate, RunPass } from './candidate.ts';
+import { withSetting, alone } from './settings.ts';
 
 /** Fewer clients: none, one, and so on; then without each in turn. Who is left is numbered anew. */
 const fewerClients: RunPass = scenariosTried(function* ({ candidate: { scenario } }) {

@@ -3,14 +3,12 @@ import { SECOND, Shrinker } from '../../sim/index.ts';
 import type { Violation } from '../../sim/index.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { calmer } from './calmer.ts';
-import type { Candidate, RunPass } from './candidate.ts';
 import { keyOf, scenariosTried } from './candidate.ts';
+import type { Candidate, RunPass } from './candidate.ts';
 import { withMembers } from './fewer-nodes.ts';
-import { lastMoments } from './last-moments.ts';
+import { lastMoments, contracted, trimmed } from './times.ts';
 import { lessWork } from './less-work.ts';
 import { sameFailure } from './shrink-run.ts';
-import { contracted } from './times.ts';
-import { trimmed } from './trim.ts';
 
 const violation: Violation = {
   property: 'log-matching',

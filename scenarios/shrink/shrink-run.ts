@@ -11,21 +11,18 @@ import {
 import type { ListOf, RunSpec, Violation } from '../../sim/index.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
-import type { ScenarioAction } from '../file/action.ts';
+import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import type { Vocabulary } from '../file/parse-scenario.ts';
-import { printScenario } from '../file/print-scenario.ts';
-import type { Scenario } from '../file/scenario.ts';
+import { printScenario } from '../file/scenario-shape.ts';
 import { prepare } from '../prepare.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { calmer, rounderSettings } from './calmer.ts';
 import { keyOf, otherDraws } from './candidate.ts';
 import type { Candidate, RunPass } from './candidate.ts';
 import { fewerNodes } from './fewer-nodes.ts';
-import { lastMoments } from './last-moments.ts';
+import { lastMoments, lessWaiting, rounderMoments, roundLength, simplerActions, trimmed } from './times.ts';
 import { farLessWork, lessWork } from './less-work.ts';
-import { lessWaiting, rounderMoments, roundLength, simplerActions } from './times.ts';
-import { trimmed } from './trim.ts';
 
 const actions: ListOf<Candidate, ScenarioAction> = {
   read: ({ scenario }) => scenario.faults ?? [],

@@ -1,10 +1,9 @@
 import { rounderTimes, simplerFaults } from '../../sim/index.ts';
 import type { Fault, Micros } from '../../sim/index.ts';
-import type { ScenarioAction } from '../file/action.ts';
-import type { Scenario } from '../file/scenario.ts';
+import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { scenariosTried } from './candidate.ts';
 import type { RunPass } from './candidate.ts';
-import { alone } from './stated.ts';
+import { alone } from './settings.ts';
 
 /** Less waiting: the time from one action to the next, and from the last to the violation, is cut where nothing is lost. */
 export const lessWaiting: RunPass = scenariosTried(function* ({ candidate: { scenario } }) {
@@ -78,3 +77,53 @@ export const roundLength: RunPass = scenariosTried(function* ({ candidate: { sce
     yield { ...scenario, duration: alone(Math.ceil(end / grain) * grain) };
   }
 });
+
+/** Nothing after the violation, which ends the run: no recovery if it comes before that, and what was to happen later is gone. */
+export const trimmed: RunPass = scenariosTried(function* ({ candidate: { scenario }, failure }) {
+  const chaos = scenario.duration?.[1] ?? 0;
+  const recovery = scenario.recovery ?? 0;
+  const after = failure.atMicros + 1;
+  if (after < chaos + recovery || recovery > 0) {
+    if (after < chaos || recovery > 0) yield lasting(scenario, after, 0);
+    if (after > chaos && after < chaos + recovery) yield lasting(scenario, chaos, after - chaos);
+  }
+});
+
+/** The scenario with another length, and nothing in it that would come too late. */
+function lasting(scenario: Scenario, duration: number, recovery: number): Scenario {
+  const inTime = <A extends { readonly at: number }>(items: readonly A[] | undefined): readonly A[] =>
+    (items ?? []).filter(({ at }) => at < duration);
+  return {
+    ...scenario,
+    duration: alone(duration),
+    recovery,
+    faults: inTime(scenario.faults),
+    requests: inTime(scenario.requests),
+  };
+}
+
+/**
+ * What happened last alone, with the cluster as new: the actions of the last moment, of the last two, three and so on, twice
+ * as many in the end. What is far back explains least, and a run of few seconds is tried in a fraction of the time. They
+ * begin as long after the start as the first action did, or at once.
+ */
+export const lastMoments: RunPass = scenariosTried(function* ({ candidate: { scenario } }) {
+  const moments = [...new Set((scenario.faults ?? []).map(({ at }) => at))].toSorted((a, b) => a - b);
+  const [calm] = moments;
+  if (calm === undefined) return;
+  for (let count = 1; count < moments.length; count += Math.ceil(count / 3)) {
+    const from = moments[moments.length - count] ?? 0;
+    yield since(scenario, from, calm);
+    if (calm > 0) yield since(scenario, from, 0);
+  }
+  // Everything, with what comes before the first action left out.
+  if (calm > 0) yield since(scenario, calm, 0);
+});
+
+/** The scenario from a moment on, which comes so long after the start now. */
+export function since(scenario: Scenario, from: Micros, lead: Micros): Scenario {
+  const late = <A extends { readonly at: Micros }>(items: readonly A[] | undefined): readonly A[] =>
+    (items ?? []).filter(({ at }) => at >= from);
+  const rest = { ...scenario, faults: late(scenario.faults), requests: late(scenario.requests) };
+  return contracted(rest, 0, from - lead);
+}

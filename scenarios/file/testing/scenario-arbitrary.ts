@@ -1,13 +1,12 @@
-import { settingsUnheeded } from '../check-system.ts';
-import fc from 'fast-check';
+import { settingsUnheeded } from '../check-scenario.ts';
 import type { Fault, LinkRef } from '../../../sim/index.ts';
 import type { OperatorAction } from '../../raft-cluster/operator-action.ts';
-import type { ScenarioAction } from '../action.ts';
+import { CHAOS_KINDS, PARTITION_SHAPES } from '../scenario.ts';
+import type { ScenarioAction, Scenario, ScenarioRequest } from '../scenario.ts';
 import { withObjectives } from '../../../format/scenario/objectives.ts';
 import { parseSeed } from '../../../format/seed.ts';
 import type { Range } from '../../../format/yaml/quantity.ts';
-import { CHAOS_KINDS, PARTITION_SHAPES } from '../scenario.ts';
-import type { Scenario, ScenarioRequest } from '../scenario.ts';
+import fc from 'fast-check';
 
 /** Ids that {@link scenarioArbitrary} uses as properties. */
 export const ARBITRARY_PROPERTIES = ['log-matching', 'one-leader-per-term', 'leader-returns', 'vote-sound'];

@@ -1,3 +1,4 @@
+import { createWorld } from '../../../sim/index.ts';
 import type { Attention, RunFacts, RunResult } from '../../../sim/index.ts';
 import type { OperatorView } from '../../operator/operator-view.ts';
 import { VOCABULARY } from '../../known-properties.ts';
@@ -5,10 +6,9 @@ import { generateRun } from '../../generate/generate-run.ts';
 import { parseScenario } from '../../file/parse-scenario.ts';
 import { prepare } from '../../prepare.ts';
 import { describeProblem } from '../../../format/yaml/problem.ts';
-import { createWorld } from '../../../sim/index.ts';
-import { operatorWatch } from '../../operator/watching.ts';
+import { operatorWatch } from '../../operator/operator-watch.ts';
 import { findingsWatch } from '../cluster-observer.ts';
-import type { Found } from '../found.ts';
+import type { Found } from '../account.ts';
 
 /** A run with what its operators see. */
 interface WatchedRun {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { progressWithin } from '../bounds.ts';
-import type { ClusterContext } from '../context.ts';
+import type { ClusterContext } from '../cluster.ts';
 import { Bench } from '../testing/bench.ts';
 import { context, noop, profile } from '../testing/building.ts';
 import { commit, elect, entriesOf, stateOf, write } from '../testing/election.ts';

@@ -1,8 +1,14 @@
 import type { Fault, PropertyInfo } from '../../../sim/index.ts';
 import { asMember, isBlank } from '../../raft-cluster/types.ts';
 import { livenessIsJudged, progressWithin } from '../bounds.ts';
-import type { ClusterFamily, ClusterMonitor, MemberState, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type {
+  ClusterFamily,
+  ClusterMonitor,
+  MemberState,
+  Reporter,
+  View,
+  ClusterContext,
+} from '../cluster.ts';
 import { lastIndexOf, memberOf, takesPart } from '../log-reading.ts';
 import { Connectivity } from '../connectivity.ts';
 

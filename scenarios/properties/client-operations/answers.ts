@@ -2,10 +2,8 @@ import type { LogIndex } from '../../../core/raft/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import { entryWithin, leaderReturnsWithin, livenessIsJudged } from '../bounds.ts';
 import type { Micros } from '../../../sim/index.ts';
-import type { MemberState, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
-import { inheritedBacklog } from '../inherited-backlog.ts';
-import { lastIndexOf } from '../log-reading.ts';
+import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
+import { inheritedBacklog, lastIndexOf } from '../log-reading.ts';
 import type { Connectivity } from '../connectivity.ts';
 
 /** A fault makes a clock slow by a tenth at most; what it shows then takes a ninth longer. */

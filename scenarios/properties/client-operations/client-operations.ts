@@ -1,9 +1,8 @@
 import type { PropertyInfo } from '../../../sim/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { balancerNode } from '../balancer-of.ts';
-import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
+import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View, ClusterContext } from '../cluster.ts';
 import { ClockTrust } from '../clock-trust.ts';
-import type { ClusterContext } from '../context.ts';
 import { Connectivity } from '../connectivity.ts';
 import { Answers } from './answers.ts';
 import { Linearizable } from './linearizable.ts';

@@ -1,11 +1,10 @@
-import type { LinearizabilityVerdict, Operation } from '../../../sim/index.ts';
 import { LinearizabilityWatch } from '../../../sim/index.ts';
+import type { LinearizabilityVerdict, Operation } from '../../../sim/index.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { ClockTrust, leaseHint } from '../clock-trust.ts';
-import type { Payload, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
-import type { StoreInput, StoreOutput } from './store-model.ts';
+import type { Payload, Reporter, View, ClusterContext } from '../cluster.ts';
 import { describeOperation, storeModel } from './store-model.ts';
+import type { StoreInput, StoreOutput } from './store-model.ts';
 
 /**
  * How far the search goes for one answer. Answers name the value found, so that there is hardly ever more than one order

@@ -1,6 +1,5 @@
 import { ClockTrust, leaseHint } from '../clock-trust.ts';
-import type { Payload, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { Payload, Reporter, View, ClusterContext } from '../cluster.ts';
 
 /**
  * read-your-writes: a read that a client sends after it has heard of its own write reflects that write. What it asks is

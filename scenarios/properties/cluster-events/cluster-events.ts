@@ -3,8 +3,7 @@ import type { ClusterEvent, ControllerState } from '../../../core/controller/ind
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
-import { memberOf } from '../log-reading.ts';
-import { settledConfiguration } from '../settled-configuration.ts';
+import { memberOf, settledConfiguration } from '../log-reading.ts';
 import { expectedOf, idsOf } from './expected-events.ts';
 import type { Expected } from './expected-events.ts';
 import { Remembered } from './remembered.ts';

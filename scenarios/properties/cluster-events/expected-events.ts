@@ -1,7 +1,7 @@
 import type { ControllerState } from '../../../core/controller/index.ts';
 import { entryAt } from '../../../core/raft/index.ts';
 import type { Member } from '../cluster.ts';
-import { settledConfiguration } from '../settled-configuration.ts';
+import { settledConfiguration } from '../log-reading.ts';
 
 /** The event that a controller has to report about its members or its leadership. */
 export type Expected =

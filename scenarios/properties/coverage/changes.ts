@@ -2,7 +2,7 @@ import { isMembershipPayload } from '../../raft-cluster/membership-words.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
-import { sometimes } from './sometimes.ts';
+import { sometimes } from './coverage.ts';
 
 const RACED = sometimes(
   'changes-raced',

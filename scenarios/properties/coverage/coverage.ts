@@ -2,7 +2,6 @@ import type { Fault, PropertyInfo } from '../../../sim/index.ts';
 import { isMembershipNote } from '../../raft-cluster/membership-words.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
-import { sometimes } from './sometimes.ts';
 
 /** What a campaign should have seen: where it never happens, nothing that depends on it was tested. */
 export const COVERAGE: readonly PropertyInfo[] = [
@@ -181,4 +180,9 @@ class Coverage implements ClusterMonitor {
     if (before === undefined) return;
     for (const id of now) if (!before.has(id)) this.report.exercise('learner-promoted');
   }
+}
+
+/** A state that a campaign should reach at least once: where it never does, nothing that depends on it was tested. */
+export function sometimes(id: string, sentence: string, requirements: readonly string[]): PropertyInfo {
+  return { id, sentence, requirements, kind: 'sometimes' };
 }

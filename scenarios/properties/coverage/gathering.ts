@@ -1,6 +1,6 @@
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter } from '../cluster.ts';
-import { sometimes } from './sometimes.ts';
+import { sometimes } from './coverage.ts';
 
 const CONTESTED = sometimes(
   'founding-contested',

@@ -1,5 +1,4 @@
-import type { ClusterFamily } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { ClusterFamily, ClusterContext } from '../cluster.ts';
 import { changes } from './changes.ts';
 import { coverage } from './coverage.ts';
 import { figureEight } from './figure-eight.ts';

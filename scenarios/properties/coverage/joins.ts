@@ -5,8 +5,8 @@ import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
 import { STEPS } from '../join-validation/join-progress.ts';
 import type { Step } from '../join-validation/join-progress.ts';
-import { parted } from './parted.ts';
-import { sometimes } from './sometimes.ts';
+import { parted } from '../connectivity.ts';
+import { sometimes } from './coverage.ts';
 
 type Audit = Extract<MembershipNote, { kind: 'join-audit' }>;
 

@@ -3,8 +3,8 @@ import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, MemberState, Reporter, View } from '../cluster.ts';
 import { majorityOf } from '../log-reading.ts';
-import { parted } from './parted.ts';
-import { sometimes } from './sometimes.ts';
+import { parted } from '../connectivity.ts';
+import { sometimes } from './coverage.ts';
 
 const ISOLATED = sometimes(
   'isolated-leader-asked',

@@ -1,10 +1,9 @@
 import type { Micros } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
-import { parted } from './parted.ts';
-import { sometimes } from './sometimes.ts';
+import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
+import { parted } from '../connectivity.ts';
+import { sometimes } from './coverage.ts';
 
 const INTERRUPTED = sometimes(
   'transfer-interrupted',

@@ -1,14 +1,22 @@
-// Properties: gossip-buries.
 import type { GossipSettings } from '../../../core/controller/index.ts';
-import type { Micros } from '../../../sim/index.ts';
+import type { Micros, PropertyInfo } from '../../../sim/index.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import { memberNodes } from '../../facts/members.ts';
-import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
 import { reminder } from '../alarms.ts';
-import { BURIES } from './discovery-properties.ts';
+
+/** What {@link failureDetection} checks. */
+const BURIES: readonly PropertyInfo[] = [
+  {
+    id: 'gossip-buries',
+    sentence:
+      'A controller that has been down for longer than a probe round and the suspicion timeout is dead, or forgotten, for every controller that has been running for as long.',
+    requirements: ['S0.2'],
+    kind: 'eventually',
+  },
+];
 
 /** Whether the gossip calls the dead dead (S0.2). */
 export function failureDetection(context: ClusterContext, controller: AboveRaft): ClusterFamily {

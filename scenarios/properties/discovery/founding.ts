@@ -1,13 +1,22 @@
-// Properties: founding-agrees.
 import { compareBallots } from '../../../core/controller/index.ts';
 import type { Charter } from '../../../core/controller/index.ts';
-import type { Disk } from '../../../sim/index.ts';
+import type { Disk, PropertyInfo } from '../../../sim/index.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
 import { AskedFoundings, FoundingRecord, foundingOn, sameCharter } from '../founding-record.ts';
 import type { Ballot, BallotRecord } from '../founding-record.ts';
-import { AGREES } from './discovery-properties.ts';
+
+/** What {@link founding} checks. */
+const AGREES: readonly PropertyInfo[] = [
+  {
+    id: 'founding-agrees',
+    sentence:
+      'A founding follows Paxos. Promises and acceptances are durable before they are sent, and never fall behind. A proposal has the promises of bootstrapExpect disks, and proposes what they report in the highest ballot. A charter is decided when bootstrapExpect disks hold it in one ballot, or when an operator has asked its only founder to found it; no other charter is accepted in a later ballot, unless as many disks have promised that ballot and none of them holds the decided charter.',
+    requirements: ['S0.5', 'S2.8'],
+    kind: 'always',
+  },
+];
 
 /** Whether a founding is single-decree Paxos, as its disks show (S0.5). */
 export function founding(controller: AboveRaft): ClusterFamily {

@@ -1,13 +1,22 @@
-// Properties: gossip-spreads.
 import { isMember } from '../../../core/raft/index.ts';
 import type { ControllerState } from '../../../core/controller/index.ts';
+import type { PropertyInfo } from '../../../sim/index.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import { memberNodes } from '../../facts/members.ts';
-import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
-import { SPREADS } from './discovery-properties.ts';
+
+/** What {@link gossip} checks. */
+const SPREADS: readonly PropertyInfo[] = [
+  {
+    id: 'gossip-spreads',
+    sentence:
+      'Once all running controllers can exchange messages with each other, and nothing changes, each member of the cluster knows within the bound the address of every other running controller, and that it is alive.',
+    requirements: ['S0.2'],
+    kind: 'eventually',
+  },
+];
 
 /** Every fifth probe goes to a dead node, in turn; each may have to be found twice, and its refutation has to spread. */
 const PROBES_FOR_EACH = 10;

@@ -1,11 +1,20 @@
-// Properties: gossip-decides-nothing.
 import type { ControllerState } from '../../../core/controller/index.ts';
-import type { Input } from '../../../sim/index.ts';
+import type { Input, PropertyInfo } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Configuration, Reporter, View } from '../cluster.ts';
 import { describeMembers, lastIndexOf, majorityOf } from '../log-reading.ts';
-import { DECIDES } from './discovery-properties.ts';
+
+/** What {@link quorums} checks. */
+const DECIDES: readonly PropertyInfo[] = [
+  {
+    id: 'gossip-decides-nothing',
+    sentence:
+      "An election and a commit need a majority of the configuration's voters, and a founding needs bootstrapExpect nodes, however many controllers gossip and discovery know.",
+    requirements: ['S0.7'],
+    kind: 'always',
+  },
+];
 
 /** Whether quorums are those of the configuration, and of the settings before there is one (S0.7). */
 export function quorums(): ClusterFamily {

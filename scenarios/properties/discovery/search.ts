@@ -1,12 +1,20 @@
-// Properties: searches-in-order.
-import type { Input } from '../../../sim/index.ts';
+import type { Input, PropertyInfo } from '../../../sim/index.ts';
 import type { ControllerState } from '../../../core/controller/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View, ClusterContext } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
-import { SEARCHES } from './discovery-properties.ts';
+
+/** What {@link search} checks. */
+const SEARCHES: readonly PropertyInfo[] = [
+  {
+    id: 'searches-in-order',
+    sentence:
+      'A controller that starts asks its seeds first, then also the discovery services; while it is blank, it keeps asking all of them, at the intervals that its settings allow.',
+    requirements: ['S0.1', 'S0.2'],
+    kind: 'always',
+  },
+];
 
 /** What a save and a clock's error may add to a wait. */
 const SLACK = 1_000_000;

@@ -3,15 +3,21 @@ import type { Disk, Fault, Micros, PropertyInfo } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
-import type { ClusterFamily, ClusterMonitor, Member, MemberState, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type {
+  ClusterFamily,
+  ClusterMonitor,
+  Member,
+  MemberState,
+  Reporter,
+  View,
+  ClusterContext,
+} from '../cluster.ts';
 import { votersIn } from '../log-reading.ts';
 import { OperatorRequests } from '../operator-requests.ts';
-import { MembershipTimes } from './departure.ts';
+import { MembershipTimes, Quota } from './departure.ts';
 import type { Departure } from './departure.ts';
 import { Hearing } from './hearing.ts';
 import { Overdue } from './overdue.ts';
-import { Quota } from './quota.ts';
 import { Replacement } from './replacement.ts';
 import { LeaseTimes } from './lease-times.ts';
 

@@ -1,12 +1,10 @@
 import type { Micros } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
-import type { ClusterContext } from '../context.ts';
-import type { Member, MemberState, Reporter, View } from '../cluster.ts';
+import type { ClusterContext, Member, MemberState, Reporter, View } from '../cluster.ts';
 import { votersIn } from '../log-reading.ts';
 import { Connectivity } from '../connectivity.ts';
-import type { MembershipTimes } from './departure.ts';
+import type { MembershipTimes, Quota } from './departure.ts';
 import type { Hearing } from './hearing.ts';
-import type { Quota } from './quota.ts';
 import type { LeaseTimes } from './lease-times.ts';
 
 /** A leader looks about once a second, and takes its time over what it was told last. */

@@ -3,7 +3,7 @@ import { BALANCER_PROFILES } from '../../balancer/balancer-settings.ts';
 import type { BalancerSettings } from '../../balancer/balancer-settings.ts';
 import type { BalancerState, Connection } from '../../balancer/balancer-state.ts';
 import { asBalancer } from '../../raft-cluster/types.ts';
-import type { ClusterContext } from '../context.ts';
+import type { ClusterContext } from '../cluster.ts';
 import { Bench } from '../testing/bench.ts';
 import { context as calm, inOffice } from '../testing/building.ts';
 import { elect, stateOf } from '../testing/election.ts';

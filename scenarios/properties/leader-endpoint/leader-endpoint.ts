@@ -6,8 +6,15 @@ import { asBalancer, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { Micros, PropertyInfo } from '../../../sim/index.ts';
 import { balancerNode } from '../balancer-of.ts';
-import type { ClusterFamily, ClusterMonitor, MemberState, Payload, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type {
+  ClusterFamily,
+  ClusterMonitor,
+  MemberState,
+  Payload,
+  Reporter,
+  View,
+  ClusterContext,
+} from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
 import { CountingChecks } from './counting-checks.ts';
 import { expectedAnswer, leaseEndOf, toldBy } from './expected-answer.ts';

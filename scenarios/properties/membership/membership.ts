@@ -2,8 +2,7 @@ import type { Input, PropertyInfo } from '../../../sim/index.ts';
 import { asImage, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { ClockTrust } from '../clock-trust.ts';
-import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View, ClusterContext } from '../cluster.ts';
 import { Promotions } from './promotions.ts';
 import { Removals } from './removals.ts';
 

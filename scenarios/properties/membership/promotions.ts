@@ -1,6 +1,5 @@
 import { ClockTrust } from '../clock-trust.ts';
-import type { MemberState, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
 import { memberOf } from '../log-reading.ts';
 
 const MILLION = 1_000_000;

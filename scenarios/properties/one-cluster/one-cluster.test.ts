@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULTS } from '../../file/defaults.ts';
 import { ControllerBench, documented } from '../testing/controllers.ts';
 import { leaderReturnsWithin } from '../bounds.ts';
-import type { ClusterContext } from '../context.ts';
+import type { ClusterContext } from '../cluster.ts';
 import { oneCluster } from './one-cluster.ts';
 
 const SECOND = 1_000_000;

@@ -2,15 +2,20 @@ import type { PropertyInfo, Micros } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
-import type { ClusterFamily, ClusterMonitor, Configuration, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type {
+  ClusterFamily,
+  ClusterMonitor,
+  Configuration,
+  Reporter,
+  View,
+  ClusterContext,
+} from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
 import { OperatorRequests } from '../operator-requests.ts';
 import { Deadlines } from '../alarms.ts';
-import { Acknowledged, wordOf } from './acknowledged.ts';
+import { Acknowledged, wordOf, CommittedConfigurations } from './acknowledged.ts';
 import type { Question } from './acknowledged.ts';
 import { MadeChanges } from './made-changes.ts';
-import { CommittedConfigurations } from './committed-configurations.ts';
 
 /** What {@link operating} checks. */
 const OPERATING: readonly PropertyInfo[] = [

@@ -1,8 +1,7 @@
 import { listMembers } from '../../../core/controller/index.ts';
 import type { ControllerState, ListedMember } from '../../../core/controller/index.ts';
 import type { View } from '../cluster.ts';
-import { memberOf } from '../log-reading.ts';
-import { settledConfiguration } from '../settled-configuration.ts';
+import { memberOf, settledConfiguration } from '../log-reading.ts';
 import { isConnected } from './peers-in-view.ts';
 
 /** OpenZiti's word for the version of a peer that is away. */

@@ -5,7 +5,7 @@ import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.t
 import { TrueFields } from './fields.ts';
 import { isConnected, mayTell } from './peers-in-view.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
-import { settledConfiguration } from '../settled-configuration.ts';
+import { settledConfiguration } from '../log-reading.ts';
 
 /** What {@link operatorsView} checks. */
 const OPERATORS_VIEW: readonly PropertyInfo[] = [

@@ -1,6 +1,5 @@
 import { ClockTrust } from '../clock-trust.ts';
-import type { ClusterContext } from '../context.ts';
-import type { Reporter, View } from '../cluster.ts';
+import type { ClusterContext, Reporter, View } from '../cluster.ts';
 import { Ballots } from './elections/ballots.ts';
 import { ClientPromises } from './promises/client-promises.ts';
 import { CommittedLog } from './commitment/committed-log.ts';

@@ -1,8 +1,7 @@
 import type { ClientOutcome } from '../../raft-cluster/client-state.ts';
 import { memberNodes } from '../../facts/members.ts';
 import { isHeld } from '../balancer-of.ts';
-import type { View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { View, ClusterContext } from '../cluster.ts';
 
 /** An operation that a client was asked for. */
 interface Operation {

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientOperation, ClientOutcome, ClientState } from '../../raft-cluster/client-state.ts';
-import type { MemberState } from '../cluster.ts';
+import type { MemberState, ClusterContext } from '../cluster.ts';
 import { everywhereWithin, leaderReturnsWithin } from '../bounds.ts';
-import type { ClusterContext } from '../context.ts';
 import { Bench } from '../testing/bench.ts';
 import {
   configure,
@@ -16,8 +15,7 @@ import {
   withImage,
 } from '../testing/building.ts';
 import { append, commit, elect, entriesOf, stateOf, write } from '../testing/election.ts';
-import { RecoveryTime } from './recovery.ts';
-import { recovery } from './recovery.ts';
+import { RecoveryTime, recovery } from './recovery.ts';
 
 const CLIENT = 3;
 const FOLLOWER = { kind: 'follower', transfer: null } as const;

@@ -10,13 +10,11 @@ import {
   livenessIsJudged,
   longestRoundTrip,
 } from '../bounds.ts';
-import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
 import { majorityWorks } from '../single-leader/working-majority.ts';
 import { Connectivity } from '../connectivity.ts';
 import { ClientDebts } from './client-debts.ts';
-import { LogGrowth } from './log-growth.ts';
-import { missingFrom } from './settled.ts';
+import { LogGrowth, missingFrom } from './settled.ts';
 import { durationOfMicros } from '../../../format/words/number-format.ts';
 import { isUp } from '../../balancer/server-health.ts';
 import { BALANCER } from '../../raft-cluster/system.ts';

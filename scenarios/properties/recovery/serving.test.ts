@@ -5,7 +5,7 @@ import { SECOND } from '../../../sim/index.ts';
 import type { Fault } from '../../../sim/index.ts';
 import type { ClientOutcome, ClientState } from '../../raft-cluster/client-state.ts';
 import { livenessIsJudged } from '../bounds.ts';
-import type { ClusterContext } from '../context.ts';
+import type { ClusterContext } from '../cluster.ts';
 import { Bench } from '../testing/bench.ts';
 import { context, voters } from '../testing/building.ts';
 import { serving } from './serving.ts';

@@ -7,8 +7,14 @@ import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { memberNodes } from '../../facts/members.ts';
 import { SLOW_SAVE, leaderReturnsWithin, timeoutsLeaveTime } from '../bounds.ts';
 import { isHeld } from '../balancer-of.ts';
-import type { ClusterFamily, ClusterMonitor, Configuration, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type {
+  ClusterFamily,
+  ClusterMonitor,
+  Configuration,
+  Reporter,
+  View,
+  ClusterContext,
+} from '../cluster.ts';
 import { majorityIsLeft } from '../single-leader/working-majority.ts';
 import { takesPart, votersIn } from '../log-reading.ts';
 import { ServedShare } from './served-share.ts';

@@ -1,10 +1,11 @@
 import { leaseUntil } from '../../../core/raft/index.ts';
+import type { LogIndex } from '../../../core/raft/index.ts';
+import type { Micros } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { MemberState, View } from '../cluster.ts';
 import { holds, lastIndexOf, sameMembers, takesPart, termOf } from '../log-reading.ts';
 import { digestOfMachine, digestOfSessions } from '../raft-safety/replicas/reference-fold.ts';
 import type { Connectivity } from '../connectivity.ts';
-import type { LogGrowth } from './log-growth.ts';
 
 /**
  * What is missing, in words, until the cluster is settled: one leader, no change in flight, all nodes alike but for entries
@@ -70,4 +71,34 @@ function differenceOf(peer: MemberState, leader: MemberState, due: number): stri
     digestOfMachine(peer.replica.machine) === digestOfMachine(leader.replica.machine) &&
     digestOfSessions(peer.replica.sessions) === digestOfSessions(leader.replica.sessions);
   return same ? null : 'has another replicated state';
+}
+
+/**
+ * How far a leader's log reached at earlier looks. Controllers may write records all the time, so that there is always an
+ * entry on its way: only those that were there for long enough must have arrived everywhere.
+ */
+export class LogGrowth {
+  /** An entry reaches every member within this. */
+  private readonly travel: Micros;
+  private term = -1;
+  /** The latest look that is at least so long ago, if there is one, and those after it. */
+  private readonly looks: { readonly at: Micros; readonly last: LogIndex }[] = [];
+
+  constructor(travel: Micros) {
+    this.travel = travel;
+  }
+
+  /**
+   * The leader of this term has a log up to `last`: up to which index everything must have arrived everywhere. It is
+   * `last` itself until the leader has been seen for long enough.
+   */
+  look(now: Micros, term: number, last: LogIndex): LogIndex {
+    if (term !== this.term) this.looks.length = 0;
+    this.term = term;
+    this.looks.push({ at: now, last });
+    const past = now - this.travel;
+    while ((this.looks[1]?.at ?? Infinity) <= past) this.looks.shift();
+    const [oldest] = this.looks;
+    return oldest !== undefined && oldest.at <= past ? oldest.last : last;
+  }
 }

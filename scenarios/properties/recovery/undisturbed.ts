@@ -1,6 +1,5 @@
 import type { Fault, Micros } from '../../../sim/index.ts';
-import type { View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { View, ClusterContext } from '../cluster.ts';
 
 /**
  * Since when no fault has acted on any node or link, those of clients included: whatever is slow or lost since then is so by

@@ -1,7 +1,6 @@
 import type { Micros } from '../../../sim/index.ts';
 import { answersLeave, longestTransit } from '../bounds.ts';
-import type { MemberState, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { MemberState, View, ClusterContext } from '../cluster.ts';
 import { votes } from '../log-reading.ts';
 
 /**

@@ -1,7 +1,6 @@
 import { asMember } from '../../raft-cluster/types.ts';
 import { leaderMissedWithin } from '../bounds.ts';
-import type { MemberState, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
 import { NodeAlarms } from '../alarms.ts';
 
 /**

@@ -3,7 +3,7 @@ import type { KeyValue } from '../../../core/key-value/index.ts';
 import type { Replicated } from '../../../core/controller/index.ts';
 import type { Leader, RaftMessage } from '../../../core/raft/index.ts';
 import { leaderReturnsWithin } from '../bounds.ts';
-import type { ClusterContext } from '../context.ts';
+import type { ClusterContext } from '../cluster.ts';
 import { Bench } from '../testing/bench.ts';
 import {
   configure,

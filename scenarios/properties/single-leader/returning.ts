@@ -2,10 +2,8 @@ import { leaseUntil } from '../../../core/raft/index.ts';
 import { asMember, isBlank } from '../../raft-cluster/types.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { entryWithin, leaderReturnsWithin, livenessIsJudged } from '../bounds.ts';
-import type { MemberState, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
-import { inheritedBacklog } from '../inherited-backlog.ts';
-import { describeMembers, lastIndexOf, takesPart } from '../log-reading.ts';
+import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
+import { inheritedBacklog, describeMembers, lastIndexOf, takesPart } from '../log-reading.ts';
 import type { Connectivity } from '../connectivity.ts';
 import { majorityWorks } from './working-majority.ts';
 

@@ -2,8 +2,15 @@ import type { Input, Micros, PropertyInfo, PropertyKind } from '../../../sim/ind
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { ClockTrust } from '../clock-trust.ts';
-import type { ClusterFamily, ClusterMonitor, MemberState, Payload, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type {
+  ClusterFamily,
+  ClusterMonitor,
+  MemberState,
+  Payload,
+  Reporter,
+  View,
+  ClusterContext,
+} from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
 import { asksForLeader } from '../leader-endpoint/expected-answer.ts';
 import { Backlog } from './backlog.ts';

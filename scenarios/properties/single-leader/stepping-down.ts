@@ -1,6 +1,5 @@
 import { asMember } from '../../raft-cluster/types.ts';
-import type { MemberState, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
 import { NodeAlarms } from '../alarms.ts';
 
 /** Clocks are read in whole microseconds: a timer may fire up to one late. */

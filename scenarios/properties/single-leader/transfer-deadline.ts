@@ -1,7 +1,6 @@
 import { isInternal } from '../../../core/controller/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
-import type { MemberState, Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
 
 /** A transfer that a member has in hand. */
 interface Transferring {

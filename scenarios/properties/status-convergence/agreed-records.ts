@@ -1,7 +1,6 @@
 import { isOnline } from '../../../core/controller/index.ts';
 import { asController, asMember } from '../../raft-cluster/types.ts';
-import type { Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { Reporter, View, ClusterContext } from '../cluster.ts';
 import type { StatusTruth } from './truth.ts';
 import type { RaftOptions } from '../../../core/raft/index.ts';
 import type { Micros } from '../../../sim/index.ts';

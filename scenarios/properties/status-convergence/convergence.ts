@@ -1,8 +1,7 @@
 import { isOnline } from '../../../core/controller/index.ts';
 import type { ControllerState } from '../../../core/controller/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
-import type { Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { Reporter, View, ClusterContext } from '../cluster.ts';
 import { AgreedRecords, word } from './agreed-records.ts';
 import type { StatusTruth, Truth } from './truth.ts';
 import type { Micros } from '../../../sim/index.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { BEAT } from '../../../core/controller/index.ts';
 import type { LeaderView } from '../../../core/controller/index.ts';
-import type { ClusterContext } from '../context.ts';
+import type { ClusterContext } from '../cluster.ts';
 import type { ControllerBench } from '../testing/controllers.ts';
 import { SECOND, fresh, heartbeat, lists, records, within } from './testing/status-bench.ts';
 

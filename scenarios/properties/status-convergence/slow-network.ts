@@ -3,8 +3,7 @@ import type { Micros } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import { memberNodes } from '../../facts/members.ts';
-import type { Reporter, View } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { Reporter, View, ClusterContext } from '../cluster.ts';
 import type { StatusTruth } from './truth.ts';
 import { word } from './agreed-records.ts';
 

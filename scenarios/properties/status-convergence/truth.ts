@@ -1,11 +1,9 @@
 import { leaseUntil } from '../../../core/raft/index.ts';
 import type { Fault } from '../../../sim/index.ts';
 import { asController, asMember } from '../../raft-cluster/types.ts';
-import type { Configuration, Member, MemberState, View } from '../cluster.ts';
+import type { Configuration, Member, MemberState, View, ClusterContext } from '../cluster.ts';
 import { Connectivity } from '../connectivity.ts';
-import { settledConfiguration } from '../settled-configuration.ts';
-import type { ClusterContext } from '../context.ts';
-import { memberOf, takesPart } from '../log-reading.ts';
+import { settledConfiguration, memberOf, takesPart } from '../log-reading.ts';
 import { NodeAlarms } from '../alarms.ts';
 import type { Waker } from '../alarms.ts';
 import { CONDITIONS, LinkStates } from './link-states.ts';

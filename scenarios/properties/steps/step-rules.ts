@@ -1,5 +1,4 @@
-import type { ClusterFamily } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { ClusterFamily, ClusterContext } from '../cluster.ts';
 import { CONTROLLER_RULES } from './controller-rules.ts';
 import { ELECTION_RULES } from './election-rules.ts';
 import { GOSSIP_RULES } from './gossip-rules.ts';

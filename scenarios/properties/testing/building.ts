@@ -1,6 +1,4 @@
 import { initialDurable, leaseDuration } from '../../../core/raft/index.ts';
-import { replicatedMachine } from '../../../core/controller/index.ts';
-import type { Replicated } from '../../../core/controller/index.ts';
 import type {
   Configuration,
   Leader,
@@ -8,9 +6,18 @@ import type {
   RaftOptions,
   RemovedMember,
 } from '../../../core/raft/index.ts';
+import { replicatedMachine } from '../../../core/controller/index.ts';
+import type { Replicated } from '../../../core/controller/index.ts';
 import type { WorldProfile } from '../../../sim/index.ts';
-import type { ClusterEntry, ClusterLog, Image, Member, MemberState, StateMachine } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type {
+  ClusterEntry,
+  ClusterLog,
+  Image,
+  Member,
+  MemberState,
+  StateMachine,
+  ClusterContext,
+} from '../cluster.ts';
 
 /** Replicated state that holds these values, by key, and nothing else. */
 export function holding(...store: readonly (number | null)[]): StateMachine {

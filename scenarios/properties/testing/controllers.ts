@@ -4,8 +4,7 @@ import { DEFAULTS } from '../../file/defaults.ts';
 import { raftCluster } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import type { ClusterFamily } from '../cluster.ts';
-import type { ClusterContext } from '../context.ts';
+import type { ClusterFamily, ClusterContext } from '../cluster.ts';
 import { Bench } from './bench.ts';
 import { leading } from './building.ts';
 

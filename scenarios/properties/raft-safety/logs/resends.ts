@@ -1,6 +1,5 @@
 // Properties: bounded-resends.
-import type { ClusterContext } from '../../context.ts';
-import type { Payload } from '../../cluster.ts';
+import type { ClusterContext, Payload } from '../../cluster.ts';
 import type { Watch } from '../watch.ts';
 
 /** How often the same entries may go to the same peer within {@link INTERVALS}. Once, and once more for each loss, is usual. */

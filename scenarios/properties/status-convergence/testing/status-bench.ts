@@ -1,6 +1,6 @@
 import type { StatusHeartbeat, StatusRecord } from '../../../../core/controller/index.ts';
 import { DEFAULTS } from '../../../file/defaults.ts';
-import type { ClusterContext } from '../../context.ts';
+import type { ClusterContext } from '../../cluster.ts';
 import { ControllerBench, documented } from '../../testing/controllers.ts';
 import { statusConvergence } from '../status-convergence.ts';
 

@@ -1,10 +1,7 @@
-import { MILLISECOND } from '../../sim/index.ts';
-import type { Micros } from '../../sim/index.ts';
-import { CHECK_TARGET } from './balancer-settings.ts';
-import type { BalancerSettings } from './balancer-settings.ts';
-
-/** What closes the connections to a server that is marked down. */
-export const SHUTDOWN_SESSIONS = 'on-marked-down shutdown-sessions';
+import { MILLISECOND } from '../../../sim/index.ts';
+import type { Micros } from '../../../sim/index.ts';
+import { CHECK_TARGET, SHUTDOWN_SESSIONS } from '../balancer-settings.ts';
+import type { BalancerSettings } from '../balancer-settings.ts';
 
 /** The settings as HAProxy's configuration has them; `servers` are names with addresses. */
 export function haproxyConfiguration(
