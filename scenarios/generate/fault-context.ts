@@ -49,7 +49,7 @@ export function faultTarget(context: FaultContext, stream: Stream): NodeRef {
 }
 
 /** A member by name. */
-export function anyMember(context: FaultContext, stream: Stream): NodeRef {
+function anyMember(context: FaultContext, stream: Stream): NodeRef {
   const spare = context.spares.length > 0 && stream.chance(0.15);
   return stream.pick(spare ? context.spares : context.voters);
 }

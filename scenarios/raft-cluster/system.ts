@@ -238,7 +238,7 @@ function memberProcess(
 }
 
 /** Whether a node is preferred as leader. */
-export function isPreferred(voters: number, { preferredLeaders }: AboveRaft, id: NodeIndex): boolean {
+function isPreferred(voters: number, { preferredLeaders }: AboveRaft, id: NodeIndex): boolean {
   return id < voters && id >= voters - preferredLeaders;
 }
 

@@ -1,14 +1,9 @@
-export { addressText, isAddress, parseAddress } from './address.ts';
-export type { Address, ParsedAddress } from './address.ts';
+export { addressText, parseAddress } from './address.ts';
+export type { ParsedAddress } from './address.ts';
 export type {
   Contact,
   DiscoveryMessage,
-  Hello,
-  HelloAnswer,
   Hint,
-  Lookup,
-  LookupAnswer,
-  Register,
   DiscoveryContext,
   DiscoveryNote,
   DiscoveryOutbox,
@@ -22,4 +17,4 @@ export {
   startDiscovery,
 } from './discovery.ts';
 export { blankContacts, contactsOf, seesCluster } from './discovery-state.ts';
-export type { ContactRefusal, DiscoveryState, Known } from './discovery-state.ts';
+export type { DiscoveryState } from './discovery-state.ts';

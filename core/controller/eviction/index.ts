@@ -1,6 +1,5 @@
 export { evictionDue, NO_EVICTIONS } from './eviction.ts';
 export type {
-  Eviction,
   EvictionContext,
   EvictionMember,
   EvictionOutbox,

@@ -107,9 +107,6 @@ export interface InitRequest {
   readonly kind: 'init';
 }
 
-/** What an operator asks of the founding. */
-export type FoundingRequest = InitRequest;
-
 /** Why `init` is refused. */
 export type InitRefusal = 'ALREADY_INITIALIZED' | 'FOUNDING_UNDECIDED' | 'RESERVED' | 'CLUSTER_EXISTS';
 

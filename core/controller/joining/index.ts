@@ -1,24 +1,18 @@
-export type { ChangeAnswer, RaftRefusal } from './join-steps.ts';
+export type { ChangeAnswer } from './join-steps.ts';
 export { DEFAULT_JOIN_TIMES } from './join-context.ts';
 export type {
   JoinContext,
   JoinSettings,
   MemberView,
   ClusterId,
-  JoinFinding,
-  JoinLayer,
   JoinMessage,
-  JoinQuestion,
   JoinNote,
-  JoinStep,
   BoundRecord,
   JoinOutbox,
   JoinOutcome,
   JoinRequest,
   JoinResponse,
   JoinSlice,
-  Reservation,
-  JoinRefusal,
   JoinRefusalCode,
 } from './join-context.ts';
 export {

@@ -1,6 +1,6 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { MembershipChange, Suffrage } from '../../raft/index.ts';
-import type { AskingContext } from '../operating/asking/asked.ts';
+import type { AskingContext, Redirect } from '../asking/asked.ts';
 import { isFounders } from './target.ts';
 
 /** Names a cluster: the incarnation of the node that proposed it; 0 for none. */
@@ -52,13 +52,7 @@ export type JoinMessage =
       readonly question: JoinQuestion;
       readonly disk: number;
     }
-  | {
-      readonly kind: 'join-redirect';
-      readonly ask: number;
-      readonly leader: NodeId;
-      readonly term: number;
-      readonly cluster: ClusterId;
-    }
+  | ({ readonly kind: 'join-redirect' } & Redirect)
   /** Joined, as of the configuration at `index`; `repeated`: it was a member already, and nothing has changed. */
   | { readonly kind: 'join-done'; readonly ask: number; readonly index: number; readonly repeated: boolean }
   | {

@@ -1,4 +1,6 @@
 import type { NodeId } from '../../process/process.ts';
+import { withAnswer } from '../asking/asked.ts';
+import type { Asker } from '../asking/asked.ts';
 import { includes, memberOf, refusal } from './join-context.ts';
 import type {
   JoinContext,
@@ -14,8 +16,7 @@ import type {
 } from './join-context.ts';
 import { judge } from './start-join.ts';
 import { jobAt, withAnswers, withJob } from './leading.ts';
-import type { Asker, Job, Leading } from './leading.ts';
-import { withAnswer } from '../operating/asking/asked.ts';
+import type { Job, Leading } from './leading.ts';
 
 /** Does, or does once more, what the job's step is about. */
 export function runStep(job: Job, context: JoinContext, out: JoinOutbox): void {

@@ -9,8 +9,10 @@ import {
   succeeded,
   without,
   withRequest,
-} from '../operating/asking/asked.ts';
-import type { Asked } from '../operating/asking/asked.ts';
+  redirect,
+  tooLate,
+} from '../asking/asked.ts';
+import type { Asked } from '../asking/asked.ts';
 import { onBound, onNotBound, unboundElapsed, unboundMembers } from './bind-members.ts';
 import {
   jobAdvanced,
@@ -136,10 +138,8 @@ function received(
   switch (message.kind) {
     case 'join-ask':
       return onAskMessage(state, from, message, context, out);
-    case 'join-redirect': {
-      const next = redirected(asked, message.ask, message.leader, message.term, message.cluster, context.now);
-      return make(next, leading, target, wakeAt);
-    }
+    case 'join-redirect':
+      return make(redirected(asked, message, context.now), leading, target, wakeAt);
     case 'join-done':
       return withAsked(state, onDone(asked, message.ask, message.index, message.repeated, context, out));
     case 'join-refused':
@@ -178,13 +178,7 @@ function onAskMessage(
 ): JoiningState {
   const { ask, question } = message;
   if (!context.leads || message.term !== context.term) {
-    out.send(from, {
-      kind: 'join-redirect',
-      ask,
-      leader: context.leader,
-      term: context.term,
-      cluster: context.cluster,
-    });
+    out.send(from, redirect('join-redirect', ask, context));
     return state;
   }
   const local: Local = [];
@@ -357,16 +351,10 @@ function answerDue(asked: AskedJoins, context: JoinContext, out: JoinOutbox): As
       out.respond(each.request, { kind: 'joined', tag: each.tag, outcome });
       return;
     }
-    const why = tooLate(each.askedTerm);
+    const why = refusal(...tooLate(each));
     noteRefused(each.question.node, why, context, out);
     respondRefused(each.request, each.tag, why, out);
   });
-}
-
-function tooLate(askedTerm: number): JoinRefusal {
-  return askedTerm < 0
-    ? refusal('NO_LEADER', 'no leader was found in time')
-    : refusal('TIMEOUT', 'the leader has not answered in time');
 }
 
 /** Everything that one node knows of joins: as the one that is asked, as the leader, and as the target. */

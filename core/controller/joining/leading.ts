@@ -1,13 +1,7 @@
 import type { Micros, NodeId } from '../../process/process.ts';
-import { NO_ANSWERS } from '../operating/asking/asked.ts';
-import type { Answers } from '../operating/asking/asked.ts';
+import { NO_ANSWERS } from '../asking/asked.ts';
+import type { Answers, Asker } from '../asking/asked.ts';
 import type { JoinOutcome, JoinQuestion, JoinStep, NotBound } from './join-context.ts';
-
-/** Who asked, and what it calls its question. */
-export interface Asker {
-  readonly from: NodeId;
-  readonly ask: number;
-}
 
 /** The join that a leader conducts. */
 export interface Job {

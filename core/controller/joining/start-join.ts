@@ -1,10 +1,11 @@
-import { answerTo } from '../operating/asking/asked.ts';
+import { answerTo } from '../asking/asked.ts';
+import type { Asker } from '../asking/asked.ts';
 import { answered, ended, endNote, FIRST_STEP, onFinding, runStep } from './join-steps.ts';
 import type { Tell } from './join-steps.ts';
 import { isBound, memberOf, refusal } from './join-context.ts';
 import type { JoinContext, JoinFinding, JoinOutbox, JoinQuestion, JoinRefusal } from './join-context.ts';
 import { withJob } from './leading.ts';
-import type { Asker, Job, Leading } from './leading.ts';
+import type { Job, Leading } from './leading.ts';
 import { joinNumber } from './target.ts';
 
 const MAX_ASKERS = 16;

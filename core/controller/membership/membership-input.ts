@@ -61,7 +61,7 @@ import type { Replicated } from '../replicated/replicated.ts';
 import { makeDiscovery } from '../discovery/discovery-state.ts';
 import { makeFounding } from '../founding/founding-state.ts';
 import { NOT_LEADING } from '../joining/leading.ts';
-import { NOTHING_ASKED } from '../operating/asking/asked.ts';
+import { NOTHING_ASKED } from '../asking/asked.ts';
 
 /** The parts' timers. */
 export type MembershipTimer =

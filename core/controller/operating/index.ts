@@ -8,7 +8,6 @@ export type {
   OperateRequest,
   OperateResponse,
   OperatorOutcome,
-  OperatorRefusal,
   OperatorRefusalCode,
   OperatorVerb,
 } from './operate-context.ts';

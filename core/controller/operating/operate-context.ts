@@ -1,6 +1,6 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Member, MembershipChange } from '../../raft/index.ts';
-import type { AskingContext, AskingSettings } from './asking/asked.ts';
+import type { AskingContext, AskingSettings, Redirect } from '../asking/asked.ts';
 
 /** OpenZiti's operator verbs beside `add`. */
 export type OperatorVerb =
@@ -61,13 +61,7 @@ export type OperateMessage =
       readonly firstLeader: NodeId;
       readonly wish: OperatorVerb;
     }
-  | {
-      readonly kind: 'operate-redirect';
-      readonly ask: number;
-      readonly leader: NodeId;
-      readonly term: number;
-      readonly cluster: number;
-    }
+  | ({ readonly kind: 'operate-redirect' } & Redirect)
   /** Done, as of the configuration at `index`. */
   | {
       readonly kind: 'operate-done';

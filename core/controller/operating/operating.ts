@@ -9,8 +9,10 @@ import {
   succeeded,
   without,
   withRequest,
-} from './asking/asked.ts';
-import type { Asked } from './asking/asked.ts';
+  redirect,
+  tooLate,
+} from '../asking/asked.ts';
+import type { Asked } from '../asking/asked.ts';
 import { operatorRefusal } from './operate-context.ts';
 import type {
   OperateContext,
@@ -122,17 +124,8 @@ function received(
   switch (message.kind) {
     case 'operate-ask':
       return onAsk(state, from, message, context, out);
-    case 'operate-redirect': {
-      const asked = redirected(
-        state.asked,
-        message.ask,
-        message.leader,
-        message.term,
-        message.cluster,
-        context.now,
-      );
-      return make(asked, state.serving, state.wakeAt);
-    }
+    case 'operate-redirect':
+      return make(redirected(state.asked, message, context.now), state.serving, state.wakeAt);
     case 'operate-done':
       return onDone(state, message.ask, message.index, message.unchanged, context, out);
     case 'operate-refused':
@@ -149,13 +142,7 @@ function onAsk(
 ): OperatingState {
   const { ask, wish: operation, firstLeader } = message;
   if (!context.leads || message.term !== context.term) {
-    out.send(from, {
-      kind: 'operate-redirect',
-      ask,
-      leader: context.leader,
-      term: context.term,
-      cluster: context.cluster,
-    });
+    out.send(from, redirect('operate-redirect', ask, context));
     return state;
   }
   const local: Local = [];
@@ -232,19 +219,13 @@ function settle(state: OperatingState, context: OperateContext, out: OperateOutb
 
 function answerVisible(state: OperatingState, context: OperateContext, out: OperateOutbox): OperatingState {
   const asked = answered(state.asked, context, (each, isDone) => {
-    if (!isDone) respondRefused(each.request, each.tag, tooLate(each.askedTerm), out);
+    if (!isDone) respondRefused(each.request, each.tag, operatorRefusal(...tooLate(each)), out);
     else {
       const outcome = { kind: 'done', index: each.succeededAt, unchanged: each.unchanged } as const;
       out.respond(each.request, { kind: 'operated', tag: each.tag, outcome });
     }
   });
   return asked === state.asked ? state : make(asked, state.serving, state.wakeAt);
-}
-
-function tooLate(askedTerm: number): OperatorRefusal {
-  return askedTerm < 0
-    ? operatorRefusal('NO_LEADER', 'no leader was found in time')
-    : operatorRefusal('TIMEOUT', 'the leader has not answered in time');
 }
 
 function sendOperatorRequests(

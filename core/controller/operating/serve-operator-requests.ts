@@ -1,7 +1,7 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Member, Refusal } from '../../raft/index.ts';
-import { answerTo, NO_ANSWERS, withAnswer } from './asking/asked.ts';
-import type { Answers } from './asking/asked.ts';
+import { answerTo, NO_ANSWERS, withAnswer } from '../asking/asked.ts';
+import type { Answers, Asker } from '../asking/asked.ts';
 import { operatorRefusal } from './operate-context.ts';
 import type {
   OperateContext,
@@ -10,12 +10,6 @@ import type {
   OperatorRefusalCode,
   OperatorVerb,
 } from './operate-context.ts';
-
-/** Who asked, and what it calls its question. */
-interface Asker {
-  readonly from: NodeId;
-  readonly ask: number;
-}
 
 /** A request that a leader works on. */
 interface Work {

@@ -111,15 +111,16 @@ function peerEvents(
 ): void {
   const connectedBefore = before?.connected ?? [];
   for (const peer of connectedBefore) {
-    if (!has(after.connected, peer)) event('peer.disconnected', { peers: [peer] });
+    if (!has(after.connected, peer.id)) event('peer.disconnected', { peers: [peer] });
   }
   for (const peer of after.connected) {
-    if (!has(connectedBefore, peer)) event('peer.connected', { peers: [peer] });
+    if (!has(connectedBefore, peer.id)) event('peer.connected', { peers: [peer] });
   }
 }
 
-function has(peers: readonly ClusterPeer[], peer: ClusterPeer): boolean {
-  return peers.some((each) => each.id === peer.id);
+/** Whether the node is among these peers. */
+export function has(peers: readonly ClusterPeer[], id: NodeId): boolean {
+  return peers.some((peer) => peer.id === id);
 }
 
 /**

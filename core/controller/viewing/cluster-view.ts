@@ -5,11 +5,11 @@ import { entryOf } from '../gossip/gossip-state.ts';
 import { knownConfiguration } from '../known-configuration.ts';
 import type { Replicated } from '../replicated/replicated.ts';
 import type { ControllerState } from '../state.ts';
-import { clusterEvents } from './cluster-event.ts';
+import { clusterEvents, has } from './cluster-event.ts';
 import type { ClusterEvent, ClusterPeer, ClusterView } from './cluster-event.ts';
 
 /** What a controller sees of its cluster now. */
-export function clusterView(state: ControllerState): ClusterView {
+function clusterView(state: ControllerState): ClusterView {
   const { raft, view } = state;
   const { index, members } = knownConfiguration(state);
   // A removed node reports its removal once, and from then on no members.
@@ -164,8 +164,4 @@ export function reportStrangers(view: ClusterView, at: Micros, events: ClusterEv
 /** Without members of its own a node cannot say of another that it is none. */
 function isStranger({ members, connected }: ClusterView, id: NodeId): boolean {
   return members.length > 0 && has(connected, id) && !has(members, id);
-}
-
-function has(peers: readonly ClusterPeer[], id: NodeId): boolean {
-  return peers.some((peer) => peer.id === id);
 }

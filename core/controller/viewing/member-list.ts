@@ -35,7 +35,7 @@ export interface ListedMember {
 }
 
 /** OpenZiti's word for the version of a peer that is away. */
-export const NOT_CONNECTED = '<not connected>';
+const NOT_CONNECTED = '<not connected>';
 
 /**
  * The members of the latest configuration known to be committed, and connected nodes that are no members, sorted by id:

@@ -10,7 +10,7 @@ type State = ClusterTypes['State'];
 type Durable = ClusterTypes['Durable'];
 
 /** What {@link membership} checks. */
-export const MEMBERSHIP: readonly PropertyInfo[] = [
+const MEMBERSHIP: readonly PropertyInfo[] = [
   {
     id: 'promoted-when-caught-up',
     sentence:

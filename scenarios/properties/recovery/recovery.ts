@@ -21,7 +21,7 @@ import { BALANCER } from '../../raft-cluster/system.ts';
 import { balancerOf } from '../balancer-of.ts';
 
 /** What {@link recovery} checks. */
-export const RECOVERY: readonly PropertyInfo[] = [
+const RECOVERY: readonly PropertyInfo[] = [
   {
     id: 'recovers',
     sentence:

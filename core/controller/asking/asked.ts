@@ -1,4 +1,4 @@
-import type { Micros, NodeId } from '../../../process/process.ts';
+import type { Micros, NodeId } from '../../process/process.ts';
 
 /** How long the asked node tries, and how often. Microseconds of the own clock. */
 export interface AskingSettings {
@@ -190,13 +190,27 @@ function sent<Question>(
   };
 }
 
+/** What a node that is not the leader that was meant answers: whom it knows as leader. */
+export interface Redirect {
+  readonly ask: number;
+  readonly leader: NodeId;
+  readonly term: number;
+  readonly cluster: number;
+}
+
+/** The answer to a question that is for another leader. */
+export function redirect<Kind extends string>(
+  kind: Kind,
+  ask: number,
+  { leader, term, cluster }: AskingContext,
+): Redirect & { readonly kind: Kind } {
+  return { kind, ask, leader, term, cluster };
+}
+
 /** A node has named the leader: the question is due at once, if that leader is a later one or was not asked yet. */
 export function redirected<Question>(
   asked: Asked<Question>,
-  ask: number,
-  leader: NodeId,
-  term: number,
-  cluster: number,
+  { ask, leader, term, cluster }: Redirect,
   now: Micros,
 ): Asked<Question> {
   return altered(asked, ask, (each) => {
@@ -274,6 +288,15 @@ export function answered<Question>(
   return left;
 }
 
+/** Why a request is refused that has waited for too long, and what was found. */
+export function tooLate<Question>({
+  askedTerm,
+}: Pending<Question>): readonly [code: 'NO_LEADER' | 'TIMEOUT', found: string] {
+  return askedTerm < 0
+    ? ['NO_LEADER', 'no leader was found in time']
+    : ['TIMEOUT', 'the leader has not answered in time'];
+}
+
 /** Own clock when something is due next; `Infinity` for never. */
 export function askedDue<Question>(asked: Asked<Question>): Micros {
   let due = Infinity;
@@ -283,10 +306,14 @@ export function askedDue<Question>(asked: Asked<Question>): Micros {
   return due;
 }
 
-/** An answer that a leader gave. */
-interface Given<Answer> {
+/** Who asked, and what it calls its question. */
+export interface Asker {
   readonly from: NodeId;
   readonly ask: number;
+}
+
+/** An answer that a leader gave. */
+interface Given<Answer> extends Asker {
   readonly answer: Answer;
 }
 

@@ -53,7 +53,11 @@ describe('the node that is asked', () => {
     expect(first.dispatches).toMatchObject([{ to: 1, term: -1 }]);
     const second = dispatched(first.asked, settings, context({ now: 1000, contacts, cluster: 0 }));
     expect(second.dispatches).toMatchObject([{ to: 2, term: -1 }]);
-    const hinted = redirected(second.asked, askOf(second.asked), 4, 9, 7, 1500);
+    const hinted = redirected(
+      second.asked,
+      { ask: askOf(second.asked), leader: 4, term: 9, cluster: 7 },
+      1500,
+    );
     const third = dispatched(hinted, settings, context({ now: 1500, contacts, cluster: 0 }));
     expect(third.dispatches).toMatchObject([{ to: 4, term: 9, cluster: 7, firstLeader: 4 }]);
   });
@@ -63,7 +67,7 @@ describe('the node that is asked', () => {
     const own = { leader: 3, term: 5 };
     let asked = dispatched(asking(), settings, context(own)).asked;
     for (const term of [8, 8, 8]) {
-      asked = redirected(asked, askOf(asked), 3, term, 7, 10);
+      asked = redirected(asked, { ask: askOf(asked), leader: 3, term, cluster: 7 }, 10);
       asked = dispatched(asked, settings, context({ ...own, now: 10 })).asked;
       expect(asked.pending[0]).toMatchObject({ askedTerm: 8, retryAt: 1010 });
     }
