@@ -238,9 +238,8 @@ function mixValue(digest: number, value: unknown): number {
         for (const item of value as readonly unknown[]) mixed = mixValue(mixed, item);
         return mix(mixed, value.length);
       }
-      for (const [key, item] of Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) {
-        mixed = mixValue(mixValue(mixed, key), item);
-      }
+      for (const key of Object.keys(value).sort())
+        mixed = mixValue(mixValue(mixed, key), Reflect.get(value, key));
       return mixed;
     }
     case 'undefined':

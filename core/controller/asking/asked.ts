@@ -170,6 +170,7 @@ function isFor<Question>(pending: Pending<Question>, cluster: number, term: numb
   return (pending.cluster === 0 || pending.cluster === cluster) && term >= pending.askedTerm;
 }
 
+/** Field by field: without a leader, every request comes here twice a second, and a spread takes several times as long. */
 function sent<Question>(
   pending: Pending<Question>,
   dispatch: Dispatch<Question> | null,
@@ -177,7 +178,11 @@ function sent<Question>(
 ): Pending<Question> {
   const toContact = dispatch !== null && dispatch.term < 0;
   return {
-    ...pending,
+    request: pending.request,
+    tag: pending.tag,
+    ask: pending.ask,
+    question: pending.question,
+    deadline: pending.deadline,
     retryAt,
     turn: toContact ? pending.turn + 1 : pending.turn,
     hintedLeader: -1,
@@ -187,6 +192,8 @@ function sent<Question>(
     askedTerm: dispatch === null ? pending.askedTerm : Math.max(pending.askedTerm, dispatch.term),
     firstLeader: dispatch === null || toContact ? pending.firstLeader : dispatch.firstLeader,
     firstTerm: pending.firstTerm < 0 && dispatch !== null ? dispatch.term : pending.firstTerm,
+    succeededAt: pending.succeededAt,
+    unchanged: pending.unchanged,
   };
 }
 

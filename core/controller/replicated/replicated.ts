@@ -149,8 +149,12 @@ function applyStatus(state: ReplicatedState, command: StatusCommand): Applied<Re
   };
 }
 
-function withStore(state: ReplicatedState, store: KeyValueState): ReplicatedState {
-  return { ...state, store };
+/** Field by field: every write comes here, and a spread takes several times as long. */
+function withStore(
+  { status, audit, audited, bound }: ReplicatedState,
+  store: KeyValueState,
+): ReplicatedState {
+  return { store, status, audit, audited, bound };
 }
 
 function applyBound(state: ReplicatedState, command: BoundCommand): Applied<Replicated> {

@@ -52,7 +52,9 @@ export function viewMoved(
     last = passed;
   }
   events.push(...clusterEvents(last, view, at));
-  const watched = { ...view, strangers: strangersIn(before, view, at) };
+  const strangers = strangersIn(before, view, at);
+  if (strangers.length === 0) return { view, events };
+  const watched = { ...view, strangers };
   return { view: { ...watched, strangers: reportStrangers(watched, at, events) }, events };
 }
 
