@@ -9,7 +9,7 @@ import { openScenario } from '../generate/testing/open-scenario.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { Candidate } from './candidate.ts';
 import { scenarioForm } from '../scenario-form.ts';
-import { specOf } from './shrink-run.ts';
+import { specOf } from './testing/candidate-spec.ts';
 
 /** Violated as soon as a member does anything after two seconds. */
 const impatient: PropertyFamily<ClusterTypes> = {

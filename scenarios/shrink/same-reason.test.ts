@@ -6,7 +6,7 @@ import { generateRun } from '../generate/generate-run.ts';
 import { prepare } from '../prepare.ts';
 import { play } from '../regressions/testing/play.ts';
 import { scenarioForm } from '../scenario-form.ts';
-import { specOf } from './shrink-run.ts';
+import { specOf } from './testing/candidate-spec.ts';
 
 /** Three voters, of whom an operator removes one before another one loses its disk: each by itself does no harm. */
 const TEXT = `

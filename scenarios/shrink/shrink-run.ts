@@ -8,15 +8,13 @@ import {
   signatureOf,
   withCause,
 } from '../../sim/index.ts';
-import type { ListOf, RunSpec, Violation } from '../../sim/index.ts';
+import type { ListOf, Violation } from '../../sim/index.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import type { Vocabulary } from '../file/parse-scenario.ts';
 import { printScenario } from '../file/scenario-shape.ts';
-import { prepare } from '../prepare.ts';
-import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { calmer, rounderSettings } from './calmer.ts';
 import { keyOf, otherDraws } from './candidate.ts';
 import type { Candidate, RunPass } from './candidate.ts';
@@ -70,11 +68,6 @@ export function runShrinker(
   violation: Violation,
 ): Shrinker<Candidate, Violation> {
   return new Shrinker({ candidate: { scenario, seed }, failure: violation }, everything, keyOf);
-}
-
-/** What a candidate is as a run. */
-export function specOf({ scenario, seed }: Candidate): RunSpec<ClusterTypes> {
-  return prepare(generateRun(scenario, seed));
 }
 
 /** Whether a violation is of the same kind as another, and has the same cause. */

@@ -1,11 +1,12 @@
+import type { Micros } from '../../../sim/index.ts';
 import { isUp } from '../../balancer/server-health.ts';
 import type { BalancerSettings } from '../../balancer/balancer-settings.ts';
 import type { BalancerState } from '../../balancer/balancer-state.ts';
 import { downWithin, longestCheck, tooShort, upWithin } from '../../balancer/check-times.ts';
 import { asBalancer } from '../../raft-cluster/types.ts';
-import type { Micros } from '../../../sim/index.ts';
 import type { Reporter, View } from '../cluster.ts';
 import type { Connectivity } from '../connectivity.ts';
+import { NodeAlarms } from '../alarms.ts';
 
 /** The balancer's links may take this long for the bound to be promised. */
 const LONGEST_DELAY: Micros = 50_000;
@@ -28,8 +29,8 @@ export class Following {
   private readonly would: LeaderAvailability[] = [];
   /** Since when each node surely answers checks, 200 or not; Infinity while it may not. */
   private readonly answersSince: Micros[] = [];
-  /** True time at which the bound within which each node is to be reached was last asked to be woken for; -1 for never. */
-  private readonly dueAt: Micros[] = [];
+  /** Set to the end of the bound within which each node is to be reached. */
+  private readonly alarms: NodeAlarms;
   private readonly drift: number;
 
   constructor(
@@ -45,12 +46,12 @@ export class Following {
     this.connectivity = connectivity;
     this.balancer = balancer;
     this.settings = settings;
+    this.alarms = new NodeAlarms(view, report);
     // The balancer's clock may run slow.
     this.drift = 1 + (2 * driftPpm) / 1_000_000;
     for (let node = 0; node < view.nodeCount; node += 1) {
       this.might.push(new LeaderAvailability());
       this.would.push(new LeaderAvailability());
-      this.dueAt.push(-1);
       this.answersSince.push(Infinity);
     }
   }
@@ -107,13 +108,10 @@ export class Following {
   /** A node may have been able for as long as the bound. */
   wake(): void {
     const { now } = this.view;
-    for (let node = 0; node < this.dueAt.length; node += 1) {
-      const due = this.dueAt[node] ?? -1;
-      if (due < 0 || due > now) continue;
-      this.dueAt[node] = -1;
+    this.alarms.ring((node) => {
       if ((this.would[node]?.ableFor(now) ?? 0) >= this.reachBound) this.reaches(node);
       else this.await(node);
-    }
+    });
   }
 
   /** The balancer has marked a server down. */
@@ -131,11 +129,9 @@ export class Following {
 
   private await(node: number): void {
     const { now } = this.view;
-    if (this.would[node]?.isAble(now) !== true || (this.dueAt[node] ?? -1) >= 0) return;
+    if (this.would[node]?.isAble(now) !== true || this.alarms.isSet(node)) return;
     const left = this.reachBound - (this.would[node]?.ableFor(now) ?? 0);
-    if (left < 0) return;
-    this.dueAt[node] = now + left;
-    this.report.wakeAt(now + left);
+    if (left >= 0) this.alarms.set(node, now + left);
   }
 
   private reaches(node: number): void {

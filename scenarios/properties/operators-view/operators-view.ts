@@ -2,8 +2,7 @@ import type { ClusterEvent, ControllerState } from '../../../core/controller/ind
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
-import { TrueFields } from './fields.ts';
-import { isConnected, mayTell } from './peers-in-view.ts';
+import { TrueFields, isConnected, mayTell } from './fields.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
 import { settledConfiguration } from '../log-reading.ts';
 

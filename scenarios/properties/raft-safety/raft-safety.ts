@@ -4,9 +4,8 @@ import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterContext, ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
 import type { Watch } from './watch.ts';
 import { Checkers } from './checkers.ts';
-import { Commits } from './commits.ts';
+import { Commits, ReleasedStates } from './released-states.ts';
 import { SavedImages } from './saved-images.ts';
-import { ReleasedStates } from './released-states.ts';
 
 const always = (
   id: string,

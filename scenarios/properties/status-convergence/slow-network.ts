@@ -4,6 +4,7 @@ import { asController } from '../../raft-cluster/types.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
 import { memberNodes } from '../../facts/members.ts';
 import type { Reporter, View, ClusterContext } from '../cluster.ts';
+import { Connectivity } from '../connectivity.ts';
 import type { StatusTruth } from './truth.ts';
 import { word } from './agreed-records.ts';
 
@@ -60,9 +61,8 @@ export class SlowNetwork {
   private readonly applies: boolean;
   private readonly calm: boolean;
   private readonly truth: StatusTruth;
-  private readonly driftPpm: number;
-  private readonly slowest: Micros;
-  private readonly members: number;
+  private readonly connectivity: Connectivity;
+  private readonly members: readonly number[];
   /** By pair: when the second did not know yet that the first is a member, and so sent it no heartbeats. */
   private readonly strangerAt: Micros[] = [];
   /** By node. */
@@ -86,9 +86,8 @@ export class SlowNetwork {
     this.view = view;
     this.report = report;
     this.applies = isSlowAndHealthy(context, controller);
-    this.driftPpm = context.options.clockDriftPpm;
-    this.slowest = context.profile.network.latency[1];
-    this.members = memberNodes(view).length;
+    this.connectivity = Connectivity.of(context, view);
+    this.members = memberNodes(view);
   }
 
   /** The conditions have changed. */
@@ -100,7 +99,7 @@ export class SlowNetwork {
 
   /** So many ordered pairs have a warm average now. */
   warmed(pairs: number): void {
-    if (pairs < this.members * (this.members - 1)) this.warmSince = Infinity;
+    if (pairs < this.members.length * (this.members.length - 1)) this.warmSince = Infinity;
     else if (this.warmSince === Infinity) this.warmSince = this.view.now;
   }
 
@@ -163,29 +162,17 @@ export class SlowNetwork {
 
   /** From when on nothing takes longer than the profile says: on a link that keeps order, what was slow holds up what follows. */
   private inTimeFrom(): Micros {
-    const { view } = this;
-    let from = view.now;
-    for (let a = 0; a < view.nodeCount; a += 1) {
-      if (!view.isMember(a)) continue;
-      for (let b = 0; b < view.nodeCount; b += 1) {
-        if (a !== b && view.isMember(b)) from = Math.max(from, view.heldUpUntil(a, b) - this.slowest);
-      }
-    }
+    const { connectivity, members } = this;
+    let from = this.view.now;
+    for (const a of members) for (const b of members) from = Math.max(from, connectivity.inTimeFrom(a, b));
     return from;
   }
 
   private isHealthy(): boolean {
-    const { view } = this;
-    for (let a = 0; a < view.nodeCount; a += 1) {
-      if (!view.isMember(a)) continue;
-      const ppm = view.driftPpm(a);
-      if (!view.isUp(a) || view.isPaused(a) || ppm > this.driftPpm || ppm < -this.driftPpm) return false;
-      for (let b = 0; b < view.nodeCount; b += 1) {
-        if (a === b || !view.isMember(b)) continue;
-        const { cut, clogged, loss, latency } = view.link(a, b);
-        if (cut || clogged || loss > 0 || latency[1] > this.slowest) return false;
-      }
-    }
-    return true;
+    const { view, connectivity, members } = this;
+    const runs = (a: number): boolean => view.isUp(a) && !view.isPaused(a) && connectivity.hasRightClock(a);
+    const isClear = (a: number, b: number): boolean =>
+      connectivity.carries(a, b) && view.link(a, b).loss === 0;
+    return members.every((a) => runs(a) && members.every((b) => a === b || isClear(a, b)));
   }
 }

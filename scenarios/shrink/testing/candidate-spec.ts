@@ -1,0 +1,10 @@
+import type { RunSpec } from '../../../sim/index.ts';
+import { generateRun } from '../../generate/generate-run.ts';
+import { prepare } from '../../prepare.ts';
+import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { Candidate } from '../candidate.ts';
+
+/** What a candidate is as a run. */
+export function specOf({ scenario, seed }: Candidate): RunSpec<ClusterTypes> {
+  return prepare(generateRun(scenario, seed));
+}
