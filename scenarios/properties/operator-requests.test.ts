@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest';
-import type { View } from './cluster.ts';
+import { replicatedMachine } from '../../core/controller/index.ts';
+import { initialDurable } from '../../core/raft/index.ts';
 import { OperatorRequests } from './operator-requests.ts';
+import { follower, voters } from './testing/building.ts';
+import { FakeWorld } from './testing/fake-world.ts';
 
 it('explains what a controller does in the step in which it answers, and no later change of its term', () => {
-  const world = { now: 5, events: 7, nodeCount: 1, state: () => ({ durable: { term: 3 } }) };
-  const requests = OperatorRequests.of(world as unknown as View);
+  const world = new FakeWorld(3);
+  world.node(0).state = follower(0, { ...initialDurable(voters(3), 1, replicatedMachine), term: 3 });
+  const requests = OperatorRequests.of(world);
   requests.onRequest(0, 1, {
     kind: 'operate',
     tag: 0,
