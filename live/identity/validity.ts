@@ -10,6 +10,7 @@ export interface Validity {
   readonly isTrusted: boolean;
 }
 
+const BEGIN = '-----BEGIN';
 const CERTIFICATE = /-----BEGIN ((?:TRUSTED |X509 )?CERTIFICATE)-----[^-]+-----END \1-----/g;
 
 /** The complete certificates in a text in PEM. */
@@ -19,7 +20,9 @@ export function certificatesIn(pem: string): readonly X509Certificate[] {
 
 /** Whether a text in PEM ends within a block, as a file does that is being written. */
 export function isCutShort(pem: string): boolean {
-  return /^-/m.test(pem.replace(/-----BEGIN ([^-]+)-----[^]*?-----END \1-----/g, ''));
+  const outside = pem.replace(/-----BEGIN ([^-]+)-----[^]*?-----END \1-----/g, '');
+  const lastLine = outside.slice(outside.lastIndexOf('\n') + 1);
+  return outside.includes(BEGIN) || (lastLine !== '' && BEGIN.startsWith(lastLine));
 }
 
 /** See {@link Validity}. */

@@ -76,7 +76,7 @@ it.each<[string, Parameters<typeof write>[0], RegExp]>([
 it('follows the three steps that renew an authority', async () => {
   const next = issued(second);
   await watched.read();
-  await write({ ca: first.cert + second.cert });
+  await write({ ca: `${first.cert}--- from next year on ---\n${second.cert}` });
   await write({ cert: next.cert });
   await write({ key: next.key });
   await write({ ca: second.cert });
