@@ -12,6 +12,8 @@ const LONGEST = 2 ** 16;
  * plain JSON would write null for each of them, which is another value.
  */
 export function toExactJson(value: unknown): string {
+  // A replacer takes many times as long.
+  if (!hasGap(value)) return JSON.stringify(value);
   return JSON.stringify(value, (_key, item: unknown) =>
     Array.isArray(item) && item.includes(undefined) ? sparse(item) : item,
   );
@@ -21,6 +23,13 @@ export function toExactJson(value: unknown): string {
 export function fromExactJson(text: string): unknown {
   if (!text.includes('"$length":')) return JSON.parse(text) as unknown;
   return JSON.parse(text, (_key, item: unknown) => (isSparse(item) ? expanded(item) : item)) as unknown;
+}
+
+/** Whether some array within the value has a position without a value. */
+function hasGap(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  if (Array.isArray(value)) return value.includes(undefined) || value.some(hasGap);
+  return Object.values(value).some(hasGap);
 }
 
 function sparse(array: readonly unknown[]): Sparse {
