@@ -66,11 +66,12 @@ const RUN_BY: Readonly<Record<string, readonly [file: string, text: string]>> = 
   'npx tsx ring-seeds.ts': ['.ci/package.mjs', "['tsx', 'ring-seeds.ts']"],
   'npm install --save-dev tsx': ['.ci/package.mjs', "'tsx', "],
   ...Object.fromEntries(
-    ['keys.ts', 'recover.ts a', 'store.ts a', 'store.ts b', 'store.ts c'].map((file) => [
+    ['keys.ts', 'store.ts a', 'store.ts b', 'store.ts c'].map((file) => [
       `npx tsx ${file}`,
       ['examples/key-value/store.test.ts', `run('${file.split(' ')[0] ?? ''}'`],
     ]),
   ),
+  'npx tsx recover.ts a': ['examples/key-value/recover.test.ts', "new URL('recover.ts'"],
   'curl -X PUT -d hello localhost:8001/greeting': ['examples/key-value/store.test.ts', "method: 'PUT'"],
   'curl localhost:8002/greeting': ['examples/key-value/store.test.ts', 'await ask(killed, key)'],
   'npx vitest run': ['gates/system/system-gate.test.ts', 'npx vitest run '],

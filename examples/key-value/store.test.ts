@@ -30,7 +30,7 @@ function run(file: string, ...argv: readonly string[]): ChildProcess {
   };
   const path = fileURLToPath(new URL(file, import.meta.url));
   const command = ['--import', import.meta.resolve('tsx'), path, ...argv];
-  return spawn(process.execPath, command, { cwd: folder, env, stdio: ['pipe', 'pipe', 'inherit'] });
+  return spawn(process.execPath, command, { cwd: folder, env, stdio: ['ignore', 'pipe', 'inherit'] });
 }
 
 async function end(name: string, signal: NodeJS.Signals): Promise<void> {
@@ -45,7 +45,7 @@ async function ask(name: string, key: string, value?: string): Promise<Response>
   return fetch(url, value === undefined ? {} : { method: 'PUT', body: value });
 }
 
-it('loses no acknowledged write when the leader is killed, nor when one member alone is recovered', async () => {
+it('loses no acknowledged write when the leader is killed, which goes on after a restart', async () => {
   expect(await once(run('keys.ts'), 'exit')).toEqual([0, null]);
   let leader = '';
   const start = (name: string): void => {
@@ -80,18 +80,4 @@ it('loses no acknowledged write when the leader is killed, nor when one member a
     expect((await ask(killed, 'last', 'one')).status).toBe(204);
   }, soon);
   for (const key of written) expect(await (await ask(killed, key)).text()).toBe(key);
-
-  // Without another voter, a write needs the one that is going to be left.
-  await end('b', 'SIGKILL');
-  await vi.waitFor(async () => {
-    expect((await ask('a', 'last', 'two')).status).toBe(204);
-  }, soon);
-  await Promise.all(['a', 'c'].map((name) => end(name, 'SIGKILL')));
-  const recovery = run('recover.ts', 'a');
-  recovery.stdout?.once('data', () => recovery.stdin?.end('yes\n'));
-  expect(await once(recovery, 'exit')).toEqual([0, null]);
-  start('a');
-  await vi.waitFor(async () => {
-    expect(await (await ask('a', 'last')).text()).toBe('two');
-  }, soon);
 });
