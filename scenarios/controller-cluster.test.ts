@@ -9,6 +9,7 @@ describe('the scenarios that come with the controller cluster', () => {
       'changes-at-elections',
       'chaos',
       'contested-logs',
+      'controller-chaos',
       'crash-restart',
       'deposed-leaders',
       'dynamic-membership',

@@ -46,7 +46,7 @@ const SHORTEST_ATTEMPT: Micros = SECOND / 10;
  */
 export function generateRun(file: Scenario, seed: number | string, overrides: Overrides = {}): GeneratedRun {
   const streams = streamsOf(seed);
-  const situation = generateSituation(file, streams);
+  const situation = generateSituation(file, streams, overrides);
   const scenario = inSituation(file, situation);
   const size = generateSize(scenario, streams, overrides);
   const timing = generateTiming(scenario, streams, size.voters + size.spares);

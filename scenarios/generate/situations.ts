@@ -1,4 +1,4 @@
-import { MILLISECOND } from '../../sim/index.ts';
+import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros, Stream, Streams } from '../../sim/index.ts';
 import type { RaftSettings } from '../configuration/settings.ts';
 import type {
@@ -10,15 +10,18 @@ import type {
 } from '../file/scenario.ts';
 import type { FaultContext } from './fault-context.ts';
 import { generateFigureEight } from './fault-sequences.ts';
+import type { Overrides } from './generated-run.ts';
 import { times, wordFrom } from './random-values.ts';
 
 /** Settings and faults that matter only together, and that independent draws seldom bring together. */
 export interface Situation {
   /** These apply where the file says nothing. */
-  readonly cluster?: Pick<ClusterSettings, 'nodes'>;
+  readonly cluster?: Omit<ClusterSettings, 'config'>;
+  readonly config?: ClusterSettings['config'];
   readonly raft?: RaftSettings;
   readonly network?: NetworkSettings;
   readonly workload?: WorkloadSettings;
+  readonly chaos?: ChaosSettings;
   /** Its actions remove members, so the budget of faults has to allow for that. */
   readonly removes?: true;
   /** What happens from a time on, beside the chaos. */
@@ -53,9 +56,64 @@ const SITUATIONS = {
   },
 } as const satisfies Record<string, Situation>;
 
+/** What only controllers do. These bring a cluster and a chaos of their own. */
+const OF_CONTROLLERS = {
+  /** Blank controllers compete to found the cluster, and are cut off or crash meanwhile. */
+  founding: {
+    cluster: { nodes: [3, 5], spares: [0, 0], starts: [0, 5 * SECOND] },
+    config: {
+      discovery: { bootstrapExpect: [3, 3], retry: { min: [SECOND, SECOND], max: [2 * SECOND, 4 * SECOND] } },
+    },
+    network: { latency: [50 * MILLISECOND, SECOND] },
+    workload: { clients: [1, 1], rate: [1, 1] },
+    chaos: {
+      every: [SECOND / 2, 4 * SECOND],
+      lasts: [SECOND, 30 * SECOND],
+      kinds: { isolate: 2, partition: 4, cut: 2, crash: 3, pause: 1 },
+    },
+  },
+  /** Nodes are joined, removed and joined again, and joins are interrupted at each step. */
+  joins: {
+    cluster: { nodes: [3, 5], spares: [2, 3] },
+    config: {
+      controller: { join: { stepTimeout: [SECOND, 5 * SECOND], bindTimeout: [4 * SECOND, 15 * SECOND] } },
+    },
+    network: { latency: [10 * MILLISECOND, 100 * MILLISECOND] },
+    workload: { clients: [1, 1], rate: [1, 1] },
+    chaos: {
+      every: [SECOND / 2, 4 * SECOND],
+      kinds: { joinTrial: 12, remove: 4, isolate: 2, partition: 1, crash: 1, pause: 1, transfer: 1 },
+    },
+  },
+  /** Each leader falls before it counts as one that has stayed. */
+  flapping: {
+    cluster: { nodes: [3, 3] },
+    raft: {
+      electionTimeout: [4 * SECOND, 6 * SECOND],
+      heartbeatTimeout: [SECOND, 2 * SECOND],
+      warnWhenLeaderlessFor: [10 * SECOND, 15 * SECOND],
+    },
+    network: { latency: [MILLISECOND, 30 * MILLISECOND] },
+    workload: { clients: [1, 1], rate: [1, 1] },
+    chaos: {
+      every: [SECOND, 4 * SECOND],
+      lasts: [SECOND, 6 * SECOND],
+      kinds: { isolate: 4, flap: 3, cut: 2, crash: 2 },
+      atLeader: 0.9,
+    },
+  },
+} as const satisfies Record<string, Situation>;
+
 /** Draws the situation of a seed. Only a swarm that is free to choose its kinds of fault has one. */
-export function generateSituation({ chaos }: Scenario, streams: Streams): Situation {
+export function generateSituation(
+  { chaos, system, cluster }: Scenario,
+  streams: Streams,
+  { nodes }: Overrides,
+): Situation {
   if (chaos?.swarm !== true || chaos.kinds !== undefined) return SITUATIONS.none;
+  const stream = streams.stream('draw/swarm/situation-of-controllers');
+  if (system === 'controllers' && cluster === undefined && nodes === undefined && stream.chance(0.6))
+    return stream.pick(Object.values(OF_CONTROLLERS));
   return SITUATIONS[
     wordFrom(streams.stream('draw/swarm/situation'), [
       ['none', 10],
@@ -67,17 +125,19 @@ export function generateSituation({ chaos }: Scenario, streams: Streams): Situat
   ];
 }
 
-/** The scenario with the situation's settings in its gaps. A situation is dense, so it takes the short end of the duration. */
+/** The scenario with the situation's settings in its gaps. One with the swarm's chaos is dense, so it takes the short end of the duration. */
 export function inSituation(scenario: Scenario, situation: Situation): Scenario {
   if (situation === SITUATIONS.none) return scenario;
   const { cluster, network, workload, duration } = scenario;
   const raft = { ...situation.raft, ...cluster?.config?.raft };
   return {
     ...scenario,
-    cluster: { ...situation.cluster, ...cluster, config: { ...cluster?.config, raft } },
+    cluster: { ...situation.cluster, ...cluster, config: { ...situation.config, ...cluster?.config, raft } },
+    chaos: { ...situation.chaos, ...scenario.chaos },
     network: { ...situation.network, ...network },
     workload: { ...situation.workload, ...workload },
-    ...(duration !== undefined && { duration: [duration[0], Math.min(duration[1], 2 * duration[0])] }),
+    ...(duration !== undefined &&
+      situation.chaos === undefined && { duration: [duration[0], Math.min(duration[1], 2 * duration[0])] }),
   };
 }
 

@@ -223,6 +223,46 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     expected: 'its own acceptance among the reports',
   }),
   controllerRule({
+    id: 'tickets-are-new',
+    sentence: 'The count of the tickets that a disk has given never falls, so that no ticket is given twice.',
+    requirements: ['S2.8'],
+    when: ({ was, is }) => was.membership.joining.target.slice !== is.membership.joining.target.slice,
+    wrong: ({ was, is }) =>
+      is.membership.joining.target.slice.serial < was.membership.joining.target.slice.serial
+        ? 'forgets tickets that it has given'
+        : null,
+    expected: 'a count that only grows',
+  }),
+  controllerRule({
+    id: 'proposed-joins-are-known',
+    sentence:
+      'A leader whose log has the entry of its present join knows that it has proposed it, and so does not refuse the join for certain.',
+    requirements: ['S2.5', 'S2.8'],
+    only: 'new log',
+    when: ({ is }) => is.membership.joining.leading.job?.step === 'entry',
+    wrong({ after, is }) {
+      const { job } = is.membership.joining.leading;
+      const isInLog = after.configuration.members.some(({ incarnation }) => incarnation === job?.ticket);
+      return isInLog && job?.proposed === false ? 'takes a join for not proposed whose entry it has' : null;
+    },
+    expected: 'a join that counts as proposed',
+  }),
+  controllerRule({
+    id: 'seeds-are-remembered',
+    sentence:
+      'A controller that searches for the others greets each of its seeds, however long that has been silent.',
+    requirements: ['S0.2'],
+    on: ['discovery timer'],
+    when: ({ was, is }) => is.membership.discovery.sweeps > was.membership.discovery.sweeps,
+    wrong(step) {
+      const forgotten = step.is.fixed.settings.discovery.seeds.find(
+        (seed) => seed !== step.node && sentTo(step, seed, 'hello') === undefined,
+      );
+      return forgotten === undefined ? null : `does not greet its seed ${step.name(forgotten)}`;
+    },
+    expected: 'a hello to every seed',
+  }),
+  controllerRule({
     id: 'repairs-when-warned',
     sentence:
       'A controller that warns of having no leader contacts every other member of its configuration at once.',
