@@ -15,7 +15,7 @@ const REPORTS = 'build/same-runs';
 
 /** How long a run really took, in the summary and its tables, and a line that is only there where the machine is quick enough. */
 const REAL_TIME =
-  / in [\d.,]+ (?:ms|s|min)\b|[\d.,]+( k)? events\/s, [\d.,]+( k)? × real time|^ {2}explain .*\n/gm;
+  / in (?:\d+ min )?[\d.,]+ (?:ms|s|min)\b|[\d.,]+( k)? events\/s, [\d.,]+( k)? × real time|^ {2}explain .*\n/gm;
 
 const started = performance.now();
 mkdirSync(REPORTS, { recursive: true });
