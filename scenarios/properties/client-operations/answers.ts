@@ -110,9 +110,11 @@ export class Answers {
   private judge(open: Open): void {
     const { view } = this;
     const state = asMember(view.state(open.node));
-    const before = progressOf(open.state);
-    const queued = open.ahead - before;
-    const queueMoved = queued > 0 && progressOf(state) - before >= Math.max(1, Math.min(queued, this.share));
+    const queueMoved = QUEUES.some((progressOf) => {
+      const before = progressOf(open.state);
+      const queued = open.ahead - before;
+      return queued > 0 && progressOf(state) - before >= Math.max(1, Math.min(queued, this.share));
+    });
     if (queueMoved || !this.isPlain(open.node)) {
       open.since = view.now;
       open.state = state;
@@ -154,8 +156,8 @@ export class Answers {
   }
 }
 
-/** How far a member has come with its log. */
-function progressOf(state: MemberState | undefined): LogIndex {
-  if (state === undefined) return 0;
-  return Math.max(state.replica.applied, inheritedBacklog(state) ?? 0);
-}
+/** How far a member has come with its log. A leader that has restarted first replicates it, and then applies it from the beginning. */
+const QUEUES: readonly ((state: MemberState | undefined) => LogIndex)[] = [
+  (state) => (state === undefined ? 0 : Math.max(state.replica.applied, inheritedBacklog(state) ?? 0)),
+  (state) => state?.replica.applied ?? 0,
+];

@@ -42,6 +42,15 @@ function emptyRound(event = -1): Round {
   return { event, greeted: new Set(), asked: new Set() };
 }
 
+function hasNewContact(before: ControllerState, after: ControllerState): boolean {
+  const [was, is] = [before.membership.discovery.known, after.membership.discovery.known];
+  return is.some(
+    ({ node, contact }) =>
+      contact !== null &&
+      was.find((each) => each.node === node)?.contact?.incarnation !== contact.incarnation,
+  );
+}
+
 class Searching implements ClusterMonitor {
   readonly stepsOf = ['discovery'];
   readonly sendsOf = ['hello', 'lookup'];
@@ -116,8 +125,8 @@ class Searching implements ClusterMonitor {
       return;
     }
     if (before?.membership.discovery.sweeps === sweeps) {
-      // Encouraged: from now on it waits for a short time again.
-      if (before.membership.discovery.wait > after.membership.discovery.wait) this.isAsking(node, after);
+      // A new contact starts the wait again, with the shortest time.
+      if (hasNewContact(before, after)) this.isAsking(node, after);
       return;
     }
     this.report.exercise('searches-in-order');
