@@ -1,4 +1,5 @@
 import { isOnline, isOnlineLocally } from '../../../core/controller/index.ts';
+import type { ControllerState } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { AboveRaft } from '../../raft-cluster/system.ts';
@@ -67,6 +68,8 @@ export class SlowNetwork {
   private readonly strangerAt: Micros[] = [];
   /** By node. */
   private readonly lookedAt: Micros[] = [];
+  /** By node: its term, and when it last had no leader or a new one before things had settled. Only a leader corrects records. */
+  private readonly led: { readonly term: number; readonly since: Micros }[] = [];
   /**
    * True time since when all nodes have run and all links have carried messages in time, and since when every average
    * has been warm.
@@ -113,15 +116,16 @@ export class SlowNetwork {
     const { view } = this;
     this.lookedAt[node] = view.now;
     if (this.calm && view.now >= this.healthySince + AFTERWARDS) this.lookCalmly(node);
-    if (!this.applies || view.now < Math.max(this.healthySince, this.warmSince) + AFTERWARDS) return;
-    const state = asController(view.state(node));
+    const state = this.applies ? asController(view.state(node)) : undefined;
     if (state === undefined) return;
+    const ledSince = this.ledSince(node, state);
+    if (view.now < Math.max(this.healthySince, this.warmSince) + AFTERWARDS) return;
     this.report.exercise('nobody-offline-when-slow');
     const records = state.raft.replica.machine.status;
     for (const { id } of state.raft.configuration.members) {
       const seen = isOnlineLocally(state.status, node, id);
       const listed = isOnline(state.status, node, id);
-      const recorded = records[id]?.online !== false;
+      const recorded = records[id]?.online !== false || view.now < ledSince + AFTERWARDS;
       if (seen && listed && recorded) continue;
       this.report.violate('nobody-offline-when-slow', {
         node,
@@ -132,6 +136,16 @@ export class SlowNetwork {
       });
       return;
     }
+  }
+
+  /** An election that faults have brought about can outlast them; later ones excuse nothing. */
+  private ledSince(node: number, { raft: { leader, durable } }: ControllerState): Micros {
+    const { now } = this.view;
+    const last = this.led[node] ?? { term: -1, since: now };
+    const isSettled = now >= Math.max(this.healthySince, last.since) + AFTERWARDS;
+    if (isSettled || (leader >= 0 && durable.term === last.term)) return last.since;
+    this.led[node] = { term: durable.term, since: now };
+    return now;
   }
 
   /** Whom the truth has had online for long, a calm network does not hide. */
