@@ -54,7 +54,7 @@ export { compareBallots, NO_BALLOT } from './founding/index.ts';
 export { blankSlice } from './joining/join-context.ts';
 export { GOSSIP_DEFAULTS } from './gossip/index.ts';
 export type { GossipSettings } from './gossip/index.ts';
-export { DEFAULT_JOIN_TIMES } from './joining/index.ts';
+export { DEFAULT_JOIN_TIMES, isFounders } from './joining/index.ts';
 export type { JoinOutcome, JoinRefusalCode, JoinRequest, JoinSlice } from './joining/index.ts';
 export { DEFAULT_OPERATE_TIMES } from './operating/index.ts';
 export type {

@@ -3,6 +3,7 @@ import type { Micros, Stream, Streams } from '../../sim/index.ts';
 import type { RaftSettings } from '../configuration/settings.ts';
 import type {
   ScenarioAction,
+  ChaosSettings,
   ClusterSettings,
   NetworkSettings,
   Scenario,
@@ -84,6 +85,22 @@ const OF_CONTROLLERS = {
       every: [SECOND / 2, 4 * SECOND],
       kinds: { joinTrial: 12, remove: 4, isolate: 2, partition: 1, crash: 1, pause: 1, transfer: 1 },
     },
+  },
+  /** Members stay away until they are evicted, while others join or are replaced, and catch up slowly or by a snapshot. */
+  turnover: {
+    cluster: { nodes: [4, 5], spares: [1, 2] },
+    config: { eviction: { after: [10 * SECOND, 15 * SECOND] } },
+    raft: { snapshotThreshold: [3, 10], trailingLogs: [0, 2] },
+    network: { latency: [10 * MILLISECOND, 100 * MILLISECOND] },
+    workload: { clients: [2, 2], rate: [3, 3], mix: WRITES },
+    chaos: {
+      every: [2 * SECOND, 8 * SECOND],
+      lasts: [SECOND, 30 * SECOND],
+      kinds: { joinTrial: 6, promote: 3, demote: 2, remove: 1, isolate: 1, crash: 1 },
+    },
+    removes: true,
+    actions: (context, at, stream) =>
+      stream.pick([generateUnseenReplacement, generateStalledPromotion])(context, at, stream),
   },
   /** Each leader falls before it counts as one that has stayed. */
   flapping: {
@@ -188,5 +205,22 @@ function generateUnseenReplacement(
     { at: at + step, operator: { kind: 'remove', node } },
     { at: at + 2 * step, fault: { kind: 'diskWipe', node: '@removed', for: Math.round(step / 4) } },
     { at: at + 3 * step, operator: { kind: 'join', node } },
+  ];
+}
+
+/** A learner is promoted while it is cut off, and so never catches up. */
+function generateStalledPromotion(
+  context: FaultContext,
+  at: Micros,
+  stream: Stream,
+): readonly ScenarioAction[] {
+  if (context.dismissible.length === 0) return [];
+  const node = stream.pick(context.dismissible);
+  return [
+    { at, fault: { kind: 'start', node } },
+    { at: at + 1, operator: { kind: 'join', node, as: 'learner' } },
+    { at: at + 4 * SECOND, operator: { kind: 'demote', node } },
+    { at: at + 6 * SECOND, fault: { kind: 'isolate', node, for: times(stream, SECOND, 5, 30) } },
+    { at: at + 8 * SECOND, operator: { kind: 'promote', node } },
   ];
 }

@@ -1,4 +1,4 @@
-import { compareBallots } from '../../../core/controller/index.ts';
+import { compareBallots, isFounders } from '../../../core/controller/index.ts';
 import { holdsLease } from '../../../core/raft/index.ts';
 import { controllerRule, RAFT_MESSAGES, sentTo } from './step.ts';
 import type { ControllerStep, Rule } from './step.ts';
@@ -69,6 +69,26 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
         : `records other times than the newest that ${step.name(from)} has sent`;
     },
     expected: 'the newest times from this very peer',
+  }),
+  controllerRule({
+    id: 'peers-are-the-members',
+    sentence:
+      'A member watches each other member of a new configuration as the incarnation that it has there.',
+    requirements: ['S1.3'],
+    when: ({ node, before, after }) =>
+      before.configuration !== after.configuration &&
+      !after.durable.removed &&
+      after.configuration.members.some(
+        ({ id, incarnation }) => id === node && incarnation === after.durable.incarnation,
+      ),
+    wrong(step) {
+      const { node, after, is } = step;
+      const other = after.configuration.members.find(
+        ({ id, incarnation }) => id !== node && is.status.peers[id]?.incarnation !== incarnation,
+      );
+      return other === undefined ? null : `does not watch the present incarnation of ${step.name(other.id)}`;
+    },
+    expected: 'a peer for each member',
   }),
   controllerRule({
     id: 'word-goes-with-its-leader',
@@ -246,6 +266,58 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       return isInLog && job?.proposed === false ? 'takes a join for not proposed whose entry it has' : null;
     },
     expected: 'a join that counts as proposed',
+  }),
+  controllerRule({
+    id: 'unfinished-joins-come-first',
+    sentence:
+      'A leader begins no join of a node that an earlier join has added, until that node is recorded as bound or is removed again.',
+    requirements: ['S2.5', 'S2.8'],
+    on: ['join-ask', 'request', 'joining timer'],
+    when: ({ was, is }) =>
+      is.membership.joining.leading.job !== null &&
+      is.membership.joining.leading.job.join !== was.membership.joining.leading.job?.join,
+    wrong(step) {
+      const { configuration, replica } = step.after;
+      const node = step.is.membership.joining.leading.job?.question.node;
+      const member = configuration.members.find(({ id }) => id === node);
+      if (member === undefined || isFounders(member.incarnation)) return null;
+      return replica.machine.bound[member.id]?.incarnation === member.incarnation
+        ? null
+        : `checks ${step.name(member.id)} anew, whose join is not over`;
+    },
+    expected: 'no answer until the earlier join has ended',
+  }),
+  controllerRule({
+    id: 'changes-are-not-forgotten',
+    sentence:
+      "A leader that has changed the configuration for an operator's request remembers that until it answers, and so does not refuse the request for certain.",
+    requirements: ['S0.3'],
+    when: ({ was, is }) =>
+      was.membership.operating !== is.membership.operating &&
+      was.membership.operating.serving.works.some(({ begun }) => begun),
+    wrong: ({ was, is }) =>
+      was.membership.operating.serving.works.some(
+        ({ token, begun }) =>
+          begun && is.membership.operating.serving.works.some((work) => work.token === token && !work.begun),
+      )
+        ? 'forgets that a request has changed the configuration'
+        : null,
+    expected: 'a request that still counts as begun',
+  }),
+  controllerRule({
+    id: 'evictions-count-voters',
+    sentence: 'A leader that evicts a member counts the voters of its configuration, and no other members.',
+    requirements: ['S0.4'],
+    on: ['eviction timer'],
+    when: ({ was, is }) =>
+      is.membership.eviction.requested !== null &&
+      is.membership.eviction.requested !== was.membership.eviction.requested,
+    wrong({ before, is }) {
+      const voters = before.configuration.members.filter(({ suffrage }) => suffrage === 'voter').length;
+      const counted = is.membership.eviction.requested?.voters;
+      return counted === voters ? null : `counts ${counted} voters for an eviction, and has ${voters}`;
+    },
+    expected: 'the number of voters',
   }),
   controllerRule({
     id: 'seeds-are-remembered',
