@@ -113,11 +113,11 @@ describe('without a violation', () => {
     expect([ending, depth > 0]).toEqual(['interrupted', true]);
   });
 
-  it('names a seed that fails beyond the bounds', async () => {
+  it('fails with a seed that fails beyond the bounds', async () => {
     write('register.ts', FIXED.replace('>= most', '< 2'));
-    expect(await explore('--requests', '1')).toBe(0);
+    expect(await explore('--requests', '1')).toBe(1);
     expect(sandbox.stdout).toMatch(
-      /^COMPLETE[^]*but +seed \d+ violates the-backup-has[^]*--system \.\/register\.ts/,
+      /^VIOLATED +the-backup-has[^]*by a seed[^]*seed +\d+ violates it[^]*--system \.\/register\.ts/,
     );
   });
 
@@ -179,6 +179,19 @@ describe('what is refused', () => {
     write('register.ts', FIXED.replace(right, wrong).replace('nodes: {', nodes));
     expect(await explore()).toBe(code);
     expect(sandbox.stderr).toMatch(message);
+  });
+
+  it('a violation that needs what the search has left in a variable of the module', async () => {
+    const counting = FIXED.replace('const replica:', 'let steps = 0;\nconst replica:');
+    write(
+      'register.ts',
+      counting.replace(
+        "if (input.kind === 'request') {",
+        'if ((steps += 1) > 5) return { value: 0, confirmed: 1 };\n$&',
+      ),
+    );
+    expect(await explore('--strategy', 'breadth')).toBe(3);
+    expect(sandbox.stderr).toContain('a variable of the module');
   });
 
   it.each([['explore'], ['--seed=1']])('a misspelt known bug of the Raft core, with %s', async (word) => {

@@ -12,7 +12,7 @@ import { interruptible } from '../interrupt.ts';
 import type { ShowOptions } from '../options/command-request.ts';
 import { writeFileWhole } from '../output/output-file.ts';
 import type { Show } from '../output/show.ts';
-import { execute } from '../run/execute.ts';
+import { execute, expectSame } from '../run/execute.ts';
 import { inTime, limited } from '../run/time-limit.ts';
 import type { OpenScenario, SimulationBackend } from '../simulation-backend.ts';
 import { isSystemPath } from '../system/system-path.ts';
@@ -91,7 +91,7 @@ export async function explore(
   };
   if (show.json) show.document(searchDocument(report));
   else show.lines(searchSummary(report, show.paint).slice(0, show.quiet ? 1 : undefined));
-  if (found !== null) return { code: EXIT.violated, report };
+  if (found !== null || report.failedSeed !== null) return { code: EXIT.violated, report };
   if (made.ending === 'interrupted') return { code: EXIT.interrupted, report };
   return { code: neverExercised.length > 0 ? EXIT.vacuous : EXIT.passed, report };
 }
@@ -150,6 +150,10 @@ async function writeFailure(
     wantsFiles: () => true,
   });
   if (context === null) throw new Error('the order that was found violates nothing');
+  // The search has used the modules for a long time: what processes keep in them may be all that makes this order fail.
+  const alone = prepared.repeatReloaded?.();
+  if (alone !== undefined)
+    expectSame({ scenario: name, seed, rerun, host }, report.result, alone.result, () => alone.causes);
   // Only now: what an earlier search has left in the folder was set aside with the trace.
   writeFileWhole(resolve(host.directory, file), text);
   return {

@@ -48,7 +48,12 @@ export function searchDocument(report: SearchReport): object {
   const { states, transitions, depth, walks, isFull, alike, neverExercised, found } = report.progress;
   return {
     schema: 1,
-    verdict: ending === 'violated' || ending === 'complete' ? ending : 'incomplete',
+    verdict:
+      ending === 'violated' || report.failedSeed !== null
+        ? 'violated'
+        : ending === 'complete'
+          ? ending
+          : 'incomplete',
     ...{ scenario, seed, ending, bounds, states, transitions, depth, walks, memoryFull: isFull, alike },
     readsClocks: readsClocks(report),
     ...(report.failedSeed !== null && { failedSeed: report.failedSeed }),

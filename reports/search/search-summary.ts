@@ -47,15 +47,22 @@ export function searchSummary(report: SearchReport, paint: Paint): string[] {
 
 function seedLines({ failedSeed }: SearchReport, paint: Paint): string[] {
   if (failedSeed === null) return [];
-  const text = `seed ${failedSeed.seed} violates ${failedSeed.property}, by something that this search does not try`;
+  const text = `${failedSeed.seed} violates it, either beyond the bounds or by what a search cannot see, such as a change in place or a variable of the module`;
   return summaryFacts(
-    [['but', [...wrapped(text, SUMMARY_WIDTH).map((line) => paint.yellow(line)), ...some(failedSeed.rerun)]]],
+    [
+      [
+        'seed',
+        [...wrapped(text, SUMMARY_WIDTH).map((line) => paint.yellow(line)), ...some(failedSeed.rerun)],
+      ],
+    ],
     paint.dim,
   );
 }
 
-function verdictOf({ ending, progress, scenario }: SearchReport, paint: Paint): string {
+function verdictOf({ ending, progress, scenario, failedSeed }: SearchReport, paint: Paint): string {
   const { states, depth, walks, neverExercised } = progress;
+  if (failedSeed !== null)
+    return `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(failedSeed.property)}  ${scenario}, by a seed and not by the search`;
   const ink = neverExercised.length > 0 || ending !== 'complete' ? paint.yellow : paint.green;
   const title = (text: string): string => paint.bold(ink(text));
   if (ending === 'complete')
