@@ -21,4 +21,6 @@ async function confirm({ text }: RecoveryPlan): Promise<boolean> {
 const done = await (backup === undefined
   ? recoverMember(settings, confirm)
   : restoreMember(settings, backup, confirm));
-console.log(done === null ? 'Nothing was changed.' : `Done: start ${name}.`);
+console.log(
+  done === null ? 'Nothing was changed.' : `Done. Rename the folders of the others, then start ${name}.`,
+);

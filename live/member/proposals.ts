@@ -51,7 +51,7 @@ export function readIndexes<M extends MachineTypes>(ask: Ask<M>): CarryOut<null,
 export function outOfReach(): RaftError {
   return new RaftError(
     'NO_LEADER',
-    'no leader has answered in time, and nothing was written: try again, and see that more than half of the members run and reach each other',
+    'no leader has answered in time, and nothing was written: try again, and see that more than half of the members run, reach each other and have their folders; if not, the cluster needs a recovery (docs/recovery.md)',
   );
 }
 
