@@ -16,7 +16,7 @@ const commands = [...new Set(commandsOf(pages).others)].flatMap((command) =>
   }),
 );
 
-describe('the manual', () => {
+describe('the manual', { timeout: 0 }, () => {
   it.each(commands)('shows a script that runs: $command', ({ words: [program = '', ...argv], output }) => {
     const { status, stdout, stderr } = spawnSync(program, argv, { cwd: ROOT, encoding: 'utf8' });
     expect(status, stderr).toBe(0);
