@@ -23,8 +23,10 @@ it('members that crash, lose power and connections apply each command once, and 
   const system = defineSystem({
     nodes: { a: memberAt('a'), b: memberAt('b'), c: memberAt('c') },
     properties: [
-      always<readonly number[]>('each command is applied once', (world) => {
-        const [first = 0, ...others] = world.state('a') ?? [];
+      always<readonly number[] | { exitCode: number }>('each command is applied once', (world) => {
+        const state = world.state('a') ?? [];
+        if ('exitCode' in state) return null;
+        const [first = 0, ...others] = state;
         most = Math.max(most, others.length);
         const wrong = others.find((number, at) => number !== first + at + 1);
         return wrong === undefined || { seen: `${wrong} follows ${first}` };
