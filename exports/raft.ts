@@ -13,7 +13,7 @@ export type { RaftErrorCode } from '../live/member/raft-error.ts';
 export type { MemberMetrics, MemberSettings, RaftMember } from '../live/member/raft-member.ts';
 export { recoverMember, restoreMember } from '../live/member/recover-member.ts';
 export type { RecoverySettings } from '../live/member/recover-member.ts';
-export type { ConfirmRecovery, Recovered, RecoveryPlan } from '../live/recovery/recover.ts';
+export type { ConfirmRecovery, Recovered, RecoveryPlan } from '../live/recovery/recovery-plan.ts';
 export { startMember } from '../live/member/start-member.ts';
 
 // The member, and what decides how it behaves.

@@ -13,5 +13,5 @@ export { RecordingError, readRecording } from './recording/read-recording.ts';
 export { RecordingReplay } from './recording/replay-recording.ts';
 export type { StepDifference } from './recording/replay-recording.ts';
 export { recoverController } from './controller/recover-controller.ts';
-export type { RecoveryPlan } from './recovery/recover.ts';
+export type { RecoveryPlan } from './recovery/recovery-plan.ts';
 export { writeNewFile } from './storage/durable-folder.ts';

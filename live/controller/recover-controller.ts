@@ -9,7 +9,7 @@ import { loadIdentity } from '../identity/identity-files.ts';
 import { KnownControllers } from '../identity/known-controllers.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { recoverNode } from '../recovery/recover.ts';
-import type { ConfirmRecovery, Recovered } from '../recovery/recover.ts';
+import type { ConfirmRecovery, Recovered } from '../recovery/recovery-plan.ts';
 import { CONTROLLER_STATE } from './controller-state.ts';
 import type { ControllerPlace } from './running-controller.ts';
 

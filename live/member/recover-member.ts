@@ -4,7 +4,7 @@ import type { MachineTypes } from '../../core/raft/index.ts';
 import { loadIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { recoverNode } from '../recovery/recover.ts';
-import type { ConfirmRecovery, Recovered } from '../recovery/recover.ts';
+import type { ConfirmRecovery, Recovered } from '../recovery/recovery-plan.ts';
 import { startFailure } from './check-settings.ts';
 import { memberState } from './member-state.ts';
 import type { MemberDurable } from './member-types.ts';

@@ -17,26 +17,7 @@ import type { FoundState } from '../storage/state-format.ts';
 import { readBackup } from './backup-file.ts';
 import { generationAfter, generationText } from './generation.ts';
 import type { Generation } from './generation.ts';
-
-/** What a recovery or a restore is about to do. */
-export interface RecoveryPlan {
-  /** What the new cluster will have and what may be lost, in sentences for an operator. */
-  readonly text: string;
-  /** The last entry of the log that is kept. The latest state has the highest term, and with that the highest index. */
-  readonly term: number;
-  readonly index: number;
-  /** The other members of the old cluster. The new one does not have them until they join anew. */
-  readonly dropped: readonly string[];
-}
-
-/** What a recovery or a restore has done. */
-export interface Recovered extends RecoveryPlan {
-  /** The file that keeps the state which was in the folder before; null if there was none. */
-  readonly kept: string | null;
-}
-
-/** Decides whether a plan is carried out. */
-export type ConfirmRecovery = (plan: RecoveryPlan) => boolean | Promise<boolean>;
+import type { ConfirmRecovery, Recovered, RecoveryPlan } from './recovery-plan.ts';
 
 /** A stopped node that is to be the first member of a new cluster. */
 export interface RecoveredNode<M extends MachineTypes, Image extends { readonly raft: Durable<M> }> {
