@@ -37,7 +37,7 @@ it('members that crash, lose power and connections apply each command once, and 
     chaos: 30 * SECOND,
     recovery: 10 * SECOND,
   });
-  for (let seed = 1; seed <= 6; seed += 1) {
+  for (let seed = 1; seed <= 9; seed += 1) {
     most = 0;
     const { violation } = await runSystem(system, seed);
     expect(violation).toBeNull();
