@@ -7,6 +7,22 @@ import { Sandbox } from '../testing/sandbox.ts';
 
 const SHRUNK = './reports/out/tickets-37/scenario.yaml';
 
+it('an older file of programs still fails where it ends before the answer that is wrong', async () => {
+  const sandbox = new Sandbox();
+  for (const file of ['server.ts', 'server-system.ts'])
+    writeFileSync(join(sandbox.directory, file), releasedText(file));
+  const text = releasedText('stored/server/scenario.yaml')
+    .replace('../../', './')
+    .replace('duration: 5s', 'duration: 4.101s');
+  writeFileSync(join(sandbox.directory, 'old.yaml'), text);
+  const backend = createBackend(sandbox.host());
+  const argv = ['--scenario', './old.yaml', '--seeds', '1..5', '--jobs', '1', '--no-shrink'];
+  expect(await sandbox.run(backend, ...argv)).toBe(1);
+  writeFileSync(join(sandbox.directory, 'old.yaml'), `${text}seed: 1\n`);
+  expect(await sandbox.run(backend, ...argv)).not.toBe(1);
+  sandbox.remove();
+});
+
 it('what shrinking has left fails again without any option', async () => {
   const sandbox = new Sandbox();
   const backend = createBackend(sandbox.host());

@@ -28,7 +28,15 @@ import { optional, record, required } from '../../format/yaml/record.ts';
 import { oneOf, text } from '../../format/yaml/scalars.ts';
 import type { Plain, Shape, ValueOf } from '../../format/yaml/shape.ts';
 import { readYaml } from '../../format/yaml/yaml-source.ts';
-import { drawnFrom, faultWord, objectiveProperties, objectivesOf, streams } from '../../sim/index.ts';
+import {
+  SECOND,
+  drawnFrom,
+  faultWord,
+  isShrunk,
+  objectiveProperties,
+  objectivesOf,
+  streams,
+} from '../../sim/index.ts';
 import type {
   DefinedSystem,
   Objectives,
@@ -199,6 +207,14 @@ export function objectivesIn(scenario: SystemScenario, system: DefinedSystem): O
   return objectivesOf(system.objectives, scenario.objectives, scenario.properties);
 }
 
+/**
+ * A shrunk file ends at the very moment of its failure. One without a seed is from a release in which the file operations of
+ * programs took no time, so the same failure comes later now.
+ */
+function leewayOf({ name, seed }: SystemScenario, { programs }: DefinedSystem): number {
+  return programs !== undefined && seed === undefined && isShrunk(name) ? SECOND : 0;
+}
+
 /** The input that follows from a scenario and a seed. */
 export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSystem): SystemInput {
   const { network = {}, disk = {}, clocks = {}, faults = [], requests = [], generate = [] } = scenario;
@@ -242,7 +258,10 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
         from('requests', ({ plan }) => plan.requests),
       ),
     },
-    span: { chaos, recovery: scenario.recovery ?? SCENARIO_DEFAULTS.recovery },
+    span: {
+      chaos: chaos + leewayOf(scenario, system),
+      recovery: scenario.recovery ?? SCENARIO_DEFAULTS.recovery,
+    },
     ...(scenario.steps !== undefined && { order: scenario.steps }),
     ...(generated?.settings !== undefined && { settings: generated.settings }),
     ...(objectives !== undefined && { objectives }),
