@@ -21,13 +21,13 @@ export interface EpisodeChoices {
 const TROUBLES = { crash: 3, kill: 3, diskFull: 3, diskSlow: 3, pause: 1, lossy: 1 } as const;
 type Trouble = keyof typeof TROUBLES;
 
-/** A restart can be dear, as that of a database. */
+/** Restarts take real time, above all those of a database. */
 const MOST_FAULTS = 24;
 
 /**
  * The input with episodes in half of the runs: a server gets into trouble just before a request, and is restarted a few requests
  * later. Faults that are drawn one by one mostly meet an idle server, and are far apart: what a program has got wrong during one
- * is repaired before the next one can show it.
+ * is repaired before the next one can show it. Some of these runs also have {@link lastAnswers}.
  */
 export function withEpisodes(input: SystemInput, choices: EpisodeChoices): SystemInput {
   const { seed, plan, span } = input;
