@@ -13,6 +13,7 @@ const DEFAULTS = {
     mutant: null,
     failovers: false,
     live: false,
+    largeState: false,
   },
   ...{ quick: false, rounds: 20 },
 };

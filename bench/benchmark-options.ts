@@ -16,6 +16,8 @@ export interface BenchOptions {
   readonly failovers: boolean;
   /** Measure how fast members on this machine acknowledge writes, and nothing else. */
   readonly live: boolean;
+  /** Measure how a large state reaches a new member, and nothing else. */
+  readonly largeState: boolean;
   /** Measure how soon known bugs are found, and nothing else. */
   readonly bugs: boolean;
   /** Only this one of them, which the code of this process has; null for all. */
@@ -44,7 +46,7 @@ const QUICK_SEARCHES = 2;
 const FULL_FAILOVERS = 50;
 const QUICK_FAILOVERS = 10;
 
-/** Whole processes start anew in each round. */
+/** A round with whole processes takes many seconds. */
 const FULL_PROCESS_ROUNDS = 5;
 
 /** Reads the arguments after the command's name. */
@@ -58,7 +60,8 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
     .option('--ratios', 'what requests, starts, jobs and fleets cost beside their floors, and nothing else')
     .option('--pages', 'how fast the pages of runs open and move in Chromium, and nothing else')
     .option('--failovers', 'how long clients are without service when real leaders fail, and nothing else')
-    .option('--live', 'how fast three members acknowledge writes, beside etcd, and nothing else')
+    .option('--live', 'how fast empty and filled stores acknowledge writes, beside etcd, and nothing else')
+    .option('--large-state', 'how a state of 1 GB reaches a new member (needs Linux), and nothing else')
     .option('--bugs', 'how soon a campaign finds each of thirty known bugs, and nothing else')
     .option('--mutant <id>', 'with --bugs: only this one')
     .option('--quick', `a fast look: ${String(QUICK_ROUNDS)} short rounds`)
@@ -76,6 +79,11 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
       .opts<Partial<Omit<BenchOptions, 'mutant'>> & { readonly mutant?: string }>();
     if (given.mutant !== undefined && given.bugs !== true)
       return { kind: 'bad', message: "error: option '--mutant <id>' goes with --bugs" };
+    if (given.largeState === true && process.platform !== 'linux')
+      return {
+        kind: 'bad',
+        message: "error: option '--large-state' needs Linux: it reads memory from /proc",
+      };
     return {
       kind: 'options',
       options: {
@@ -86,6 +94,7 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
         pages: given.pages ?? false,
         failovers: given.failovers ?? false,
         live: given.live ?? false,
+        largeState: given.largeState ?? false,
         bugs: given.bugs ?? false,
         mutant: given.mutant ?? null,
         quick: given.quick ?? false,

@@ -8,7 +8,8 @@ import { failoverSamples } from './failovers/live-failovers.ts';
 import { historySamples, historyTable } from './history-benchmark.ts';
 import { parseOptions } from './benchmark-options.ts';
 import type { BenchOptions } from './benchmark-options.ts';
-import { liveSamples, liveTable } from './live/live-benchmark.ts';
+import { FULL_VALUES, QUICK_VALUES, largeStateSample, largeStateTable } from './live/large-state.ts';
+import { FULL_LIVE, QUICK_LIVE, liveSamples, liveTable } from './live/live-benchmark.ts';
 import { serveOrders } from './own-thread.ts';
 import { progressOn } from './benchmark-progress.ts';
 import { pageSamples, pageTable } from './page-benchmark.ts';
@@ -20,10 +21,6 @@ import { tableOf } from './benchmark-table.ts';
 /** Many short rounds rather than a few long ones: on a busy machine one of them finds a quiet moment. */
 const FULL_MILLIS = 100;
 const QUICK_MILLIS = 50;
-
-/** How long so many clients write. */
-const LIVE_SECONDS = 4;
-const QUICK_LIVE_SECONDS = 1;
 
 const BAD_INPUT = 2;
 
@@ -78,9 +75,15 @@ async function print(options: BenchOptions): Promise<void> {
     return;
   }
   if (options.live) {
-    const live = await liveSamples(options.rounds, options.quick ? QUICK_LIVE_SECONDS : LIVE_SECONDS);
+    const live = await liveSamples(options.rounds, options.quick ? QUICK_LIVE : FULL_LIVE, tell);
     if (options.json) printJson({ schema: 1, live });
     else process.stdout.write(`${liveTable(live)}\n`);
+    return;
+  }
+  if (options.largeState) {
+    const largeState = await largeStateSample(options.quick ? QUICK_VALUES : FULL_VALUES, tell);
+    if (options.json) printJson({ schema: 1, largeState });
+    else process.stdout.write(`${largeStateTable(largeState)}\n`);
     return;
   }
   if (options.bugs) {

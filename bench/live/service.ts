@@ -1,112 +1,81 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { requestText } from './http-load.ts';
+import { availablePorts } from '../../live/index.ts';
+import { LongProcess } from '../../live/testing/long-process.ts';
+import { StoreCluster } from '../../live/testing/store-cluster.ts';
+import { until } from '../../live/testing/until.ts';
+import { grpcWriters } from './grpc-writer.ts';
+import { httpWriters } from './http-writer.ts';
+import type { Writer } from './write-load.ts';
 
-/** A key-value store of three processes on this machine, with a leader. */
+/** A key-value store of three processes on this machine. */
 export interface Service {
-  /** Where the leader answers clients. */
-  readonly port: number;
-  /** A write to a key of this client's own. */
-  requestOf(client: number): Buffer;
+  /** Connects so many clients with the member that leads now. */
+  connect(clients: number): Promise<readonly Writer[]>;
+  /** Ends the processes, and removes their files. */
   stop(): Promise<void>;
 }
 
-/** Far from what other programs use. */
-const MEMBER_PORT = 23_001;
-const ETCD_PEER_PORT = 25_001;
-const ETCD_CLIENT_PORT = 25_101;
-
-const VALUE = 'a value of thirty-two characters';
-const WAIT_MS = 100;
-
-const wait = (): Promise<void> => new Promise((over) => setTimeout(over, WAIT_MS));
+/** Three for the members of etcd and three for their clients, far from what other programs use. */
+const ETCD_PORTS = [25_001, 25_002, 25_003, 25_101, 25_102, 25_103];
 
 /** The store of `docs/raft.md`. */
-export async function startStore(folder: string): Promise<Service> {
-  // The benchmark is bundled into a folder beside this one.
-  const file = (path: string): string => fileURLToPath(new URL(`../${path}`, import.meta.url));
-  const names = ['a', 'b', 'c'];
-  const members = names.map((name, at) => `${name}=localhost:${String(MEMBER_PORT + at)}`).join(' ');
-  const env = { ...process.env, MEMBERS: members, TSX_TSCONFIG_PATH: file('tsconfig.json') };
-  const run = (name: string, ...argv: readonly string[]): ChildProcess => {
-    const example = file(join('examples/key-value', name));
-    const command = ['--import', import.meta.resolve('tsx'), example, ...argv];
-    return spawn(process.execPath, command, { cwd: folder, env, stdio: ['ignore', 'pipe', 'inherit'] });
-  };
-  await once(run('keys.ts'), 'exit');
-  let leader = '';
-  const running = names.map((name) => {
-    const member = run('store.ts', name);
-    member.stdout?.on('data', (text) => (leader = /(\w) leads/.exec(String(text))?.[1] ?? leader));
-    return member;
-  });
-  while (leader === '') await wait();
+export async function startStore(): Promise<Service> {
+  const cluster = await StoreCluster.start();
   return {
-    port: MEMBER_PORT + 1000 + names.indexOf(leader),
-    requestOf: (client) => requestText('PUT', `/key${String(client)}`, VALUE),
-    stop: () => ended(running),
+    async connect(clients) {
+      cluster.assertRunning();
+      return httpWriters(cluster.port(await cluster.leader()), clients);
+    },
+    stop: () => cluster.stop(),
+  };
+}
+
+/** etcd, with TLS between its members, written to through gRPC. */
+export async function startEtcd(): Promise<Service> {
+  const folder = await mkdtemp(join(tmpdir(), 'lockstep-etcd-'));
+  const ports = await availablePorts(ETCD_PORTS);
+  const members = ports.slice(3).map((port, at) => ({
+    name: `n${String(at)}`,
+    port,
+    peer: `https://127.0.0.1:${String(ports[at])}`,
+    client: `http://127.0.0.1:${String(port)}`,
+  }));
+  const cluster = members.map(({ name, peer }) => `${name}=${peer}`).join(',');
+  const running = members.map(
+    ({ name, peer, client }) =>
+      new LongProcess(
+        'etcd',
+        ...['--name', name, '--data-dir', join(folder, name), '--peer-auto-tls'],
+        ...['--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer],
+        ...['--listen-client-urls', client, '--advertise-client-urls', client],
+        ...['--initial-cluster', cluster],
+      ),
+  );
+  const leaderPort = async (): Promise<number | null> => {
+    if (!running.every(({ output }) => output.includes('ready to serve client requests'))) return null;
+    for (const { client, port } of members) if (await isLeader(client)) return port;
+    return null;
+  };
+  const missing = (): string => ['etcd has no leader', ...running.map(({ output }) => output)].join('\n');
+  return {
+    connect: async (clients) => grpcWriters(await until(leaderPort, missing), clients),
+    async stop() {
+      await Promise.all(running.map((member) => member.end('SIGKILL')));
+      await rm(folder, { recursive: true });
+    },
   };
 }
 
 /** What a member of etcd says of itself. */
 interface EtcdStatus {
-  readonly header: { readonly member_id: string };
+  readonly header?: { readonly member_id: string };
   readonly leader?: string;
 }
 
-/** etcd, with TLS between its members, asked through its HTTP gateway. */
-export async function startEtcd(folder: string): Promise<Service> {
-  const members = [0, 1, 2].map((at) => {
-    const peer = `https://127.0.0.1:${String(ETCD_PEER_PORT + at)}`;
-    const client = `http://127.0.0.1:${String(ETCD_CLIENT_PORT + at)}`;
-    return { name: `n${String(at)}`, peer, client };
-  });
-  const cluster = members.map(({ name, peer }) => `${name}=${peer}`).join(',');
-  const running = members.map(({ name, peer, client }) =>
-    spawn(
-      'etcd',
-      [
-        ...['--name', name, '--data-dir', join(folder, name), '--peer-auto-tls'],
-        ...['--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer],
-        ...['--listen-client-urls', client, '--advertise-client-urls', client],
-        ...['--initial-cluster', cluster],
-      ],
-      { stdio: 'ignore' },
-    ),
-  );
-  let leader = -1;
-  while (leader < 0) {
-    await wait();
-    const states = await Promise.all(members.map(({ client }) => statusOf(client)));
-    leader = states.findIndex((status) => status?.leader === status?.header.member_id && status !== null);
-  }
-  const encoded = (text: string): string => Buffer.from(text).toString('base64');
-  return {
-    port: ETCD_CLIENT_PORT + leader,
-    requestOf(client) {
-      const write = { key: encoded(`/key${String(client)}`), value: encoded(VALUE) };
-      return requestText('POST', '/v3/kv/put', JSON.stringify(write));
-    },
-    stop: () => ended(running),
-  };
-}
-
-async function statusOf(client: string): Promise<EtcdStatus | null> {
-  try {
-    const answer = await fetch(`${client}/v3/maintenance/status`, { method: 'POST', body: '{}' });
-    return (await answer.json()) as EtcdStatus;
-  } catch {
-    return null;
-  }
-}
-
-async function ended(processes: readonly ChildProcess[]): Promise<void> {
-  await Promise.all(
-    processes.map(async (each) => {
-      if (each.exitCode === null && each.kill('SIGKILL')) await once(each, 'exit');
-    }),
-  );
+async function isLeader(client: string): Promise<boolean> {
+  const answer = await fetch(`${client}/v3/maintenance/status`, { method: 'POST', body: '{}' });
+  const { header, leader } = (await answer.json()) as EtcdStatus;
+  return leader !== undefined && leader === header?.member_id;
 }
