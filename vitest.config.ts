@@ -61,6 +61,7 @@ const LONG = [
   'cli/upgrade/projects.test.ts',
   'examples/counter/system.test.ts',
   'examples/job-queue/system.test.ts',
+  'examples/key-value/kills.test.ts',
   'examples/key-value/recover.test.ts',
   'examples/key-value/simulated.test.ts',
   'examples/lock-service/system.test.ts',

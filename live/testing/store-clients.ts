@@ -1,0 +1,98 @@
+import { randomInt } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { HistoryEvent, KeyValueInput, Scalar } from '../../sim/index.ts';
+import { FOUNDERS } from './store-cluster.ts';
+import type { StoreCluster } from './store-cluster.ts';
+
+const CLIENTS = 8;
+
+/** From an answer to the next request, and after a request without one. */
+const PAUSE_MS = 10;
+const BACKOFF_MS = 50;
+
+/**
+ * Clients share a few keys at a time, and move on to new ones. So the last write to each of many keys is never overwritten, and
+ * its loss would show at the end.
+ */
+const KEYS_AT_A_TIME = 3;
+const OPERATIONS_PER_KEY = 50;
+
+/** Clients that write and read through all members of a {@link StoreCluster}, and record what they are answered. */
+export class StoreClients {
+  readonly history: HistoryEvent<KeyValueInput, Scalar>[] = [];
+  private readonly cluster: StoreCluster;
+  private readonly working: readonly Promise<void>[];
+  private readonly keys = new Set<string>();
+  /** By member, how many writes it has acknowledged that were sent since the last call of `served`. */
+  private acknowledged = new Map<string, number>();
+  private operations = 0;
+  private isStopped = false;
+
+  constructor(cluster: StoreCluster) {
+    this.cluster = cluster;
+    this.working = Array.from({ length: CLIENTS }, (_, client) => this.work(client));
+  }
+
+  /** Waits until each founder has acknowledged so many writes that are sent from now on. */
+  served(writes: number): Promise<void> {
+    this.acknowledged = new Map();
+    return this.cluster.until(
+      () => FOUNDERS.every((name) => (this.acknowledged.get(name) ?? 0) >= writes),
+      'not all members acknowledge writes',
+    );
+  }
+
+  async stop(): Promise<void> {
+    this.isStopped = true;
+    await Promise.all(this.working);
+  }
+
+  /** Reads every key that was used. */
+  async readAll(): Promise<void> {
+    for (const key of this.keys)
+      await this.cluster.until(() => this.perform(CLIENTS, { kind: 'get', key }), `${key} cannot be read`);
+  }
+
+  private async work(client: number): Promise<void> {
+    while (!this.isStopped) {
+      this.operations += 1;
+      const key = `key${Math.floor(this.operations / OPERATIONS_PER_KEY) + randomInt(KEYS_AT_A_TIME)}`;
+      this.keys.add(key);
+      const input: KeyValueInput =
+        randomInt(2) === 0 ? { kind: 'get', key } : { kind: 'put', key, value: String(this.operations) };
+      await sleep((await this.perform(client, input)) ? PAUSE_MS : BACKOFF_MS);
+    }
+  }
+
+  /** Asks any member that serves. Returns whether it has answered. */
+  private async perform(process: number, input: KeyValueInput): Promise<boolean> {
+    const { acknowledged, history } = this;
+    const { serving } = this.cluster;
+    const member = serving[Math.floor(Math.random() * serving.length)];
+    if (member === undefined) return false;
+    history.push({ kind: 'invoke', process, input });
+    const output = await ask(this.cluster.port(member), input);
+    if (output === undefined) {
+      // A write without an answer may have been applied, or may still be.
+      history.push({ kind: input.kind === 'get' ? 'fail' : 'info', process });
+      return false;
+    }
+    history.push({ kind: 'ok', process, output });
+    if (input.kind === 'put') acknowledged.set(member, (acknowledged.get(member) ?? 0) + 1);
+    return true;
+  }
+}
+
+/** The value that was read; null for none, and for a write. Undefined if the member has failed or refused. */
+async function ask(port: number, input: KeyValueInput): Promise<Scalar | undefined> {
+  const options = input.kind === 'get' ? {} : { method: 'PUT', body: String(input.value) };
+  try {
+    const answer = await fetch(`http://127.0.0.1:${port}/${input.key}`, options);
+    const text = await answer.text();
+    if (input.kind !== 'get') return answer.status === 204 ? null : undefined;
+    if (answer.status === 404) return null;
+    return answer.status === 200 ? text : undefined;
+  } catch {
+    return undefined;
+  }
+}
