@@ -9,7 +9,7 @@ import { blankMembership } from './membership/membership-state.ts';
 import { replicatedMachine } from './replicated/replicated.ts';
 import { raftOptions, settings } from './testing/settings.ts';
 import { silent } from './testing/silent.ts';
-import { LEADERLESS, REPAIR } from './timers.ts';
+import { BEAT, LEADERLESS, REPAIR } from './timers.ts';
 import { listMembers } from './viewing/index.ts';
 
 const process = controller(settings);
@@ -103,7 +103,7 @@ describe('a controller', () => {
     expect(greeted.sort()).toEqual([0, 2]);
   });
 
-  it('reports its connected nodes when a cluster that it had joined removes it before it knew the members', () => {
+  it('reports a new member as disconnected only if it stays unproven, and goes by gossip again when it is removed', () => {
     const events: string[] = [];
     let ticket = 0;
     const out: Outbox<ControllerMessage, unknown, unknown, ControllerNote> = {
@@ -117,8 +117,9 @@ describe('a controller', () => {
       },
     };
     let state = process.start(1, { kind: 'blank' }, 4, 0, out);
+    let now = 1000;
     const receive = (message: ControllerMessage): void => {
-      state = process.step(state, { kind: 'receive', from: 0, message }, 1000, out);
+      state = process.step(state, { kind: 'receive', from: 0, message }, now, out);
     };
     const alive = { node: 0, address: 'tls:ctrl1.example:1280', incarnation: 1, cluster: 1 };
     const rumours = [{ ...alive, standing: 'alive', refutation: 0 } as const];
@@ -128,6 +129,13 @@ describe('a controller', () => {
     expect(events).toEqual(['peer.connected']);
     const unheard = { echo: -1, latest: -1, held: -1, preferred: false, view: null };
     receive({ kind: 'heartbeat', incarnation: 1, to: ticket, sentAt: 0, ...unheard });
+    const beat = (at: number): void => {
+      state = process.step(state, { kind: 'timer', timer: BEAT }, at, out);
+    };
+    beat(1000 + settings.heartbeat.baseTimeout - 1);
+    expect(events).toEqual(['peer.connected']);
+    now = 1000 + settings.heartbeat.baseTimeout;
+    beat(now);
     expect(events).toEqual(['peer.connected', 'peer.disconnected']);
     receive({ kind: 'join-removed', cluster: 1, ticket });
     expect(events).toEqual(['peer.connected', 'peer.disconnected', 'peer.connected']);

@@ -25,7 +25,7 @@ import { causeOf, onSyncRequest, reconciled, underNewLeader } from './status/rec
 import { onBeat, withMembers, withoutPeers } from './status/status.ts';
 import type { StatusContext } from './status/status.ts';
 import { BEAT, DISCOVERY, EXPIRY, LEADERLESS, REPAIR } from './timers.ts';
-import { isReportDue, listMembers, viewMoved } from './viewing/index.ts';
+import { hasAwaitedInVain, isReportDue, listMembers, viewMoved } from './viewing/index.ts';
 import { committedConfiguration } from '../raft/index.ts';
 import type { RaftInput, RaftState } from '../raft/index.ts';
 import type { Replicated } from './replicated/replicated.ts';
@@ -62,8 +62,6 @@ function onMessage(
   const state = noteSighting(before, from, message, now, port);
   if (message.kind === 'heartbeat') {
     const status = onHeartbeat(state.status, from, message, statusContext(state, now), port);
-    // From now on heartbeats decide whether the peer is connected, and no longer gossip.
-    if (state.status.peers[from] === undefined && status.peers[from] !== undefined) port.moved = true;
     return withStatus(state, status);
   }
   const hot = message.kind === 'append' || message.kind === 'append-response';
@@ -108,6 +106,7 @@ function onTimer(state: ControllerState, timer: number, now: Micros, port: Port)
     case BEAT: {
       const context = statusContext(state, now);
       const after = onBeat(state.status, context, port);
+      if (hasAwaitedInVain(state, now)) port.moved = true;
       return withStatus(state, reconciled(after, context, causeOf(state.status, after), port));
     }
     case EXPIRY:

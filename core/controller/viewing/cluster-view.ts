@@ -5,6 +5,7 @@ import { entryOf } from '../gossip/gossip-state.ts';
 import { knownConfiguration } from '../known-configuration.ts';
 import type { Replicated } from '../replicated/replicated.ts';
 import type { ControllerState } from '../state.ts';
+import type { PeerStatus } from '../status/status-state.ts';
 import { clusterEvents, has } from './cluster-event.ts';
 import type { ClusterEvent, ClusterPeer, ClusterView } from './cluster-event.ts';
 
@@ -74,19 +75,37 @@ function configurationsBetween(
 
 /**
  * The nodes that this one is connected with, without itself, sorted: members that it finds online itself, and other nodes
- * that are alive according to gossip.
+ * that are alive according to gossip. A connected node that becomes a member stays connected while its first heartbeats are
+ * awaited.
  */
-export function connectedNodes({ raft, status, membership }: ControllerState): readonly NodeId[] {
+export function connectedNodes(state: ControllerState): readonly NodeId[] {
+  const { raft, status, membership, view } = state;
   const nodes: NodeId[] = [];
   const { self } = raft.fixed;
   status.peers.forEach((peer, id) => {
-    if (peer?.online === true) nodes.push(id);
+    if (peer === undefined) return;
+    if (peer.online || (isAwaited(peer, state, status.pace.beatAt) && has(view?.connected ?? [], id)))
+      nodes.push(id);
   });
   for (const { rumour } of membership.gossip.entries) {
     const { node, standing } = rumour;
     if (node !== self && standing === 'alive' && status.peers[node] === undefined) nodes.push(node);
   }
   return nodes.sort((a, b) => a - b);
+}
+
+/** Whether a member is so new that heartbeats need not have proven it yet. The wait ends with a beat. */
+function isAwaited(peer: PeerStatus, { fixed }: ControllerState, beatAt: Micros): boolean {
+  return beatAt < peer.awaitedAt + fixed.settings.heartbeat.baseTimeout;
+}
+
+/** Whether a beat ends the wait for a new member that is reported as connected, and is not online. */
+export function hasAwaitedInVain(state: ControllerState, beatAt: Micros): boolean {
+  for (const { id } of state.view?.connected ?? []) {
+    const peer = state.status.peers[id];
+    if (peer?.online === false && !isAwaited(peer, state, beatAt)) return true;
+  }
+  return false;
 }
 
 /** Where a node can be reached: as the log says it, else the charter of the founding, else the gossip; empty if none does. */

@@ -85,10 +85,22 @@ function isLocated({ raft, membership }: ControllerState, id: number): boolean {
   return membership.gossip.entries.some(({ rumour }) => rumour.node === id);
 }
 
-/** Whether a controller is connected with another: as a member it sees that itself, of others it believes the gossip. */
-export function isConnected({ raft, status, membership }: ControllerState, id: number): boolean {
+/** Whether a controller has watched a member for too short a time to miss its heartbeats. `at` is of its own clock. */
+export function isNewMember({ status, fixed }: ControllerState, id: number, at: number): boolean {
+  const peer = status.peers[id];
+  return peer !== undefined && at < peer.awaitedAt + fixed.settings.heartbeat.baseTimeout;
+}
+
+/**
+ * Whether a controller is connected with another: as a member it sees that itself, of others it believes the gossip. A new
+ * member that is not online yet stays what it was.
+ */
+export function isConnected(state: ControllerState, id: number): boolean {
+  const { raft, status, membership, view } = state;
   if (id === raft.fixed.self) return false;
   const peer = status.peers[id];
+  if (peer?.online === false && isNewMember(state, id, status.pace.beatAt))
+    return view?.connected.some((each) => each.id === id) === true;
   if (peer !== undefined) return peer.online;
   for (const { rumour } of membership.gossip.entries) {
     if (rumour.node === id) return rumour.standing === 'alive';
@@ -104,6 +116,7 @@ export function mayTell(before: ControllerState, after: ControllerState): boolea
     if (was.commit !== now.commit && now.configuration.index > was.commit) return true;
     if (was.durable.removed !== now.durable.removed) return true;
   }
+  if (before.view?.connected.length !== after.view?.connected.length) return true;
   return haveTurned(before.status.peers, after.status.peers) || hasNews(before, after);
 }
 

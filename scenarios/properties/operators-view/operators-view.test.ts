@@ -54,6 +54,15 @@ describe('peer-events', () => {
     ['a member connects without an event', () => new ViewBench().sees(0, 1, true)],
     ['a connection is reported that does not exist', () => new ViewBench().saysOf('peer.connected', 2)],
     [
+      'a new member is reported as disconnected before it can be missed',
+      () =>
+        new ViewBench()
+          .sees(0, 1, true)
+          .saysOf('peer.connected', 1)
+          .sees(0, 1, false)
+          .saysOf('peer.disconnected', 1),
+    ],
+    [
       'a member is called none',
       () => visited().sees(0, 1, true).saysOf('peer.connected', 1).pass(MINUTE).saysOf('peer.not_member', 1),
     ],

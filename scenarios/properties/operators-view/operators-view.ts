@@ -2,7 +2,7 @@ import type { ClusterEvent, ControllerState } from '../../../core/controller/ind
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
-import { TrueFields, isConnected, mayTell } from './fields.ts';
+import { TrueFields, isConnected, isNewMember, mayTell } from './fields.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
 import { settledConfiguration } from '../log-reading.ts';
 
@@ -51,7 +51,7 @@ export function operatorsView(): ClusterFamily {
 
 /** A controller's events follow its step: what it has told is compared with what was so when its next one comes. */
 class OperatorsView implements ClusterMonitor {
-  readonly stepsOf = ['raft', 'peers', 'rumours'];
+  readonly stepsOf = ['raft', 'peers', 'rumours', 'view'];
   private readonly view: View;
   private readonly report: Reporter;
   private readonly fields: TrueFields;
@@ -114,6 +114,7 @@ class OperatorsView implements ClusterMonitor {
       case 'peer.disconnected':
         for (const { id } of peers ?? []) {
           told.connected[id] = eventType === 'peer.connected' ? event.at : undefined;
+          if (eventType === 'peer.disconnected') this.left(node, id, event);
         }
         return;
       case 'peer.not_member':
@@ -137,6 +138,13 @@ class OperatorsView implements ClusterMonitor {
       case 'leadership.lost':
         return;
     }
+  }
+
+  /** To become a member is no reason for being reported as disconnected. */
+  private left(node: number, id: number, { at }: ClusterEvent): void {
+    const state = asController(this.view.state(node));
+    if (state === undefined || !isNewMember(state, id, at)) return;
+    this.wrong('peer-events', node, 'no such event', `peer.disconnected ${this.view.name(id)}`);
   }
 
   private strange(node: number, told: ReportedEvents, id: number, event: ClusterEvent): void {
