@@ -38,10 +38,6 @@ export interface ControllerApi {
 /** The longest body of a request. */
 const LONGEST_BODY = 1024;
 
-/** Stands for the simulated controller's advice to wipe a data directory: a real one may hold the last copy of the data. */
-const KEEP_DATA =
-  'Keep its data directory. If its cluster has lost most members, recover it (docs/recovery.md). To start it empty, stop it and give that directory another name.';
-
 /** Answers what is asked over HTTP as the controller does in the simulation. */
 export function controllerApi(api: ControllerApi): WebHandler {
   const { ask, isComplete, monitor } = api;
@@ -123,6 +119,8 @@ async function bodyOf(message: IncomingMessage): Promise<string | null> {
 function answerFrom(response: ControllerResponse, { nameOf, epoch, hears }: ControllerApi): WebAnswer {
   const noLeader = noLeaderError(response);
   if (noLeader !== null) return { status: noLeader.status, json: apiErrorJson(noLeader) };
+  const heardLeader = <Line extends { id: NodeIndex; isLeader: boolean }>(list: readonly Line[]): Line[] =>
+    list.map((each) => ({ ...each, isLeader: each.isLeader && hears(each.id) }));
   switch (response.kind) {
     case 'http-response': {
       const { status, allow, body } = response;
@@ -130,14 +128,9 @@ function answerFrom(response: ControllerResponse, { nameOf, epoch, hears }: Cont
       return { status, ...(allow === null ? {} : { headers: { allow } }), ...json };
     }
     case 'controllers':
-      return found(response.controllers.map((each) => ({ ...each, id: nameOf(each.id) })));
-    case 'members': {
-      const members = response.members.map((each) => ({
-        ...each,
-        isLeader: each.isLeader && hears(each.id),
-      }));
-      return found(JSON.parse(memberListJson(members, nameOf)));
-    }
+      return found(heardLeader(response.controllers).map((each) => ({ ...each, id: nameOf(each.id) })));
+    case 'members':
+      return found(JSON.parse(memberListJson(heardLeader(response.members), nameOf)));
     case 'session':
       return found({ session: response.session });
     case 'result':
@@ -161,12 +154,12 @@ function answerFrom(response: ControllerResponse, { nameOf, epoch, hears }: Cont
       const { outcome } = response;
       if (outcome.kind === 'joined') return found({ index: outcome.index, unchanged: outcome.repeated });
       const { code, found: reason, remedy } = outcome.refusal;
-      return failed(409, code, `${reason}: ${/wipe/i.test(remedy) ? KEEP_DATA : remedy}`);
+      return failed(409, code, `${reason}: ${remedy}`);
     }
     case 'init-done':
       return found({ cluster: response.cluster });
     case 'init-refused':
-      return failed(409, response.code, response.message.replace(/; .*wipe.*/, `. ${KEEP_DATA}`));
+      return failed(409, response.code, response.message);
     case 'connected':
     case 'changed':
     case 'transferred':

@@ -13,7 +13,7 @@ describe('what needs attention although a run has passed', () => {
         request: 'join ctrl3 as voter',
         code: 'ALREADY_INITIALIZED',
         found: 'initialised: it was a member of this cluster, and was removed',
-        remedy: 'Wipe the data directory of the controller, then ask again.',
+        remedy: expect.stringMatching(/^Keep its data directory.* rename the directory/) as string,
         at: expect.closeTo(30 * SECOND, -6) as number,
         times: 1,
       },

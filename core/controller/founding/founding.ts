@@ -1,4 +1,5 @@
 import type { NodeId } from '../../process/process.ts';
+import { KEEP_DATA, LEAVE_OR_RECOVER } from '../data-advice.ts';
 import type { Contact } from '../discovery/discovery-port.ts';
 import { onAccept, onPrepare, takesPart } from './acceptor.ts';
 import { applyDecision, decided, onChosen, onChosenAck, tellFounders } from './chosen.ts';
@@ -144,10 +145,8 @@ function withReady(state: FoundingState, ready: boolean): FoundingState {
 }
 
 const REASONS: Readonly<Record<InitRefusal, string>> = {
-  ALREADY_INITIALIZED:
-    'this controller belongs to a cluster already; to start afresh, remove it there and wipe its data directory',
-  FOUNDING_UNDECIDED:
-    'this controller takes part in the founding of a cluster that is not decided yet; let the others that take part run, or wipe its data directory before init',
+  ALREADY_INITIALIZED: `this controller belongs to a cluster already. ${LEAVE_OR_RECOVER} ${KEEP_DATA}`,
+  FOUNDING_UNDECIDED: `this controller takes part in the founding of a cluster that is not decided yet; let the others that take part run. ${KEEP_DATA}`,
   RESERVED:
     'this controller is reserved by a cluster that wants it to join; wait until it has joined or the reservation has run out',
   CLUSTER_EXISTS: 'a cluster of this deployment is in reach; join that one instead of founding another',

@@ -11,11 +11,12 @@ describe("the operator's init", () => {
     expect(network.node(0).disk.cluster).toBe(incarnation);
   });
 
-  it('is refused to a node that belongs to a cluster', () => {
+  it('is refused to a node that belongs to a cluster, with advice that keeps its data', () => {
     const network = new FoundingNetwork(1, 0).start(0).init(0).syncAll();
     network.responses.length = 0;
     network.init(0);
-    expect(network.responses).toMatchObject([{ kind: 'init-refused', code: 'ALREADY_INITIALIZED' }]);
+    const message = expect.stringMatching(/docs\/recovery\.md.* Keep its data directory.* rename/) as string;
+    expect(network.responses).toMatchObject([{ kind: 'init-refused', code: 'ALREADY_INITIALIZED', message }]);
   });
 
   it('is refused while a founding that this node has promised to take part in is not decided', () => {

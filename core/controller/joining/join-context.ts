@@ -1,6 +1,7 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { MembershipChange, Suffrage } from '../../raft/index.ts';
 import type { AskingContext, Redirect } from '../asking/asked.ts';
+import { KEEP_DATA, LEAVE_OR_RECOVER } from '../data-advice.ts';
 import { isFounders } from './target.ts';
 
 /** Names a cluster: the incarnation of the node that proposed it; 0 for none. */
@@ -180,7 +181,7 @@ export interface JoinRefusal {
 
 const REMEDIES: Readonly<Record<JoinRefusalCode, string>> = {
   UNREACHABLE: 'Start the controller, open its address to the leader, and ask again.',
-  ALREADY_INITIALIZED: 'Remove the controller from its cluster and wipe its data directory, then ask again.',
+  ALREADY_INITIALIZED: `${LEAVE_OR_RECOVER} ${KEEP_DATA} Then ask again.`,
   TOPOLOGY_CONFLICT:
     'Make id, address, version and deployment name of the controller fit the cluster, or remove the member in its way, then ask again.',
   JOIN_IN_PROGRESS: 'Wait until the other join has ended, then ask again.',

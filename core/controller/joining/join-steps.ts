@@ -1,6 +1,7 @@
 import type { NodeId } from '../../process/process.ts';
 import { withAnswer } from '../asking/asked.ts';
 import type { Asker } from '../asking/asked.ts';
+import { KEEP_DATA } from '../data-advice.ts';
 import { includes, memberOf, refusal } from './join-context.ts';
 import type {
   JoinContext,
@@ -138,11 +139,7 @@ function whyNotReserved(why: Extract<JoinMessage, { kind: 'join-not-reserved' }>
     case 'reserved':
       return refusal('JOIN_IN_PROGRESS', 'the node is reserved for another cluster');
     case 'exhausted':
-      return refusal(
-        'TOPOLOGY_CONFLICT',
-        'the node has no tickets left',
-        'Wipe its data directory, then ask again.',
-      );
+      return refusal('TOPOLOGY_CONFLICT', 'the node has no tickets left', `${KEEP_DATA} Then ask again.`);
   }
 }
 

@@ -47,7 +47,10 @@ describe('S2.1 to S2.4: the layers of validation, in their order', () => {
     const net = new JoinNetwork([[0, 1, 2], [3]], 4);
     for (const cluster of net.clusters) net.elect(cluster, 0);
     replicateAll(net);
-    expect(wordOf(join(net, 0, 3))).toBe('ALREADY_INITIALIZED');
+    const outcome = join(net, 0, 3);
+    expect(wordOf(outcome)).toBe('ALREADY_INITIALIZED');
+    const remedy = outcome.kind === 'refused' && outcome.refusal.remedy;
+    expect(remedy).toMatch(/docs\/recovery\.md.* Keep its data directory.* rename/);
     expect(audit(net)).toEqual([
       'network passed: the connection and the API endpoint answer',
       'state refused: initialised: a member of cluster 7002',

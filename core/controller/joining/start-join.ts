@@ -1,5 +1,6 @@
 import { answerTo } from '../asking/asked.ts';
 import type { Asker } from '../asking/asked.ts';
+import { KEEP_DATA } from '../data-advice.ts';
 import { answered, ended, endNote, FIRST_STEP, onFinding, runStep } from './join-steps.ts';
 import type { Tell } from './join-steps.ts';
 import { isBound, memberOf, refusal } from './join-context.ts';
@@ -151,11 +152,7 @@ function judgeState(
   const member = memberOf(context.committed, question.node);
   if (member === undefined || member.incarnation !== incarnation) {
     const found = 'initialised: it was a member of this cluster, and was removed';
-    return refused(
-      'ALREADY_INITIALIZED',
-      found,
-      'Wipe the data directory of the controller, then ask again.',
-    );
+    return refused('ALREADY_INITIALIZED', found, `${KEEP_DATA} Then ask again.`);
   }
   if (member.address !== question.address) {
     const found = `initialised: a member of this cluster at ${member.address}`;
