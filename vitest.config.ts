@@ -69,6 +69,7 @@ const LONG = [
   'found/found.test.ts',
   'gates/readme-gates.test.ts',
   'live/controller/power-loss.test.ts',
+  'live/controller/reported-status.test.ts',
   'live/controller/simulated-cluster.test.ts',
   'live/member/large-commands.test.ts',
   'live/member/operated-members.test.ts',

@@ -31,6 +31,7 @@ import type { HostAndPort } from '../web/web-server.ts';
 import { ControllerLog } from './controller-log.ts';
 import { CONTROLLER_STATE } from './controller-state.ts';
 import type { ControllerTypes } from './controller-types.ts';
+import { withCurrentEchoes } from './current-echoes.ts';
 import { durableChanges } from './durable-changes.ts';
 
 /** A listener for clients. */
@@ -141,7 +142,9 @@ export class RunningController {
       message: (from, received) => {
         const message = received as ControllerTypes['Message'];
         if (message.kind === 'append') this.lastAppend = message;
-        this.runtime.receive(from, message);
+        const clock = this.folder?.clock;
+        if (clock === undefined) return;
+        this.runtime.receive(from, withCurrentEchoes(message, clock.startedAt, clock.now()));
       },
       log: (message) => {
         log.line('INFO', 'mesh', message);

@@ -17,7 +17,7 @@ it('shows the time of day, and never goes back when that is set back between two
   const path = join(folder, 'clock');
   let last = 0;
   for (const timeOfDay of [noon, noon + HOUR, noon - HOUR, noon - 2 * HOUR]) {
-    const clock = await OwnClock.open(path, timeOfDay);
+    const clock = await OwnClock.open(path, () => timeOfDay);
     const now = clock.now();
     expect(now).toBeGreaterThan(last);
     // What is shown to people is the time of day all the same.
@@ -32,7 +32,7 @@ it('shows the time of day, and never goes back when that is set back between two
 it('begins with the time of day where its file makes no sense', async () => {
   const path = join(folder, 'clock');
   await writeFile(path, 'nonsense');
-  const clock = await OwnClock.open(path, noon);
-  expect(clock.epoch).toBe(0);
+  const clock = await OwnClock.open(path, () => noon);
+  expect(clock.startedAt).toBe(noon);
   await clock.close();
 });

@@ -9,34 +9,41 @@ const LEAD: Micros = 10_000_000;
 /** So the file is written twice in that time. */
 const RENEWAL_MS = 5_000;
 
+/** A smaller difference between this clock and the time of day is no reason to move the epoch, and timestamps with it. */
+const JUMP: Micros = 1_000_000;
+
 /** Microseconds, as so many digits: they are written over one another, in one sector of the disk. */
 const DIGITS = 16;
 
 /**
  * The own clock of a process. It is monotonic, and goes on over restarts even if the time of day was set back meanwhile: others
  * return to a process the times that it has sent them, and it compares them with its clock. A restart may put it ahead by
- * some seconds.
+ * some seconds, or by as much as the time of day has jumped: only readings of the same start measure a duration.
  */
 export class OwnClock {
-  /** The time of day, in microseconds since 1970, when the clock showed 0. */
-  readonly epoch: Micros;
+  /** Its first reading since the process has started. */
+  readonly startedAt: Micros;
+  private readonly timeOfDay: () => Micros;
+  private lastEpoch: Micros;
   private readonly file: FileHandle;
   private readonly base: Micros;
   private readonly renewal: NodeJS.Timeout;
   private writing: Promise<void> = Promise.resolve();
 
-  private constructor(file: FileHandle, last: Micros, timeOfDay: Micros) {
+  private constructor(file: FileHandle, last: Micros, timeOfDay: () => Micros) {
     this.file = file;
-    const first = Math.max(timeOfDay, last + LEAD);
-    this.base = first - sinceStart();
-    this.epoch = timeOfDay - first;
+    this.timeOfDay = timeOfDay;
+    const time = timeOfDay();
+    this.startedAt = Math.max(time, last + LEAD);
+    this.base = this.startedAt - sinceStart();
+    this.lastEpoch = time - this.startedAt;
     this.renewal = setInterval(() => {
       this.renew();
     }, RENEWAL_MS);
   }
 
   /** `timeOfDay`: in microseconds since 1970. */
-  static async open(path: string, timeOfDay: Micros = Date.now() * 1000): Promise<OwnClock> {
+  static async open(path: string, timeOfDay = (): Micros => Date.now() * 1000): Promise<OwnClock> {
     const file = await open(path, constants.O_RDWR | constants.O_CREAT);
     const last = Number((await file.readFile()).toString('latin1'));
     const clock = new OwnClock(file, Number.isSafeInteger(last) ? last : 0, timeOfDay);
@@ -46,6 +53,13 @@ export class OwnClock {
   }
 
   readonly now = (): Micros => this.base + sinceStart();
+
+  /** The time of day, in microseconds since 1970, when the clock showed 0. It follows a time of day that is set. */
+  get epoch(): Micros {
+    const epoch = this.timeOfDay() - this.now();
+    if (Math.abs(epoch - this.lastEpoch) > JUMP) this.lastEpoch = epoch;
+    return this.lastEpoch;
+  }
 
   async close(): Promise<void> {
     clearInterval(this.renewal);

@@ -1,0 +1,62 @@
+import { rm } from 'node:fs/promises';
+import { hostname } from 'node:os';
+import { controllerSettings } from '../../../scenarios/configuration/controller-settings.ts';
+import type { NodeStatus } from '../../metrics/controller-monitor.ts';
+import { OwnClock } from '../../process/own-clock.ts';
+import { askOwnController } from '../../web/ask-own-controller.ts';
+import { RunningController } from '../running-controller.ts';
+
+/* One of three controllers with the default timeouts, which does what a script of the simulation asks for. */
+
+const id = hostname();
+const identity = { cert: 'own.pem', key: 'own.key', ca: 'ca.pem' };
+const web = { host: '0.0.0.0', port: 1280 };
+const printed: string[] = [];
+let status: () => NodeStatus | null = () => null;
+let daysWrong = 0;
+
+// No fault sets the time of day of a simulated machine.
+const openClock = OwnClock.open.bind(OwnClock);
+OwnClock.open = (path) => openClock(path, () => (Date.now() + daysWrong * 86_400_000) * 1000);
+
+/** Starts the controller. */
+export async function start(): Promise<void> {
+  const { controller, discovery } = controllerSettings({});
+  await RunningController.start(
+    {
+      settings: { ...controller, address: `tls:${id}:6262` },
+      discovery: { ...discovery, bootstrapExpect: 3 },
+      seeds: ['ctrl1', 'ctrl2', 'ctrl3'].filter((each) => each !== id).map((each) => `tls:${each}:6262`),
+      identity,
+      dataDir: '/data',
+      listener: { host: '0.0.0.0', port: 6262 },
+      web: [{ ...web, isComplete: true }],
+    },
+    (line) => printed.push(line),
+    {
+      watch: (watched) => (status = watched),
+      saved: () => undefined,
+      answered: () => undefined,
+      report: () => Promise.reject(new Error('the script calls metrics() instead')),
+    },
+  );
+}
+
+/** From now on, the time of day that its own clock reads is wrong by so many days. */
+export function shiftTimeOfDay(days: number): void {
+  daysWrong = days;
+}
+
+/** Deletes the file of the own clock. */
+export const loseClock = (): Promise<void> => rm('/data/clock');
+
+/** The answer to a GET request. */
+export const get = (path: string): Promise<unknown> =>
+  askOwnController(identity, web, { method: 'GET', path });
+
+/** What its metrics are made of. */
+export const metrics = (): unknown => status();
+
+/** The cluster events that it has printed since the start. */
+export const events = (): unknown[] =>
+  printed.filter((line) => line.startsWith('{')).map((line): unknown => JSON.parse(line));
