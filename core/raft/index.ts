@@ -57,5 +57,6 @@ export {
 } from './observers.ts';
 export { leaseDuration } from './lease.ts';
 export { raft } from './raft.ts';
+export { compact } from './snapshot.ts';
 export type { RaftInput, RaftOutbox, RaftProcess } from './raft-process.ts';
 export { optionErrors, validateOptions } from './validate-options.ts';

@@ -1,10 +1,10 @@
-import { makeDurable } from './constructors.ts';
+import { makeDurable, makeState } from './constructors.ts';
 import { compactUpTo, termAt } from './log-view.ts';
-import type { Durable, Log, Term } from './log.ts';
+import type { Durable, Log, LogIndex, Snapshot, Term } from './log.ts';
 import type { MachineTypes } from './machine.ts';
 import { configurationAt } from './members.ts';
 import type { RaftOutbox } from './raft-process.ts';
-import type { Fixed, Replica } from './state.ts';
+import type { Fixed, RaftState, Replica } from './state.ts';
 
 /**
  * The durable image with a new log, and with a snapshot of what has been applied once that is enough (paper,
@@ -30,13 +30,7 @@ export function withLog<M extends MachineTypes>(
       removed,
     });
   }
-  const snapshot = {
-    index: applied,
-    term: termAt(log, applied),
-    configuration: configurationAt(log, durable.snapshot, applied),
-    machine: replica.machine,
-    sessions: replica.sessions,
-  };
+  const snapshot = snapshotOf(replica, durable, log);
   const base = Math.max(log.baseIndex, applied - fixed.options.trailingLogs);
   return makeDurable({
     incarnation: durable.incarnation,
@@ -46,6 +40,36 @@ export function withLog<M extends MachineTypes>(
     snapshot,
     removed,
   });
+}
+
+/** Takes a snapshot before one is due, and drops the log up to `base`, as far as that is applied. */
+export function compact<M extends MachineTypes>(
+  state: RaftState<M>,
+  base: LogIndex,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const { replica, durable: before } = state;
+  const last = Math.min(base, replica.applied);
+  if (before.removed || last <= before.log.baseIndex) return state;
+  const snapshot = snapshotOf(replica, before, before.log);
+  const durable = makeDurable({ ...before, log: compactUpTo(before.log, last), snapshot });
+  saveLog(before, durable, out);
+  return makeState({ ...state, durable });
+}
+
+function snapshotOf<M extends MachineTypes>(
+  replica: Replica<M>,
+  durable: Durable<M>,
+  log: Log<M>,
+): Snapshot<M> {
+  const applied = replica.applied;
+  return {
+    index: applied,
+    term: termAt(log, applied),
+    configuration: configurationAt(log, durable.snapshot, applied),
+    machine: replica.machine,
+    sessions: replica.sessions,
+  };
 }
 
 /** Saves the image that `withLog` made, and says so when it holds a new snapshot. */
