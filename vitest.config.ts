@@ -71,6 +71,8 @@ const LONG = [
   'live/controller/power-loss.test.ts',
   'live/controller/reported-status.test.ts',
   'live/controller/simulated-cluster.test.ts',
+  'live/machines/large-states.test.ts',
+  'live/machines/streaming/simulated-streaming.test.ts',
   'live/member/large-commands.test.ts',
   'live/member/operated-members.test.ts',
   'programs/compatibility/compatibility.test.ts',

@@ -10,7 +10,12 @@ export { createIdentities } from '../live/member/create-identities.ts';
 export { MEMBER_DEFAULTS } from '../live/member/member-defaults.ts';
 export { RaftError } from '../live/member/raft-error.ts';
 export type { RaftErrorCode } from '../live/member/raft-error.ts';
-export type { MemberMetrics, MemberSettings, RaftMember } from '../live/member/raft-member.ts';
+export type {
+  MemberMetrics,
+  MemberSettings,
+  RaftMember,
+  StreamingMemberSettings,
+} from '../live/member/raft-member.ts';
 export { recoverMember, restoreMember } from '../live/member/recover-member.ts';
 export type { RecoverySettings } from '../live/member/recover-member.ts';
 export type { ConfirmRecovery, Recovered, RecoveryPlan } from '../live/recovery/recovery-plan.ts';
@@ -28,6 +33,10 @@ export type { RaftInput, RaftOptions, RaftOutbox, RaftProcess } from '../core/ra
 
 // What it replicates: a state machine of your own, or this small store.
 export type { Applied, Machine, MachineTypes } from '../core/raft/index.ts';
+export type {
+  StreamingMachine,
+  StreamingMachineTypes,
+} from '../live/machines/streaming/streaming-machine.ts';
 export { keyValueMachine } from '../core/key-value/index.ts';
 export type { KeyValue, KeyValueCommand, KeyValueResult } from '../core/key-value/index.ts';
 

@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline/promises';
-import { recoverMember, restoreMember } from 'lockstep/raft';
+import { RaftError, recoverMember, restoreMember } from 'lockstep/raft';
 import type { RecoveryPlan } from 'lockstep/raft';
 
 /** Makes a stopped member of the store the only one of a new cluster: with its own data, or with that of a backup. */
@@ -18,9 +18,15 @@ async function confirm({ text }: RecoveryPlan): Promise<boolean> {
   return answer === 'yes';
 }
 
-const done = await (backup === undefined
-  ? recoverMember(settings, confirm)
-  : restoreMember(settings, backup, confirm));
-console.log(
-  done === null ? 'Nothing was changed.' : `Done. Rename the folders of the others, then start ${name}.`,
-);
+try {
+  const done = await (backup === undefined
+    ? recoverMember(settings, confirm)
+    : restoreMember(settings, backup, confirm));
+  console.log(
+    done === null ? 'Nothing was changed.' : `Done. Rename the folders of the others, then start ${name}.`,
+  );
+} catch (error) {
+  if (!(error instanceof RaftError)) throw error;
+  console.error(error.message);
+  process.exitCode = 1;
+}

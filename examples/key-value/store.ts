@@ -1,22 +1,31 @@
 import { createServer } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { startMember } from 'lockstep/raft';
-import type { Machine } from 'lockstep/raft';
+import type { StreamingMachine } from 'lockstep/raft';
 
 /** A key-value store over HTTP that goes on as long as two of its three members run. */
 
 interface Store {
-  readonly State: Readonly<Record<string, string>>;
+  readonly State: Map<string, string>;
+  readonly Item: readonly [key: string, value: string];
   readonly Command: { readonly key: string; readonly value: string };
   readonly Result: null;
   readonly Query: string;
   readonly Answer: string | null;
 }
 
-const store: Machine<Store> = {
-  initial: {},
-  apply: (state, { key, value }) => ({ state: { ...state, [key]: value }, result: null }),
-  query: (state, key) => (Object.hasOwn(state, key) ? (state[key] ?? null) : null),
+const store: StreamingMachine<Store> = {
+  apply(state, { key, value }) {
+    state.set(key, value);
+    return null;
+  },
+  query: (state, key) => state.get(key) ?? null,
+  snapshot: (state) => state.entries(),
+  async restore(items) {
+    const state = new Map<string, string>();
+    for await (const [key, value] of items) state.set(key, value);
+    return state;
+  },
 };
 
 const [name = 'a'] = process.argv.slice(2);
@@ -36,7 +45,9 @@ const member = await startMember({
 
 async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
   const key = request.url ?? '/';
-  if (request.method === 'PUT') {
+  if (key === '/') {
+    response.end(JSON.stringify({ leader: member.leader, voters: member.voters, metrics: member.metrics() }));
+  } else if (request.method === 'PUT') {
     const parts: Buffer[] = [];
     for await (const part of request) parts.push(part as Buffer);
     await member.propose({ key, value: Buffer.concat(parts).toString() });

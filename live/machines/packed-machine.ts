@@ -5,9 +5,11 @@ export type Outcome<Value> = { readonly value: Value } | { readonly error: strin
 
 /** The types of a machine that takes many commands in one entry of the log, and many queries in one read. */
 export interface Packed<M extends MachineTypes> {
-  readonly State: M['State'];
+  /** The state of a plain machine, or where that of a streaming one is. */
+  readonly State: unknown;
   readonly Command: readonly M['Command'][];
-  readonly Result: readonly Outcome<M['Result']>[];
+  /** Null if the commands were applied while the member caught up, which keeps no results. */
+  readonly Result: readonly Outcome<M['Result']>[] | null;
   readonly Query: readonly M['Query'][];
   readonly Answer: readonly Outcome<M['Answer']>[];
 }
@@ -31,7 +33,8 @@ export function packed<M extends MachineTypes>(machine: Machine<M>): Machine<Pac
   };
 }
 
-function outcomeOf<Value>(calculate: () => Value): Outcome<Value> {
+/** The value, or the message of what was thrown. */
+export function outcomeOf<Value>(calculate: () => Value): Outcome<Value> {
   try {
     return { value: calculate() };
   } catch (error) {

@@ -1,5 +1,5 @@
 import { MAX_COMMAND_BYTES } from './command-size.ts';
-import type { Outcome } from './packed-machine.ts';
+import type { Outcome } from '../machines/packed-machine.ts';
 import { RaftError } from './raft-error.ts';
 
 /** Something that is asked for, and waits for what comes of it. */

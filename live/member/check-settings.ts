@@ -9,7 +9,7 @@ import { StateFileError } from '../storage/state-file-error.ts';
 import type { HostAndPort } from '../web/web-server.ts';
 import { MEMBER_DEFAULTS } from './member-defaults.ts';
 import { RaftError } from './raft-error.ts';
-import type { MemberSettings } from './raft-member.ts';
+import type { AnyMemberSettings } from './raft-member.ts';
 
 /** The settings of a member as they are used. */
 export interface CheckedSettings {
@@ -21,16 +21,21 @@ export interface CheckedSettings {
 
 /** @throws {RaftError} with what has to be changed */
 export function checkedSettings<M extends MachineTypes>(
-  { machine, members, learners = [], listen, raft }: MemberSettings<M>,
+  { machine, members, learners = [], listen, raft }: AnyMemberSettings<M>,
   name: string,
 ): CheckedSettings {
   const options = { ...MEMBER_DEFAULTS, ...raft };
   const errors = optionErrors(options);
   if (errors.length > 0) throw cannotStart(`raft: ${errors.join('; ')}`);
-  if (!isPlain(machine.initial))
+  if (!('initial' in machine)) {
+    const missing = (['restore', 'snapshot'] as const).find((each) => typeof machine[each] !== 'function');
+    if (missing !== undefined)
+      throw cannotStart(`the machine has no initial state, so it is a streaming one, and needs ${missing}()`);
+  } else if (!isPlain(machine.initial)) {
     throw cannotStart(
-      'the initial state of the machine has to be plain data, as JSON has it: no Map, no Date',
+      'the initial state of the machine has to be plain data, as JSON has it: no Map, no Date. For other states, a machine has snapshot() and restore() instead of initial (docs/raft.md)',
     );
+  }
   const own = members[name];
   if (own === undefined) {
     const names = Object.keys(members).join(', ');

@@ -1,4 +1,5 @@
 import type { MachineTypes } from '../../core/raft/index.ts';
+import { isStored } from '../machines/streaming/stored.ts';
 import { changedRaft, raftChange } from '../storage/raft-change.ts';
 import type { RaftChange } from '../storage/raft-change.ts';
 import type { ImageChanges } from '../storage/state-format.ts';
@@ -20,5 +21,6 @@ export function memberChanges<M extends MachineTypes>(): ImageChanges<MemberDura
       if (founding === undefined) throw new TypeError('an image lacks some of its parts');
       return { raft: changedRaft(before?.raft, raft), founding };
     },
+    versionOf: ({ raft }) => (isStored(raft.snapshot.machine) ? 3 : 1),
   };
 }

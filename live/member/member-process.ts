@@ -5,7 +5,7 @@ import {
   startFounding,
 } from '../../core/controller/founding/index.ts';
 import type { Charter, FoundingContext, FoundingMessage } from '../../core/controller/founding/index.ts';
-import { initialDurable, isLeader, raft, wasRemoved } from '../../core/raft/index.ts';
+import { compact, initialDurable, isLeader, raft, wasRemoved } from '../../core/raft/index.ts';
 import type {
   Machine,
   MachineTypes,
@@ -91,7 +91,12 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
       if (isBlank(state)) this.saysThatItIsBlank(state, out);
       return state;
     }
-    if (input.kind !== 'receive') return withRaft(state, this.raft.step(state.raft, input, now, port));
+    if (input.kind === 'timer') return withRaft(state, this.raft.step(state.raft, input, now, port));
+    if (input.kind === 'request') {
+      const { id, body } = input;
+      if (body.kind === 'compact') return withRaft(state, compact(state.raft, body.base, port));
+      return withRaft(state, this.raft.step(state.raft, { kind: 'request', id, body }, now, port));
+    }
     const { from, message } = input;
     if (message.kind === 'blank') return this.onBlank(state, message, from, now, port);
     if (isOfFounding(message)) {

@@ -22,9 +22,15 @@ export interface MemberTypes<M extends MachineTypes> {
   readonly State: MemberState<M>;
   readonly Durable: MemberDurable<M>;
   readonly Message: RaftMessage<M> | FoundingMessage | BlankMember;
-  readonly Request: RaftRequest<M>;
+  readonly Request: RaftRequest<M> | Compaction;
   readonly Response: RaftResponse<M>;
   readonly Note: RaftNote | FoundingNote;
+}
+
+/** Has the log dropped up to an index, for a snapshot. It gets no answer. */
+export interface Compaction {
+  readonly kind: 'compact';
+  readonly base: number;
 }
 
 /** A member belongs to no cluster yet. It says so again and again, and what it tells a follower, the leader learns as well. */

@@ -1,6 +1,6 @@
 import type { MachineTypes, RaftRequest, RaftResponse } from '../../core/raft/index.ts';
 import type { CarryOut, Progress } from './batches.ts';
-import type { Packed } from './packed-machine.ts';
+import type { Packed } from '../machines/packed-machine.ts';
 import { RaftError } from './raft-error.ts';
 
 type Ask<M extends MachineTypes> = (
@@ -23,7 +23,7 @@ export function proposals<M extends MachineTypes>(ask: Ask<M>): CarryOut<M['Comm
       sequence += 1;
       const answer = await ask({ kind: 'command', tag: 0, session, sequence, command }, progress);
       if (answer === null) return unknownOutcome();
-      if (answer.kind === 'result') return answer.result;
+      if (answer.kind === 'result') return answer.result ?? unknownOutcome();
       // When there are very many sessions, the cluster drops the one that was used least recently.
       if (answer.kind !== 'refused' || answer.reason !== 'SESSION_EXPIRED') return unknownOutcome();
       session = 0;

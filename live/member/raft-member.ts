@@ -1,4 +1,5 @@
 import type { Machine, MachineTypes, RaftOptions } from '../../core/raft/index.ts';
+import type { StreamingMachine, StreamingMachineTypes } from '../machines/streaming/streaming-machine.ts';
 import type { NodeStatus } from '../metrics/controller-monitor.ts';
 
 /** What {@link startMember} needs to know. */
@@ -34,6 +35,18 @@ export interface MemberSettings<M extends MachineTypes> {
   /** Times and limits instead of {@link MEMBER_DEFAULTS}; the same on all members. */
   readonly raft?: Partial<RaftOptions>;
 }
+
+/** {@link MemberSettings} with a machine for a large state. */
+export interface StreamingMemberSettings<M extends StreamingMachineTypes> extends Omit<
+  MemberSettings<M>,
+  'machine'
+> {
+  readonly machine: StreamingMachine<M>;
+}
+
+/** The settings with either kind of machine. */
+export type AnyMemberSettings<M extends MachineTypes> =
+  MemberSettings<M> | StreamingMemberSettings<M & StreamingMachineTypes>;
 
 /** The figures of a member, for a monitoring system. */
 export interface MemberMetrics extends NodeStatus {

@@ -6,6 +6,13 @@ import type { NodeIndex } from '../../sim/index.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { WatchedIdentity } from '../identity/watched-identity.ts';
+import { Fetches } from '../machines/fetches.ts';
+import type { FetchMessage } from '../machines/fetches.ts';
+import type { HostPort, MachineHost } from '../machines/machine-host.ts';
+import type { Packed } from '../machines/packed-machine.ts';
+import { PlainHost } from '../machines/plain-host.ts';
+import { StreamingHost } from '../machines/streaming/streaming-host.ts';
+import type { StreamingMachineTypes } from '../machines/streaming/streaming-machine.ts';
 import { statusOf } from '../metrics/controller-monitor.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
@@ -18,15 +25,14 @@ import type { CheckedSettings } from './check-settings.ts';
 import { CommandTooLargeError, MAX_COMMAND_BYTES } from './command-size.ts';
 import { LeaderRequests } from './leader-requests.ts';
 import type { ClientMessage } from './leader-requests.ts';
+import { LogLimit } from './log-limit.ts';
 import { MemberProcess } from './member-process.ts';
 import { memberState } from './member-state.ts';
 import type { MemberDurable, MemberTypes } from './member-types.ts';
 import { PacedAppends } from './paced-appends.ts';
-import { packed } from './packed-machine.ts';
-import type { Packed } from './packed-machine.ts';
 import { outOfReach, proposals, readIndexes, reads, unknownOutcome } from './proposals.ts';
 import { RaftError } from './raft-error.ts';
-import type { MemberMetrics, MemberSettings, RaftMember } from './raft-member.ts';
+import type { AnyMemberSettings, MemberMetrics, RaftMember } from './raft-member.ts';
 import { watch } from './watch.ts';
 
 const TIMEOUT_MS = 10_000;
@@ -36,12 +42,16 @@ const DONE = { remove: 'removed', promote: 'promoted', demote: 'demoted' } as co
 /** A transfer of leadership takes a moment, or fails. */
 const HANDOVER_MS = 3_000;
 
+/** What members send each other. */
+type Message<M extends MachineTypes> =
+  MemberTypes<Packed<M>>['Message'] | ClientMessage<Packed<M>> | FetchMessage;
+
 /** A member on this machine: its process, with real clocks, disks and sockets. */
 export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   readonly name: string;
   readonly stopped: Promise<void>;
   leader: string | null = null;
-  private readonly settings: MemberSettings<M>;
+  private readonly settings: AnyMemberSettings<M>;
   private readonly checked: CheckedSettings;
   private readonly identity: LoadedIdentity;
   private readonly names = new Map<NodeIndex, string>();
@@ -50,6 +60,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly mismatched = new Set<string>();
   private readonly network: PeerNetwork;
   private readonly appends: PacedAppends<Packed<M>>;
+  private readonly host: MachineHost<M>;
+  private readonly fetches: Fetches;
   private readonly certificates: WatchedIdentity;
   private readonly runtime: ProcessRuntime<MemberTypes<Packed<M>>>;
   private readonly requests: LeaderRequests<Packed<M>>;
@@ -60,13 +72,14 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly saved = { saves: 0, saveSeconds: 0 };
   /** Null until the start. */
   private folder: StateFolder<MemberDurable<Packed<M>>> | null = null;
+  private saving: Promise<void> = Promise.resolve();
   private closing: Promise<void> | null = null;
   private stopping: Promise<void> | null = null;
   /** Why it takes nothing on any more. */
   private end: RaftError | null = null;
   private settle: { resolve(): void; reject(error: RaftError): void } = { resolve() {}, reject() {} };
 
-  constructor(settings: MemberSettings<M>, checked: CheckedSettings, identity: LoadedIdentity) {
+  constructor(settings: AnyMemberSettings<M>, checked: CheckedSettings, identity: LoadedIdentity) {
     this.settings = settings;
     this.checked = checked;
     this.identity = identity;
@@ -80,14 +93,32 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     for (const name of addresses.keys()) this.names.set(nodeNumber(name), name);
     this.network = new PeerNetwork(identity, addresses.get(identity.id) ?? '', {
       standing: () => this.folder,
-      overtaken: (generation) => this.folder?.overtaken(generation, this.runtime),
-      connected: ({ node, id }) => this.names.set(node, id),
+      overtaken: (generation) => {
+        this.host.abandon();
+        this.folder?.overtaken(generation, this.runtime);
+      },
+      connected: ({ node, id }) => {
+        this.names.set(node, id);
+        this.fetches.giveUp(node);
+      },
       message: (from, message) => {
-        this.receive(from, message as MemberTypes<Packed<M>>['Message'] | ClientMessage<Packed<M>>);
+        this.receive(from, message as Message<M>);
       },
       log,
     });
     this.appends = new PacedAppends(this.network);
+    this.fetches = new Fetches(
+      (to, message) => {
+        this.network.send(to, message);
+      },
+      (from, question) => this.host.serve(from, question),
+    );
+    const { machine } = settings;
+    const port = this.hostPort(log);
+    this.host =
+      'initial' in machine
+        ? new PlainHost(machine, port)
+        : new StreamingHost(machine, port as HostPort<M & StreamingMachineTypes>);
     this.certificates = new WatchedIdentity(settings.identity, identity, {
       renewed: (renewed, isTrustReduced) => {
         this.network.renew(renewed, isTrustReduced);
@@ -99,16 +130,18 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const learners = (settings.learners ?? []).map(nodeNumber);
     this.founders = [...this.names.keys()].filter((node) => !learners.includes(node));
     const deployment = { name: identity.trustDomain, founders: this.founders, learners };
-    this.runtime = new ProcessRuntime(new MemberProcess(options, packed(settings.machine), deployment), {
+    this.runtime = new ProcessRuntime(new MemberProcess(options, this.host.machine, deployment), {
       clock: () => this.folder?.clock.now() ?? 0,
       save: async (image) => {
         const begun = performance.now();
-        await this.folder?.state.save(image);
+        this.saving = this.host.save(image.raft.snapshot.machine, async () => this.folder?.state.save(image));
+        await this.saving;
         this.saved.saves += 1;
         this.saved.saveSeconds += (performance.now() - begun) / 1000;
       },
       send: (to, message) => {
         if (message.kind === 'append') this.appends.send(to, message);
+        else if (message.kind === 'snapshot') this.host.offer(to, message);
         else this.network.send(to, message);
       },
       note: (observation) => {
@@ -156,7 +189,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     try {
       // Comes first: a second member with the same settings gets no further, and leaves the state alone.
       await this.network.listen(this.checked.listen);
-      this.folder = await StateFolder.open(resolve(this.settings.folder), this.identity.uri, memberState());
+      this.folder = await this.openFolder();
     } catch (error) {
       await this.close();
       throw error;
@@ -169,8 +202,45 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const disk =
       image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
     this.runtime.start(nodeNumber(this.name), disk, randomInt(1, INCARNATIONS));
+    const limit = new LogLimit(this.host.logBytes);
+    this.runtime.observe((state) => {
+      const base = state === null ? null : limit.exceeded(state.raft);
+      if (base !== null) this.runtime.forget(this.runtime.request({ kind: 'compact', base }, () => {}));
+    });
     for (const address of this.checked.addresses.values()) this.network.reach(address, true);
     this.certificates.start();
+  }
+
+  private async openFolder(): Promise<StateFolder<MemberDurable<Packed<M>>>> {
+    const path = resolve(this.settings.folder);
+    const folder = await StateFolder.open(path, this.identity.uri, memberState<Packed<M>>());
+    const { image } = folder.state;
+    try {
+      await this.host.open(path, image === null ? null : { state: image.raft.snapshot.machine });
+    } catch (error) {
+      await folder.close();
+      throw error;
+    }
+    return folder;
+  }
+
+  private hostPort(log: (line: string) => void): HostPort<M> {
+    return {
+      raft: () => this.raft,
+      fetch: this.fetches.fetch,
+      send: (to, offer) => {
+        this.network.send(to, offer);
+      },
+      fetches: (peer) => this.network.fetches(peer),
+      receive: (from, offer) => {
+        this.runtime.receive(from, offer);
+      },
+      isIdle: () => this.runtime.isIdle,
+      log,
+      halt: (reason) => {
+        this.runtime.halt(reason);
+      },
+    };
   }
 
   async propose(command: M['Command']): Promise<M['Result']> {
@@ -186,7 +256,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   watch(query: M['Query'], onChange: (answer: M['Answer']) => void): () => void {
     if (this.end !== null) throw this.end;
     const [own] = asSent(query, 'query');
-    const { machine, log = () => {} } = this.settings;
+    const { log = () => {} } = this.settings;
     return watch<M>(
       {
         readIndex: async (isOver) => {
@@ -200,7 +270,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
           this.runtime.observe((state) => {
             observer(state?.raft.replica ?? null);
           }),
-        answer: (state) => machine.query(state, own),
+        answer: (state) => this.host.answer(state, own),
         log,
       },
       onChange,
@@ -268,13 +338,15 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const index = await this.readIndexes.add(null);
     const state = await this.runtime.when(({ raft }) => raft.commit >= index, this.timeout);
     if (state === null) throw outOfReach();
-    const content = backupOf(state.raft, this.identity, this.folder?.generation ?? null);
-    await writeNewFile(resolve(file), content).catch((error: Error) => {
-      throw new RaftError(
-        'COMMAND_FAILED',
-        `the backup needs a new file that can be written: ${error.message}`,
-      );
-    });
+    const head = backupOf(state.raft, this.identity, this.folder?.generation ?? null);
+    await writeNewFile(resolve(file), this.host.backup(head, state.raft.durable.snapshot.machine)).catch(
+      (error: Error) => {
+        throw new RaftError(
+          'COMMAND_FAILED',
+          `the backup needs a new file that can be written: ${error.message}`,
+        );
+      },
+    );
   }
 
   stop(): Promise<void> {
@@ -308,11 +380,15 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   private async release(): Promise<void> {
     this.runtime.stop();
+    this.host.abandon();
+    this.fetches.giveUp();
     this.certificates.stop();
     this.commands.close((isSent) => (isSent ? unknownOutcome() : outOfReach()));
     this.queries.close(outOfReach);
     this.readIndexes.close(outOfReach);
     await this.network.close();
+    await this.saving.catch(() => undefined);
+    await this.host.close();
     await this.folder?.close();
   }
 
@@ -328,12 +404,11 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       .map(({ id }) => this.names.get(id) ?? `node ${id}`);
   }
 
-  private receive(
-    from: NodeIndex,
-    message: MemberTypes<Packed<M>>['Message'] | ClientMessage<Packed<M>>,
-  ): void {
+  private receive(from: NodeIndex, message: Message<M>): void {
     if (message.kind === 'append-response') this.appends.answered(from, message);
     if (message.kind === 'ask' || message.kind === 'answer') this.requests.receive(from, message);
+    else if (message.kind === 'fetch' || message.kind === 'fetched') this.fetches.receive(from, message);
+    else if (message.kind === 'snapshot') this.host.offered(from, message);
     else this.runtime.receive(from, message);
   }
 

@@ -1,7 +1,13 @@
 import type { MachineTypes } from '../../core/raft/index.ts';
 import { loadIdentity } from '../identity/identity-files.ts';
+import type { StreamingMachineTypes } from '../machines/streaming/streaming-machine.ts';
 import { checkedSettings, startFailure } from './check-settings.ts';
-import type { MemberSettings, RaftMember } from './raft-member.ts';
+import type {
+  AnyMemberSettings,
+  MemberSettings,
+  RaftMember,
+  StreamingMemberSettings,
+} from './raft-member.ts';
 import { RunningMember } from './running-member.ts';
 
 /**
@@ -19,8 +25,13 @@ import { RunningMember } from './running-member.ts';
  *
  * @throws {RaftError} with what has to be changed
  */
+export function startMember<M extends StreamingMachineTypes>(
+  settings: StreamingMemberSettings<M>,
+): Promise<RaftMember<M>>;
+/** The same with a plain machine, whose state is small. */
+export function startMember<M extends MachineTypes>(settings: MemberSettings<M>): Promise<RaftMember<M>>;
 export async function startMember<M extends MachineTypes>(
-  settings: MemberSettings<M>,
+  settings: AnyMemberSettings<M>,
 ): Promise<RaftMember<M>> {
   try {
     const identity = await loadIdentity(settings.identity, 'member');

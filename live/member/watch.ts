@@ -6,8 +6,8 @@ export interface WatchPort<M extends MachineTypes> {
   /** An index up to which the log has every acknowledged write; null if `isOver` comes first. */
   readIndex(isOver: () => boolean): Promise<number | null>;
   /** Shows each durable state, and null when the member stops, until the function returned is called. */
-  observe(observer: (replica: Pick<Replica<M>, 'applied' | 'machine'> | null) => void): () => void;
-  answer(state: M['State']): M['Answer'];
+  observe(observer: (replica: Pick<Replica<MachineTypes>, 'applied' | 'machine'> | null) => void): () => void;
+  answer(state: unknown): M['Answer'];
   log(line: string): void;
 }
 
@@ -18,11 +18,11 @@ export function watch<M extends MachineTypes>(
 ): () => void {
   let isOver = false;
   let unobserve = (): void => {};
-  let seen: { readonly state: M['State'] } | null = null;
+  let seen: { readonly state: unknown } | null = null;
   let last: { readonly answer: M['Answer'] } | { readonly error: string } | null = null;
 
-  const report = (state: M['State']): void => {
-    if (isOver) return;
+  // The query runs at once, for a state may change in place.
+  const report = (state: unknown): void => {
     const before = last;
     try {
       last = { answer: port.answer(state) };
@@ -30,9 +30,14 @@ export function watch<M extends MachineTypes>(
       last = { error: String(error) };
     }
     if (isDeepStrictEqual(before, last)) return;
-    if ('error' in last) port.log(`the query of a watch has thrown: ${last.error}`);
-    // The answer may be a part of the state, which the program must not change.
-    else onChange(structuredClone(last.answer));
+    const news = last;
+    // Not within a step of the member: the program may throw, or use the member.
+    setImmediate(() => {
+      if (isOver) return;
+      if ('error' in news) port.log(`the query of a watch has thrown: ${news.error}`);
+      // The answer may be a part of the state, which the program must not change.
+      else onChange(structuredClone(news.answer));
+    });
   };
 
   // A member that has just started applies old entries again: their answers are no news.
@@ -44,8 +49,7 @@ export function watch<M extends MachineTypes>(
         if (replica === null || replica.applied < index || (seen !== null && seen.state === replica.machine))
           return;
         seen = { state: replica.machine };
-        // Not within a step of the member: the program may throw, or use the member.
-        setImmediate(report, replica.machine);
+        report(replica.machine);
       });
     });
   return () => {

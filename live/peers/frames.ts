@@ -3,7 +3,7 @@ import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 /** The length of a frame's text comes first, in this many bytes. */
 const HEAD = 4;
 
-/** A snapshot is one message, so this bounds the state of a cluster. */
+/** An older version of a member sends its whole state in one message. */
 const LONGEST = 256 * 1024 * 1024;
 
 /** A value as it is sent over a connection. */

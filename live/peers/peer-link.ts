@@ -21,7 +21,7 @@ export interface Hello {
 /** What one end says to the other. A frame without content only shows that the other end is there. */
 interface Frame {
   /** Comes first. */
-  readonly hello?: Hello & { readonly protocol: number };
+  readonly hello?: Hello & { readonly protocol: number; readonly fetches?: true };
   /** Addresses of others that the sender is connected with. */
   readonly peers?: readonly string[];
   readonly message?: unknown;
@@ -54,6 +54,8 @@ export class PeerLink {
   readonly peer: PeerIdentity;
   /** Where the other end listens, as soon as it has said hello. */
   address = '';
+  /** Whether the other end is of a version that fetches large snapshots in parts. */
+  fetches = false;
   private readonly socket: TLSSocket;
   private readonly events: LinkEvents;
   private readonly beat: NodeJS.Timeout;
@@ -87,7 +89,7 @@ export class PeerLink {
       if (performance.now() - this.heardAt > SILENCE_MS) this.close(`nothing comes from ${peer.id} any more`);
       else this.write({});
     }, BEAT_MS);
-    this.write({ hello: { protocol: PROTOCOL, ...own } });
+    this.write({ hello: { protocol: PROTOCOL, fetches: true, ...own } });
   }
 
   /** Whether something has arrived lately. */
@@ -127,6 +129,7 @@ export class PeerLink {
         return;
       }
       this.address = hello.address;
+      this.fetches = hello.fetches === true;
       this.isAdmitted = this.events.opened(this, hello);
     }
     if (!this.isAdmitted) return;

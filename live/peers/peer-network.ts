@@ -120,6 +120,11 @@ export class PeerNetwork {
     return this.links.get(to)?.at(-1)?.unsent ?? 0;
   }
 
+  /** Whether a peer is connected, and fetches large snapshots in parts. */
+  fetches(peer: NodeIndex): boolean {
+    return this.links.get(peer)?.at(-1)?.fetches ?? false;
+  }
+
   /** All that it is connected with. */
   peers(): readonly ConnectedPeer[] {
     return [...this.links].flatMap(([node, links]) => {

@@ -1,17 +1,18 @@
-import { readFile } from 'node:fs/promises';
 import type { Durable, MachineTypes, RaftState } from '../../core/raft/index.ts';
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 import type { PeerIdentity, Role } from '../identity/peer-identity.ts';
+import { isCompleteBackup, restoreCopy } from '../machines/streaming/copy-backup.ts';
+import { isStored, newId } from '../machines/streaming/stored.ts';
 import { changedRaft, raftChange } from '../storage/raft-change.ts';
 import type { RaftChange } from '../storage/raft-change.ts';
-import { readRecords, recordOf } from '../storage/records.ts';
+import { recordOf, recordsIn, textOf } from '../storage/records.ts';
 import { StateFileError } from '../storage/state-file-error.ts';
 import type { Generation } from './generation.ts';
 
-/** The version of the format that is written, and the latest that can be read. */
-const VERSION = 1;
+/** The latest version of the format. Only the backup of a streaming machine needs it. */
+const VERSION = 2;
 
-/** The first record says what the file is. The second one has the snapshot and the committed log. */
+/** The first record says what the file is. The second one has the snapshot and the committed log. Those of a streaming machine follow. */
 interface Title {
   readonly format: 'lockstep-backup';
   readonly version: number;
@@ -26,9 +27,11 @@ interface Title {
 /** What a backup holds. */
 export interface Backup<M extends MachineTypes> extends Title {
   readonly raft: Durable<M>;
+  /** Writes the files that `raft` refers to, if any, into the folder of a node. */
+  readonly restoreFiles: (folder: string) => Promise<void>;
 }
 
-/** The content of a backup: all that a running node knows to be committed. */
+/** The first two records of a backup: all that a running node knows to be committed. */
 export function backupOf<M extends MachineTypes>(
   { durable, commit }: RaftState<M>,
   { role, uri: owner }: PeerIdentity,
@@ -36,7 +39,7 @@ export function backupOf<M extends MachineTypes>(
 ): Buffer {
   const title: Title = {
     format: 'lockstep-backup',
-    version: VERSION,
+    version: isStored(durable.snapshot.machine) ? VERSION : 1,
     role,
     owner,
     at: Date.now(),
@@ -48,7 +51,9 @@ export function backupOf<M extends MachineTypes>(
 
 /** @throws {StateFileError} if the file is no complete backup of a node with this role */
 export async function readBackup<M extends MachineTypes>(path: string, role: Role): Promise<Backup<M>> {
-  const [first, image] = readRecords(await readFile(path)).texts;
+  const texts: string[] = [];
+  for await (const record of recordsIn(path)) if (texts.push(textOf(record)) === 2) break;
+  const [first, image] = texts;
   const title = first === undefined ? null : (fromExactJson(first) as Title);
   if (title?.format !== 'lockstep-backup')
     throw new StateFileError(`${path} is no backup`, 'name a file that a backup has written');
@@ -59,7 +64,28 @@ export async function readBackup<M extends MachineTypes>(path: string, role: Rol
     );
   if (title.role !== role)
     throw new StateFileError(`${path} is a backup of ${title.owner}`, `name a backup of a ${role}`);
-  if (image === undefined)
-    throw new StateFileError(`${path} is incomplete or damaged`, 'copy it again, or name another backup');
-  return { ...title, raft: changedRaft<M>(undefined, fromExactJson(image) as RaftChange) };
+  if (image === undefined) throw incomplete(path);
+  const raft = changedRaft<M>(undefined, fromExactJson(image) as RaftChange);
+  const { machine } = raft.snapshot;
+  if (!isStored(machine)) return { ...title, raft, restoreFiles: () => Promise.resolve() };
+  if (!(await isCompleteBackup(recordsIn(path)))) throw incomplete(path);
+  // The folder may still have the copy that the backup was made of.
+  const copy = newId();
+  return {
+    ...title,
+    raft: { ...raft, snapshot: { ...raft.snapshot, machine: { ...machine, copy } } },
+    async restoreFiles(folder) {
+      const records = recordsIn(path);
+      try {
+        await Promise.all(texts.map(() => records.next()));
+        await restoreCopy(records, folder, copy);
+      } finally {
+        await records.return();
+      }
+    },
+  };
+}
+
+function incomplete(path: string): StateFileError {
+  return new StateFileError(`${path} is incomplete or damaged`, 'copy it again, or name another backup');
 }

@@ -6,7 +6,8 @@ import type { Durable, Entry, MachineTypes } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import type { PeerIdentity } from '../identity/peer-identity.ts';
-import { writeNewFile } from '../storage/durable-folder.ts';
+import { keepMachine } from '../machines/streaming/copy-backup.ts';
+import { keptName, writeNewFile } from '../storage/durable-folder.ts';
 import { lockFolder } from '../storage/folder-lock.ts';
 import { DamagedStateFile, StateFileError } from '../storage/state-file-error.ts';
 import { StateFile } from '../storage/state-file.ts';
@@ -38,6 +39,8 @@ interface Source<M extends MachineTypes> {
   readonly name: string;
   /** What may be lost, in sentences. */
   readonly losses: readonly string[];
+  /** Absent: the folder has all that `raft` refers to. */
+  readonly restoreFiles?: (folder: string) => Promise<void>;
 }
 
 /**
@@ -66,8 +69,10 @@ export async function recoverNode<M extends MachineTypes, Image extends { readon
     if (!(await confirm(plan))) return null;
     const generation = generationAfter([...source.known, successor], identity.id);
     const image = node.imageOf(withOnlyVoter(source.raft, nodeNumber(identity.id)), generation);
-    const kept = `${format.path}.before-${new Date(generation.at).toISOString().replace(/[-:]/g, '')}`;
+    const kept = keptName(format.path, generation.at);
     if (content !== null) await writeNewFile(kept, content);
+    await keepMachine(folder, generation.at);
+    await source.restoreFiles?.(folder);
     await StateFile.replace(format, image, generation);
     return { ...plan, kept: content === null ? null : kept };
   } finally {
@@ -102,14 +107,14 @@ async function backupSource<M extends MachineTypes>(
   { role }: PeerIdentity,
   found: FoundState<{ readonly raft: Durable<M> }> | null,
 ): Promise<Source<M>> {
-  const { raft, generation, owner, at } = await readBackup<M>(path, role);
+  const { raft, generation, owner, at, restoreFiles } = await readBackup<M>(path, role);
   const losses = ['Every write since that backup is lost.'];
   if (found !== null && found.image.raft.snapshot.index > 0)
     losses.push(
       `This member has a state of its own, up to entry ${lastIndexOf(found.image.raft)}. A recovery would use that instead.`,
     );
   const name = `the backup that ${owner} made at ${new Date(at).toISOString()}`;
-  return { raft, known: [generation, found?.generation ?? null], name, losses };
+  return { raft, known: [generation, found?.generation ?? null], name, losses, restoreFiles };
 }
 
 /** A restore is what helps when the state is damaged. The state of another node is still refused. */

@@ -1,3 +1,4 @@
+import { open } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
 
 /**
@@ -39,6 +40,32 @@ export function readRecords(file: Buffer): FoundRecords {
     start = end;
   }
   return { texts, ends, isDamaged: hasRecordAfter(file, start) };
+}
+
+/** The records of a file of any size, one at a time, up to the first one that is not complete. */
+export async function* recordsIn(path: string): AsyncGenerator<Buffer, void> {
+  const file = await open(path, 'r');
+  try {
+    const { size } = await file.stat();
+    const head = Buffer.alloc(HEAD);
+    for (let start = 0; start + HEAD <= size;) {
+      await file.read(head, 0, HEAD, start);
+      const length = HEAD + head.readUInt32LE(4);
+      if (start + length > size || !MARK.equals(head.subarray(0, MARK.length))) return;
+      const record = Buffer.allocUnsafe(length);
+      await file.read(record, 0, length, start);
+      if (endOfRecord(record, 0) === null) return;
+      yield record;
+      start += length;
+    }
+  } finally {
+    await file.close();
+  }
+}
+
+/** The text of a record. */
+export function textOf(record: Buffer): string {
+  return record.toString('utf8', HEAD);
 }
 
 /** Where the record ends that begins at a position; null if there is no complete one. */

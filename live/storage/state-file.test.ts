@@ -82,7 +82,7 @@ describe('a state file', () => {
       const damaged = Buffer.from(whole);
       damaged[at] = (damaged[at] ?? 0) ^ 0x10;
       await writeFile(path, damaged);
-      const advice = expect.stringContaining('move the file away') as string;
+      const advice = expect.stringContaining('another name') as string;
       await expect(found(), `byte ${at}`).rejects.toMatchObject({ name: 'StateFileError', advice });
     }
     await writeFile(path, '');
@@ -93,8 +93,8 @@ describe('a state file', () => {
     await saved(['one']);
     await expect(opened({ owner: 'bob' })).rejects.toThrow(/holds the state of ann, not of bob/);
     const { recordOf } = await import('./records.ts');
-    const title = { format: 'lockstep-state', version: 3, owner: 'ann' };
+    const title = { format: 'lockstep-state', version: 4, owner: 'ann' };
     await writeFile(path, Buffer.concat([title, ['one']].map((part) => recordOf(JSON.stringify(part)))));
-    await expect(found()).rejects.toThrow(/has version 3 of its format, .* versions up to 2/);
+    await expect(found()).rejects.toThrow(/has version 4 of its format, .* versions up to 3/);
   });
 });

@@ -1,7 +1,7 @@
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 import type { Generation } from '../recovery/generation.ts';
 import { readRecords, recordOf } from './records.ts';
-import { DamagedStateFile, StateFileError } from './state-file-error.ts';
+import { StateFileError, damagedFile } from './state-file-error.ts';
 
 /** The first record says what the file is. */
 interface Title {
@@ -13,8 +13,11 @@ interface Title {
   readonly generation?: Generation;
 }
 
-/** The latest version of the format. Only a file with a generation needs it: a program that knows none must not use such a file. */
-const VERSION = 2;
+/**
+ * The latest version of the format. A file has the lowest one whose programs understand all of it: 2 with a generation, 3 with a
+ * streaming machine.
+ */
+const VERSION = 3;
 
 /** How images are written as changes. */
 export interface ImageChanges<Image> {
@@ -22,6 +25,8 @@ export interface ImageChanges<Image> {
   between(before: Image | null, after: Image): unknown;
   /** @throws {TypeError} if there is no such change of that image */
   applied(before: Image | null, change: unknown): Image;
+  /** The version of the format that an image needs, and all that follow it. Absent: 1. */
+  versionOf?(image: Image): number;
 }
 
 /** What a state file is about. */
@@ -49,8 +54,8 @@ export function wholeFile<Image>(
   { owner, changes }: StateFormat<Image>,
   generation: Generation | null,
 ): Buffer {
-  const first = { format: 'lockstep-state', version: 1, owner } as const;
-  const title: Title = generation === null ? first : { ...first, version: VERSION, generation };
+  const version = Math.max(generation === null ? 1 : 2, changes.versionOf?.(image) ?? 1);
+  const title: Title = { format: 'lockstep-state', version, owner, ...(generation && { generation }) };
   return Buffer.concat([title, changes.between(null, image)].map((part) => recordOf(toExactJson(part))));
 }
 
@@ -75,21 +80,21 @@ export function readState<Image>(content: Buffer, format: StateFormat<Image>): F
   const [, wholeSize] = ends;
   const size = ends.at(-1) ?? 0;
   // The title and the first image were durable before the file had its name.
-  if (isDamaged || title === undefined || wholeSize === undefined) throw damaged(path, size);
+  if (isDamaged || title === undefined || wholeSize === undefined) throw damagedFile(path, size);
   const found = fromExactJson(title) as Title;
   expectTitle(path, owner, found);
   let image: Image | null = null;
   try {
     for (const text of images) image = changes.applied(image, fromExactJson(text));
   } catch (error) {
-    throw damaged(path, size, error);
+    throw damagedFile(path, size, error);
   }
   return { image: image as Image, generation: found.generation ?? null, size, wholeSize };
 }
 
 /** @throws {StateFileError} */
 function expectTitle(path: string, owner: string, title: Title): void {
-  if (title.format !== 'lockstep-state') throw damaged(path, 0);
+  if (title.format !== 'lockstep-state') throw damagedFile(path, 0);
   if (title.version > VERSION) {
     throw new StateFileError(
       `${path} has version ${title.version} of its format, and this program reads versions up to ${VERSION}`,
@@ -102,10 +107,4 @@ function expectTitle(path: string, owner: string, title: Title): void {
       'give each controller a folder of its own',
     );
   }
-}
-
-function damaged(path: string, position: number, cause?: unknown): StateFileError {
-  const advice =
-    'check the disk, and keep the file. If the other members have a leader, move the file away and start again: this node joins anew (a controller after `ctl remove`) and gets all data from them. If they have none, recover one of them or restore a backup (docs/recovery.md)';
-  return new DamagedStateFile(`${path} is damaged at byte ${position}`, advice, { cause });
 }

@@ -2,8 +2,9 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import type { Machine } from '../../../core/raft/index.ts';
+import type { Machine, MachineTypes } from '../../../core/raft/index.ts';
 import { availablePorts } from '../../cluster/available-ports.ts';
+import type { StreamingMachine, StreamingMachineTypes } from '../../machines/streaming/streaming-machine.ts';
 import { createIdentities } from '../create-identities.ts';
 import type { MemberSettings, RaftMember } from '../raft-member.ts';
 import { startMember } from '../start-member.ts';
@@ -41,7 +42,7 @@ export class LocalMembers {
   /** What they have logged. */
   readonly lines: string[] = [];
   private readonly members: Readonly<Record<string, string>>;
-  private readonly running: RaftMember<Words>[] = [];
+  private readonly running: Pick<RaftMember<Words>, 'stop'>[] = [];
 
   private constructor(folder: string, members: Readonly<Record<string, string>>) {
     this.folder = folder;
@@ -77,8 +78,20 @@ export class LocalMembers {
     };
   }
 
+  /** Starts one whose machine is a streaming one. */
+  async startStreaming<M extends StreamingMachineTypes>(
+    name: string,
+    machine: StreamingMachine<M>,
+    others: Partial<Omit<MemberSettings<M>, 'machine'>> = {},
+  ): Promise<RaftMember<M>> {
+    return this.kept(await startMember({ ...this.settings(name), ...others, machine }));
+  }
+
   async start(name: string, others: Partial<MemberSettings<Words>> = {}): Promise<RaftMember<Words>> {
-    const member = await startMember({ ...this.settings(name), ...others });
+    return this.kept(await startMember({ ...this.settings(name), ...others }));
+  }
+
+  private kept<M extends MachineTypes>(member: RaftMember<M>): RaftMember<M> {
     member.stopped.catch(() => undefined);
     this.running.push(member);
     return member;

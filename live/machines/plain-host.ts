@@ -1,0 +1,147 @@
+import { randomUUID } from 'node:crypto';
+import type { Machine, MachineTypes } from '../../core/raft/index.ts';
+import type { NodeIndex } from '../../sim/index.ts';
+import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
+import { StateFileError } from '../storage/state-file-error.ts';
+import { CatchUp } from './catch-up.ts';
+import { HOLD_MS, MIXED_MACHINES, PART_BYTES } from './machine-host.ts';
+import type { HostPort, MachineHost, Offer } from './machine-host.ts';
+import { packed } from './packed-machine.ts';
+import type { Packed } from './packed-machine.ts';
+import { isStored } from './streaming/stored.ts';
+
+/** Stands for a large state in an offer. */
+interface InParts {
+  readonly $lockstepParts: string;
+  readonly bytes: number;
+}
+
+interface PartQuestion {
+  readonly name: string;
+  readonly offset: number;
+}
+
+/** A state as JSON, on its way from the leader to one follower. */
+interface Transfer {
+  readonly name: string;
+  readonly content: Buffer;
+  /** The bytes that the follower has got. */
+  done: number;
+}
+
+interface Outgoing<M extends MachineTypes> extends Transfer {
+  readonly snapshot: Offer<M>['snapshot'];
+  readonly expiry: NodeJS.Timeout;
+}
+
+/** Hosts a machine whose state is plain data. Raft's snapshots hold that state itself. */
+export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
+  readonly machine: Machine<Packed<M>>;
+  /** Each compaction writes the whole state, so it is rare. */
+  readonly logBytes = 96 * 1024 * 1024;
+  private readonly own: Machine<M>;
+  private readonly port: HostPort<M>;
+  private readonly catchUp: CatchUp<M>;
+  private readonly outgoing = new Map<NodeIndex, Outgoing<M>>();
+  private incoming: Transfer | null = null;
+
+  constructor(machine: Machine<M>, port: HostPort<M>) {
+    this.own = machine;
+    this.machine = packed(machine);
+    this.port = port;
+    this.catchUp = new CatchUp(port, (from, offer) => this.fetchPart(from, offer));
+  }
+
+  open(folder: string, saved: { readonly state: unknown } | null): Promise<void> {
+    if (!isStored(saved?.state)) return Promise.resolve();
+    const advice = 'start it with the machine that wrote it, which has snapshot and restore';
+    return Promise.reject(new StateFileError(`${folder} holds the state of a streaming machine`, advice));
+  }
+
+  async save(_state: unknown, write: () => Promise<void>): Promise<void> {
+    await write().catch((error: unknown) => {
+      if (!(error instanceof RangeError)) throw error;
+      throw new Error(`it is too large for a plain machine, and needs a streaming one (${error.message})`);
+    });
+  }
+
+  answer(state: unknown, query: M['Query']): M['Answer'] {
+    return this.own.query(state, query);
+  }
+
+  offer(to: NodeIndex, offer: Offer<M>): void {
+    const transfer = this.port.fetches(to) ? this.transferTo(to, offer.snapshot) : null;
+    if (transfer === null || transfer.content.length <= PART_BYTES) {
+      this.port.send(to, offer);
+      return;
+    }
+    const machine: InParts = { $lockstepParts: transfer.name, bytes: transfer.content.length };
+    this.port.send(to, { ...offer, snapshot: { ...transfer.snapshot, machine } });
+  }
+
+  offered(from: NodeIndex, offer: Offer<M>): void {
+    const { machine } = offer.snapshot;
+    if (isStored(machine)) this.port.halt(MIXED_MACHINES);
+    else if (isInParts(machine)) this.catchUp.offered(from, offer);
+    else this.port.receive(from, offer);
+  }
+
+  serve(from: NodeIndex, question: unknown): Promise<string | null> {
+    const { name, offset } = question as PartQuestion;
+    const transfer = this.outgoing.get(from);
+    if (transfer?.name !== name) return Promise.resolve(null);
+    transfer.expiry.refresh();
+    transfer.done = Math.min(offset + PART_BYTES, transfer.content.length);
+    return Promise.resolve(transfer.content.toString('base64', offset, transfer.done));
+  }
+
+  backup(head: Buffer): Buffer {
+    return head;
+  }
+
+  abandon(): void {
+    void this.catchUp.stop();
+    this.incoming = null;
+  }
+
+  async close(): Promise<void> {
+    for (const { expiry } of this.outgoing.values()) clearTimeout(expiry);
+    this.outgoing.clear();
+    await this.catchUp.stop();
+  }
+
+  /** A follower that is fetching a snapshot finishes that, even if there is a newer one. */
+  private transferTo(to: NodeIndex, snapshot: Offer<M>['snapshot']): Outgoing<M> {
+    const before = this.outgoing.get(to);
+    const isUnderWay = before !== undefined && before.done > 0 && before.done < before.content.length;
+    if (isUnderWay || before?.snapshot === snapshot) return before;
+    clearTimeout(before?.expiry);
+    const content = Buffer.from(toExactJson({ state: snapshot.machine }));
+    const expiry = setTimeout(() => this.outgoing.delete(to), HOLD_MS).unref();
+    const transfer = { name: randomUUID(), content, done: 0, snapshot, expiry };
+    this.outgoing.set(to, transfer);
+    return transfer;
+  }
+
+  private async fetchPart(from: NodeIndex, { snapshot }: Offer<M>): Promise<(() => unknown) | null> {
+    const { $lockstepParts: name, bytes } = snapshot.machine as InParts;
+    if (this.incoming?.name !== name) this.incoming = { name, content: Buffer.allocUnsafe(bytes), done: 0 };
+    const transfer = this.incoming;
+    if (transfer.done < bytes) {
+      const question: PartQuestion = { name, offset: transfer.done };
+      const part = await this.port.fetch(from, question);
+      if (typeof part === 'string') transfer.done += transfer.content.write(part, transfer.done, 'base64');
+      // The leader has dropped it, and offers another one.
+      else if (part === null) void this.catchUp.stop();
+      if (transfer.done < bytes) return null;
+    }
+    return () => {
+      this.incoming = null;
+      return (fromExactJson(transfer.content.toString()) as { readonly state: unknown }).state;
+    };
+  }
+}
+
+function isInParts(state: unknown): state is InParts {
+  return typeof state === 'object' && state !== null && '$lockstepParts' in state;
+}

@@ -1,0 +1,86 @@
+import { copyFile, link, readdir, rename } from 'node:fs/promises';
+import { join } from 'node:path';
+import { keptName, makeDurableFolder, syncFolder, writeNewFile } from '../../storage/durable-folder.ts';
+import { recordOf, recordsIn, textOf } from '../../storage/records.ts';
+import { damagedFile } from '../../storage/state-file-error.ts';
+import { segmentName } from './journal.ts';
+import { END, snapshotName } from './snapshot-file.ts';
+import type { StateCopy } from './state-copy.ts';
+import { MACHINE_FOLDER, newId } from './stored.ts';
+import type { StreamingMachineTypes } from './streaming-machine.ts';
+
+/** The state at a position, as records: the position of a snapshot, that snapshot with its `END`, the commands since, and `END`. */
+export async function* backupRecords<M extends StreamingMachineTypes>(
+  copy: StateCopy<M>,
+  position: number,
+): AsyncGenerator<Buffer> {
+  const snapshot = copy.snapshotFor(position);
+  if (snapshot === undefined) throw new Error('the member has just got a newer state: try again');
+  yield recordOf(String(snapshot.position));
+  const path = join(copy.folder, snapshotName(snapshot));
+  let bytes = 0;
+  for await (const record of recordsIn(path)) {
+    bytes += record.length;
+    yield record;
+  }
+  if (bytes < snapshot.bytes) throw damagedFile(path, bytes);
+  for (let next = snapshot.position; next < position;) {
+    const batches = await copy.journal.read(next);
+    if (batches === null) throw damagedFile(copy.folder, 0);
+    yield recordOf(batches.text);
+    next = batches.end;
+  }
+  yield END;
+}
+
+/** Whether all of {@link backupRecords} is there. */
+export async function isCompleteBackup(records: AsyncIterable<Buffer>): Promise<boolean> {
+  let ends = 0;
+  for await (const record of records) if (record.equals(END)) ends += 1;
+  return ends === 2;
+}
+
+/** Makes a copy with this id of {@link backupRecords}, in the folder of a member. */
+export async function restoreCopy(records: AsyncIterator<Buffer>, folder: string, id: string): Promise<void> {
+  const next = async (): Promise<Buffer> => {
+    const found = await records.next();
+    if (found.done === true) throw new Error('the backup has changed while it was read');
+    return found.value;
+  };
+  async function* untilEnd(...last: readonly Buffer[]): AsyncGenerator<Buffer> {
+    for (let record = await next(); !record.equals(END); record = await next()) yield record;
+    yield* last;
+  }
+  const copy = join(folder, MACHINE_FOLDER, id);
+  await makeDurableFolder(copy);
+  const position = Number(textOf(await next()));
+  await writeNewFile(join(copy, snapshotName({ position, id: newId() })), untilEnd(END));
+  await writeNewFile(join(copy, segmentName(position)), untilEnd());
+}
+
+/** Keeps the files of a member's machine as they are at a time, in a second folder. They do not change, so links are enough. */
+export async function keepMachine(folder: string, at: number): Promise<void> {
+  const source = join(folder, MACHINE_FOLDER);
+  for (const id of await unlessAbsent(readdir(source), [])) {
+    const kept = join(keptName(source, at), id);
+    await makeDurableFolder(kept);
+    for (const name of await readdir(join(source, id))) {
+      const paths = [join(source, id, name), join(kept, name)] as const;
+      await link(...paths).catch(() => copyFile(...paths));
+    }
+    await syncFolder(kept);
+  }
+}
+
+/** A member without a state file begins anew. Files of a machine belong to a state file that was moved away, and are kept. */
+export async function moveMachineAside(folder: string): Promise<void> {
+  const source = join(folder, MACHINE_FOLDER);
+  await unlessAbsent(rename(source, keptName(source, Date.now())), undefined);
+}
+
+function unlessAbsent<Value>(work: Promise<Value>, absent: Value): Promise<Value> {
+  return work.catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ENOENT') return absent;
+    throw error;
+  });
+}

@@ -1,0 +1,111 @@
+import { rename, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { syncFolder, writeNewFile } from '../../storage/durable-folder.ts';
+import { recordOf, recordsIn, textOf } from '../../storage/records.ts';
+import { damagedFile } from '../../storage/state-file-error.ts';
+import { newId } from './stored.ts';
+
+/** A file with the items of a state: records with arrays of them, and then {@link END}. It never changes. */
+export interface SnapshotFile {
+  readonly position: number;
+  /** Files with the same id have the same bytes, on all members. */
+  readonly id: string;
+  readonly bytes: number;
+}
+
+/** The last record of a sequence. */
+export const END = recordOf('null');
+
+/** A record has about this many characters. The member does nothing else while it makes or reads one. */
+export const RECORD_SIZE = 64 * 1024;
+
+/** The name of its file. */
+export function snapshotName({ position, id }: Omit<SnapshotFile, 'bytes'>): string {
+  return `snapshot-${position}-${id}`;
+}
+
+/** What the name of a file says; null if it is no snapshot's. */
+export function snapshotNamed(name: string): Omit<SnapshotFile, 'bytes'> | null {
+  const [, position, id] = /^snapshot-(\d+)-([0-9a-f]+)$/.exec(name) ?? [];
+  return id === undefined ? null : { position: Number(position), id };
+}
+
+/** Writes the items as they are during this call. A crash, or `signal`, leaves no file with the name of a snapshot. */
+export async function writeSnapshot(
+  folder: string,
+  position: number,
+  items: Iterable<unknown> | AsyncIterable<unknown>,
+  signal: AbortSignal,
+): Promise<SnapshotFile> {
+  const id = newId();
+  const path = join(folder, snapshotName({ position, id }));
+  await writeNewFile(`${path}.new`, recordsOf(begun(items), signal));
+  await rename(`${path}.new`, path);
+  await syncFolder(folder);
+  return { position, id, bytes: (await stat(path)).size };
+}
+
+/**
+ * Has `restore` make a state of the items in a file.
+ *
+ * @throws {DamagedStateFile} even if `restore` catches that
+ */
+export async function readSnapshot<Item, State>(
+  path: string,
+  restore: (items: AsyncIterable<Item>) => Promise<State>,
+): Promise<State> {
+  const read = { isComplete: false, damage: null as Error | null };
+  async function* items(): AsyncGenerator<Item> {
+    let end = 0;
+    for await (const record of recordsIn(path)) {
+      read.isComplete = record.equals(END);
+      if (read.isComplete) return;
+      for (const item of JSON.parse(textOf(record)) as Item[]) yield item;
+      end += record.length;
+    }
+    read.damage = damagedFile(path, end);
+    throw read.damage;
+  }
+  const state = await restore(items()).catch((error: unknown) => {
+    throw read.damage ?? error;
+  });
+  if (!read.isComplete) throw read.damage ?? new Error('restore has to read all of its items');
+  return state;
+}
+
+/** The items, of which nothing is left to a later moment that can be done now. */
+function begun(items: Iterable<unknown> | AsyncIterable<unknown>): unknown[] | AsyncIterable<unknown> {
+  if (Symbol.iterator in items) return Array.from(items);
+  const iterator = items[Symbol.asyncIterator]();
+  let first: Promise<IteratorResult<unknown>> | null = iterator.next();
+  // It is awaited once the file is open.
+  first.catch(() => undefined);
+  const next = (): Promise<IteratorResult<unknown>> => {
+    const result = first ?? iterator.next();
+    first = null;
+    return result;
+  };
+  const end = async (): Promise<IteratorResult<unknown>> =>
+    (await iterator.return?.()) ?? { done: true, value: undefined };
+  return { [Symbol.asyncIterator]: () => ({ next, return: end }) };
+}
+
+async function* recordsOf(
+  items: unknown[] | AsyncIterable<unknown>,
+  signal: AbortSignal,
+): AsyncGenerator<Buffer> {
+  let texts: string[] = [];
+  let size = 0;
+  for await (const item of items) {
+    const text = JSON.stringify(item ?? null);
+    texts.push(text);
+    size += text.length;
+    if (size < RECORD_SIZE) continue;
+    signal.throwIfAborted();
+    yield recordOf(`[${texts.join()}]`);
+    texts = [];
+    size = 0;
+  }
+  if (texts.length > 0) yield recordOf(`[${texts.join()}]`);
+  yield END;
+}

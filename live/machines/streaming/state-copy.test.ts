@@ -1,0 +1,154 @@
+import { mkdtemp, readFile, readdir, rm, stat, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { DamagedStateFile } from '../../storage/state-file-error.ts';
+import { listMachine, numbersBelow } from '../testing/list-machine.ts';
+import type { List } from '../testing/list-machine.ts';
+import { StateCopy } from './state-copy.ts';
+import type { StreamingMachine } from './streaming-machine.ts';
+
+const machine = listMachine();
+let root: string;
+let count = 0;
+const newFolder = (): string => join(root, String((count += 1)));
+
+beforeEach(async () => {
+  root = await mkdtemp(join(tmpdir(), 'lockstep-copy-'));
+});
+afterEach(() => rm(root, { recursive: true }));
+
+/** What a member does when Raft takes a snapshot. */
+async function saved(copy: StateCopy<List>): Promise<number> {
+  const { position } = copy;
+  await copy.journal.flush();
+  await copy.keepUp(() => position);
+  return position;
+}
+
+it('goes on from the position that was saved, whatever was written beyond it', async () => {
+  const steps = fc.array(fc.constantFrom('apply', 'apply', 'apply', 'save', 'beyond', 'reopen'), {
+    size: 'medium',
+    maxLength: 30,
+  });
+  await fc.assert(
+    fc.asyncProperty(steps, async (all) => {
+      let copy = await StateCopy.create(machine, newFolder());
+      let model: string[] = [];
+      let position = 0;
+      for (const [at, step] of [...all, 'reopen'].entries()) {
+        if (step === 'apply') expect(copy.apply([String(at)])).toEqual([{ value: model.push(String(at)) }]);
+        if (step === 'save') position = await saved(copy);
+        if (step === 'beyond') await Promise.all([copy.journal.flush(), copy.keepUp(() => position)]);
+        if (step !== 'reopen') continue;
+        await copy.close();
+        copy = await StateCopy.open(machine, copy.folder, position);
+        model = model.slice(0, position);
+        expect(copy.query(null)).toEqual(model);
+      }
+      await copy.close();
+    }),
+    { seed: 1, numRuns: 12 },
+  );
+});
+
+it('gives others no command that was written beyond the saved position', async () => {
+  const copy = await StateCopy.create(machine, newFolder());
+  for (const text of ['kept', 'dropped']) copy.apply([text]);
+  await copy.journal.flush();
+  await copy.close();
+  const again = await StateCopy.open(machine, copy.folder, 1);
+  expect(await again.journal.read(0)).toEqual({ first: 0, end: 1, text: '[["kept"]]' });
+  expect(await again.journal.read(1)).toBeNull();
+});
+
+it.each<StreamingMachine<List>['snapshot']>([
+  (state) => state,
+  async function* (state) {
+    yield* await Promise.resolve([...state]);
+  },
+])('a snapshot has no command that is applied while it is written', async (snapshot) => {
+  const copy = await StateCopy.create({ ...machine, snapshot }, newFolder());
+  copy.apply([`0 ${'x'.repeat(100)}`]);
+  await copy.journal.flush();
+  const writing = copy.keepUp(() => 1);
+  copy.apply(['1']);
+  await writing;
+  await copy.journal.flush();
+  await copy.close();
+  expect(copy.snapshotFor(2)?.position).toBe(1);
+  expect((await StateCopy.open(machine, copy.folder, 2)).query(null)).toEqual(['0', '1']);
+});
+
+it('writes snapshots of no more than twice the bytes of the commands, and deletes old ones', async () => {
+  const copy = await StateCopy.create(machine, newFolder());
+  const snapshots = new Map<string, number>();
+  for (const number of numbersBelow(64)) {
+    copy.apply([`${number} ${'x'.repeat(1000)}`]);
+    const { id = '', bytes = 0 } = copy.snapshotFor(await saved(copy)) ?? {};
+    snapshots.set(id, bytes);
+  }
+  await copy.close();
+  expect([...snapshots.values()].reduce((sum, bytes) => sum + bytes)).toBeLessThan(2 * 64 * 1020);
+  expect((await readdir(copy.folder)).length).toBeLessThanOrEqual(3);
+});
+
+it('keeps the state apart from commands, results and answers', async () => {
+  interface Box {
+    readonly State: { value: number[] };
+    readonly Item: never;
+    readonly Command: number[];
+    readonly Result: number[];
+    readonly Query: null;
+    readonly Answer: number[];
+  }
+  const copy = await StateCopy.create<Box>(
+    {
+      apply(state, command) {
+        state.value.push(0);
+        return (state.value = command);
+      },
+      query: ({ value }) => value,
+      snapshot: () => [],
+      async restore(items) {
+        for await (const item of items) expect.unreachable(item);
+        return { value: [] };
+      },
+    },
+    newFolder(),
+  );
+  const command = [1];
+  const seen = [command, copy.apply([command]), copy.query(null)];
+  copy.apply([[2]]);
+  expect(seen).toEqual([[1], [{ value: [1] }], [1]]);
+});
+
+it('refuses a file with any byte changed or its end cut off, even if restore hides the error', async () => {
+  const copy = await StateCopy.create(machine, newFolder());
+  copy.apply(numbersBelow(20));
+  await saved(copy);
+  copy.apply(['20']);
+  await saved(copy);
+  await copy.close();
+  const careless = {
+    ...machine,
+    restore: (items: AsyncIterable<string>) => machine.restore(items).catch(() => []),
+  };
+  await StateCopy.open(careless, copy.folder, 2);
+  const paths = (await readdir(copy.folder)).map((name) => join(copy.folder, name));
+  expect(paths).toHaveLength(2);
+  await fc.assert(
+    fc.asyncProperty(fc.constantFrom(...paths), fc.nat(), fc.nat(255), async (path, where, bits) => {
+      const content = await readFile(path);
+      const at = where % (await stat(path)).size;
+      await writeFile(
+        path,
+        bits < 64 ? content.subarray(0, at) : content.map((byte, i) => (i === at ? byte ^ bits : byte)),
+      );
+      await expect(StateCopy.open(careless, copy.folder, 2)).rejects.toThrow(DamagedStateFile);
+      await writeFile(path, content);
+    }),
+    { seed: 1, numRuns: 60 },
+  );
+});

@@ -1,0 +1,219 @@
+import { readdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Machine } from '../../../core/raft/index.ts';
+import type { NodeIndex } from '../../../sim/index.ts';
+import { DamagedStateFile, StateFileError } from '../../storage/state-file-error.ts';
+import { CatchUp } from '../catch-up.ts';
+import { HOLD_MS, MIXED_MACHINES } from '../machine-host.ts';
+import type { HostPort, MachineHost, Offer } from '../machine-host.ts';
+import { outcomeOf } from '../packed-machine.ts';
+import type { Packed } from '../packed-machine.ts';
+import { backupRecords, moveMachineAside } from './copy-backup.ts';
+import { answerOf, download, fetchCommands, fetchSnapshotFile } from './copy-transfer.ts';
+import type { Ask, CopyQuestion } from './copy-transfer.ts';
+import { StateCopy } from './state-copy.ts';
+import { MACHINE_FOLDER, isStored, newId } from './stored.ts';
+import type { Stored } from './stored.ts';
+import type { StreamingMachine, StreamingMachineTypes } from './streaming-machine.ts';
+
+/**
+ * Hosts a streaming machine. Raft's snapshots hold only a position, so they cost nothing, and a follower that is offered one fetches
+ * what leads there: the commands that it lacks, or a snapshot file and the commands since. It follows the offers as they move on,
+ * so the leader keeps no long log for it.
+ *
+ * Commands that it lacks go into the live state, which is then ahead of Raft. That is safe, for they are committed. A snapshot file
+ * goes into a second copy, which replaces the live one when Raft installs the offer.
+ */
+export class StreamingHost<M extends StreamingMachineTypes> implements MachineHost<M> {
+  readonly machine: Machine<Packed<M>>;
+  readonly logBytes = 8 * 1024 * 1024;
+  private readonly own: StreamingMachine<M>;
+  private readonly port: HostPort<M>;
+  private readonly catchUp: CatchUp<M>;
+  private folder = '';
+  private opened: StateCopy<M> | null = null;
+  /** The copy that is made of a leader's snapshot, and whether it may still be used. */
+  private second: { readonly copy: StateCopy<M>; readonly isOver: () => boolean } | null = null;
+  /** As Raft's image on the disk has it. */
+  private saved: Stored | null = null;
+  /** The positions from which followers and backups still read, and until when. */
+  private readonly readers = new Map<unknown, { readonly position: number; readonly until: number }>();
+  /** Copies are closed and deleted one after the other. */
+  private tidying: Promise<void> = Promise.resolve();
+
+  constructor(machine: StreamingMachine<M>, port: HostPort<M>) {
+    this.own = machine;
+    this.port = port;
+    this.catchUp = new CatchUp(port, (from, offer, isOver) => this.advance(from, offer, isOver));
+    const initial = (): Stored => ({ $lockstepPosition: 0, copy: this.live.id });
+    this.machine = {
+      get initial() {
+        return initial();
+      },
+      apply: (state, commands) => {
+        const { $lockstepPosition: position, copy } = state as Stored;
+        const result = position < this.live.position ? null : this.live.apply(commands);
+        return { state: { $lockstepPosition: position + 1, copy } satisfies Stored, result };
+      },
+      query: (_state, queries) => queries.map((query) => outcomeOf(() => this.live.query(query))),
+    };
+  }
+
+  async open(folder: string, saved: { readonly state: unknown } | null): Promise<void> {
+    this.folder = join(folder, MACHINE_FOLDER);
+    if (saved === null) {
+      await moveMachineAside(folder);
+      this.opened = await StateCopy.create(this.own, join(this.folder, newId()));
+    } else if (isStored(saved.state)) {
+      this.saved = saved.state;
+      const { copy, $lockstepPosition: position } = saved.state;
+      this.opened = await StateCopy.open(this.own, join(this.folder, copy), position);
+    } else {
+      const advice = 'start it with the machine that wrote it. A streaming machine needs a new cluster';
+      throw new StateFileError(`${folder} holds the state of a plain machine`, advice);
+    }
+  }
+
+  async save(state: unknown, write: () => Promise<void>): Promise<void> {
+    if (state === this.saved) return write();
+    await this.live.journal.flush();
+    await write();
+    this.saved = state as Stored;
+    this.inBackground(this.live.keepUp(() => this.oldestNeeded()));
+    if (!this.catchUp.isRunning) this.inBackground(this.tidy(null));
+  }
+
+  answer(_state: unknown, query: M['Query']): M['Answer'] {
+    return this.live.query(query);
+  }
+
+  offer(to: NodeIndex, offer: Offer<M>): void {
+    // An older version would take the position for the state.
+    if (this.port.fetches(to)) this.port.send(to, offer);
+  }
+
+  offered(from: NodeIndex, offer: Offer<M>): void {
+    if (isStored(offer.snapshot.machine)) this.catchUp.offered(from, offer);
+    else this.port.halt(MIXED_MACHINES);
+  }
+
+  serve(from: NodeIndex, question: unknown): Promise<unknown> {
+    const asked = question as CopyQuestion;
+    this.readers.set(from, { position: asked.position, until: performance.now() + HOLD_MS });
+    return answerOf(this.live, asked).catch((error: unknown) => {
+      // It could not start from that file either, and another leader can help the follower.
+      if (error instanceof DamagedStateFile) this.port.halt(`${error.message}: ${error.advice}`);
+      // A file that is gone meanwhile is something that it does not have.
+      return null;
+    });
+  }
+
+  async *backup(head: Buffer, state: unknown): AsyncGenerator<Buffer> {
+    const { $lockstepPosition: position } = state as Stored;
+    const reader = Symbol();
+    this.readers.set(reader, { position, until: Infinity });
+    try {
+      yield head;
+      yield* backupRecords(this.live, position);
+    } finally {
+      this.readers.delete(reader);
+    }
+  }
+
+  abandon(): void {
+    void this.catchUp.stop();
+  }
+
+  async close(): Promise<void> {
+    await this.catchUp.stop();
+    await this.tidying;
+    await Promise.all([this.opened?.close(), this.second?.copy.close()]);
+  }
+
+  private get live(): StateCopy<M> {
+    if (this.opened === null) throw new Error('a machine is used only after it has been opened');
+    return this.opened;
+  }
+
+  /** A step towards the position of an offer. */
+  private async advance(
+    from: NodeIndex,
+    { snapshot }: Offer<M>,
+    isOver: () => boolean,
+  ): Promise<(() => Stored) | null> {
+    const { $lockstepPosition: target } = snapshot.machine as Stored;
+    const ask: Ask = (question) => this.port.fetch(from, question);
+    const copy = this.copyFor(target);
+    if (copy !== null && copy.position >= target) return () => this.adopt(copy, target);
+    if (copy === null || !(await fetchCommands(ask, copy, target, isOver)))
+      await this.fetchCopy(ask, target, isOver);
+    return null;
+  }
+
+  /** The copy that is nearest to a position, and can lead there. */
+  private copyFor(target: number): StateCopy<M> | null {
+    const { second } = this;
+    const other = second?.isOver() === false && second.copy.snapshotFor(target) ? second.copy : null;
+    // A blank member may still be claimed by another generation of the cluster, so its state stays empty.
+    if (this.port.raft().durable.snapshot.index === 0) return other;
+    return other !== null && this.live.position < Math.min(other.position, target) ? other : this.live;
+  }
+
+  private async fetchCopy(ask: Ask, target: number, isOver: () => boolean): Promise<void> {
+    const snapshot = await fetchSnapshotFile(ask, target);
+    // The other member has moved on, or has not answered: the next offer says where to.
+    if (snapshot === null || snapshot?.id === this.live.id) void this.catchUp.stop();
+    if (snapshot === null || snapshot === undefined || isOver()) return;
+    await this.tidy(snapshot.id);
+    const folder = join(this.folder, snapshot.id);
+    if (!(await download(ask, snapshot, folder, isOver))) return;
+    try {
+      this.second = { copy: await StateCopy.open(this.own, folder, snapshot.position), isOver };
+    } catch (error) {
+      if (!(error instanceof DamagedStateFile)) throw error;
+      this.port.log(`${error.message}, and is fetched again`);
+      await rm(folder, { recursive: true });
+    }
+  }
+
+  /** Raft is about to install a snapshot at this position of a copy. */
+  private adopt(copy: StateCopy<M>, position: number): Stored {
+    const before = this.live;
+    if (copy !== before) {
+      this.opened = copy;
+      this.second = null;
+      this.inTurn(() => before.close()).catch(() => undefined);
+    }
+    return { $lockstepPosition: position, copy: copy.id };
+  }
+
+  /** Drops the second copy, and deletes the folders of all that are not in use, but for one. */
+  private tidy(spared: string | null): Promise<void> {
+    const { second } = this;
+    this.second = null;
+    return this.inTurn(async () => {
+      await second?.copy.close();
+      for (const name of await readdir(this.folder))
+        if (![spared, this.live.id, this.saved?.copy].includes(name))
+          await rm(join(this.folder, name), { recursive: true });
+    });
+  }
+
+  private inTurn(task: () => Promise<void>): Promise<void> {
+    const done = this.tidying.then(task);
+    this.tidying = done.catch(() => undefined);
+    return done;
+  }
+
+  private inBackground(work: Promise<void>): void {
+    work.catch((error: unknown) => {
+      this.port.halt(`the state could not be saved: ${String(error)}`);
+    });
+  }
+
+  private oldestNeeded(): number {
+    const now = performance.now();
+    const read = [...this.readers.values()].filter(({ until }) => until > now);
+    return Math.min(this.saved?.$lockstepPosition ?? 0, ...read.map(({ position }) => position));
+  }
+}
