@@ -140,6 +140,7 @@ export async function codeOf(file: string, written?: string): Promise<Code> {
         globalThis: global,
         global,
         ...GLOBALS,
+        Math: Reflect.get(global, 'Math') as unknown,
       };
       started.codeAt = codeAt;
       started.scope = values;

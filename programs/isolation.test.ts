@@ -130,3 +130,20 @@ describe('a program', async () => {
     expect(without(own.used, ...HARMLESS)).toEqual(expect.arrayContaining(['PBKDF2REQUEST', 'Timeout']));
   });
 });
+
+it('a program keeps to itself what it makes of Date.now and Math.random', async () => {
+  const { now } = Date;
+  const state = ({ seen }: { seen: unknown }): unknown => seen;
+  const node = program('./testing/replaces-clock.mjs', { state });
+  const system = defineSystem({
+    nodes: { a: node, b: node },
+    properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+  });
+  await loadCode(system);
+  const input = system.generate(1, 1_000_000);
+  const world = createWorld(system.build({ ...input, plan: { ...input.plan, faults: [] } }));
+  await runToEnd(world);
+  const seen = { before: [false, false], after: [true, true] };
+  expect([world.view.state(0), world.view.state(1)]).toEqual([seen, seen]);
+  expect(Date.now).toBe(now);
+});

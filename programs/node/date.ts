@@ -1,5 +1,5 @@
 import real from 'node:perf_hooks';
-import { program } from '../current.ts';
+import { program, running } from '../current.ts';
 import { coded } from './argument-errors.ts';
 import { BOOT_MS, elapsed, eventLoopUtilization, nodeTiming } from './event-loop-load.ts';
 import { PerformanceMark, newMeasure, timed } from './performance-entries.ts';
@@ -7,8 +7,25 @@ import type { Measured } from './performance-entries.ts';
 import { remember, setCount, setLimit } from './resource-timing.ts';
 import { dateWith } from '../region/regional-date.ts';
 
-/** `Date`, with the time of the program's machine. */
-export const SimulatedDate = dateWith(() => Math.floor(program().kernel.readMilliseconds()));
+/** What each program has put into `Date`, such as a `now` of its own. */
+const dateChanges = new WeakMap<object, object>();
+
+/** `Date`, with the time of the program's machine. It is one for all programs, as the constructor of dates is. */
+export const SimulatedDate: DateConstructor = new Proxy(
+  dateWith(() => Math.floor(program().kernel.readMilliseconds())),
+  {
+    get(shared, key) {
+      const changes = dateChanges.get(running() ?? shared);
+      return Reflect.get(changes !== undefined && key in changes ? changes : shared, key) as unknown;
+    },
+    // An assignment ends here, too.
+    defineProperty(_shared, key, descriptor) {
+      const changes = dateChanges.get(program()) ?? (Object.create(null) as object);
+      dateChanges.set(program(), changes);
+      return Reflect.defineProperty(changes, key, { ...descriptor, configurable: true });
+    },
+  },
+);
 
 type Call = (...given: unknown[]) => unknown;
 

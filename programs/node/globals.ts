@@ -165,7 +165,14 @@ export function globalObject(
   changed: (name: string, value: unknown) => void,
 ): object {
   const global = {};
-  const own: Record<string, unknown> = { process, console, globalThis: global, global };
+  // A program may replace `Math.random`.
+  const own: Record<string, unknown> = {
+    process,
+    console,
+    globalThis: global,
+    global,
+    Math: Object.create(Math, Object.getOwnPropertyDescriptors(SimulatedMath)),
+  };
   forms ??= formsOfGlobals(Object.keys(own));
   for (const { name, value, form } of forms)
     Object.defineProperty(
