@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { issueCertificate } from './issue-certificate.ts';
@@ -18,7 +19,8 @@ const LOOPBACK = ['localhost', '127.0.0.1'];
 export async function writeCertificates(folder: string, uris: ReadonlyMap<string, string>): Promise<void> {
   await mkdir(folder, { recursive: true });
   const dates = { from: FROM, to: new Date(Date.now() + LIFETIME_MS) };
-  const name = 'Lockstep on this machine';
+  // TLS looks an authority up by its name, and one file has two of them while they are rotated.
+  const name = `Lockstep on this machine ${randomBytes(4).toString('hex')}`;
   const authority: Authority = { name, ...issueCertificate({ name, ...dates }) };
   await writeFile(join(folder, 'ca.pem'), authority.cert);
   for (const [name, uri] of uris) {
