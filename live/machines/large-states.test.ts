@@ -161,7 +161,7 @@ it('a member whose snapshot() throws halts with the reason', async () => {
   const snapshot = (): never => {
     throw new Error('no snapshot today');
   };
-  const a = await local.startStreaming(
+  const a = await local.startStreaming<List>(
     'a',
     { ...listMachine(), snapshot },
     { raft: { snapshotThreshold: 2 } },

@@ -1,5 +1,6 @@
 import { rename, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { plainCopy } from '../../encoding/plain-copy.ts';
 import { syncFolder, writeNewFile } from '../../storage/durable-folder.ts';
 import { recordOf, recordsIn, textOf } from '../../storage/records.ts';
 import { damagedFile } from '../../storage/state-file-error.ts';
@@ -75,15 +76,15 @@ export async function readSnapshot<Item, State>(
 
 /** The items, of which nothing is left to a later moment that can be done now. */
 function begun(items: Iterable<unknown> | AsyncIterable<unknown>): unknown[] | AsyncIterable<unknown> {
-  if (Symbol.iterator in items) return Array.from(items);
+  if (Symbol.iterator in items) return Array.from(items, plainCopy);
   const iterator = items[Symbol.asyncIterator]();
   let first: Promise<IteratorResult<unknown>> | null = iterator.next();
   // It is awaited once the file is open.
   first.catch(() => undefined);
-  const next = (): Promise<IteratorResult<unknown>> => {
-    const result = first ?? iterator.next();
+  const next = async (): Promise<IteratorResult<unknown>> => {
+    const result = await (first ?? iterator.next());
     first = null;
-    return result;
+    return result.done === true ? result : { value: plainCopy(result.value) };
   };
   const end = async (): Promise<IteratorResult<unknown>> =>
     (await iterator.return?.()) ?? { done: true, value: undefined };

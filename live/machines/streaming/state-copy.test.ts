@@ -94,35 +94,50 @@ it('writes snapshots of no more than twice the bytes of the commands, and delete
   expect((await readdir(copy.folder)).length).toBeLessThanOrEqual(3);
 });
 
-it('keeps the state apart from commands, results and answers', async () => {
+it('keeps the state apart from commands, results, answers and snapshots', async () => {
   interface Box {
     readonly State: { value: number[] };
-    readonly Item: never;
+    readonly Item: number[];
     readonly Command: number[];
     readonly Result: number[];
     readonly Query: null;
     readonly Answer: number[];
   }
-  const copy = await StateCopy.create<Box>(
-    {
-      apply(state, command) {
-        state.value.push(0);
-        return (state.value = command);
-      },
-      query: ({ value }) => value,
-      snapshot: () => [],
-      async restore(items) {
-        for await (const item of items) expect.unreachable(item);
-        return { value: [] };
-      },
+  const box: StreamingMachine<Box> = {
+    apply(state, command) {
+      state.value.push(0);
+      return (state.value = command);
     },
-    newFolder(),
-  );
+    query: ({ value }) => value,
+    snapshot: ({ value }) => [value],
+    async restore(items) {
+      const state = { value: [] as number[] };
+      for await (const item of items) state.value = item;
+      return state;
+    },
+  };
+  const copy = await StateCopy.create(box, newFolder());
   const command = [1];
   const seen = [command, copy.apply([command]), copy.query(null)];
+  await copy.journal.flush();
+  const writing = copy.keepUp(() => 1);
   copy.apply([[2]]);
+  await writing;
+  await copy.close();
   expect(seen).toEqual([[1], [{ value: [1] }], [1]]);
+  expect(copy.snapshotFor(1)?.position).toBe(1);
+  expect((await StateCopy.open(box, copy.folder, 1)).query(null)).toEqual([1]);
 });
+
+it.each([new Map(), { deep: [new Set()] }, NaN])(
+  'writes no snapshot of which JSON would lose %o',
+  async (item) => {
+    const copy = await StateCopy.create({ ...machine, snapshot: () => [item as never] }, newFolder());
+    copy.apply(numbersBelow(20));
+    await expect(saved(copy)).rejects.toThrow('is no plain data');
+    await copy.close();
+  },
+);
 
 it('refuses a file with any byte changed or its end cut off, even if restore hides the error', async () => {
   const copy = await StateCopy.create(machine, newFolder());

@@ -124,9 +124,11 @@ export class StateCopy<M extends StreamingMachineTypes> {
     const last = this.snapshots.at(-1);
     if (last !== undefined && this.journal.bytesSince(last.position) >= last.bytes) {
       this.journal.rotate();
-      const items = this.machine.snapshot(this.state);
-      const next = await writeSnapshot(this.folder, this.position, items, signal).catch((error: unknown) => {
-        if (error !== signal.reason) throw error;
+      const write = async (): Promise<SnapshotFile> =>
+        writeSnapshot(this.folder, this.position, this.machine.snapshot(this.state), signal);
+      const next = await write().catch((error: unknown) => {
+        if (error !== signal.reason)
+          throw new Error(`the items of snapshot() could not be written: ${String(error)}`, { cause: error });
       });
       if (next === undefined) return;
       this.snapshots = [...this.snapshots, next];

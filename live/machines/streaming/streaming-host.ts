@@ -207,7 +207,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
 
   private inBackground(work: Promise<void>): void {
     work.catch((error: unknown) => {
-      this.port.halt(`the state could not be saved: ${String(error)}`);
+      this.port.halt(error instanceof Error ? error.message : String(error));
     });
   }
 

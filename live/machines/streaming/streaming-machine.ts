@@ -17,9 +17,8 @@ export interface StreamingMachine<M extends StreamingMachineTypes> {
   apply(state: M['State'], command: M['Command']): M['Result'];
   query(state: M['State'], query: M['Query']): M['Answer'];
   /**
-   * The items of the state as it is now. They are written while later commands are applied, so `apply` must not change an item
-   * that has been returned: it replaces it. An iterable is read to its end at once. Of an async iterable, only the first item is
-   * asked for at once, and the others have to be of that moment, too.
+   * The items of the state as it is now. An iterable is copied at once, and the member does nothing else meanwhile. Of an async
+   * iterable, only the first item is asked for at once: the others have to be of that moment, whatever is applied later.
    */
   snapshot(state: M['State']): Iterable<M['Item']> | AsyncIterable<M['Item']>;
 }
