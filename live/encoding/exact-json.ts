@@ -29,7 +29,9 @@ export function fromExactJson(text: string): unknown {
 function hasGap(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false;
   if (Array.isArray(value)) return value.includes(undefined) || value.some(hasGap);
-  return Object.values(value).some(hasGap);
+  // Without an array for each object: a whole log is looked through.
+  for (const key in value) if (hasGap((value as Record<string, unknown>)[key])) return true;
+  return false;
 }
 
 function sparse(array: readonly unknown[]): Sparse {

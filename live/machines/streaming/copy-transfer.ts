@@ -88,7 +88,7 @@ export async function fetchCommands<M extends StreamingMachineTypes>(
   if (found === undefined || isOver()) return true;
   // Raft may have applied some of them meanwhile.
   for (const batch of batchesIn(found.text).slice(copy.position - found.first, target - found.first))
-    copy.apply(batch as M['Command'][]);
+    copy.catchUp(batch as M['Command'][]);
   await copy.journal.written();
   return true;
 }

@@ -75,8 +75,10 @@ export async function readSnapshot<Item, State>(
 }
 
 /** The items, of which nothing is left to a later moment that can be done now. */
-function begun(items: Iterable<unknown> | AsyncIterable<unknown>): unknown[] | AsyncIterable<unknown> {
-  if (Symbol.iterator in items) return Array.from(items, plainCopy);
+function begun(
+  items: Iterable<unknown> | AsyncIterable<unknown>,
+): Iterable<unknown> | AsyncIterable<unknown> {
+  if (Symbol.iterator in items) return copied(items);
   const iterator = items[Symbol.asyncIterator]();
   let first: Promise<IteratorResult<unknown>> | null = iterator.next();
   // It is awaited once the file is open.
@@ -91,8 +93,27 @@ function begun(items: Iterable<unknown> | AsyncIterable<unknown>): unknown[] | A
   return { [Symbol.asyncIterator]: () => ({ next, return: end }) };
 }
 
+/**
+ * Copies of the items. Those that are arrays, such as the entries of a `Map`, are kept as their length and their elements: the
+ * member stands still meanwhile, and the garbage collector would take most of that time for a million small arrays.
+ */
+function copied(items: Iterable<unknown>): Iterable<unknown> {
+  const flat: unknown[] = [];
+  for (const item of items) {
+    flat.push(Array.isArray(item) ? item.length : -1);
+    for (const part of Array.isArray(item) ? item : [item]) flat.push(plainCopy(part));
+  }
+  return (function* () {
+    for (let at = 0; at < flat.length;) {
+      const length = flat[at] as number;
+      yield length < 0 ? flat[at + 1] : flat.slice(at + 1, at + 1 + length);
+      at += 1 + Math.abs(length);
+    }
+  })();
+}
+
 async function* recordsOf(
-  items: unknown[] | AsyncIterable<unknown>,
+  items: Iterable<unknown> | AsyncIterable<unknown>,
   signal: AbortSignal,
 ): AsyncGenerator<Buffer> {
   let texts: string[] = [];

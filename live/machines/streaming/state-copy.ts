@@ -11,7 +11,7 @@ import type { StreamingMachine, StreamingMachineTypes } from './streaming-machin
 
 /**
  * A state of a streaming machine, and the folder from which it can be made again: a snapshot, and the commands since. The next
- * snapshot is written when those commands have as many bytes as the last one. So the disk is written in proportion to the commands,
+ * snapshot is written when those commands have about as many bytes as the last one. So the disk is written in proportion to the commands,
  * and a start reads about twice the state at most.
  */
 export class StateCopy<M extends StreamingMachineTypes> {
@@ -22,6 +22,8 @@ export class StateCopy<M extends StreamingMachineTypes> {
   /** The oldest first. */
   private snapshots: readonly SnapshotFile[];
   private readonly closing = new AbortController();
+  /** Members apply the same commands, and should not all write a snapshot at the same moment. */
+  private readonly delay = 1 + Math.random() / 4;
   private upkeep: Promise<void> | null = null;
 
   private constructor(
@@ -92,6 +94,12 @@ export class StateCopy<M extends StreamingMachineTypes> {
     );
   }
 
+  /** Applies a batch that nothing else refers to, and whose results nothing waits for. */
+  catchUp(commands: readonly M['Command'][]): void {
+    this.journal.add(JSON.stringify(commands));
+    for (const command of commands) outcomeOf(() => this.machine.apply(this.state, command));
+  }
+
   query(query: M['Query']): M['Answer'] {
     return detached(this.machine.query(this.state, query));
   }
@@ -122,7 +130,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
     const { signal } = this.closing;
     if (signal.aborted) return;
     const last = this.snapshots.at(-1);
-    if (last !== undefined && this.journal.bytesSince(last.position) >= last.bytes) {
+    if (last !== undefined && this.journal.bytesSince(last.position) >= this.delay * last.bytes) {
       this.journal.rotate();
       const write = async (): Promise<SnapshotFile> =>
         writeSnapshot(this.folder, this.position, this.machine.snapshot(this.state), signal);
