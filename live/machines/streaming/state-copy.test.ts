@@ -117,16 +117,16 @@ it('keeps the state apart from commands, results, answers and snapshots', async 
     },
   };
   const copy = await StateCopy.create(box, newFolder());
-  const command = [1];
+  const command = [1, 2, 3, 4];
   const seen = [command, copy.apply([command]), copy.query(null)];
   await copy.journal.flush();
   const writing = copy.keepUp(() => 1);
   copy.apply([[2]]);
   await writing;
   await copy.close();
-  expect(seen).toEqual([[1], [{ value: [1] }], [1]]);
+  expect(seen).toEqual([[1, 2, 3, 4], [{ value: [1, 2, 3, 4] }], [1, 2, 3, 4]]);
   expect(copy.snapshotFor(1)?.position).toBe(1);
-  expect((await StateCopy.open(box, copy.folder, 1)).query(null)).toEqual([1]);
+  expect((await StateCopy.open(box, copy.folder, 1)).query(null)).toEqual([1, 2, 3, 4]);
 });
 
 it.each([new Map(), { deep: [new Set()] }, NaN])(
