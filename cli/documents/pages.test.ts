@@ -74,6 +74,7 @@ const RUN_BY: Readonly<Record<string, readonly [file: string, text: string]>> = 
   'npx tsx recover.ts a': ['examples/key-value/recover.test.ts', "new URL('recover.ts'"],
   'curl -X PUT -d hello localhost:8001/greeting': ['examples/key-value/store.test.ts', "method: 'PUT'"],
   'curl localhost:8002/greeting': ['examples/key-value/store.test.ts', 'await ask(killed, key)'],
+  'curl localhost:8003': ['examples/key-value/store.test.ts', "await ask(killed, '')"],
   'npx vitest run': ['gates/system/system-gate.test.ts', 'npx vitest run '],
   'LOCKSTEP_SHARD=3/16 LOCKSTEP_GATE_RUNS=16000 npx vitest run': [
     'gates/system/system-gate.test.ts',
@@ -89,6 +90,7 @@ const RUN_BY: Readonly<Record<string, readonly [file: string, text: string]>> = 
   'npm run bench -- --programs': ['cli/documents/scripts.test.ts', 'npm run bench'],
   'npm run bench -- --ratios': ['cli/documents/scripts.test.ts', 'npm run bench'],
   'npm run bench -- --live': ['cli/documents/scripts.test.ts', 'npm run bench'],
+  'npm run bench -- --large-state': ['cli/documents/scripts.test.ts', 'npm run bench'],
   'npm run bench -- --pages': ['cli/documents/scripts.test.ts', 'npm run bench'],
   'npm run bench -- --failovers': ['cli/live/haproxy.test.ts', "leaderFalls(cluster, load, 'kill', KILLS)"],
   'npm run -s compare': ['cli/documents/scripts.test.ts', 'npm run -s compare'],

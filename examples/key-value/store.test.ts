@@ -80,4 +80,5 @@ it('loses no acknowledged write when the leader is killed, which goes on after a
     expect((await ask(killed, 'last', 'one')).status).toBe(204);
   }, soon);
   for (const key of written) expect(await (await ask(killed, key)).text()).toBe(key);
+  expect(await (await ask(killed, '')).json()).toMatchObject({ voters: NAMES });
 });
