@@ -1,22 +1,26 @@
 /**
- * A copy that later changes of the value leave as it is, and that gives the same JSON. It shares texts with the value, so its cost
- * goes by the number of objects.
+ * A copy of plain data, which later changes of the value leave as it is. It shares strings with the value, so its cost goes by the
+ * number of objects.
  *
- * @throws {TypeError} if JSON would lose a part of the value without an error
+ * @throws {TypeError} if JSON would give back something else for a part of the value
  */
-export function plainCopy(value: unknown): unknown {
-  if (typeof value === 'number' && !Number.isFinite(value)) throw lost(String(value));
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map(plainCopy);
-  const own = value as Record<string, unknown>;
-  if (typeof own['toJSON'] === 'function') return plainCopy((own['toJSON'] as () => unknown).call(own));
-  // Maps, sets, typed arrays and promises have one.
-  if (Symbol.toStringTag in own) throw lost(`a ${String(own[Symbol.toStringTag])}`);
-  const copy = { ...own };
+export function plainCopy<Value>(value: Value): Value {
+  if (typeof value !== 'object') {
+    if (typeof value === 'number' && !Number.isFinite(value)) throw notPlain(String(value));
+    if (typeof value === 'bigint' || typeof value === 'function' || typeof value === 'symbol')
+      throw notPlain(`a ${typeof value}`);
+    return value;
+  }
+  if (value === null) return value;
+  if (Array.isArray(value)) return value.map(plainCopy) as Value;
+  const prototype = Object.getPrototypeOf(value) as { readonly constructor?: { name: string } } | null;
+  if (prototype !== null && Object.getPrototypeOf(prototype) !== null)
+    throw notPlain(`an instance of ${prototype.constructor?.name ?? 'a class'}`);
+  const copy = { ...value } as Record<string, unknown>;
   for (const key of Object.keys(copy)) copy[key] = plainCopy(copy[key]);
-  return copy;
+  return copy as Value;
 }
 
-function lost(what: string): TypeError {
-  return new TypeError(`${what} is no plain data, as JSON has it`);
+function notPlain(what: string): TypeError {
+  return new TypeError(`${what} is no plain data`);
 }

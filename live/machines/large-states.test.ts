@@ -1,4 +1,4 @@
-import { appendFile, readFile, readdir, rename, stat, writeFile } from 'node:fs/promises';
+import { appendFile, cp, readFile, readdir, rename, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { RaftMember } from '../member/raft-member.ts';
@@ -154,6 +154,26 @@ it('a folder and a cluster refuse a machine of the other kind', async () => {
     'holds the state of a plain machine',
   );
   expect(await readFile(local.path('a/member.state'), 'utf8')).toContain('"version":3');
+});
+
+it('the leader names a follower that runs on an older copy of its folder', async () => {
+  const local = await LocalMembers.named('a', 'b');
+  const start = (name: string): Promise<RaftMember<List>> =>
+    local.startStreaming(name, listMachine(), withLearner);
+  const [a, b] = [await start('a'), await start('b')];
+  await expect(a.propose(new Set() as never)).rejects.toThrow('an instance of Set is no plain data');
+  await hasNumbers(b, 0);
+  await b.stop();
+  await cp(local.path('b'), local.path('older'), { recursive: true });
+  const again = await start('b');
+  await fill(a, 0, 5, '');
+  await hasNumbers(again, 5);
+  await again.stop();
+  expect(local.lines.join()).not.toContain('lacks writes');
+  await local.startStreaming('b', listMachine(), { ...withLearner, folder: local.path('older') });
+  await soon(() => {
+    expect(local.lines.join()).toContain('b lacks writes that it has acknowledged');
+  });
 });
 
 it('a member whose snapshot() throws halts with the reason', async () => {

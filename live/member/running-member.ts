@@ -19,13 +19,14 @@ import { ProcessRuntime } from '../process/process-runtime.ts';
 import { backupOf } from '../recovery/backup-file.ts';
 import { writeNewFile } from '../storage/durable-folder.ts';
 import { INCARNATIONS, StateFolder } from '../storage/state-folder.ts';
+import { asSent } from './as-sent.ts';
 import { Batches } from './batches.ts';
 import { cannotStart } from './check-settings.ts';
 import type { CheckedSettings } from './check-settings.ts';
-import { CommandTooLargeError, MAX_COMMAND_BYTES } from './command-size.ts';
 import { LeaderRequests } from './leader-requests.ts';
 import type { ClientMessage } from './leader-requests.ts';
 import { LogLimit } from './log-limit.ts';
+import { LostEntries } from './lost-entries.ts';
 import { MemberProcess } from './member-process.ts';
 import { memberState } from './member-state.ts';
 import type { MemberDurable, MemberTypes } from './member-types.ts';
@@ -58,6 +59,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly founders: readonly NodeIndex[];
   /** Members that are to found the cluster with others than this one. */
   private readonly mismatched = new Set<string>();
+  private readonly lost = new LostEntries();
   private readonly network: PeerNetwork;
   private readonly appends: PacedAppends<Packed<M>>;
   private readonly host: MachineHost<M>;
@@ -245,17 +247,17 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   async propose(command: M['Command']): Promise<M['Result']> {
     if (this.end !== null) throw this.end;
-    return this.commands.add(...asSent(command, 'command'));
+    return this.commands.add(...asSent(command, 'command', this.settings));
   }
 
   async read(query: M['Query']): Promise<M['Answer']> {
     if (this.end !== null) throw this.end;
-    return this.queries.add(...asSent(query, 'query'));
+    return this.queries.add(...asSent(query, 'query', this.settings));
   }
 
   watch(query: M['Query'], onChange: (answer: M['Answer']) => void): () => void {
     if (this.end !== null) throw this.end;
-    const [own] = asSent(query, 'query');
+    const [own] = asSent(query, 'query', this.settings);
     const { log = () => {} } = this.settings;
     return watch<M>(
       {
@@ -405,7 +407,13 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   }
 
   private receive(from: NodeIndex, message: Message<M>): void {
-    if (message.kind === 'append-response') this.appends.answered(from, message);
+    if (message.kind === 'append-response') {
+      this.appends.answered(from, message);
+      if (this.lost.isShownBy(from, message, this.raft))
+        this.settings.log?.(
+          `${this.names.get(from) ?? `node ${from}`} lacks writes that it has acknowledged, as with an older copy of its folder, and gets no further ones: stop it, give its folder another name, and start it again`,
+        );
+    }
     if (message.kind === 'ask' || message.kind === 'answer') this.requests.receive(from, message);
     else if (message.kind === 'fetch' || message.kind === 'fetched') this.fetches.receive(from, message);
     else if (message.kind === 'snapshot') this.host.offered(from, message);
@@ -451,23 +459,5 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       this.settle.reject(error);
     };
     this.close().then(reject, reject);
-  }
-}
-
-/** What the others get, and its size: the own process must not apply anything else. */
-function asSent<Value>(value: Value, what: string): readonly [sent: Value, bytes: number] {
-  const text = jsonOf(value);
-  if (text === undefined)
-    throw new RaftError('COMMAND_FAILED', `a ${what} has to be plain data, as JSON has it`);
-  const bytes = Buffer.byteLength(text);
-  if (bytes > MAX_COMMAND_BYTES) throw new CommandTooLargeError(what, bytes);
-  return [JSON.parse(text) as Value, bytes];
-}
-
-function jsonOf(value: unknown): string | undefined {
-  try {
-    return JSON.stringify(value);
-  } catch {
-    return undefined;
   }
 }

@@ -12,9 +12,15 @@ export class StateFileError extends Error {
 /** A state file has lost some of its content. */
 export class DamagedStateFile extends StateFileError {}
 
-/** The error for a file, or a folder, that a node needs for its state. */
+const ADVICE =
+  "check the disk, and keep the files. If the other members have a leader, give the node's folder another name and start again: this node joins anew (a controller after `ctl remove`) and gets all data from them. If they have none, recover one of them or restore a backup (docs/recovery.md)";
+
+/** The error for a file that a node needs for its state. */
 export function damagedFile(path: string, position: number, cause?: unknown): DamagedStateFile {
-  const advice =
-    "check the disk, and keep the files. If the other members have a leader, give the node's folder another name and start again: this node joins anew (a controller after `ctl remove`) and gets all data from them. If they have none, recover one of them or restore a backup (docs/recovery.md)";
-  return new DamagedStateFile(`${path} is damaged at byte ${position}`, advice, { cause });
+  return new DamagedStateFile(`${path} is damaged at byte ${position}`, ADVICE, { cause });
+}
+
+/** The same for one that is not there. */
+export function missingFile(what: string, cause?: unknown): DamagedStateFile {
+  return new DamagedStateFile(`${what} is missing`, ADVICE, { cause });
 }

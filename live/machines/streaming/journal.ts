@@ -3,7 +3,7 @@ import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readRange, syncFolder } from '../../storage/durable-folder.ts';
 import { readRecords, recordOf, recordsIn, textOf } from '../../storage/records.ts';
-import { damagedFile } from '../../storage/state-file-error.ts';
+import { damagedFile, missingFile } from '../../storage/state-file-error.ts';
 import { PART_BYTES } from '../machine-host.ts';
 import { RECORD_SIZE } from './snapshot-file.ts';
 
@@ -67,7 +67,7 @@ export class Journal {
     const firsts = all.map(Number).sort((a, b) => a - b);
     while (journal.position < to) {
       const next = firsts.find((first) => first > journal.position) ?? to;
-      if (!firsts.includes(journal.position)) throw damagedFile(journal.pathOf(journal.position), 0);
+      if (!firsts.includes(journal.position)) throw missingFile(journal.pathOf(journal.position));
       await journal.replay(Math.min(next, to), apply);
     }
     for (const first of firsts) if (first < from || first >= to) await rm(journal.pathOf(first));

@@ -1,6 +1,7 @@
 import { rename, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { plainCopy } from '../../encoding/plain-copy.ts';
+import { StartError } from '../../start-error.ts';
 import { syncFolder, writeNewFile } from '../../storage/durable-folder.ts';
 import { recordOf, recordsIn, textOf } from '../../storage/records.ts';
 import { damagedFile } from '../../storage/state-file-error.ts';
@@ -50,6 +51,7 @@ export async function writeSnapshot(
  * Has `restore` make a state of the items in a file.
  *
  * @throws {DamagedStateFile} even if `restore` catches that
+ * @throws {StartError} if `restore` fails
  */
 export async function readSnapshot<Item, State>(
   path: string,
@@ -67,11 +69,14 @@ export async function readSnapshot<Item, State>(
     read.damage = damagedFile(path, end);
     throw read.damage;
   }
-  const state = await restore(items()).catch((error: unknown) => {
-    throw read.damage ?? error;
-  });
-  if (!read.isComplete) throw read.damage ?? new Error('restore has to read all of its items');
-  return state;
+  try {
+    const state = await restore(items());
+    if (!read.isComplete) throw new Error('it has to read all of its items, with for await');
+    if (state === undefined) throw new Error('it has to return the state');
+    return state;
+  } catch (error) {
+    throw read.damage ?? new StartError(`restore() has failed with ${path}: ${String(error)}`);
+  }
 }
 
 /** The items, of which nothing is left to a later moment that can be done now. */
@@ -79,6 +84,7 @@ function begun(
   items: Iterable<unknown> | AsyncIterable<unknown>,
 ): Iterable<unknown> | AsyncIterable<unknown> {
   if (Symbol.iterator in items) return copied(items);
+  if (!(Symbol.asyncIterator in items)) throw new TypeError('it has to return an iterable, such as an array');
   const iterator = items[Symbol.asyncIterator]();
   let first: Promise<IteratorResult<unknown>> | null = iterator.next();
   // It is awaited once the file is open.

@@ -129,7 +129,7 @@ it('keeps the state apart from commands, results, answers and snapshots', async 
   expect((await StateCopy.open(box, copy.folder, 1)).query(null)).toEqual([1, 2, 3, 4]);
 });
 
-it.each([new Map(), { deep: [new Set()] }, NaN])(
+it.each([new Map(), { deep: [new Set()] }, NaN, Buffer.from('a'), new Date(0), 1n])(
   'writes no snapshot of which JSON would lose %o',
   async (item) => {
     const copy = await StateCopy.create({ ...machine, snapshot: () => [item as never] }, newFolder());
@@ -138,6 +138,22 @@ it.each([new Map(), { deep: [new Set()] }, NaN])(
     await copy.close();
   },
 );
+
+it('tells a command whose apply is async that its result is no plain data', async () => {
+  const copy = await StateCopy.create({ ...machine, apply: () => Promise.resolve(1) as never }, newFolder());
+  expect(copy.apply(['a'])).toEqual([
+    { error: expect.stringMatching(/^apply\(\) .* Promise is no plain data/) as string },
+  ]);
+});
+
+it.each([
+  [() => [], 'has to read all of its items'],
+  [(items: AsyncIterable<string>) => machine.restore(items).then(() => undefined), 'has to return the state'],
+  [() => Promise.reject(new Error('broken')), 'broken'],
+])('names what is wrong with restore', async (restore, why) => {
+  const created = StateCopy.create({ ...machine, restore: restore as never }, newFolder());
+  await expect(created).rejects.toThrow(new RegExp(`^restore\\(\\) has failed .*${why}`));
+});
 
 it('refuses a file with any byte changed or its end cut off, even if restore hides the error', async () => {
   const copy = await StateCopy.create(machine, newFolder());

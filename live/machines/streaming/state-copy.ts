@@ -1,7 +1,8 @@
 import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { plainCopy } from '../../encoding/plain-copy.ts';
 import { makeDurableFolder } from '../../storage/durable-folder.ts';
-import { damagedFile } from '../../storage/state-file-error.ts';
+import { missingFile } from '../../storage/state-file-error.ts';
 import { outcomeOf } from '../packed-machine.ts';
 import type { Outcome } from '../packed-machine.ts';
 import { Journal } from './journal.ts';
@@ -59,13 +60,13 @@ export class StateCopy<M extends StreamingMachineTypes> {
     position: number,
   ): Promise<StateCopy<M>> {
     const names = await readdir(folder).catch((error: unknown) => {
-      throw damagedFile(folder, 0, error);
+      throw missingFile(folder, error);
     });
     const [found] = names
       .flatMap((name) => snapshotNamed(name) ?? [])
       .filter((each) => each.position <= position)
       .sort((a, b) => b.position - a.position);
-    if (found === undefined) throw damagedFile(folder, 0);
+    if (found === undefined) throw missingFile(`the snapshot in ${folder}`);
     const path = join(folder, snapshotName(found));
     const state = await readSnapshot<M['Item'], M['State']>(path, (items) => machine.restore(items));
     for (const name of names)
@@ -90,7 +91,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
     this.journal.add(text);
     // The machine may keep parts of a command, and change them later: the log must not.
     return (JSON.parse(text) as M['Command'][]).map((command) =>
-      outcomeOf(() => detached(this.machine.apply(this.state, command))),
+      outcomeOf(() => detached(this.machine.apply(this.state, command), 'apply')),
     );
   }
 
@@ -101,7 +102,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
   }
 
   query(query: M['Query']): M['Answer'] {
-    return detached(this.machine.query(this.state, query));
+    return detached(this.machine.query(this.state, query), 'query');
   }
 
   /** The latest snapshot from which the journal leads to a position. */
@@ -150,7 +151,9 @@ export class StateCopy<M extends StreamingMachineTypes> {
   }
 }
 
-/** A value that later changes of the state leave as it is. */
-function detached<Value>(value: Value): Value {
-  return typeof value === 'object' && value !== null ? (JSON.parse(JSON.stringify(value)) as Value) : value;
+/** What a function of the machine has returned, as later changes of the state leave it. */
+function detached<Value>(value: Value, of: string): Value {
+  const copy = outcomeOf(() => plainCopy(value));
+  if ('error' in copy) throw new TypeError(`${of}() has run, but its result cannot be sent: ${copy.error}`);
+  return copy.value;
 }
