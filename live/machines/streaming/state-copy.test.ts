@@ -132,7 +132,7 @@ it('keeps the state apart from commands, results, answers and snapshots', async 
 it.each([new Map(), { deep: [new Set()] }, NaN, Buffer.from('a'), new Date(0), 1n])(
   'writes no snapshot of which JSON would lose %o',
   async (item) => {
-    const copy = await StateCopy.create({ ...machine, snapshot: () => [item as never] }, newFolder());
+    const copy = await StateCopy.create<List>({ ...machine, snapshot: () => [item as never] }, newFolder());
     copy.apply(numbersBelow(20));
     await expect(saved(copy)).rejects.toThrow('is no plain data');
     await copy.close();
