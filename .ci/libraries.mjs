@@ -15,6 +15,8 @@ const INSTALLED = `build/ci/libraries-${kind}`;
 const FOLDER = `${INSTALLED}/libraries`;
 const SEEDS = 50;
 const DATABASES = /_URL|better-sqlite3/;
+/** A program that says this has other runs from that version on: see docs/determinism.md. */
+const JOINED_CHUNKS = { text: 'which Node 24 joins', version: 24 };
 
 execFileSync(process.execPath, ['programs/compatibility/install.mjs', INSTALLED], { stdio: 'inherit' });
 
@@ -44,10 +46,15 @@ for (const program of programs) {
   const told = outcomes.map(({ document }) => document.hash ?? document.error.message);
   /** @type {readonly (readonly { readonly violation: { readonly message: string } }[])[]} */
   const failures = outcomes.map(({ document }) => document.failures ?? []);
-  const isSame = new Set(told).size === 1;
-  if (!isSame || failures.some(({ length }) => length > 0 && length < SEEDS)) wrong.push(program);
+  const isJoined = readFileSync(`${FOLDER}/${program}`, 'utf8').includes(JOINED_CHUNKS.text);
+  const groups = versions.map((version) => isJoined && Number(version) >= JOINED_CHUNKS.version);
+  const isSame = groups.every((group, at) => told[at] === told[groups.indexOf(group)]);
+  const hashes = [...new Set(told)].join(`, and from Node ${JOINED_CHUNKS.version} on `);
+  const counts = new Set(failures.map(({ length }) => length));
+  if (!isSame || counts.size > 1 || [...counts].some((count) => count > 0 && count < SEEDS))
+    wrong.push(program);
   const seconds = outcomes.map((outcome) => outcome.seconds.toFixed(1)).join(' and ');
-  const verdict = isSame ? `${told[0]}, the same` : `${told.join(' and ')}, NOT the same`;
+  const verdict = isSame ? `${hashes}, the same` : `${told.join(' and ')}, NOT the same`;
   process.stdout.write(`${program}: ${verdict} with Node ${versions.join(', ')}; ${seconds} s\n`);
   for (const failed of failures)
     if (failed[0] !== undefined)

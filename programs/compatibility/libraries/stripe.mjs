@@ -1,3 +1,4 @@
+import './parts/one-node-version.mjs';
 import assert from 'node:assert/strict';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
