@@ -40,7 +40,8 @@ export class LeaderRequests<M extends MachineTypes> {
   private readonly port: RequestPort<M>;
   private readonly asked = new Map<number, (response: RaftResponse<M>) => void>();
   private readonly listeners = new Set<() => void>();
-  private count = 0;
+  /** An answer to the process from before a restart must not be taken for one to this process. */
+  private count = Math.floor(Math.random() * 2 ** 48);
 
   constructor(port: RequestPort<M>) {
     this.port = port;
