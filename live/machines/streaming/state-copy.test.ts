@@ -53,12 +53,13 @@ it('goes on from the position that was saved, whatever was written beyond it', a
   );
 });
 
-it('gives others no command that was written beyond the saved position', async () => {
+it('neither applies nor gives others a command that was written beyond the saved position', async () => {
   const copy = await StateCopy.create(machine, newFolder());
   for (const text of ['kept', 'dropped']) copy.apply([text]);
   await copy.journal.flush();
   await copy.close();
   const again = await StateCopy.open(machine, copy.folder, 1);
+  expect(again.query(null)).toEqual(['kept']);
   expect(await again.journal.read(0)).toEqual({ first: 0, end: 1, text: '[["kept"]]' });
   expect(await again.journal.read(1)).toBeNull();
 });
