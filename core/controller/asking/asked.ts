@@ -178,11 +178,7 @@ function sent<Question>(
 ): Pending<Question> {
   const toContact = dispatch !== null && dispatch.term < 0;
   return {
-    request: pending.request,
-    tag: pending.tag,
-    ask: pending.ask,
-    question: pending.question,
-    deadline: pending.deadline,
+    ...pending,
     retryAt,
     turn: toContact ? pending.turn + 1 : pending.turn,
     hintedLeader: -1,
@@ -192,8 +188,6 @@ function sent<Question>(
     askedTerm: dispatch === null ? pending.askedTerm : Math.max(pending.askedTerm, dispatch.term),
     firstLeader: dispatch === null || toContact ? pending.firstLeader : dispatch.firstLeader,
     firstTerm: pending.firstTerm < 0 && dispatch !== null ? dispatch.term : pending.firstTerm,
-    succeededAt: pending.succeededAt,
-    unchanged: pending.unchanged,
   };
 }
 

@@ -1,7 +1,6 @@
 import type { NodeId } from '../../process/process.ts';
 import { includes, isBound } from './join-context.ts';
-import type { JoinContext, JoinOutbox, MemberView, NotBound } from './join-context.ts';
-import { withUnbound } from './leading.ts';
+import type { JoinContext, JoinOutbox, NotBound } from './join-context.ts';
 import type { Leading, Unbound } from './leading.ts';
 
 /**
@@ -12,7 +11,7 @@ import type { Leading, Unbound } from './leading.ts';
 export function unboundMembers(leading: Leading, context: JoinContext, out: JoinOutbox): Leading {
   const { now, settings } = context;
   const wanted = context.committed.filter((member) => !member.recorded);
-  if (wanted.length === 0) return leading.unbound.length === 0 ? leading : withUnbound(leading, []);
+  if (wanted.length === 0) return leading.unbound.length === 0 ? leading : { ...leading, unbound: [] };
   let changed = wanted.length !== leading.unbound.length;
   const unbound = wanted.map((member) => {
     const known = find(leading, member.id, member.incarnation);
@@ -29,7 +28,7 @@ export function unboundMembers(leading: Leading, context: JoinContext, out: Join
     bindMember(fresh, context, out);
     return fresh;
   });
-  return changed ? withUnbound(leading, unbound) : leading;
+  return changed ? { ...leading, unbound } : leading;
 }
 
 function find(leading: Leading, node: NodeId, ticket: number): Unbound | undefined {
@@ -54,17 +53,13 @@ function bindMember(unbound: Unbound, context: JoinContext, out: JoinOutbox): vo
     cluster: context.cluster,
     ticket,
     index: context.committedIndex,
-    members: context.committed.map(idOf).filter((id) => id !== node),
+    members: context.committed.map(({ id }) => id).filter((id) => id !== node),
   });
 }
 
 /** Whether this very member is in the configuration in force, and may still be unbound. */
 function canBind({ node, ticket }: Unbound, context: JoinContext): boolean {
   return context.active.some((each) => each.id === node && each.incarnation === ticket && !isBound(each));
-}
-
-function idOf(member: MemberView): NodeId {
-  return member.id;
 }
 
 /** The node says that it is bound. Late, but not too late, while its member is still in the configuration. */
@@ -105,20 +100,15 @@ function given(
   out: JoinOutbox,
 ): Leading {
   const { node, ticket } = known;
-  out.note({ kind: 'join-given-up', cluster: context.cluster, node, ticket, found: foundOf(why) });
+  out.note({ kind: 'join-given-up', cluster: context.cluster, node, ticket, found: WHY_GIVEN_UP[why] });
   return altered(leading, known, null, why, context, out);
 }
 
-function foundOf(why: NotBound | 'late'): string {
-  switch (why) {
-    case 'elsewhere':
-      return 'the node belongs to a cluster as another member';
-    case 'expired':
-      return 'the reservation is over';
-    case 'late':
-      return 'no answer in time';
-  }
-}
+const WHY_GIVEN_UP: Readonly<Record<NotBound | 'late', string>> = {
+  elsewhere: 'the node belongs to a cluster as another member',
+  expired: 'the reservation is over',
+  late: 'no answer in time',
+};
 
 function altered(
   leading: Leading,
@@ -129,8 +119,7 @@ function altered(
   out: JoinOutbox,
 ): Leading {
   const next: Unbound = {
-    node: known.node,
-    ticket: known.ticket,
+    ...known,
     // Of a voter it is only asked once more.
     deadline: context.now < known.deadline ? known.deadline : context.now + context.settings.bindTimeout,
     retryAt: context.now + context.settings.retryInterval,
@@ -138,10 +127,7 @@ function altered(
     failure,
   };
   bindMember(next, context, out);
-  return withUnbound(
-    leading,
-    leading.unbound.map((each) => (each === known ? next : each)),
-  );
+  return { ...leading, unbound: leading.unbound.map((each) => (each === known ? next : each)) };
 }
 
 /** The time of some may be over, or that of their next attempt come. */

@@ -14,9 +14,10 @@ import type {
   JoinQuestion,
   JoinRefusal,
   JoinStep,
+  NotReserved,
 } from './join-context.ts';
 import { judge } from './start-join.ts';
-import { jobAt, withAnswers, withJob } from './leading.ts';
+import { withJob } from './leading.ts';
 import type { Job, Leading } from './leading.ts';
 
 /** Does, or does once more, what the job's step is about. */
@@ -126,7 +127,7 @@ export function onNotReserved(
   return refused(leading, job, whyNotReserved(message.why), context, tell, out);
 }
 
-function whyNotReserved(why: Extract<JoinMessage, { kind: 'join-not-reserved' }>['why']): JoinRefusal {
+function whyNotReserved(why: NotReserved): JoinRefusal {
   switch (why) {
     case 'initialised':
       return refusal('ALREADY_INITIALIZED', 'initialised since it was checked');
@@ -154,12 +155,10 @@ function startStep(
 ): Leading {
   const { now, settings } = context;
   out.note(auditNote(context, job, 'passed', found, ''));
-  const next = jobAt(job, step, now + settings.stepTimeout, now + settings.retryInterval, ticket, false);
+  const times = { deadline: now + settings.stepTimeout, retryAt: now + settings.retryInterval };
+  const next = { ...job, step, ...times, ticket, proposed: false };
   runStep(next, context, out);
-  return withJob(
-    leading,
-    step === 'entry' ? jobAt(next, step, next.deadline, next.retryAt, ticket, true) : next,
-  );
+  return withJob(leading, { ...next, proposed: step === 'entry' });
 }
 
 /** How Raft took a change. */
@@ -186,7 +185,7 @@ export function onEntryAnswer(
     case 'CHANGE_IN_PROGRESS':
     case 'BUSY':
       // Nothing has happened: it is asked again until the step is over.
-      return withJob(leading, jobAt(job, job.step, job.deadline, job.retryAt, ticket, false));
+      return withJob(leading, { ...job, proposed: false });
     case 'NOT_LEADER':
     case 'UNKNOWN_OUTCOME':
       return leading;
@@ -208,40 +207,21 @@ export function jobElapsed(leading: Leading, context: JoinContext, tell: Tell, o
   const job = leading.job;
   if (job === null) return leading;
   const { now, settings } = context;
-  if (now >= job.deadline) return timedOut(leading, job, context, tell, out);
+  if (now >= job.deadline) {
+    return job.step === 'binding' ? leading : refused(leading, job, whyTimedOut(job), context, tell, out);
+  }
   if (now < job.retryAt) return leading;
   runStep(job, context, out);
   const proposed = job.step === 'entry' || job.proposed;
-  return withJob(
-    leading,
-    jobAt(job, job.step, job.deadline, now + settings.retryInterval, job.ticket, proposed),
-  );
+  return withJob(leading, { ...job, retryAt: now + settings.retryInterval, proposed });
 }
 
-function timedOut(leading: Leading, job: Job, context: JoinContext, tell: Tell, out: JoinOutbox): Leading {
-  switch (job.step) {
-    case 'network':
-      return refused(leading, job, refusal('UNREACHABLE', 'no answer'), context, tell, out);
-    case 'state':
-    case 'consistency':
-    case 'reservation':
-      return refused(
-        leading,
-        job,
-        refusal('UNREACHABLE', `no answer any more, in the step ${job.step}`),
-        context,
-        tell,
-        out,
-      );
-    case 'entry': {
-      const why = job.proposed
-        ? refusal('TIMEOUT', 'the entry is not committed yet')
-        : refusal('CHANGE_IN_PROGRESS', 'another change of the membership is under way');
-      return refused(leading, job, why, context, tell, out);
-    }
-    case 'binding':
-      return leading;
-  }
+function whyTimedOut({ step, proposed }: Job): JoinRefusal {
+  if (step === 'network') return refusal('UNREACHABLE', 'no answer');
+  if (step !== 'entry') return refusal('UNREACHABLE', `no answer any more, in the step ${step}`);
+  return proposed
+    ? refusal('TIMEOUT', 'the entry is not committed yet')
+    : refusal('CHANGE_IN_PROGRESS', 'another change of the membership is under way');
 }
 
 /** The committed configuration, or what is recorded of its members, may have changed: the job may have come further. */
@@ -255,7 +235,7 @@ export function jobAdvanced(leading: Leading, context: JoinContext, tell: Tell, 
     out.note(
       auditNote(context, job, 'passed', `committed, at or before index ${context.committedIndex}`, ''),
     );
-    const binding = jobAt(job, 'binding', Infinity, Infinity, job.ticket, true);
+    const binding: Job = { ...job, step: 'binding', deadline: Infinity, retryAt: Infinity, proposed: true };
     return jobAdvanced(withJob(leading, binding), context, tell, out);
   }
   if (job.step !== 'binding') return leading;
@@ -317,13 +297,7 @@ export function ended(
   tell: Tell,
   out: JoinOutbox,
 ): Leading {
-  if (outcome.kind === 'joined') {
-    const word = outcome.repeated ? 'repeated' : 'joined';
-    out.note(endNote(context, job.join, job.question.node, word, '', ''));
-  } else {
-    const { code, found, remedy } = outcome.refusal;
-    out.note(endNote(context, job.join, job.question.node, code, found, remedy));
-  }
+  out.note(endNote(context, job.join, job.question.node, outcome));
   return answered(withJob(leading, null), job.askers, outcome, context, tell);
 }
 
@@ -340,7 +314,7 @@ export function answered(
     answers = withAnswer(answers, context.term, { from: asker.from, ask: asker.ask, answer: outcome });
     tell(asker, outcome);
   }
-  return withAnswers(leading, answers);
+  return { ...leading, answers };
 }
 
 /** The audit of the job's present step (requirement S2.6). */
@@ -365,12 +339,14 @@ function auditNote(
 
 /** How a join ended; `join` is -1 for one that never began. */
 export function endNote(
-  context: JoinContext,
+  { cluster }: JoinContext,
   join: number,
   node: NodeId,
-  outcome: Extract<JoinNote, { kind: 'join-ended' }>['outcome'],
-  found: string,
-  remedy: string,
+  outcome: JoinOutcome,
 ): JoinNote {
-  return { kind: 'join-ended', cluster: context.cluster, join, node, outcome, found, remedy };
+  const note = { kind: 'join-ended', cluster, join, node } as const;
+  if (outcome.kind === 'joined')
+    return { ...note, outcome: outcome.repeated ? 'repeated' : 'joined', found: '', remedy: '' };
+  const { code, found, remedy } = outcome.refusal;
+  return { ...note, outcome: code, found, remedy };
 }

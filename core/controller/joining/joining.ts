@@ -21,6 +21,7 @@ import {
   onFinding,
   onNotReserved,
   onReserved,
+  endNote,
 } from './join-steps.ts';
 import type { ChangeAnswer, Tell } from './join-steps.ts';
 import { blankSlice, refusal } from './join-context.ts';
@@ -67,22 +68,17 @@ export function onJoinRequest(
   context: JoinContext,
   out: JoinOutbox,
 ): JoiningState {
-  const address = context.settings.parseAddress(request.address);
-  if (address === null) {
-    const why = refusal('INVALID_ADDRESS', `'${request.address}' is no address`);
+  const refuse = (why: JoinRefusal): JoiningState => {
     noteRefused(request.node, why, context, out);
     respondRefused(id, request.tag, why, out);
     return state;
-  }
+  };
+  const address = context.settings.parseAddress(request.address);
+  if (address === null) return refuse(refusal('INVALID_ADDRESS', `'${request.address}' is no address`));
   const question: JoinQuestion = { node: request.node, address, suffrage: request.suffrage };
   const asked = withRequest(state.asked, id, request.tag, question, context.settings, context);
-  if (asked === null) {
-    const why = refusal('JOIN_IN_PROGRESS', 'too many requests wait here');
-    noteRefused(request.node, why, context, out);
-    respondRefused(id, request.tag, why, out);
-    return state;
-  }
-  return settle(make(asked, state.leading, state.target, state.wakeAt), context, out);
+  if (asked === null) return refuse(refusal('JOIN_IN_PROGRESS', 'too many requests wait here'));
+  return settle(withAsked(state, asked), context, out);
 }
 
 /** The timer has fired. */
@@ -107,13 +103,10 @@ export function onChangeAnswer(
   context: JoinContext,
   out: JoinOutbox,
 ): JoiningState {
-  const local: Local = [];
-  const leading = onEntryAnswer(state.leading, ticket, answer, context, teller(local, context, out), out);
-  return settle(
-    heard(make(state.asked, leading, state.target, state.wakeAt), local, context, out),
-    context,
-    out,
+  const next = asLeader(state, context, out, (tell) =>
+    onEntryAnswer(state.leading, ticket, answer, context, tell, out),
   );
+  return settle(next, context, out);
 }
 
 /** A message from another controller. */
@@ -165,7 +158,8 @@ function received(
     case 'join-not-reserved':
     case 'join-bound':
     case 'join-not-bound':
-      return answeredByTarget(state, from, message, context, out);
+      if (!context.leads) return state;
+      return asLeader(state, context, out, (tell) => checkJob(leading, from, message, context, tell, out));
   }
 }
 
@@ -181,33 +175,19 @@ function onAskMessage(
     out.send(from, redirect('join-redirect', ask, context));
     return state;
   }
-  const local: Local = [];
-  const tell = teller(local, context, out);
-  const leading = onAsk(state.leading, { from, ask }, question, context, tell, out);
-  return heard(make(state.asked, leading, state.target, state.wakeAt), local, context, out);
+  return asLeader(state, context, out, (tell) =>
+    onAsk(state.leading, { from, ask }, question, context, tell, out),
+  );
 }
 
-function answeredByTarget(
-  state: JoiningState,
+/** The target's answer to this leader. */
+function checkJob(
+  leading: Leading,
   from: NodeId,
   message: Extract<
     JoinMessage,
     { kind: 'join-finding' | 'join-reserved' | 'join-not-reserved' | 'join-bound' | 'join-not-bound' }
   >,
-  context: JoinContext,
-  out: JoinOutbox,
-): JoiningState {
-  if (!context.leads) return state;
-  const local: Local = [];
-  const leading = checkJob(state.leading, from, message, context, teller(local, context, out), out);
-  if (leading === state.leading) return state;
-  return heard(make(state.asked, leading, state.target, state.wakeAt), local, context, out);
-}
-
-function checkJob(
-  leading: Leading,
-  from: NodeId,
-  message: Parameters<typeof answeredByTarget>[2],
   context: JoinContext,
   tell: Tell,
   out: JoinOutbox,
@@ -228,21 +208,22 @@ function checkJob(
   }
 }
 
-/** Answers of this leader to questions of its own node: they are not sent. */
-type Local = { readonly ask: number; readonly outcome: JoinOutcome }[];
-
-function teller(local: Local, context: JoinContext, out: JoinOutbox): Tell {
-  return ({ from, ask }, outcome) => {
+/** Does some work of the leader. Its answers to questions of its own node are not sent, but heard afterwards. */
+function asLeader(
+  state: JoiningState,
+  context: JoinContext,
+  out: JoinOutbox,
+  work: (tell: Tell) => Leading,
+): JoiningState {
+  const local: { readonly ask: number; readonly outcome: JoinOutcome }[] = [];
+  const leading = work(({ from, ask }, outcome) => {
     if (from === context.self) local.push({ ask, outcome });
     else if (outcome.kind === 'joined') {
       out.send(from, { kind: 'join-done', ask, index: outcome.index, repeated: outcome.repeated });
     } else {
       out.send(from, { kind: 'join-refused', ask, term: context.term, refusal: outcome.refusal });
     }
-  };
-}
-
-function heard(state: JoiningState, local: Local, context: JoinContext, out: JoinOutbox): JoiningState {
+  });
   let asked = state.asked;
   for (const { ask, outcome } of local) {
     asked =
@@ -250,7 +231,7 @@ function heard(state: JoiningState, local: Local, context: JoinContext, out: Joi
         ? onDone(asked, ask, outcome.index, outcome.repeated, context, out)
         : onRefused(asked, ask, context.term, outcome.refusal, out);
   }
-  return withAsked(state, asked);
+  return make(asked, leading, state.target, state.wakeAt);
 }
 
 function withAsked(state: JoiningState, asked: Asked<JoinQuestion>): JoiningState {
@@ -259,29 +240,20 @@ function withAsked(state: JoiningState, asked: Asked<JoinQuestion>): JoiningStat
 
 /** Does everything that is due, or has become possible; then sets the timer for what comes next. */
 function settle(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
-  const own = context.removed ? removedByRaft(state.target, out) : state.target;
-  const target = targetElapsed(own, context, out);
-  const local: Local = [];
-  const leading = led(state.leading, context, teller(local, context, out), out);
-  const next = heard(make(state.asked, leading, target, state.wakeAt), local, context, out);
+  const { cluster, ticket } = state.target.slice;
+  const own = context.removed ? onRemoved(state.target, cluster, ticket, out) : state.target;
+  const elapsed = make(state.asked, state.leading, targetElapsed(own, context, out), state.wakeAt);
+  const next = asLeader(elapsed, context, out, (tell) => led(state.leading, context, tell, out));
   const answered = withAsked(next, answerDue(next.asked, context, out));
   return armed(sendQuestions(answered, context, out), context, out);
-}
-
-function removedByRaft(target: Target, out: JoinOutbox): Target {
-  return onRemoved(target, target.slice.cluster, target.slice.ticket, out);
 }
 
 function led(before: Leading, context: JoinContext, tell: Tell, out: JoinOutbox): Leading {
   // A leader that steps down forgets its joins: the next one finds in the configuration what it must finish.
   if (!context.leads) return before.term < 0 ? before : NOT_LEADING;
-  const leading: Leading = before.term === context.term ? before : inTerm(context.term);
+  const leading: Leading = before.term === context.term ? before : { ...NOT_LEADING, term: context.term };
   const advanced = jobElapsed(jobAdvanced(leading, context, tell, out), context, tell, out);
   return unboundElapsed(unboundMembers(advanced, context, out), context, out);
-}
-
-function inTerm(term: number): Leading {
-  return { term, count: 0, job: null, unbound: [], answers: NOT_LEADING.answers };
 }
 
 function sendQuestions(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
@@ -334,8 +306,7 @@ function onRefused(
 
 /** Logs a refusal that no leader has logged (requirement S2.6). */
 function noteRefused(node: NodeId, why: JoinRefusal, context: JoinContext, out: JoinOutbox): void {
-  const { code, found, remedy } = why;
-  out.note({ kind: 'join-ended', cluster: context.cluster, join: -1, node, outcome: code, found, remedy });
+  out.note(endNote(context, -1, node, { kind: 'refused', refusal: why }));
 }
 
 /** Answers a request with a refusal. */

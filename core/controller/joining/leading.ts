@@ -50,28 +50,6 @@ export function withJob(leading: Leading, job: Job | null): Leading {
   return { ...leading, job };
 }
 
-/** With others unbound. */
-export function withUnbound(leading: Leading, unbound: readonly Unbound[]): Leading {
-  return { ...leading, unbound };
-}
-
-/** With other answers. */
-export function withAnswers(leading: Leading, answers: Answers<JoinOutcome>): Leading {
-  return { ...leading, answers };
-}
-
-/** A job in another step, or at another point of it. */
-export function jobAt(
-  job: Job,
-  step: JoinStep,
-  deadline: Micros,
-  retryAt: Micros,
-  ticket: number,
-  proposed: boolean,
-): Job {
-  return { ...job, step, deadline, retryAt, ticket, proposed };
-}
-
 /** Own clock when something is due next; `Infinity` for never. */
 export function leadingDue(leading: Leading): Micros {
   let due = Infinity;

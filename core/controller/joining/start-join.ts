@@ -34,37 +34,22 @@ export function onAsk(
   const job = leading.job;
   if (job !== null && isSame(job.question, question)) {
     if (job.askers.some((each) => each.from === asker.from && each.ask === asker.ask)) return leading;
-    return job.askers.length >= MAX_ASKERS ? leading : withJob(leading, withAsker(job, asker));
+    return job.askers.length >= MAX_ASKERS
+      ? leading
+      : withJob(leading, { ...job, askers: [...job.askers, asker] });
   }
   const member = memberOf(context.active, question.node);
   if (member !== undefined && (job !== null || !member.recorded)) return leading;
-  if (job !== null) return refuseAtOnce(leading, asker, question, context, tell, out);
-  if (otherInProgress(context, question.node) >= 0) {
-    return refuseAtOnce(leading, asker, question, context, tell, out);
-  }
-  return begin(leading, asker, question, context, tell, out);
+  const other = job?.question.node ?? otherInProgress(context, question.node);
+  if (job === null && other < 0) return begin(leading, asker, question, context, tell, out);
+  const why = refusal('JOIN_IN_PROGRESS', `the join of node ${other} is under way`);
+  const outcome = { kind: 'refused', refusal: why } as const;
+  out.note(endNote(context, -1, question.node, outcome));
+  return answered(leading, [asker], outcome, context, tell);
 }
 
 function isSame(one: JoinQuestion, other: JoinQuestion): boolean {
   return one.node === other.node && one.address === other.address && one.suffrage === other.suffrage;
-}
-
-function withAsker(job: Job, asker: Asker): Job {
-  return { ...job, askers: [...job.askers, asker] };
-}
-
-function refuseAtOnce(
-  leading: Leading,
-  asker: Asker,
-  question: JoinQuestion,
-  context: JoinContext,
-  tell: Tell,
-  out: JoinOutbox,
-): Leading {
-  const node = leading.job?.question.node ?? otherInProgress(context, question.node);
-  const why = refusal('JOIN_IN_PROGRESS', `the join of node ${node} is under way`);
-  out.note(endNote(context, -1, question.node, why.code, why.found, why.remedy));
-  return answered(leading, [asker], { kind: 'refused', refusal: why }, context, tell);
 }
 
 function begin(
@@ -98,25 +83,9 @@ function begin(
 
 /** The leader is asked to join itself: it is a member, and can only find out whether it is the one that was meant. */
 function joinsItself(leading: Leading, job: Job, context: JoinContext, tell: Tell, out: JoinOutbox): Leading {
-  const checked = onFinding(
-    leading,
-    context.self,
-    job.join,
-    { layer: 'network', api: true },
-    context,
-    tell,
-    out,
-  );
-  const { cluster, incarnation } = context;
-  return onFinding(
-    checked,
-    context.self,
-    job.join,
-    { layer: 'state', cluster, incarnation },
-    context,
-    tell,
-    out,
-  );
+  const { self, cluster, incarnation } = context;
+  const checked = onFinding(leading, self, job.join, { layer: 'network', api: true }, context, tell, out);
+  return onFinding(checked, self, job.join, { layer: 'state', cluster, incarnation }, context, tell, out);
 }
 
 /** What a leader makes of a target's finding. */

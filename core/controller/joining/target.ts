@@ -150,16 +150,7 @@ export function onBind(
     out.send(from, { kind: 'join-not-bound', cluster, ticket, why: 'expired', disk: slice.incarnation });
     return target;
   }
-  const bound: JoinSlice = {
-    incarnation: slice.incarnation,
-    serial: slice.serial,
-    reservation: null,
-    cluster,
-    ticket,
-    index,
-    contacts: members,
-    voted: false,
-  };
+  const bound = { ...slice, reservation: null, cluster, ticket, index, contacts: members, voted: false };
   out.bind(cluster, ticket, bound);
   out.note({ kind: 'join-binding', cluster, ticket, event: 'bound' });
   out.send(from, { kind: 'join-bound', cluster, ticket, address: context.address });

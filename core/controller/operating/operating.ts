@@ -98,9 +98,10 @@ export function onRaftAnswer(
   context: OperateContext,
   out: OperateOutbox,
 ): OperatingState {
-  const local: Local = [];
-  const serving = onAnswer(state.serving, token, answer, context, teller(local, context, out), out);
-  return settle(heard(make(state.asked, serving, state.wakeAt), local, context, out), context, out);
+  const next = asLeader(state, context, out, (tell) =>
+    onAnswer(state.serving, token, answer, context, tell, out),
+  );
+  return settle(next, context, out);
 }
 
 /** A message from another controller. */
@@ -145,32 +146,27 @@ function onAsk(
     out.send(from, redirect('operate-redirect', ask, context));
     return state;
   }
-  const local: Local = [];
-  const tell = teller(local, context, out);
   const current = servingIn(context.term, state.serving);
-  const serving = onOperatorRequest(current, { from, ask }, firstLeader, operation, context, tell, out);
-  return heard(make(state.asked, serving, state.wakeAt), local, context, out);
+  return asLeader(state, context, out, (tell) =>
+    onOperatorRequest(current, { from, ask }, firstLeader, operation, context, tell, out),
+  );
 }
 
-/** Answers of this leader to requests of its own node: they are not sent. */
-type Local = { readonly ask: number; readonly term: number; readonly outcome: OperatorOutcome }[];
-
-function teller(local: Local, context: OperateContext, out: OperateOutbox): Tell {
-  return ({ from, ask }, term, outcome) => {
+/** Does some work of the leader. Its answers to requests of its own node are not sent, but heard afterwards. */
+function asLeader(
+  state: OperatingState,
+  context: OperateContext,
+  out: OperateOutbox,
+  work: (tell: Tell) => Serving,
+): OperatingState {
+  const local: { readonly ask: number; readonly term: number; readonly outcome: OperatorOutcome }[] = [];
+  const serving = work(({ from, ask }, term, outcome) => {
     if (from === context.self) local.push({ ask, term, outcome });
     else if (outcome.kind === 'done') {
       out.send(from, { kind: 'operate-done', ask, index: outcome.index, unchanged: outcome.unchanged });
     } else out.send(from, { kind: 'operate-refused', ask, term, refusal: outcome.refusal });
-  };
-}
-
-function heard(
-  state: OperatingState,
-  local: Local,
-  context: OperateContext,
-  out: OperateOutbox,
-): OperatingState {
-  let next = state;
+  });
+  let next = make(state.asked, serving, state.wakeAt);
   for (const { ask, term, outcome } of local) {
     next =
       outcome.kind === 'done'
@@ -209,11 +205,8 @@ function onRefused(
 
 /** Does everything that is due, or has become possible; then sets the timer for what comes next. */
 function settle(state: OperatingState, context: OperateContext, out: OperateOutbox): OperatingState {
-  const local: Local = [];
-  const before = state.serving;
   // The old term first: a transfer may still have to be answered, and the rest ends with the leadership.
-  const looked = servingElapsed(before, context, teller(local, context, out), out);
-  const next = heard(make(state.asked, looked, state.wakeAt), local, context, out);
+  const next = asLeader(state, context, out, (tell) => servingElapsed(state.serving, context, tell, out));
   return armed(sendOperatorRequests(answerVisible(next, context, out), context, out), context, out);
 }
 

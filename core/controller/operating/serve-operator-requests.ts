@@ -80,12 +80,7 @@ export function onOperatorRequest(
     begun: false,
     lacksVoters: false,
   };
-  const taken: Serving = {
-    term: serving.term,
-    count: serving.count + 1,
-    works: [...serving.works, work],
-    answers: serving.answers,
-  };
+  const taken = { ...serving, count: serving.count + 1, works: [...serving.works, work] };
   const outcome = alreadyDone(operation, firstLeader, context);
   if (outcome !== null) {
     // A leader that was deposed without noticing it may hold outdated state.
@@ -269,25 +264,15 @@ function alreadyDone(
   firstLeader: NodeId,
   context: OperateContext,
 ): OperatorOutcome | null {
-  switch (operation.verb) {
-    case 'remove':
-      return isFulfilled(operation, context)
-        ? { kind: 'done', index: context.committedIndex, unchanged: true }
-        : null;
-    case 'set-suffrage':
-      if (memberOf(context.active, operation.node) === undefined) {
-        const found = `node ${operation.node} is no member`;
-        return { kind: 'refused', refusal: operatorRefusal('NOT_A_MEMBER', found) };
-      }
-      return isFulfilled(operation, context)
-        ? { kind: 'done', index: context.committedIndex, unchanged: true }
-        : null;
-    case 'transfer-leadership': {
-      // An earlier attempt, whose answer was lost, may have made this node the leader. It is not to hand over once more.
-      const moved = operation.to === null ? firstLeader !== context.self : operation.to === context.self;
-      return moved ? { kind: 'done', index: context.committedIndex, unchanged: true } : null;
-    }
+  if (operation.verb === 'set-suffrage' && memberOf(context.active, operation.node) === undefined) {
+    const found = `node ${operation.node} is no member`;
+    return { kind: 'refused', refusal: operatorRefusal('NOT_A_MEMBER', found) };
   }
+  const done = { kind: 'done', index: context.committedIndex, unchanged: true } as const;
+  if (operation.verb !== 'transfer-leadership') return isFulfilled(operation, context) ? done : null;
+  // An earlier attempt, whose answer was lost, may have made this node the leader. It is not to hand over once more.
+  const moved = operation.to === null ? firstLeader !== context.self : operation.to === context.self;
+  return moved ? done : null;
 }
 
 /** Whether the committed configuration, which every later one comes from, is as requested: what is acknowledged is visible. */
