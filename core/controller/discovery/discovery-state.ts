@@ -72,7 +72,7 @@ export function dropSilent(known: readonly Known[], context: DiscoveryContext): 
 export function withKnown(state: DiscoveryState, entry: Known, context: DiscoveryContext): DiscoveryState {
   const index = state.known.findIndex(({ node }) => node === entry.node);
   const known = index < 0 ? inserted(state.known, entry, context) : state.known.with(index, entry);
-  return known === state.known ? state : makeDiscovery({ ...state, known });
+  return known === state.known ? state : { ...state, known };
 }
 
 /** Adds a node that others have named; the same state if it is known already, or the table is full. */

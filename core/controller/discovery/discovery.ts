@@ -10,7 +10,7 @@ import type {
   Introduction,
   Register,
 } from './discovery-port.ts';
-import { dropSilent, makeDiscovery, withHint, withKnown, withMember } from './discovery-state.ts';
+import { dropSilent, withHint, withKnown, withMember } from './discovery-state.ts';
 import type { ContactRefusal, DiscoveryState, Known } from './discovery-state.ts';
 import { isAddress, parseAddress } from './address.ts';
 
@@ -26,16 +26,8 @@ export function startDiscovery(context: DiscoveryContext, out: DiscoveryOutbox):
     .filter((node) => node !== context.self.node)
     .sort((a, b) => a - b)
     .map((node): Known => ({ node, contact: null, missed: 0, refused: null }));
-  return search(
-    makeDiscovery({
-      known,
-      sweeps: 0,
-      wait: context.settings.retry.min,
-      repairing: context.self.cluster !== 0,
-    }),
-    context,
-    out,
-  );
+  const repairing = context.self.cluster !== 0;
+  return search({ known, sweeps: 0, wait: context.settings.retry.min, repairing }, context, out);
 }
 
 /**
@@ -66,12 +58,7 @@ export function restartSearch(
   context: DiscoveryContext,
   out: DiscoveryOutbox,
 ): DiscoveryState {
-  let fresh = makeDiscovery({
-    known: state.known,
-    sweeps: 0,
-    wait: context.settings.retry.min,
-    repairing: true,
-  });
+  let fresh: DiscoveryState = { ...state, sweeps: 0, wait: context.settings.retry.min, repairing: true };
   for (const member of members) fresh = withMember(fresh, member, context);
   return search(fresh, context, out);
 }
@@ -79,7 +66,7 @@ export function restartSearch(
 /** There is a leader again: a member need not search any longer. */
 export function stopSearching(state: DiscoveryState): DiscoveryState {
   if (!state.repairing) return state;
-  return makeDiscovery({ ...state, repairing: false });
+  return { ...state, repairing: false };
 }
 
 /** A message of discovery has arrived. Lookups and entries are for services: a controller has nothing to say to them. */
@@ -168,7 +155,7 @@ function resetBackoff(
 ): DiscoveryState {
   const { min, max } = context.settings.retry;
   out.discoverAfter(min, Math.max(min, Math.min(2 * min, max)));
-  return makeDiscovery({ ...state, wait: min });
+  return { ...state, wait: min };
 }
 
 /** Contacts that others have named: new ones are asked at once. */
@@ -214,12 +201,7 @@ function search(state: DiscoveryState, context: DiscoveryContext, out: Discovery
   }
   const { wait, repairing } = state;
   out.discoverAfter(wait, Math.max(wait, Math.min(2 * wait, settings.retry.max)));
-  return makeDiscovery({
-    known,
-    sweeps: state.sweeps + 1,
-    wait: Math.min(2 * wait, longestWait(context)),
-    repairing,
-  });
+  return { known, sweeps: state.sweeps + 1, wait: Math.min(2 * wait, longestWait(context)), repairing };
 }
 
 /** Whether it looks for the others at present. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../process/process.ts';
-import { compareBallots, makeFounding, startWait } from './founding-state.ts';
+import { compareBallots, startWait } from './founding-state.ts';
 import type { Ballot, FoundingDurable, FoundingState } from './founding-state.ts';
 import type { FoundingAccept, FoundingContext, FoundingOutbox, FoundingPrepare } from './founding-port.ts';
 
@@ -51,17 +51,16 @@ export function onAccept(
 
 /** Promises a ballot that is higher than all before, durably. An attempt of its own in a lower one is given up. */
 export function promise(state: FoundingState, ballot: Ballot, out: FoundingOutbox): FoundingState {
-  const { accepted, decided, untold } = state.durable;
-  const durable: FoundingDurable = { promised: ballot, accepted, decided, untold };
+  const durable = { ...state.durable, promised: ballot };
   out.saveFounding(durable);
   return abandonAttempt(state, durable, ballot);
 }
 
 function abandonAttempt(state: FoundingState, durable: FoundingDurable, ballot: Ballot): FoundingState {
-  const { attempt, wait, armed, ready } = state;
+  const { attempt } = state;
   const own = attempt !== null && compareBallots(attempt.ballot, ballot) >= 0;
   const highestRound = Math.max(state.highestRound, ballot.round);
-  return makeFounding({ durable, attempt: own ? attempt : null, highestRound, wait, armed, ready });
+  return { ...state, durable, attempt: own ? attempt : null, highestRound };
 }
 
 function outbid(state: FoundingState, from: NodeId, ballot: Ballot, out: FoundingOutbox): FoundingState {

@@ -7,8 +7,8 @@ import type {
   FoundingContext,
   FoundingOutbox,
 } from './founding-port.ts';
-import { makeFounding, startWait } from './founding-state.ts';
-import type { FoundingDurable, FoundingState } from './founding-state.ts';
+import { startWait } from './founding-state.ts';
+import type { FoundingState } from './founding-state.ts';
 
 /** A quorum has accepted this node's proposal: the charter is chosen, and its founders are told until they know. */
 export function chosen(
@@ -60,11 +60,11 @@ export function onChosenAck(
 ): FoundingState {
   const { durable } = state;
   if (durable.decided?.cluster !== message.cluster || !durable.untold.includes(from)) return state;
-  const { promised, accepted, decided: charter } = durable;
+
   const untold = durable.untold.filter((node) => node !== from);
-  const next: FoundingDurable = { promised, accepted, decided: charter, untold };
+  const next = { ...durable, untold };
   out.saveFounding(next);
-  return makeFounding({ ...state, durable: next, attempt: null });
+  return { ...state, durable: next, attempt: null };
 }
 
 /** Tells the founders that do not know yet. */
@@ -91,10 +91,9 @@ export function decided(
   context: FoundingContext,
   out: FoundingOutbox,
 ): FoundingState {
-  const { promised, accepted } = state.durable;
-  const durable: FoundingDurable = { promised, accepted, decided: charter, untold };
+  const durable = { ...state.durable, decided: charter, untold };
   out.saveFounding(durable);
   out.note({ kind: 'founding-chosen', charter });
   applyDecision(charter, context, out);
-  return makeFounding({ ...state, durable, attempt: null, wait: context.settings.retry.min });
+  return { ...state, durable, attempt: null, wait: context.settings.retry.min };
 }

@@ -78,11 +78,6 @@ export function makeFounding({
   return { durable, attempt, highestRound, wait, armed, ready };
 }
 
-/** An attempt, field by field. */
-export function makeAttempt({ ballot, promised, reported, charter, accepted, outbid }: Attempt): Attempt {
-  return { ballot, promised, reported, charter, accepted, outbid };
-}
-
 /** How much longer than the shortest wait the longest may be: wide enough that rivals rarely wake together. */
 const SPREAD = 3;
 
@@ -107,5 +102,5 @@ export function resetBackoff(state: FoundingState, context: FoundingContext): Fo
 
 /** With other waits to come. */
 export function withWait(state: FoundingState, wait: Micros, armed: boolean): FoundingState {
-  return makeFounding({ ...state, wait, armed });
+  return { ...state, wait, armed };
 }

@@ -11,7 +11,7 @@ import type {
   InitRefusal,
   InitRequest,
 } from './founding-port.ts';
-import { backOff, makeFounding, startWait, UNFOUNDED, withWait } from './founding-state.ts';
+import { backOff, startWait, UNFOUNDED, withWait } from './founding-state.ts';
 import type { FoundingDurable, FoundingState } from './founding-state.ts';
 import { onAccepted, onOutbid, onPromise, resendRequests, startAttempt } from './proposer.ts';
 
@@ -27,14 +27,14 @@ export function startFounding(
 ): FoundingState {
   const found = durable ?? UNFOUNDED;
   const { min } = context.settings.retry;
-  const state = makeFounding({
+  const state: FoundingState = {
     durable: found,
     attempt: null,
     highestRound: found.promised.round,
     wait: min,
     armed: false,
     ready: isReady(context),
-  });
+  };
   if (found.decided === null) return founds(state, context) ? startWait(state, out) : state;
   // The crash may have come between the decision and what follows from it.
   applyDecision(found.decided, context, out);
@@ -136,12 +136,12 @@ function isReady(context: FoundingContext): boolean {
 }
 
 function idle(state: FoundingState): FoundingState {
-  return makeFounding({ ...state, attempt: null, armed: false });
+  return { ...state, attempt: null, armed: false };
 }
 
 function withReady(state: FoundingState, ready: boolean): FoundingState {
   if (ready === state.ready) return state;
-  return makeFounding({ ...state, ready });
+  return { ...state, ready };
 }
 
 const REASONS: Readonly<Record<InitRefusal, string>> = {

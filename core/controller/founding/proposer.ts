@@ -1,6 +1,6 @@
 import type { NodeId } from '../../process/process.ts';
 import { promise, takesPart } from './acceptor.ts';
-import { compareBallots, makeAttempt, makeFounding, resetBackoff } from './founding-state.ts';
+import { compareBallots, resetBackoff } from './founding-state.ts';
 import type { Attempt, Ballot, FoundingDurable, FoundingState } from './founding-state.ts';
 import type {
   Acceptance,
@@ -25,14 +25,14 @@ export function startAttempt(
   const ballot: Ballot = { round, node: self.node, incarnation: self.incarnation };
   // The promise to itself is durable before the ballot is sent: it is never used again after a crash.
   const promised = promise(state, ballot, out);
-  const attempt = makeAttempt({
+  const attempt: Attempt = {
     ballot,
     promised: [self],
     reported: promised.durable.accepted,
     charter: null,
     accepted: [],
     outbid: false,
-  });
+  };
   const next = withAttempt(promised, attempt);
   const proposed = proposedIfPromised(next, attempt, context, out);
   return proposed === next ? resendRequests(next, context, out) : proposed;
@@ -74,8 +74,7 @@ export function onPromise(
   const others = attempt.promised.filter(({ node }) => node !== from);
   const promised: readonly Founder[] = [...others, { node: from, incarnation, address }];
   const reported = higher(attempt.reported, message.accepted);
-  const { ballot, outbid } = attempt;
-  const next = makeAttempt({ ballot, promised, reported, charter: null, accepted: [], outbid });
+  const next = { ...attempt, promised, reported, accepted: [] };
   return proposedIfPromised(resetBackoff(withAttempt(state, next), context), next, context, out);
 }
 
@@ -95,12 +94,11 @@ export function onAccepted(
 
 /** An acceptor has promised a higher ballot: the next attempt needs a higher one still. */
 export function onOutbid(state: FoundingState, message: FoundingOutbid): FoundingState {
-  const { attempt, durable, wait, armed, ready } = state;
+  const { attempt } = state;
   if (attempt === null || compareBallots(attempt.ballot, message.ballot) !== 0) return state;
-  const { ballot, promised, reported, charter, accepted } = attempt;
-  const next = makeAttempt({ ballot, promised, reported, charter, accepted, outbid: true });
+
   const highestRound = Math.max(state.highestRound, message.promised.round);
-  return makeFounding({ durable, attempt: next, highestRound, wait, armed, ready });
+  return { ...state, attempt: { ...attempt, outbid: true }, highestRound };
 }
 
 /** Once a quorum has promised: proposes what was reported in the highest ballot, or if nothing was, the promisers. */
@@ -110,7 +108,7 @@ function proposedIfPromised(
   context: FoundingContext,
   out: FoundingOutbox,
 ): FoundingState {
-  const { ballot, promised, reported, outbid } = attempt;
+  const { ballot, promised, reported } = attempt;
   if (promised.length < context.settings.bootstrapExpect) return state;
   const charter = reported === null ? charterOf(promised, context.self.incarnation) : reported.charter;
   const durable: FoundingDurable = {
@@ -120,9 +118,8 @@ function proposedIfPromised(
     untold: [],
   };
   out.saveFounding(durable);
-  const { highestRound, wait, armed, ready } = state;
-  const proposal = makeAttempt({ ballot, promised, reported, charter, accepted: [], outbid });
-  const proposing = makeFounding({ durable, attempt: proposal, highestRound, wait, armed, ready });
+  const proposal = { ...attempt, charter, accepted: [] };
+  const proposing = { ...state, durable, attempt: proposal };
   return counted(resendRequests(proposing, context, out), proposal, charter, context.self.node, context, out);
 }
 
@@ -135,11 +132,7 @@ function counted(
   out: FoundingOutbox,
 ): FoundingState {
   const accepted = [...attempt.accepted, node];
-  const { ballot, promised, reported, outbid } = attempt;
-  const next = resetBackoff(
-    withAttempt(state, makeAttempt({ ballot, promised, reported, charter, accepted, outbid })),
-    context,
-  );
+  const next = resetBackoff(withAttempt(state, { ...attempt, charter, accepted }), context);
   return accepted.length < context.settings.bootstrapExpect ? next : chosen(next, charter, context, out);
 }
 
@@ -153,5 +146,5 @@ function higher(a: Acceptance | null, b: Acceptance | null): Acceptance | null {
 }
 
 function withAttempt(state: FoundingState, attempt: Attempt): FoundingState {
-  return makeFounding({ ...state, attempt });
+  return { ...state, attempt };
 }

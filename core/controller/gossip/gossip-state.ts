@@ -175,30 +175,17 @@ export interface GossipNote {
   readonly standing: Standing | 'forgotten';
 }
 
-/** A state, field by field. */
-export function makeGossip({
-  own,
-  entries,
-  probe,
-  sequence,
-  probed,
-  reached,
-  recited,
-}: GossipState): GossipState {
-  return { own, entries, probe, sequence, probed, reached, recited };
-}
-
 /** The same with other entries. */
 export function withEntries(state: GossipState, own: Rumour, entries: readonly Entry[]): GossipState {
   if (own === state.own && entries === state.entries) return state;
   const { probe, sequence, probed, reached, recited } = state;
-  return makeGossip({ own, entries, probe, sequence, probed, reached, recited });
+  return { own, entries, probe, sequence, probed, reached, recited };
 }
 
 /** The same with another probe. */
 export function withProbe(state: GossipState, probe: Probe | null): GossipState {
   const { own, entries, sequence, probed, reached, recited } = state;
-  return makeGossip({ own, entries, probe, sequence, probed, reached, recited });
+  return { own, entries, probe, sequence, probed, reached, recited };
 }
 
 /** What is held of a node. */

@@ -4,7 +4,6 @@ import {
   describes,
   entryOf,
   magnitude,
-  makeGossip,
   overrides,
   rumourOf,
   withEntries,
@@ -169,7 +168,7 @@ export function piggybacked(
   }
   const entries = news.length === 0 ? state.entries : state.entries.map((each) => toldOnce(each, news));
   const { own, probe, sequence, probed, reached } = state;
-  return { state: makeGossip({ own, entries, probe, sequence, probed, reached, recited }), rumours };
+  return { state: { own, entries, probe, sequence, probed, reached, recited }, rumours };
 }
 
 /** What has been told least of what is news to the others. */

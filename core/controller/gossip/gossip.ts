@@ -1,11 +1,10 @@
 import type { NodeId } from '../../process/process.ts';
-import { entryOf, magnitude, makeGossip, rumourOf, withProbe } from './gossip-state.ts';
+import { entryOf, magnitude, rumourOf, withProbe } from './gossip-state.ts';
 import type {
   GossipAck,
   GossipContext,
   GossipMessage,
   GossipOutbox,
-  GossipPing,
   GossipPingRequest,
   GossipState,
   Relay,
@@ -19,7 +18,7 @@ const LOST_EVERY = 5;
 export function startGossip(context: GossipContext, out: GossipOutbox): GossipState {
   const { self, settings } = context;
   out.gossipAfter(0, settings.probeInterval);
-  return makeGossip({
+  return {
     own: rumourOf(self, 0),
     entries: [],
     probe: null,
@@ -27,7 +26,7 @@ export function startGossip(context: GossipContext, out: GossipOutbox): GossipSt
     probed: self.node,
     reached: self.node,
     recited: self.node,
-  });
+  };
 }
 
 /** The time asked for has come: the next probe begins, or the present one goes on through others. */
@@ -57,22 +56,12 @@ export function onGossipMessage(
   const next = onUpdates(describeSelf(state, context), message.rumours, context, out);
   switch (message.kind) {
     case 'gossip-ping':
-      return onPing(next, from, message, context, out);
+      return send('gossip-ack', next, from, message.sequence, message.relay, context, out);
     case 'gossip-ack':
       return onAck(next, message, context, out);
     case 'gossip-ping-request':
       return onPingRequest(next, from, message, context, out);
   }
-}
-
-function onPing(
-  state: GossipState,
-  from: NodeId,
-  { sequence, relay }: GossipPing,
-  context: GossipContext,
-  out: GossipOutbox,
-): GossipState {
-  return sendAck(state, from, sequence, relay, context, out);
 }
 
 function onAck(
@@ -81,7 +70,7 @@ function onAck(
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
-  if (relay !== null) return sendAck(state, relay.node, relay.sequence, null, context, out);
+  if (relay !== null) return send('gossip-ack', state, relay.node, relay.sequence, null, context, out);
   const { probe } = state;
   if (probe?.sequence !== sequence || probe.answered) return state;
   const { target, begunAt, indirect } = probe;
@@ -100,8 +89,8 @@ function onPingRequest(
   context: GossipContext,
   out: GossipOutbox,
 ): GossipState {
-  if (target === context.self.node) return sendAck(state, from, sequence, null, context, out);
-  return sendPing(state, target, sequence, { node: from, sequence }, context, out);
+  if (target === context.self.node) return send('gossip-ack', state, from, sequence, null, context, out);
+  return send('gossip-ping', state, target, sequence, { node: from, sequence }, context, out);
 }
 
 /** The probe is over: a target that has answered neither directly nor through others is suspected. */
@@ -144,9 +133,9 @@ function startProbe(state: GossipState, context: GossipContext, out: GossipOutbo
   const { own, entries, probed, reached, recited } = state;
   const probe = { target, sequence, begunAt: context.now, indirect: false, answered: false };
   const next = reaching
-    ? makeGossip({ own, entries, probe, sequence, probed, reached: target, recited })
-    : makeGossip({ own, entries, probe, sequence, probed: target, reached, recited });
-  return sendPing(next, target, sequence, null, context, out);
+    ? { own, entries, probe, sequence, probed, reached: target, recited }
+    : { own, entries, probe, sequence, probed: target, reached, recited };
+  return send('gossip-ping', next, target, sequence, null, context, out);
 }
 
 /** The next in turn of the dead, and of the seeds and members of which nothing is known. */
@@ -190,7 +179,8 @@ function requestIndirectProbes(
   return next;
 }
 
-function sendPing(
+function send(
+  kind: 'gossip-ping' | 'gossip-ack',
   state: GossipState,
   to: NodeId,
   sequence: number,
@@ -200,20 +190,6 @@ function sendPing(
 ): GossipState {
   const { state: next, rumours } = piggybacked(state, to);
   const { deployment } = context.discovery;
-  out.send(to, { kind: 'gossip-ping', deployment, sequence, relay, rumours });
-  return next;
-}
-
-function sendAck(
-  state: GossipState,
-  to: NodeId,
-  sequence: number,
-  relay: Relay | null,
-  context: GossipContext,
-  out: GossipOutbox,
-): GossipState {
-  const { state: next, rumours } = piggybacked(state, to);
-  const { deployment } = context.discovery;
-  out.send(to, { kind: 'gossip-ack', deployment, sequence, relay, rumours });
+  out.send(to, { kind, deployment, sequence, relay, rumours });
   return next;
 }
