@@ -1,17 +1,9 @@
 export { BEAT, REPAIR } from './timers.ts';
 export { controller } from './controller.ts';
-export type { ControllerProcess } from './controller.ts';
 export { answerHttp, healthJson } from './health/health.ts';
-export type {
-  ConnectRequest,
-  ConnectResponse,
-  HealthBody,
-  HealthCheck,
-  HttpRequest,
-  HttpResponse,
-} from './health/health.ts';
-export type { LeaderlessEpisode, LeaderlessLevel, LeaderlessState } from './leaderless/leaderless.ts';
-export { goDuration, leaderlessLine, printLogLine } from './log/log-line.ts';
+export type { ConnectRequest, ConnectResponse, HttpRequest, HttpResponse } from './health/health.ts';
+export type { LeaderlessEpisode, LeaderlessLevel } from './leaderless/leaderless.ts';
+export { goDuration, leaderlessLine, logLineText, printLogLine } from './log/log-line.ts';
 export type { LogLine } from './log/log-line.ts';
 export { knownConfiguration } from './known-configuration.ts';
 export { listControllers } from './list-controllers.ts';
@@ -19,43 +11,33 @@ export type {
   ControllerMessage,
   ControllerNote,
   MembershipNote,
-  ControllerInput,
   ControllerRequest,
   ControllerResponse,
   ListedController,
   MembershipResponse,
 } from './message.ts';
 export { isInternal } from './port.ts';
-export type { ControllerOutbox } from './port.ts';
 export { replicatedMachine } from './replicated/replicated.ts';
 export type {
   Replicated,
   ReplicatedState,
   StatusAudit,
-  StatusCause,
   StatusCommand,
   StatusRecord,
   BoundCommand,
 } from './replicated/replicated.ts';
 export type { ControllerSettings, HeartbeatSettings, LeaderlessSettings } from './settings.ts';
 export type { ControllerDurable, ControllerState } from './state.ts';
-export type {
-  PeerStatus,
-  LeaderView,
-  StatusHeartbeat,
-  StatusMessage,
-  StatusState,
-} from './status/status-state.ts';
+export type { LeaderView, StatusHeartbeat, StatusState } from './status/status-state.ts';
 export { isOnline, isOnlineLocally } from './status/status.ts';
-export type { Charter, Founder, FoundingDurable } from './founding/index.ts';
+export type { Charter, FoundingDurable } from './founding/index.ts';
 export type { DiscoverySettings, Hint } from './discovery/index.ts';
-export type { EvictionSettings } from './eviction/index.ts';
 export { compareBallots, NO_BALLOT } from './founding/index.ts';
 export { blankSlice } from './joining/join-context.ts';
 export { GOSSIP_DEFAULTS } from './gossip/index.ts';
 export type { GossipSettings } from './gossip/index.ts';
 export { DEFAULT_JOIN_TIMES, isFounders } from './joining/index.ts';
-export type { JoinOutcome, JoinRefusalCode, JoinRequest, JoinSlice } from './joining/index.ts';
+export type { JoinRefusalCode, JoinRequest, JoinSlice } from './joining/index.ts';
 export { DEFAULT_OPERATE_TIMES } from './operating/index.ts';
 export type {
   OperateRequest,
@@ -63,20 +45,10 @@ export type {
   OperatorRefusalCode,
   OperatorVerb,
 } from './operating/index.ts';
-export type { MembershipMessage, MembershipDurable, MembershipState } from './membership/membership-state.ts';
-export { isAboutMembership } from './membership/membership-state.ts';
+export type { MembershipMessage } from './membership/membership-state.ts';
 export type { MembershipRequest } from './membership/membership-input.ts';
 export { DEFAULT_PREFERENCE } from './operating/index.ts';
-export type { PreferredSettings } from './operating/index.ts';
 export { clusterEventJson, listMembers, memberListJson } from './viewing/index.ts';
-export type {
-  ClusterEvent,
-  ClusterEventType,
-  ClusterPeer,
-  ClusterView,
-  ListedMember,
-} from './viewing/index.ts';
+export type { ClusterEvent, ClusterEventType, ListedMember } from './viewing/index.ts';
 export { apiErrorJson, noLeaderError } from './api-error.ts';
-export type { ApiError } from './api-error.ts';
 export { parseAddress } from './discovery/index.ts';
-export type { ParsedAddress } from './discovery/index.ts';

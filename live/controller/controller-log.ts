@@ -1,4 +1,4 @@
-import { clusterEventJson, leaderlessLine, printLogLine } from '../../core/controller/index.ts';
+import { clusterEventJson, leaderlessLine, logLineText } from '../../core/controller/index.ts';
 import type { ControllerNote, LogLine } from '../../core/controller/index.ts';
 import type { Micros, NodeIndex } from '../../sim/index.ts';
 
@@ -39,6 +39,6 @@ export class ControllerLog {
 
   /** With the time of day where OpenZiti has the time since the start: so the logs of several machines can be compared. */
   private print(line: LogLine): void {
-    this.write(printLogLine(line, 0).replace(/^\[.*?\]/, `[${new Date().toISOString()}]`));
+    this.write(`[${new Date().toISOString()}] ${logLineText(line)}`);
   }
 }

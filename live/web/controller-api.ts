@@ -144,14 +144,10 @@ function answerFrom(response: ControllerResponse, { nameOf, epoch, hears }: Cont
         reason === 'NOT_LEADER' && leader !== null && hears(leader) ? `: ${nameOf(leader)} leads` : '';
       return failed(isFinal ? 409 : 503, reason, `the request was not served${hint}`);
     }
-    case 'operated': {
-      const { outcome } = response;
-      if (outcome.kind === 'done') return found({ index: outcome.index, unchanged: outcome.unchanged });
-      const { code, found: reason, remedy } = outcome.refusal;
-      return failed(409, code, `${reason}: ${remedy}`);
-    }
+    case 'operated':
     case 'joined': {
       const { outcome } = response;
+      if (outcome.kind === 'done') return found({ index: outcome.index, unchanged: outcome.unchanged });
       if (outcome.kind === 'joined') return found({ index: outcome.index, unchanged: outcome.repeated });
       const { code, found: reason, remedy } = outcome.refusal;
       return failed(409, code, `${reason}: ${remedy}`);

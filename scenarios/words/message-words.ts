@@ -1,12 +1,6 @@
 import type { Configuration, Entry, MembershipChange } from '../../core/raft/index.ts';
-import { goDuration, leaderlessLine } from '../../core/controller/index.ts';
-import type {
-  ClusterEvent,
-  ControllerNote,
-  LeaderView,
-  LogLine,
-  Replicated,
-} from '../../core/controller/index.ts';
+import { goDuration, leaderlessLine, logLineText } from '../../core/controller/index.ts';
+import type { ClusterEvent, ControllerNote, LeaderView, Replicated } from '../../core/controller/index.ts';
 import type { Lie } from '../discovery/service-state.ts';
 import type { ClientOperation, ClientOutcome } from '../raft-cluster/client-state.ts';
 import { isMembershipNote, isMembershipPayload } from '../raft-cluster/membership-words.ts';
@@ -161,7 +155,7 @@ export class MessageWords {
         return `audit ${number}: ${this.name(node)} ${before} → ${after} (${cause})`;
       }
       case 'leaderless':
-        return printedLine(leaderlessLine(note.level, note.timeSinceLeader));
+        return logLineText(leaderlessLine(note.level, note.timeSinceLeader));
       case 'leaderless-ended':
         return `knows a leader again after ${goDuration(note.episode.length)}`;
       case 'cluster-event':
@@ -242,14 +236,6 @@ export class MessageWords {
   private name(id: number): string {
     return this.names[id] ?? `node ${id}`;
   }
-}
-
-/** A line of the log without its time, which the report tells anyway. */
-function printedLine({ level, component, fields, message }: LogLine): string {
-  const told = Object.keys(fields)
-    .sort()
-    .map((name) => `${name}=[${fields[name] ?? ''}]`);
-  return `${level} ${component}: {${told.join(' ')}} ${message}`;
 }
 
 function commandInWords(command: Replicated['Command']): string {

@@ -1,5 +1,4 @@
 export { addressText, parseAddress } from './address.ts';
-export type { ParsedAddress } from './address.ts';
 export type {
   Contact,
   DiscoveryMessage,

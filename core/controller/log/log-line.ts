@@ -1,5 +1,9 @@
 import type { Micros } from '../../process/process.ts';
 
+const SECOND = 1_000_000;
+const MINUTE = 60 * SECOND;
+const HOUR = 60 * MINUTE;
+
 /** How serious a line of the log is. */
 type LogLevel = 'INFO' | 'WARNING' | 'CRITICAL';
 
@@ -28,14 +32,18 @@ export function printLogLine(line: LogLine, at: Micros): string {
   const seconds = Math.floor(milliseconds / 1000);
   const rest = String(milliseconds % 1000).padStart(3, '0');
   const time = `${String(seconds)}.${rest}`.padStart(8);
+  return `[${time}] ${logLineText(line)}`;
+}
+
+/** What follows the time in a printed line. */
+export function logLineText(line: LogLine): string {
   const fields = Object.keys(line.fields)
     .sort()
     .map((name) => `${name}=[${line.fields[name] ?? ''}]`);
   const told = fields.length === 0 ? '' : `{${fields.join(' ')}} `;
-  return `[${time}] ${line.level} ${line.component}: ${told}${line.message}`;
+  return `${line.level} ${line.component}: ${told}${line.message}`;
 }
 
-const SECOND_T = 1_000_000;
 const DAY = 86_400;
 
 /**
@@ -43,7 +51,7 @@ const DAY = 86_400;
  * worked out here because nothing in `core` knows of calendars otherwise.
  */
 export function timestamp(micros: Micros): string {
-  const seconds = Math.floor(micros / SECOND_T);
+  const seconds = Math.floor(micros / SECOND);
   const day = Math.floor(seconds / DAY);
   const rest = seconds - day * DAY;
   // Days since 0000-03-01 of the proleptic Gregorian calendar: the leap day is then the last of its year.
@@ -65,15 +73,11 @@ export function timestamp(micros: Micros): string {
 
 /** The same with the fraction of the second, if there is one, without trailing zeros: `2025-01-14T19:42:13.0625Z`. */
 export function exactTimestamp(micros: Micros): string {
-  const rest = micros - Math.floor(micros / SECOND_T) * SECOND_T;
+  const rest = micros - Math.floor(micros / SECOND) * SECOND;
   if (rest === 0) return timestamp(micros);
   const fraction = String(rest).padStart(6, '0').replace(/0+$/, '');
   return `${timestamp(micros).slice(0, -1)}.${fraction}Z`;
 }
-
-const SECOND = 1_000_000;
-const MINUTE = 60 * SECOND;
-const HOUR = 60 * MINUTE;
 
 /**
  * A duration as Go prints it (`time.Duration.String`), which is how OpenZiti's logs have it: `1m30s`, `10.497482s`,
