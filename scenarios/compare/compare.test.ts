@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { openScenario } from '../generate/testing/open-scenario.ts';
-import { compare } from './compare.ts';
+import { compareInSlices } from './compare.ts';
 import { comparisonTable } from '../../cli/compare/comparison-table.ts';
 import { WAYS } from './ways.ts';
+import { atOnce } from '../../sim/index.ts';
 
 describe('the old online status beside the new one (S1.6)', () => {
   it('golden: the table that the docs show', () => {
@@ -29,7 +30,9 @@ describe('the old online status beside the new one (S1.6)', () => {
 
   it('makes the same runs in both ways: the new one is in time, the old one takes up to 15 s', () => {
     let runs = 0;
-    const [built, old] = compare(openScenario('status-convergence'), [7], WAYS, () => (runs += 1));
+    const [built, old] = atOnce(
+      compareInSlices(openScenario('status-convergence'), [7], WAYS, () => (runs += 1)),
+    );
     expect(runs).toBe(2);
     expect(built?.convergence?.max).toBeLessThanOrEqual(3_000);
     expect([built?.late, built?.right]).toEqual([0, built?.observed]);

@@ -1,7 +1,7 @@
 import { generateRun } from '../generate/generate-run.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { prepare } from '../prepare.ts';
-import { atOnce, createWorld, isShare, summarise } from '../../sim/index.ts';
+import { createWorld, isShare, summarise } from '../../sim/index.ts';
 import type { Sliced, Summary } from '../../sim/index.ts';
 import type { Way } from './ways.ts';
 
@@ -21,20 +21,13 @@ const BOUND_MS = 3_000;
 /** Nothing else is checked: what is compared has to be the same runs, to their end. */
 const MEASURED = ['converges-in-3s'] as const;
 
-/** Makes the runs of a scenario for these seeds in each way, and says how the lists of controllers did. */
-export function compare(
-  scenario: Scenario,
-  seeds: readonly number[],
-  ways: readonly Way[],
-  onRun: () => void,
-): readonly Compared[] {
-  return atOnce(compareInSlices(scenario, seeds, ways, onRun));
-}
-
 /** So many events are handled at a stretch: a tenth of a second. */
 const SLICE_EVENTS = 8_192;
 
-/** {@link compare} in pieces, for a caller who has other things to do meanwhile. */
+/**
+ * Makes the runs of a scenario for these seeds in each way, and says how the lists of controllers did. It works in pieces, for a
+ * caller who has other things to do meanwhile.
+ */
 export function* compareInSlices(
   scenario: Scenario,
   seeds: readonly number[],
