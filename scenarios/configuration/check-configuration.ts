@@ -5,7 +5,7 @@ import type { Place } from '../../format/yaml/place.ts';
 import type { Range } from '../../format/yaml/quantity.ts';
 import { completed } from './defaults.ts';
 import type { CompleteConfiguration } from './defaults.ts';
-import { keyIn } from './key-in.ts';
+import { keyIn, valueIn } from './key-in.ts';
 import type { ControllerConfiguration } from './settings.ts';
 
 /** hashicorp/raft takes no more in one message. */
@@ -175,7 +175,7 @@ function checkReservation(complete: CompleteConfiguration, root: Node, top: Plac
 function checkSeeds({ address: own, discovery }: ControllerConfiguration, root: Node, top: Place): void {
   const at = discovery?.seeds?.findIndex((seed) => own !== undefined && seed === own) ?? -1;
   if (at < 0) return;
-  const seeds = keyIn(keyIn(root, 'discovery')?.value, 'seeds')?.value;
+  const seeds = valueIn(root, 'discovery', 'seeds');
   const node = isSeq(seeds) ? seeds.items[at] : undefined;
   if (!isNode(node)) return;
   top
@@ -197,9 +197,7 @@ function valueAt(complete: CompleteConfiguration, [section, ...keys]: Path): num
 
 /** Where a setting is stated; undefined if it is not. */
 function nodeAt(root: Node, path: Path): Node | undefined {
-  let node: Node | undefined = root;
-  for (const key of written(root, path)) node = keyIn(node, key)?.value;
-  return node;
+  return valueIn(root, ...written(root, path));
 }
 
 function placeOf(top: Place, root: Node, path: Path): Place {

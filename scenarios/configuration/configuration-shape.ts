@@ -1,6 +1,6 @@
 import { optional, record } from '../../format/yaml/record.ts';
 import { UNREADABLE } from '../../format/yaml/shape.ts';
-import type { Shape } from '../../format/yaml/shape.ts';
+import type { Shape, ValueOf } from '../../format/yaml/shape.ts';
 import { HOUR, SECOND, MILLISECOND } from '../../sim/index.ts';
 import { listOf } from '../../format/yaml/list-shape.ts';
 import { partsPerMillion, single } from '../../format/yaml/quantity.ts';
@@ -10,16 +10,11 @@ import { DRAWN, PLAIN } from './form.ts';
 import type { Form } from './form.ts';
 import { IDLE_CTRL_KEYS, IDLE_CTRL_OPTIONS, IDLE_SECTIONS, IDLE_RAFT_KEYS } from './idle-keys.ts';
 import { keyIn } from './key-in.ts';
-import type {
-  ControllerConfiguration,
-  EvictionConfig,
-  DiscoveryConfig,
-  ControllerConfig,
-  RaftSettings,
-} from './settings.ts';
+import type { ControllerConfiguration, ControllerConfig } from './settings.ts';
+import { given } from '../../format/faults/fault-variant.ts';
 
 /** `raft:` */
-function raftShape(form: Form): Shape<RaftSettings> {
+function raftShape(form: Form) {
   /** Shorter ones make no sense, and would flood a run with heartbeats, longer ones let nothing happen. */
   const timeout = form.duration(MILLISECOND, HOUR);
   /** OpenZiti ignores shorter ones; here they are a mistake (S4.1). */
@@ -106,6 +101,9 @@ function raftShape(form: Form): Shape<RaftSettings> {
   );
 }
 
+/** What it says of Raft; the names are OpenZiti's where it has the setting. */
+export type RaftSettings = ValueOf<ReturnType<typeof raftShape>>;
+
 /**
  * `controller:`. The articles' indentation is lost: `state_sync_interval` may stand beside `heartbeat:` or inside it, but
  * not in both places.
@@ -161,7 +159,7 @@ function controllerShape(form: Form): Shape<ControllerConfig> {
     ),
   ]);
   return {
-    expected: written.expected,
+    ...written,
     read(node, place) {
       const value = written.read(node, place);
       if (value === UNREADABLE) return UNREADABLE;
@@ -176,20 +174,14 @@ function controllerShape(form: Form): Shape<ControllerConfig> {
         });
         return UNREADABLE;
       }
-      const sync = beside ?? inside;
-      return {
-        heartbeat: rest,
-        ...(sync === undefined ? {} : { state_sync_interval: sync }),
-        ...(join === undefined ? {} : { join }),
-      };
+
+      return { heartbeat: rest, ...given('state_sync_interval', beside ?? inside), ...given('join', join) };
     },
-    print: (value) => written.print(value),
-    schema: () => written.schema(),
   };
 }
 
 /** `discovery:`: where to look for the cluster, never who is in it (requirement S0.1). */
-function discoveryShape(form: Form): Shape<DiscoveryConfig> {
+function discoveryShape(form: Form) {
   const wait = form.duration(MILLISECOND, HOUR);
   return record(
     'where a controller looks for the others: { seeds, dns, registries, bootstrapExpect, retry }',
@@ -226,8 +218,11 @@ function discoveryShape(form: Form): Shape<DiscoveryConfig> {
   );
 }
 
+/** What it says of where to look for the others (requirement S0.1). */
+export type DiscoveryConfig = ValueOf<ReturnType<typeof discoveryShape>>;
+
 /** `eviction:`: when members that have gone are removed (requirement S0.4). */
-function evictionShape(form: Form): Shape<EvictionConfig> {
+function evictionShape(form: Form) {
   return record('when members that have gone are removed: { after, minVoters }', [
     optional(
       'after',
@@ -237,6 +232,9 @@ function evictionShape(form: Form): Shape<EvictionConfig> {
     optional('minVoters', form.count(1, 101), 'So many voters stay, however many are gone. Default 3.'),
   ]);
 }
+
+/** What it says of members that have gone for good (requirement S0.4). */
+export type EvictionConfig = ValueOf<ReturnType<typeof evictionShape>>;
 
 /** What a controller's file must hold, in words. */
 export const A_CONFIGURATION =
@@ -294,14 +292,12 @@ function configurationShape(form: Form): Shape<ControllerConfiguration> {
         });
         return UNREADABLE;
       }
-      const consensus = newer ?? older;
-      const own = ctrl?.options?.advertiseAddress;
       return {
-        ...(consensus === undefined ? {} : { raft: consensus }),
-        ...(controller === undefined ? {} : { controller }),
-        ...(discovery === undefined ? {} : { discovery }),
-        ...(eviction === undefined ? {} : { eviction }),
-        ...(own === undefined ? {} : { address: own }),
+        ...given('raft', newer ?? older),
+        ...given('controller', controller),
+        ...given('discovery', discovery),
+        ...given('eviction', eviction),
+        ...given('address', ctrl?.options?.advertiseAddress),
       };
     },
     print({ address: own, ...sections }) {

@@ -8,14 +8,8 @@ import { RAFT_DEFAULTS } from '../../core/raft/index.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
 import type { AboveRaft } from '../raft-cluster/system.ts';
 import type { Range } from '../../format/yaml/quantity.ts';
-import type {
-  ControllerConfiguration,
-  DiscoveryConfig,
-  EvictionConfig,
-  HeartbeatConfig,
-  JoinConfig,
-  RaftSettings,
-} from './settings.ts';
+import type { ControllerConfiguration, HeartbeatConfig, JoinConfig } from './settings.ts';
+import type { RaftSettings, DiscoveryConfig, EvictionConfig } from './configuration-shape.ts';
 
 export { RAFT_DEFAULTS };
 
@@ -115,6 +109,7 @@ export function completed(stated: ControllerConfiguration): CompleteConfiguratio
   };
 }
 
-function alone(value: number): Range {
+/** A range of one value. */
+export function alone(value: number): Range {
   return [value, value];
 }

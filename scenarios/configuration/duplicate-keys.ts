@@ -1,15 +1,15 @@
-import { isMap, isScalar, isSeq } from 'yaml';
-import type { Pair, Scalar } from 'yaml';
+import { isMap, isScalar } from 'yaml';
+import type { YAMLMap, Pair, Scalar } from 'yaml';
 import type { Place } from '../../format/yaml/place.ts';
+import { partsOf } from './key-in.ts';
 
 /** Leaves the last of the keys that a mapping has several times, as yaml.v2 does, and notes the others. */
 export function keepLastKeys(node: unknown, place: Place): void {
-  if (isSeq(node)) {
-    node.items.forEach((item, index) => {
-      keepLastKeys(item, place.item(index));
-    });
-  }
-  if (!isMap(node)) return;
+  if (isMap(node)) dropEarlier(node, place);
+  for (const [part, at] of partsOf(node, place)) keepLastKeys(part, at);
+}
+
+function dropEarlier(node: YAMLMap, place: Place): void {
   const last = new Map<string, { readonly key: Scalar; readonly pair: Pair }>();
   for (const pair of [...node.items]) {
     const { key } = pair;
@@ -26,6 +26,4 @@ export function keepLastKeys(node: unknown, place: Place): void {
     }
     last.set(name, { key, pair });
   }
-  for (const { key, value } of node.items)
-    keepLastKeys(value, place.key(isScalar(key) ? String(key.value) : '?'));
 }

@@ -2,6 +2,7 @@ import { isMap, isScalar, isSeq } from 'yaml';
 import type { Scalar } from 'yaml';
 import type { Variables } from '../../sim/index.ts';
 import type { Place } from '../../format/yaml/place.ts';
+import { partsOf } from './key-in.ts';
 
 /** What Go's `os.ExpandEnv` takes for a variable: `$NAME`, `${NAME}`, or one special sign. It drops `${}` and a lone `${`. */
 const VARIABLE = /\$(?:\{([^}]*)\}|(\{)|([*#$@!?\-0-9]|\w+))/g;
@@ -22,14 +23,8 @@ export function expandVariables(root: unknown, environment: Variables, top: Plac
     seen.add(node);
     if (isScalar(node) && typeof node.value === 'string') {
       if (!expandText(node as Scalar<string>, environment, place)) incomplete.add(node);
-    } else if (isMap(node)) {
-      for (const { key, value } of node.items)
-        expand(value, place.key(isScalar(key) ? String(key.value) : '?'));
-    } else if (isSeq(node)) {
-      node.items.forEach((item, index) => {
-        expand(item, place.item(index));
-      });
     }
+    for (const [part, at] of partsOf(node, place)) expand(part, at);
   };
   expand(root, top);
   return incomplete;

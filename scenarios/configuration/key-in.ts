@@ -1,5 +1,6 @@
-import { isMap, isNode, isScalar } from 'yaml';
+import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import type { Node, Scalar } from 'yaml';
+import type { Place } from '../../format/yaml/place.ts';
 
 /** A key of a mapping with its value; undefined if the node is no mapping or has no such key. */
 export function keyIn(
@@ -11,4 +12,16 @@ export function keyIn(
     if (isScalar(key) && key.value === name) return { key, value: isNode(value) ? value : undefined };
   }
   return undefined;
+}
+
+/** The value that these keys lead to, from the top down; undefined if one of them is not there. */
+export function valueIn(root: Node | undefined, ...path: readonly string[]): Node | undefined {
+  return path.reduce((node, key) => keyIn(node, key)?.value, root);
+}
+
+/** The values of a mapping or the items of a list, each with its place. */
+export function partsOf(node: unknown, place: Place): readonly (readonly [part: unknown, place: Place])[] {
+  if (isSeq(node)) return node.items.map((item, index) => [item, place.item(index)]);
+  if (!isMap(node)) return [];
+  return node.items.map(({ key, value }) => [value, place.key(isScalar(key) ? String(key.value) : '?')]);
 }

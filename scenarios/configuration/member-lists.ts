@@ -6,11 +6,8 @@ const INSTEAD =
   'look for the others, as in ctrl: { options: { advertiseAddress: tls:ctrl1.example:1280 } } and ' +
   'discovery: { seeds: [tls:ctrl2.example:1280], bootstrapExpect: 3 }';
 
-/** What there no longer is, and what to write instead (requirement S0.1). */
-const GONE: Readonly<Record<string, string>> = {
-  initialMembers: INSTEAD,
-  bootstrapMembers: INSTEAD,
-};
+/** The keys that there no longer are, in lower case (requirement S0.1). */
+const GONE = ['initialmembers', 'bootstrapmembers'];
 
 /** Complains of every list of members, wherever it stands below the node, and of nothing else at the same spot. */
 export function refuseMemberLists(node: unknown, place: Place): void {
@@ -23,10 +20,9 @@ export function refuseMemberLists(node: unknown, place: Place): void {
   for (const { key, value } of node.items) {
     if (!isScalar(key)) continue;
     const name = String(key.value);
-    const gone = Object.keys(GONE).find((word) => word.toLowerCase() === name.toLowerCase());
-    if (gone !== undefined) {
+    if (GONE.includes(name.toLowerCase())) {
       place.retract(key);
-      place.complain(key, { found: `${name}, which there no longer is`, expected: GONE[gone] ?? '' });
+      place.complain(key, { found: `${name}, which there no longer is`, expected: INSTEAD });
     }
     refuseMemberLists(value, place.key(name));
   }

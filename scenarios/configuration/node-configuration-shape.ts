@@ -31,14 +31,12 @@ const written: Shape<NodeConfiguration> = record("one node's own configuration: 
 
 /** A node's own part of the configuration. */
 const nodeConfiguration: Shape<NodeConfiguration> = {
-  expected: written.expected,
+  ...written,
   read(node, place) {
     const value = written.read(node, place);
     explainShared(node, place, drawnConfiguration.schema());
     return value;
   },
-  print: (value) => written.print(value),
-  schema: () => written.schema(),
 };
 
 /** `perNode:`: nodes by name. */

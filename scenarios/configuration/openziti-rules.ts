@@ -1,4 +1,5 @@
 import type { NamedKey, Rule } from './openziti-rule.ts';
+import { given } from '../../format/faults/fault-variant.ts';
 
 /*
  * What OpenZiti 2.0 requires of the sections that Lockstep has no use for, key by key, in the order in which it reads them.
@@ -18,13 +19,9 @@ const optional = (...keys: readonly NamedKey[]): Rule => ({ is: 'section', keys,
 /** A key without which OpenZiti does not start; `unless` another is beside it. */
 const needed = (name: string, rule: Rule, why: string, unless?: string): NamedKey => [
   name,
-  { ...rule, needed: why, ...(unless === undefined ? {} : { unless }) },
+  { ...rule, needed: why, ...given('unless', unless) },
 ];
-const numberFrom = (from: number, to?: number): Rule => ({
-  is: 'number',
-  from,
-  ...(to === undefined ? {} : { to }),
-});
+const numberFrom = (from: number, to?: number): Rule => ({ is: 'number', from, ...given('to', to) });
 /** A number that has its default if anything else stands there. */
 const bounded = (from: number, to: number): Rule => ({ is: 'number', from, to, elseDefault: true });
 const hostAndPort: Rule = { is: 'host and port' };

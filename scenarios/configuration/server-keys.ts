@@ -1,6 +1,6 @@
 import { isScalar, isSeq } from 'yaml';
 import type { Node } from 'yaml';
-import { keyIn } from './key-in.ts';
+import { valueIn } from './key-in.ts';
 
 /** What a controller's file says of the machine that it runs on. The simulation has no use for it. Null: it says nothing. */
 export interface ServerKeys {
@@ -37,9 +37,9 @@ export function serverKeys(root: Node): ServerKeys {
       key: identity('key'),
       ca: identity('ca'),
     },
-    web: itemsOf(keyIn(root, 'web')?.value).flatMap((server) => {
-      const apis = itemsOf(keyIn(server, 'apis')?.value).flatMap((api) => textAt(api, 'binding') ?? []);
-      return itemsOf(keyIn(server, 'bindPoints')?.value).flatMap((point) => {
+    web: itemsOf(valueIn(root, 'web')).flatMap((server) => {
+      const apis = itemsOf(valueIn(server, 'apis')).flatMap((api) => textAt(api, 'binding') ?? []);
+      return itemsOf(valueIn(server, 'bindPoints')).flatMap((point) => {
         const address = textAt(point, 'interface');
         return address === null ? [] : [{ interface: address, apis }];
       });
@@ -52,8 +52,7 @@ function itemsOf(node: Node | undefined): readonly Node[] {
 }
 
 function textAt(root: Node, ...path: readonly string[]): string | null {
-  let node: Node | undefined = root;
-  for (const key of path) node = keyIn(node, key)?.value;
+  const node = valueIn(root, ...path);
   const value = isScalar(node) ? node.value : null;
   return (typeof value === 'string' && value !== '') || typeof value === 'number' ? String(value) : null;
 }

@@ -1,19 +1,19 @@
 import { isMap, isScalar } from 'yaml';
 import type { Node, Scalar } from 'yaml';
 import type { ServerStart } from '../../sim/index.ts';
-import { keyIn } from './key-in.ts';
+import { keyIn, valueIn } from './key-in.ts';
 
 /**
  * What OpenZiti does with a controller's file whose values are all valid. `raft:` has had no effect since its version 1.4.0.
  * `missing`: what else is not there that it needs.
  */
 export function serverStart(root: Node, missing: readonly string[] = []): ServerStart {
-  const [cluster, options] = [valueAt(root, 'cluster'), valueAt(valueAt(root, 'ctrl'), 'options')];
-  const address = valueAt(options, 'advertiseAddress');
+  const [cluster, options] = [valueIn(root, 'cluster'), valueIn(root, 'ctrl', 'options')];
+  const address = valueIn(options, 'advertiseAddress');
   const reasons = missingIn(root, missing);
   if (isStated(address)) reasons.push(...withoutPort('ctrl.options.advertiseAddress', address));
   else if (keyIn(root, 'cluster') !== undefined || isMap(options)) {
-    const own = valueAt(cluster, 'advertiseAddress');
+    const own = valueIn(cluster, 'advertiseAddress');
     const instead = isStated(own)
       ? `; it does not read cluster.advertiseAddress: write ctrl: { options: { advertiseAddress: ${String(own.value)} } }`
       : '';
@@ -27,8 +27,8 @@ export function serverStart(root: Node, missing: readonly string[] = []): Server
 /** Whether a controller of Lockstep's can start with the file: it also takes an address from the section of its cluster. */
 export function controllerStart(root: Node): ServerStart {
   const reasons = missingIn(root, []);
-  const own = valueAt(valueAt(root, 'cluster'), 'advertiseAddress');
-  const listeners = valueAt(valueAt(valueAt(root, 'ctrl'), 'options'), 'advertiseAddress');
+  const own = valueIn(root, 'cluster', 'advertiseAddress');
+  const listeners = valueIn(root, 'ctrl', 'options', 'advertiseAddress');
   if (isStated(own)) reasons.push(...withoutPort('cluster.advertiseAddress', own));
   else if (isStated(listeners)) reasons.push(...withoutPort('ctrl.options.advertiseAddress', listeners));
   else if (keyIn(root, 'cluster') !== undefined)
@@ -56,11 +56,11 @@ function missingIn(root: Node, others: readonly string[]): string[] {
   const reasons: string[] = [];
   if (!has('v')) reasons.push('v is missing: write v: 3, the version of the format');
   if (!has('identity')) reasons.push("identity is missing: the controller's certificates and key");
-  const listener = valueAt(valueAt(root, 'ctrl'), 'listener');
+  const listener = valueIn(root, 'ctrl', 'listener');
   if (!isStated(listener)) reasons.push('ctrl.listener is missing: where the controller listens');
   else reasons.push(...withoutPort('ctrl.listener', listener));
   if (has('cluster')) {
-    if (!isStated(valueAt(valueAt(root, 'cluster'), 'dataDir')))
+    if (!isStated(valueIn(root, 'cluster', 'dataDir')))
       reasons.push('cluster.dataDir is missing: the folder of the log and the snapshots');
   } else if (!has('db')) {
     reasons.push(
@@ -70,10 +70,6 @@ function missingIn(root: Node, others: readonly string[]): string[] {
     );
   }
   return [...reasons, ...others];
-}
-
-function valueAt(node: Node | undefined, name: string): Node | undefined {
-  return keyIn(node, name)?.value;
 }
 
 /** Whether there is a text, once variables have their values. */

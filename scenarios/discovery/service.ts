@@ -26,7 +26,7 @@ export function serviceProcess(service: ServiceFixed): Process<ClusterTypes> {
 function stepped(state: ServiceState, input: Input<ClusterTypes>, now: Micros, out: Out): ServiceState {
   switch (input.kind) {
     case 'timer':
-      return { service: state.service, registered: state.registered, lying: null, truthSince: now };
+      return { ...state, lying: null, truthSince: now };
     case 'request':
       return input.body.kind === 'lie' ? lying(state, input.body, out) : state;
     case 'receive': {
@@ -41,18 +41,17 @@ function stepped(state: ServiceState, input: Input<ClusterTypes>, now: Micros, o
 }
 
 function lying(state: ServiceState, request: LieRequest, out: Out): ServiceState {
-  const { service, registered: entries, truthSince } = state;
   const { lie, nodes } = request;
   out.setTimer(TRUTH, request.for, request.for);
-  return { service, registered: entries, lying: { lie, nodes }, truthSince };
+  return { ...state, lying: { lie, nodes } };
 }
 
 function registered(state: ServiceState, node: NodeIndex, deployment: string, now: Micros): ServiceState {
-  const { service, lying: present, truthSince } = state;
+  const { service } = state;
   if (service.kind !== 'registry' || deployment !== service.deployment) return state;
   const others = current(state, now).filter((each) => each.node !== node);
   const entries = [...others, { node, at: now }].sort((a, b) => a.node - b.node);
-  return { service, registered: entries, lying: present, truthSince };
+  return { ...state, registered: entries };
 }
 
 /** The entries that have not run out. */

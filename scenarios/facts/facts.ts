@@ -5,12 +5,26 @@ import { contextOf } from '../prepare.ts';
 import type { ClusterMonitor, View, ClusterContext } from '../properties/cluster.ts';
 import { Absences } from './absences.ts';
 
-/** Tells what was found of nodes, by their names. */
-class Names {
+/** Watches a run for one thing that there is to say of it. */
+export interface Watcher extends ClusterMonitor {
+  /** Asked once, when the run is over. */
+  findings(): readonly Finding[];
+}
+
+/** What watchers of a run have in common. */
+export class Facts {
+  readonly view: View;
+  readonly context: ClusterContext;
+  readonly generated: GeneratedRun;
+  readonly absences: Absences;
   readonly name: (node: NodeIndex) => string;
 
-  constructor(name: (node: NodeIndex) => string) {
-    this.name = name;
+  constructor(view: View, generated: GeneratedRun) {
+    this.name = (node) => view.name(node);
+    this.view = view;
+    this.context = contextOf(generated);
+    this.generated = generated;
+    this.absences = new Absences(view);
   }
 
   /** The names of nodes in a sentence. */
@@ -21,27 +35,5 @@ class Names {
   /** `subjects`: the nodes that the text names. */
   finding(kind: string, subjects: readonly NodeIndex[], text: string, remedy?: string): Finding {
     return { kind, subjects: subjects.map(this.name), text, ...(remedy !== undefined && { remedy }) };
-  }
-}
-
-/** Watches a run for one thing that there is to say of it. */
-export interface Watcher extends ClusterMonitor {
-  /** Asked once, when the run is over. */
-  findings(): readonly Finding[];
-}
-
-/** What watchers of a run have in common. */
-export class Facts extends Names {
-  readonly view: View;
-  readonly context: ClusterContext;
-  readonly generated: GeneratedRun;
-  readonly absences: Absences;
-
-  constructor(view: View, generated: GeneratedRun) {
-    super((node) => view.name(node));
-    this.view = view;
-    this.context = contextOf(generated);
-    this.generated = generated;
-    this.absences = new Absences(view);
   }
 }

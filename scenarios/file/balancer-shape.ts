@@ -2,12 +2,11 @@ import { BALANCER_MODES } from '../balancer/balancer-settings.ts';
 import { optional, record } from '../../format/yaml/record.ts';
 import { countRange, oneOf, truth } from '../../format/yaml/scalars.ts';
 import { BALANCER_PROFILE_WORDS } from './scenario.ts';
-import type { BalancerKeys } from './scenario.ts';
-import type { Shape } from '../../format/yaml/shape.ts';
+import type { ValueOf } from '../../format/yaml/shape.ts';
 import { balanceWord, checkWord, haproxyTime } from './haproxy-shapes.ts';
 
 /** `balancer:` */
-export const balancerShape: Shape<BalancerKeys> = record(
+export const balancerShape = record(
   'the load balancer: { profile, inter, fastinter, downinter, fall, rise, timeout, … }',
   [
     optional(
@@ -68,3 +67,6 @@ export const balancerShape: Shape<BalancerKeys> = record(
     ),
   ],
 );
+
+/** The load balancer in front of the members, in HAProxy's words. What is left out follows the profile. */
+export type BalancerKeys = ValueOf<typeof balancerShape>;

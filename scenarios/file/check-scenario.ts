@@ -11,12 +11,13 @@ import type { Found, YamlSource } from '../../format/yaml/yaml-source.ts';
 import { clientName, memberName, OPERATOR } from '../raft-cluster/system.ts';
 import type { ControllerConfiguration } from '../configuration/settings.ts';
 import { wordOf } from './scenario.ts';
-import type { ClusterSettings, Scenario, WorkloadSettings } from './scenario.ts';
+import type { Scenario } from './scenario.ts';
 import { DEFAULTS } from './defaults.ts';
 import { SYMBOLS } from './node-shapes.ts';
 import { tooLarge } from './plan-size.ts';
 import type { Vocabulary } from './parse-scenario.ts';
 import { chaosShape, clusterShape, systemShape, workloadShape } from './scenario-shape.ts';
+import type { ClusterSettings, WorkloadSettings } from './scenario-shape.ts';
 
 type Path = readonly (string | number)[];
 

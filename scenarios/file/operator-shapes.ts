@@ -1,16 +1,13 @@
 import type { Micros, NodeRef } from '../../sim/index.ts';
-import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import type { OperatorActionOf, OperatorKind, ScenarioAction } from './scenario.ts';
 import type { Variant } from '../../format/yaml/keyed-union.ts';
-import { given } from '../../format/faults/fault-variant.ts';
+import { given, at } from '../../format/faults/fault-variant.ts';
 import { asker, member } from './node-shapes.ts';
-import { durations, single } from '../../format/yaml/quantity.ts';
 import { optional, record, required } from '../../format/yaml/record.ts';
 import { oneOf, text } from '../../format/yaml/scalars.ts';
 import { mapped } from '../../format/yaml/shape.ts';
 import type { Shape } from '../../format/yaml/shape.ts';
-
-const at = required('at', single(durations), 'When, counted from the start of the run.');
+import { isActionOf } from './scenario.ts';
 
 const by = optional('by', asker, 'Who asks; without it, that is drawn, and mostly it is the operator.');
 
@@ -44,41 +41,13 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
       ),
       by,
     ]),
-    ({ join }) => ({ kind: 'join', ...joined(join) }),
-    (action) => ({ join: joined(action) }),
+    ({ join }) => ({ kind: 'join', ...join }),
+    (join) => ({ join }),
   ),
-  variant(
-    'init',
-    record('init', [
-      at,
-      required(
-        'init',
-        member,
-        'Founds a cluster with this controller alone; refused while it sees one of its deployment.',
-      ),
-      by,
-    ]),
-    (r) => ({ kind: 'init', node: r.init }),
-    (action) => ({ init: action.node }),
-  ),
-  variant(
-    'remove',
-    record('remove', [at, required('remove', member, 'Removes this member from the cluster.'), by]),
-    (r) => ({ kind: 'remove', node: r.remove }),
-    (action) => ({ remove: action.node }),
-  ),
-  variant(
-    'promote',
-    record('promote', [at, required('promote', member, 'Makes this learner a voter.'), by]),
-    (r) => ({ kind: 'promote', node: r.promote }),
-    (action) => ({ promote: action.node }),
-  ),
-  variant(
-    'demote',
-    record('demote', [at, required('demote', member, 'Makes this voter a learner.'), by]),
-    (r) => ({ kind: 'demote', node: r.demote }),
-    (action) => ({ demote: action.node }),
-  ),
+  ofNode('init', 'Founds a cluster with this controller alone; refused while it sees one of its deployment.'),
+  ofNode('remove', 'Removes this member from the cluster.'),
+  ofNode('promote', 'Makes this learner a voter.'),
+  ofNode('demote', 'Makes this voter a learner.'),
   variant(
     'transfer',
     record('transfer', [
@@ -92,16 +61,19 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
       ),
       by,
     ]),
-    ({ transfer }) =>
-      transfer.to === undefined ? { kind: 'transfer' } : { kind: 'transfer', to: transfer.to },
-    (action) => ({ transfer: action.to === undefined ? {} : { to: action.to } }),
+    ({ transfer }) => ({ kind: 'transfer', ...transfer }),
+    (transfer) => ({ transfer }),
   ),
 ];
 
-type Joined = Omit<OperatorActionOf<'join'>, 'kind'>;
-
-function joined({ node, as, via, address }: Joined): Joined {
-  return { node, ...given('as', as), ...given('via', via), ...given('address', address) };
+/** An action that names a member and nothing else. */
+function ofNode(kind: 'init' | 'remove' | 'promote' | 'demote', doc: string): Variant<ScenarioAction> {
+  return variant(
+    kind,
+    record(kind, [at, required(kind, member, doc), by]),
+    (r) => ({ kind, node: r[kind] }),
+    ({ node }) => ({ [kind]: node }) as Record<typeof kind, NodeRef>,
+  );
 }
 
 /** One kind of action: how it is written, and what it is in a plan. */
@@ -117,13 +89,9 @@ function variant<K extends OperatorKind, R extends { readonly at: Micros; readon
       shape,
       (record): ScenarioAction => ({ at: record.at, operator: to(record), ...given('by', record.by) }),
       (action) => {
-        if (!('operator' in action) || !isOf(action.operator, word)) throw new Error(`this is no ${word}`);
+        if (!isActionOf(action, word)) throw new Error(`this is no ${word}`);
         return { at: action.at, ...from(action.operator), ...given('by', action.by) } as R;
       },
     ),
   };
-}
-
-function isOf<K extends OperatorKind>(action: OperatorAction, kind: K): action is OperatorActionOf<K> {
-  return action.kind === kind;
 }

@@ -1,13 +1,13 @@
 import { keyedUnion } from '../../format/yaml/keyed-union.ts';
 import { anyNode } from './node-shapes.ts';
-import { durations, single } from '../../format/yaml/quantity.ts';
 import { optional, record, required } from '../../format/yaml/record.ts';
 import { count } from '../../format/yaml/scalars.ts';
 import type { ScenarioRequest } from './scenario.ts';
 import { mapped } from '../../format/yaml/shape.ts';
 import type { Shape } from '../../format/yaml/shape.ts';
+import { at, given } from '../../format/faults/fault-variant.ts';
+import type { Variant } from '../../format/yaml/keyed-union.ts';
 
-const at = required('at', single(durations), 'When, counted from the start of the run.');
 const client = required('client', anyNode, 'The client that is asked, such as `client1`.');
 const key = required('key', count(0, 1000), 'The key, a small number.');
 const value = required('value', count(0, 1_000_000_000), 'The value to write.');
@@ -48,68 +48,45 @@ export const requestShape: Shape<ScenarioRequest> = keyedUnion<ScenarioRequest>(
   common: ['at', 'client'],
   wordOf: (request) => request.operation.op,
   variants: [
-    {
-      word: 'put',
-      shape: mapped(
-        put,
-        (r): ScenarioRequest => ({
-          at: r.at,
-          client: r.client,
-          operation: { kind: 'operation', op: 'put', key: r.put.key, value: r.put.value },
-        }),
-        (request) => {
-          const { operation, at: time, client: name } = request;
-          if (operation.op !== 'put') throw new Error('this is no put');
-          return { at: time, client: name, put: { key: operation.key, value: operation.value } };
-        },
-      ),
-    },
-    {
-      word: 'cas',
-      shape: mapped(
-        cas,
-        (r): ScenarioRequest => ({
-          at: r.at,
-          client: r.client,
-          operation: {
-            kind: 'operation',
-            op: 'cas',
-            key: r.cas.key,
-            expected: r.cas.expected ?? null,
-            value: r.cas.value,
-          },
-        }),
-        (request) => {
-          const { operation, at: time, client: name } = request;
-          if (operation.op !== 'cas') throw new Error('this is no cas');
-          const { expected } = operation;
-          return {
-            at: time,
-            client: name,
-            cas: {
-              key: operation.key,
-              ...(expected === null ? {} : { expected }),
-              value: operation.value,
-            },
-          };
-        },
-      ),
-    },
-    {
-      word: 'get',
-      shape: mapped(
-        get,
-        (r): ScenarioRequest => ({
-          at: r.at,
-          client: r.client,
-          operation: { kind: 'operation', op: 'get', key: r.get.key },
-        }),
-        (request) => {
-          const { operation, at: time, client: name } = request;
-          if (operation.op !== 'get') throw new Error('this is no get');
-          return { at: time, client: name, get: { key: operation.key } };
-        },
-      ),
-    },
+    variant(
+      'put',
+      put,
+      (r) => ({ kind: 'operation', op: 'put', ...r.put }),
+      ({ key, value }) => ({ put: { key, value } }),
+    ),
+    variant(
+      'cas',
+      cas,
+      ({ cas: { key, expected = null, value } }) => ({ kind: 'operation', op: 'cas', key, expected, value }),
+      ({ key, expected, value }) => ({ cas: { key, ...given('expected', expected ?? undefined), value } }),
+    ),
+    variant(
+      'get',
+      get,
+      (r) => ({ kind: 'operation', op: 'get', ...r.get }),
+      ({ key }) => ({ get: { key } }),
+    ),
   ],
 });
+
+type Operation = ScenarioRequest['operation'];
+
+/** One kind of operation: how it is written, and what it is in a plan. */
+function variant<K extends Operation['op'], R extends Omit<ScenarioRequest, 'operation'>>(
+  word: K,
+  shape: Shape<R>,
+  to: (record: R) => Operation,
+  from: (operation: Operation & { readonly op: K }) => Omit<R, 'at' | 'client'>,
+): Variant<ScenarioRequest> {
+  return {
+    word,
+    shape: mapped(
+      shape,
+      (r): ScenarioRequest => ({ at: r.at, client: r.client, operation: to(r) }),
+      ({ operation, ...asked }) => {
+        if (operation.op !== word) throw new Error(`this is no ${word}`);
+        return { ...asked, ...from(operation as Operation & { readonly op: K }) } as R;
+      },
+    ),
+  };
+}

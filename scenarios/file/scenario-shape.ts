@@ -25,29 +25,20 @@ import { optional, record, required } from '../../format/yaml/record.ts';
 import type { Field } from '../../format/yaml/record.ts';
 import { count, countRange, oneOf, text, truth } from '../../format/yaml/scalars.ts';
 import { UNREADABLE } from '../../format/yaml/shape.ts';
-import type { Shape } from '../../format/yaml/shape.ts';
+import type { Shape, ValueOf } from '../../format/yaml/shape.ts';
 import type { DocumentKind } from '../../format/yaml/yaml-source.ts';
 import { printInLines } from '../../format/yaml/print-in-lines.ts';
 import { drawnConfiguration } from '../configuration/configuration-shape.ts';
 import { perNodeShape } from '../configuration/node-configuration-shape.ts';
 import { wordOf, CHAOS_KINDS, PARTITION_SHAPES, SYSTEM_KINDS, THROUGH, SEEDS_WORDS } from './scenario.ts';
-import type {
-  ScenarioAction,
-  ChaosSettings,
-  ClusterSettings,
-  NetworkSettings,
-  Scenario,
-  SystemKind,
-  WorkloadSettings,
-  DiscoveryKeys,
-} from './scenario.ts';
+import type { ScenarioAction, Scenario, SystemKind } from './scenario.ts';
 import { balancerShape } from './balancer-shape.ts';
 import { FAULT_NAMES } from './node-shapes.ts';
 import { operatorVariants } from './operator-shapes.ts';
 import { requestShape } from './request-shapes.ts';
 
 /** `discovery:` */
-const discoveryShape: Shape<DiscoveryKeys> = record(
+const discoveryShape = record(
   'where controllers look for each other: { seeds, dns, registries, lies, truth }',
   [
     optional(
@@ -78,6 +69,9 @@ const discoveryShape: Shape<DiscoveryKeys> = record(
   ],
 );
 
+/** Where controllers look for each other, beside what their configuration says. */
+export type DiscoveryKeys = ValueOf<typeof discoveryShape>;
+
 /** What a scenario file must hold. */
 export const SCENARIO_DOCUMENT: DocumentKind = {
   noun: 'scenario',
@@ -96,7 +90,7 @@ const share = single(percentages);
 export const systemShape: Shape<SystemKind> = oneOf(SYSTEM_KINDS);
 
 /** `cluster:` */
-export const clusterShape: Shape<ClusterSettings> = record('the cluster: { nodes, spares, config, … }', [
+export const clusterShape = record('the cluster: { nodes, spares, config, … }', [
   optional(
     'nodes',
     countRange(1, 101),
@@ -129,67 +123,70 @@ export const clusterShape: Shape<ClusterSettings> = record('the cluster: { nodes
   ),
 ]);
 
-const network: Shape<NetworkSettings> = record(
-  'the network: { latency, clientLatency, loss, duplicate, order, bandwidth }',
-  [
-    ...NETWORK_FIELDS,
-    optional('bandwidth', single(bandwidths), 'Bytes a second on each link. Default: unlimited.'),
-  ],
-);
+/** The cluster's size and settings. */
+export type ClusterSettings = ValueOf<typeof clusterShape>;
+
+const network = record('the network: { latency, clientLatency, loss, duplicate, order, bandwidth }', [
+  ...NETWORK_FIELDS,
+  optional('bandwidth', single(bandwidths), 'Bytes a second on each link. Default: unlimited.'),
+]);
+
+/** The network where no fault says otherwise. */
+export type NetworkSettings = ValueOf<typeof network>;
 
 /** `workload:` */
-export const workloadShape: Shape<WorkloadSettings> = record(
-  'the workload: { clients, rate, keys, mix, … }',
-  [
-    optional('clients', countRange(0, 50), 'How many clients there are: `client1`, `client2`, … Default 3.'),
-    optional('rate', range(rates), 'Operations of all clients together. Default 5/s.'),
-    optional('keys', countRange(1, 100), 'How many keys they write and read. Default 5.'),
-    optional(
-      'mix',
-      record('weights of the operations: { put, cas, get }', [
-        optional('put', count(0, 1000), 'Weight of writes.'),
-        optional('cas', count(0, 1000), 'Weight of compare-and-set.'),
-        optional('get', count(0, 1000), 'Weight of reads.'),
-      ]),
-      'How often clients write, compare and set, and read. Default { put: 4, cas: 2, get: 4 }.',
-    ),
-    optional(
-      'bursts',
-      share,
-      'Share of the operations that are a burst: several at once from one client. Default 0%.',
-    ),
-    optional('idle', anyTime, 'Now and then no client sends a request for that long. Default: never.'),
-    optional(
-      'through',
-      oneOf(THROUGH),
-      'Whom clients ask: the members, or the balancer alone. Default members.',
-    ),
-    optional(
-      'visits',
-      range(rates),
-      'HTTP requests of all sorts to the web listeners of the members, with `system: controllers`. Default: none.',
-    ),
-    optional(
-      'attemptTimeout',
-      pause,
-      'How long a client waits for one answer before it asks another node. Default: as `electionTimeout`, but at least five one-way delays and a tenth of a second.',
-    ),
-    optional(
-      'backoff',
-      pause,
-      'How long it waits after a refusal that names no other node, drawn for each. Default 50ms..200ms.',
-    ),
-    optional('patience', someTime, 'It gives an operation up after this long, outcome unknown. Default 30s.'),
-    optional(
-      'queue',
-      countRange(1, 1000),
-      'Most operations that wait at one client; more are refused. Default 8.',
-    ),
-  ],
-);
+export const workloadShape = record('the workload: { clients, rate, keys, mix, … }', [
+  optional('clients', countRange(0, 50), 'How many clients there are: `client1`, `client2`, … Default 3.'),
+  optional('rate', range(rates), 'Operations of all clients together. Default 5/s.'),
+  optional('keys', countRange(1, 100), 'How many keys they write and read. Default 5.'),
+  optional(
+    'mix',
+    record('weights of the operations: { put, cas, get }', [
+      optional('put', count(0, 1000), 'Weight of writes.'),
+      optional('cas', count(0, 1000), 'Weight of compare-and-set.'),
+      optional('get', count(0, 1000), 'Weight of reads.'),
+    ]),
+    'How often clients write, compare and set, and read. Default { put: 4, cas: 2, get: 4 }.',
+  ),
+  optional(
+    'bursts',
+    share,
+    'Share of the operations that are a burst: several at once from one client. Default 0%.',
+  ),
+  optional('idle', anyTime, 'Now and then no client sends a request for that long. Default: never.'),
+  optional(
+    'through',
+    oneOf(THROUGH),
+    'Whom clients ask: the members, or the balancer alone. Default members.',
+  ),
+  optional(
+    'visits',
+    range(rates),
+    'HTTP requests of all sorts to the web listeners of the members, with `system: controllers`. Default: none.',
+  ),
+  optional(
+    'attemptTimeout',
+    pause,
+    'How long a client waits for one answer before it asks another node. Default: as `electionTimeout`, but at least five one-way delays and a tenth of a second.',
+  ),
+  optional(
+    'backoff',
+    pause,
+    'How long it waits after a refusal that names no other node, drawn for each. Default 50ms..200ms.',
+  ),
+  optional('patience', someTime, 'It gives an operation up after this long, outcome unknown. Default 30s.'),
+  optional(
+    'queue',
+    countRange(1, 1000),
+    'Most operations that wait at one client; more are refused. Default 8.',
+  ),
+]);
+
+/** What the clients do. */
+export type WorkloadSettings = ValueOf<typeof workloadShape>;
 
 /** `chaos:` */
-export const chaosShape: Shape<ChaosSettings> = record('chaos: { every, kinds, … }', [
+export const chaosShape = record('chaos: { every, kinds, … }', [
   optional('swarm', truth, 'Whether each seed draws whatever the file leaves out. Default false.'),
   optional('every', pace, 'Time from one fault to the next. Default 5s..40s.'),
   optional(
@@ -215,6 +212,9 @@ export const chaosShape: Shape<ChaosSettings> = record('chaos: { every, kinds, �
     'How partitions look. Default: all shapes alike.',
   ),
 ]);
+
+/** How faults are drawn from the seed. */
+export type ChaosSettings = ValueOf<typeof chaosShape>;
 
 const properties: Shape<'all' | readonly string[]> = {
   expected: `all, or ${propertyList.expected}`,

@@ -1,15 +1,18 @@
 import { faultName } from '../../sim/index.ts';
 import type { Micros, Objectives, NodeRef, TimedFault } from '../../sim/index.ts';
 import type { Range } from '../../format/yaml/quantity.ts';
-import type {
-  BALANCER_CHECKS,
-  BALANCER_PROFILES,
-  BalanceWord,
-  BalancerMode,
-} from '../balancer/balancer-settings.ts';
-import type { ControllerConfiguration, NodeConfiguration } from '../configuration/settings.ts';
+import type { BALANCER_PROFILES } from '../balancer/balancer-settings.ts';
 import type { ClientOperation } from '../raft-cluster/client-state.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
+import type {
+  ClusterSettings,
+  NetworkSettings,
+  WorkloadSettings,
+  ChaosSettings,
+  DiscoveryKeys,
+} from './scenario-shape.ts';
+import type { BalancerKeys } from './balancer-shape.ts';
+import type { ClusterRequest } from '../raft-cluster/system.ts';
 
 /**
  * A scenario as its file states it. Durations are microseconds, shares are fractions. A {@link Range} is drawn from
@@ -47,32 +50,6 @@ export const SYSTEM_KINDS = ['raft', 'controllers', 'either'] as const;
 /** One of {@link SYSTEM_KINDS}. */
 export type SystemKind = (typeof SYSTEM_KINDS)[number];
 
-/** The cluster's size and settings. */
-export interface ClusterSettings {
-  /** Voters at the start. */
-  readonly nodes?: Range;
-  /** Further nodes with blank disks. */
-  readonly spares?: Range;
-  /** How many of the voters at the start, the last ones, are preferred as leaders. */
-  readonly preferredLeaders?: Range;
-  /** Each node is powered on for the first time at a time drawn from this, instead of at the start. */
-  readonly starts?: Range;
-  readonly config?: ControllerConfiguration;
-  /** What single nodes have for themselves. */
-  readonly perNode?: Readonly<Record<string, NodeConfiguration>>;
-}
-
-/** The network where no fault says otherwise. */
-export interface NetworkSettings {
-  readonly latency?: Range;
-  readonly clientLatency?: Range;
-  readonly loss?: Range;
-  readonly duplicate?: Range;
-  readonly order?: 'any' | 'fifo';
-  /** Bytes a second on each link. */
-  readonly bandwidth?: number;
-}
-
 /** The disks where no fault says otherwise. */
 interface DiskSettings {
   readonly latency?: Range;
@@ -84,32 +61,8 @@ interface ClockSettings {
   readonly drift?: Range;
 }
 
-/** What the clients do. */
-export interface WorkloadSettings {
-  readonly clients?: Range;
-  /** Operations a second, of all clients together. */
-  readonly rate?: Range;
-  readonly keys?: Range;
-  readonly mix?: { readonly put?: number; readonly cas?: number; readonly get?: number };
-  /** Share of the operations that start a burst: several operations of one client at once. */
-  readonly bursts?: number;
-  /** Now and then no client sends a request for that long. */
-  readonly idle?: Range;
-  /** Whom clients ask: the members, or the load balancer alone. */
-  readonly through?: Through;
-  /** HTTP requests a second to the members, of all sorts. */
-  readonly visits?: Range;
-  readonly attemptTimeout?: Range;
-  readonly backoff?: Range;
-  readonly patience?: Range;
-  readonly queue?: Range;
-}
-
 /** Whom clients ask. */
 export const THROUGH = ['members', 'balancer'] as const;
-
-/** One of {@link THROUGH}. */
-type Through = (typeof THROUGH)[number];
 
 /** The names of {@link BALANCER_PROFILES}. */
 export const BALANCER_PROFILE_WORDS = [
@@ -117,42 +70,11 @@ export const BALANCER_PROFILE_WORDS = [
   'fast',
 ] as const satisfies readonly (keyof typeof BALANCER_PROFILES)[];
 
-/** The load balancer in front of the members, in HAProxy's words. What is left out follows the profile. */
-export interface BalancerKeys {
-  /** Absent: either, drawn once for each seed. */
-  readonly profile?: (typeof BALANCER_PROFILE_WORDS)[number];
-  readonly inter?: Range;
-  readonly fastinter?: Range;
-  readonly downinter?: Range;
-  readonly fall?: Range;
-  readonly rise?: Range;
-  readonly timeout?: Range;
-  readonly connectTimeout?: Range;
-  /** Absent: http. */
-  readonly check?: (typeof BALANCER_CHECKS)[number];
-  /** Absent: roundrobin. */
-  readonly balance?: BalanceWord;
-  /** Absent: either, drawn once for each seed. */
-  readonly mode?: BalancerMode;
-  readonly shutdownSessions?: boolean;
-}
-
 /** Whom each node's settings name as seeds. */
 export const SEEDS_WORDS = ['all', 'some', 'none', 'any'] as const;
 
 /** One of {@link SEEDS_WORDS}. */
 export type SeedsWord = (typeof SEEDS_WORDS)[number];
-
-/** Where controllers look for each other, beside what their configuration says. */
-export interface DiscoveryKeys {
-  readonly seeds?: SeedsWord;
-  readonly dns?: Range;
-  readonly registries?: Range;
-  /** Share of the time, up to `truth`, in which a service does not tell the truth. */
-  readonly lies?: Range;
-  /** From when on all services do. */
-  readonly truth?: Range;
-}
 
 /** The faults and actions that chaos can draw, and three sequences of them. */
 export const CHAOS_KINDS = [
@@ -191,26 +113,6 @@ export const PARTITION_SHAPES = ['halves', 'minority', 'bridge', 'ring', 'oneWay
 /** One of {@link PARTITION_SHAPES}. */
 export type PartitionShape = (typeof PARTITION_SHAPES)[number];
 
-/** How faults are drawn from the seed. */
-export interface ChaosSettings {
-  /** Draw anew for each seed whatever the file leaves out. */
-  readonly swarm?: boolean;
-  /** Time from one fault to the next. */
-  readonly every?: Range;
-  /** How long a fault lasts. */
-  readonly lasts?: Range;
-  /** Weights of the kinds. */
-  readonly kinds?: Readonly<Partial<Record<ChaosKind, number>>>;
-  /** Chance for each kind not to occur in a seed at all. */
-  readonly absent?: number;
-  /** Share of the faults that hit the leader. */
-  readonly atLeader?: number;
-  /** Share of the crashes that wait for a moment, such as the n-th save. */
-  readonly armed?: number;
-  /** Weights of the shapes of partitions. */
-  readonly partitions?: Readonly<Partial<Record<PartitionShape, number>>>;
-}
-
 /** One client's operation at a fixed time. */
 export interface ScenarioRequest {
   readonly at: Micros;
@@ -234,4 +136,27 @@ export type OperatorActionOf<K extends OperatorKind> = Extract<OperatorAction, {
 /** What names the action in a scenario file. */
 export function wordOf(action: ScenarioAction): string {
   return 'fault' in action ? faultName(action.fault) : action.operator.kind;
+}
+
+/** An item of that list that is an operator's action of one kind. */
+export type ActionOf<K extends OperatorKind> = Exclude<ScenarioAction, TimedFault> & {
+  readonly operator: OperatorActionOf<K>;
+};
+
+/** Whether the item is an operator's action of this kind. */
+export function isActionOf<K extends OperatorKind>(action: ScenarioAction, kind: K): action is ActionOf<K> {
+  return 'operator' in action && action.operator.kind === kind;
+}
+
+/** The nodes that an operator's action names. */
+export function namedBy(action: OperatorAction): readonly NodeRef[] {
+  if (action.kind === 'transfer') return action.to === undefined ? [] : [action.to];
+  return action.kind === 'join' && action.via !== undefined ? [action.node, action.via] : [action.node];
+}
+
+/** A request of a plan as an operator's action, if it is one. */
+export function actionOf(request: ClusterRequest): OperatorAction | undefined {
+  return request.kind === 'operation' || request.kind === 'http' || request.kind === 'lie'
+    ? undefined
+    : request;
 }

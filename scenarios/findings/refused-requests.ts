@@ -7,6 +7,7 @@ import { asMember } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { actionInWords, joining } from '../words/cluster-words.ts';
 import type { MembershipChange } from '../../core/raft/index.ts';
+import { namedBy, actionOf } from '../file/scenario.ts';
 
 type Outcome = Extract<ClientOutcome, { readonly status: 'failed' | 'unknown' }>;
 type Refusal = Pick<RefusedRequest, 'code' | 'found' | 'remedy'>;
@@ -162,27 +163,10 @@ function notSent(client: string): Refusal {
   };
 }
 
-function actionOf(request: ClusterRequest): OperatorAction | undefined {
-  switch (request.kind) {
-    case 'join':
-    case 'init':
-    case 'remove':
-    case 'promote':
-    case 'demote':
-    case 'transfer':
-      return request;
-    case 'operation':
-    case 'http':
-    case 'lie':
-      return undefined;
-  }
-}
-
 /** Whether it names no node, but whichever fits: that there is none is nothing to fix. */
 function isSymbolic(action: OperatorAction): boolean {
-  const named = action.kind === 'transfer' ? action.to : action.node;
-  const via = action.kind === 'join' ? action.via : undefined;
-  return named === undefined || named.startsWith('@') || via?.startsWith('@') === true;
+  const named = namedBy(action);
+  return named.length === 0 || named.some((node) => node.startsWith('@'));
 }
 
 /** What an operator asks for, in words. */

@@ -1,6 +1,6 @@
 import { MILLISECOND } from '../../sim/index.ts';
 import type { Micros, Stream } from '../../sim/index.ts';
-import type { OperatorActionOf, ScenarioAction, ChaosKind } from '../file/scenario.ts';
+import type { ScenarioAction, ChaosKind, ActionOf, OperatorKind } from '../file/scenario.ts';
 import { times } from './random-values.ts';
 import { faultDuration } from './fault-context.ts';
 import type { FaultContext } from './fault-context.ts';
@@ -8,6 +8,7 @@ import { occurs } from './fault-kinds.ts';
 import type { Kinds } from './fault-kinds.ts';
 import { generateOperation } from './membership-actions.ts';
 import type { Allowance } from './membership-actions.ts';
+import { isActionOf } from '../file/scenario.ts';
 
 /**
  * Actions that follow others: operators' requests during or right after an election; faults on either side of a
@@ -24,7 +25,7 @@ export function generateAftermath(
   const blows = (['isolate', 'crash', 'pause'] as const).filter((blow) => occurs(kinds, blow));
   const stream = context.streams.stream('draw/plan/aftermath');
   return actions.flatMap((action) => {
-    if (isTransfer(action)) {
+    if (isActionOf(action, 'transfer')) {
       return blows.length > 0 && stream.chance(0.5)
         ? [generateTransferCrash(context, action, stream.pick(blows), stream)]
         : [];
@@ -54,12 +55,12 @@ export function operationsAmong(kinds: Kinds): readonly (readonly [kind: Operati
 }
 
 /** An operator's action that chaos may draw. */
-export type Operation = 'join' | 'remove' | 'promote' | 'demote' | 'transfer';
+export type Operation = Exclude<OperatorKind, 'init'>;
 
 /** Hits the leader that transfers leadership, or the target, at about the time of the TimeoutNow message. */
 function generateTransferCrash(
   context: FaultContext,
-  action: Transfer,
+  action: ActionOf<'transfer'>,
   kind: 'isolate' | 'crash' | 'pause',
   stream: Stream,
 ): ScenarioAction {
@@ -95,21 +96,14 @@ function generateBlips(context: FaultContext, at: Micros, stream: Stream): Scena
   });
 }
 
-type Transfer = ScenarioAction & { readonly operator: OperatorActionOf<'transfer'> };
-
-function isTransfer(action: ScenarioAction): action is Transfer {
-  return 'operator' in action && action.operator.kind === 'transfer';
-}
-
-function isOperation(kind: ChaosKind): kind is Operation {
-  return (
-    kind === 'join' || kind === 'remove' || kind === 'promote' || kind === 'demote' || kind === 'transfer'
-  );
-}
-
 function hitsLeader(action: ScenarioAction): boolean {
   if (!('fault' in action)) return false;
   const { fault } = action;
   const strikesNode = fault.kind === 'isolate' || fault.kind === 'crash' || fault.kind === 'pause';
   return strikesNode && fault.node === '@leader';
+}
+
+/** Whether this kind of chaos is something that an operator does. */
+export function isOperation(kind: ChaosKind): kind is Operation {
+  return ['join', 'remove', 'promote', 'demote', 'transfer'].includes(kind);
 }

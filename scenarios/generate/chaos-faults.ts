@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros, Stream, Streams } from '../../sim/index.ts';
 import type { ScenarioAction, ChaosKind } from '../file/scenario.ts';
 import type { Range } from '../../format/yaml/quantity.ts';
-import { generateAftermath, operationsAmong } from './aftermath-faults.ts';
+import { generateAftermath, operationsAmong, isOperation } from './aftermath-faults.ts';
 import { generateMissedRemovals, generateMissedPromotions } from './missed-changes.ts';
 import { times, wordFrom } from './random-values.ts';
 import { generateFault } from './single-fault.ts';
@@ -73,39 +73,13 @@ function generateKind(
   kinds: Kinds,
   allowance: Allowance,
 ): readonly ScenarioAction[] {
-  switch (kind) {
-    case 'diskWipe':
-    case 'diskCorrupt':
-      return generateLoss(context, kind, at, stream);
-    case 'join':
-    case 'remove':
-    case 'promote':
-    case 'demote':
-    case 'transfer':
-      return generateOperation(context, kind, at, stream, allowance);
-    case 'figure8':
-      return generateFigureEight(context, at, stream);
-    case 'ambush':
-      return generateAmbush(context, operationsAmong(kinds), at, stream, allowance);
-    case 'burst':
-      return generateBurst(context, at, stream, kinds, allowance);
-    case 'joinTrial':
-      return generateJoinTrial(context, at, stream);
-    case 'isolate':
-    case 'partition':
-    case 'cut':
-    case 'flap':
-    case 'slow':
-    case 'lossy':
-    case 'duplicate':
-    case 'clog':
-    case 'crash':
-    case 'pause':
-    case 'drift':
-    case 'diskSlow':
-    case 'diskFull':
-      return generateFault(context, kind, at, stream);
-  }
+  if (isOperation(kind)) return generateOperation(context, kind, at, stream, allowance);
+  if (kind === 'diskWipe' || kind === 'diskCorrupt') return generateLoss(context, kind, at, stream);
+  if (kind === 'figure8') return generateFigureEight(context, at, stream);
+  if (kind === 'ambush') return generateAmbush(context, operationsAmong(kinds), at, stream, allowance);
+  if (kind === 'burst') return generateBurst(context, at, stream, kinds, allowance);
+  if (kind === 'joinTrial') return generateJoinTrial(context, at, stream);
+  return generateFault(context, kind, at, stream);
 }
 
 /** Several faults of the kinds that occur, one upon the other. */

@@ -4,7 +4,7 @@ import { DEFAULTS } from '../file/defaults.ts';
 import type { Scenario } from '../file/scenario.ts';
 import type { ClientOperation } from '../raft-cluster/client-state.ts';
 import { clientName } from '../raft-cluster/system.ts';
-import { valueOf, intIn, shareIn, times, weighted, wordFrom } from './random-values.ts';
+import { valueOf, intIn, shareIn, times, weighted, wordFrom, rangeFrom } from './random-values.ts';
 
 /** Each client numbers its values from its own multiple of this: a value shows who wrote it, and none is written twice. */
 const VALUES_PER_CLIENT = 1_000_000;
@@ -138,13 +138,11 @@ const SWARM_MIXES = [
 
 /** Operations a second. */
 function swarmRate(stream: Stream): number {
-  const kind = wordFrom(stream, [
-    ['slow', 3],
-    ['steady', 5],
-    ['busy', 2],
+  const range = rangeFrom(stream, [
+    { range: [0.5, 3], weight: 3 },
+    { range: [3, 10], weight: 5 },
+    { range: [10, 25], weight: 2 },
   ]);
-  const range =
-    kind === 'slow' ? ([0.5, 3] as const) : kind === 'steady' ? ([3, 10] as const) : ([10, 25] as const);
   return shareIn(stream, range);
 }
 

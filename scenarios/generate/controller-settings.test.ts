@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../sim/index.ts';
-import type { RaftSettings } from '../configuration/settings.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { generateRun } from './generate-run.ts';
+import type { RaftSettings } from '../configuration/configuration-shape.ts';
 
 /** For how long a leader must stay to end a leaderless episode, where a scenario's controllers state this. */
 function calmOf(raft: RaftSettings): number | undefined {

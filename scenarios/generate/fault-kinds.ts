@@ -1,8 +1,9 @@
 import type { Streams } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import { CHAOS_KINDS } from '../file/scenario.ts';
-import type { ChaosKind, ChaosSettings } from '../file/scenario.ts';
+import type { ChaosKind } from '../file/scenario.ts';
 import { weighted, wordFrom } from './random-values.ts';
+import type { ChaosSettings } from '../file/scenario-shape.ts';
 
 /** The kinds that a swarm chooses from. */
 const SWARM_KINDS: Readonly<Record<ChaosKind, number>> = {

@@ -10,11 +10,9 @@ import type {
   TimedFault,
   TimedRequest,
 } from '../../sim/index.ts';
-import type { RaftOptions } from '../../core/raft/index.ts';
-import { PARTITION_SHAPES } from '../file/scenario.ts';
+import { PARTITION_SHAPES, namedBy } from '../file/scenario.ts';
 import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { DEFAULTS } from '../file/defaults.ts';
-import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import { OPERATOR, clientName, memberName } from '../raft-cluster/system.ts';
 import type { AboveRaft } from '../raft-cluster/system.ts';
 import { generateChaos, swarmEvery } from './chaos-faults.ts';
@@ -29,13 +27,14 @@ import { generateKinds, occurs } from './fault-kinds.ts';
 import { generateNodeSettings } from './settings-per-node.ts';
 import { generateSituation, inSituation } from './situations.ts';
 import type { Situation } from './situations.ts';
-import { generateLoss, generateProfile } from './world-profile.ts';
+import { generateShare, generateProfile } from './world-profile.ts';
 import { generateRaftOptions } from './raft-options.ts';
 import { generateSize } from './cluster-size.ts';
 import type { Size } from './cluster-size.ts';
 import { generateTiming, generatesTimeouts, electionScale, leaderReturnsWithin } from './raft-timing.ts';
 import type { Timing } from './raft-timing.ts';
 import { generateWorkload } from './client-workload.ts';
+import { given } from '../../format/faults/fault-variant.ts';
 
 /** Where the network has no delay to speak of, clients still wait this long for an answer. */
 const SHORTEST_ATTEMPT: Micros = SECOND / 10;
@@ -50,7 +49,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const scenario = inSituation(file, situation);
   const size = generateSize(scenario, streams, overrides);
   const timing = generateTiming(scenario, streams, size.voters + size.spares);
-  const loss = generateLoss(scenario, streams);
+  const loss = generateShare(scenario, 'loss', streams.stream('draw/loss'));
   const options = generateRaftOptions(scenario, streams, timing, loss);
   const profile = generateProfile(scenario, streams, timing, loss, options.clockDriftPpm);
   const perNode = generateNodeSettings(scenario, streams, size.voters + size.spares);
@@ -61,17 +60,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const recovery = scenario.recovery ?? recoveryFor(timing);
   const drawn = [
     ...generateStarts(scenario, streams, size),
-    ...generateActions(
-      scenario,
-      situation,
-      streams,
-      size,
-      timing,
-      options,
-      controller,
-      chaos,
-      profile.disk.latency[1],
-    ),
+    ...generateActions(scenario, situation, streams, { size, timing, options, controller, profile }, chaos),
   ];
   const fixed = scenario.faults ?? [];
   const requests = (scenario.requests ?? []).map(({ at, client, operation }) => {
@@ -95,19 +84,17 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     options,
     ...(generatesTimeouts(scenario) ? { drawnTimeouts: true as const } : {}),
     ...(perNode.length === 0 ? {} : { perNode }),
-    ...(controller === undefined ? {} : { controller }),
-    ...(balancer === undefined ? {} : { balancer }),
-    ...(discovery === undefined ? {} : { discovery: discovery.shape }),
+    ...given('controller', controller),
+    ...given('balancer', balancer),
+    ...given('discovery', discovery?.shape),
     ...(scenario.workload?.through === 'balancer' ? { through: 'balancer' as const } : {}),
     profile,
     span: { chaos, recovery },
     plan,
     ...(stated.length === 0 && drawn.length > 0 ? {} : { stated }),
     clientSettings: generateClientSettings(scenario, streams, timing, size.voters + size.spares),
-    ...(scenario.objectives === undefined ? {} : { objectives: scenario.objectives }),
-    ...(scenario.properties === undefined || scenario.properties === 'all'
-      ? {}
-      : { properties: scenario.properties }),
+    ...given('objectives', scenario.objectives),
+    ...given('properties', scenario.properties === 'all' ? undefined : scenario.properties),
   };
 }
 
@@ -126,16 +113,19 @@ function recoveryFor(timing: Timing): Micros {
   return Math.max(DEFAULTS.recovery, Math.ceil((leaderReturnsWithin(timing) * 2) / SECOND) * SECOND);
 }
 
+/** What is drawn before the faults, which depend on it. */
+interface Settled extends Pick<GeneratedRun, 'options' | 'profile'> {
+  readonly size: Size;
+  readonly timing: Timing;
+  readonly controller: AboveRaft | undefined;
+}
+
 function generateActions(
   scenario: Scenario,
   situation: Situation,
   streams: Streams,
-  size: Size,
-  timing: Timing,
-  options: RaftOptions,
-  controller: AboveRaft | undefined,
+  { size, timing, options, controller, profile }: Settled,
   end: Micros,
-  diskLatency: Micros,
 ): readonly ScenarioAction[] {
   const { chaos } = scenario;
   if (chaos === undefined) return [];
@@ -170,7 +160,7 @@ function generateActions(
     armed: chaos.armed ?? swarmed.armed,
     partitions: weighted(PARTITION_SHAPES, chaos.partitions ?? DEFAULTS.partitions),
     driftBound: options.clockDriftPpm,
-    diskLatency,
+    diskLatency: profile.disk.latency[1],
   };
   const every = chaos.every ?? (chaos.swarm === true ? swarmEvery(streams, scale, end) : DEFAULTS.every);
   return generateChaos(context, kinds, every, situation);
@@ -273,11 +263,6 @@ function planOf(wanted: Wanted, size: Size, streams: Streams, { chaos, recovery 
   }
   const plan = { faults: byTime(faults), requests: byTime(asked) };
   return skipped.length === 0 ? plan : { ...plan, skipped };
-}
-
-function namedBy(action: OperatorAction): readonly NodeRef[] {
-  if (action.kind === 'transfer') return action.to === undefined ? [] : [action.to];
-  return action.kind === 'join' && action.via !== undefined ? [action.node, action.via] : [action.node];
 }
 
 function byTime<A extends { readonly at: Micros }>(items: readonly A[]): readonly A[] {

@@ -1,9 +1,10 @@
 import { MILLISECOND } from '../../sim/index.ts';
 import type { StrikePoint, Fault, Micros, NodeRef, Stream } from '../../sim/index.ts';
-import type { ScenarioAction } from '../file/scenario.ts';
+import type { ScenarioAction, OperatorActionOf } from '../file/scenario.ts';
 import { times, wordFrom } from './random-values.ts';
 import { faultDuration } from './fault-context.ts';
 import type { FaultContext } from './fault-context.ts';
+import { pointOf } from './single-fault.ts';
 
 /** What a run takes for a moment: a little longer than the longest round trip of the documented profile. */
 const MOMENT: Micros = 400 * MILLISECOND;
@@ -64,9 +65,7 @@ function generateReturn(node: NodeRef, at: Micros, stream: Stream): readonly Sce
   ];
 }
 
-type Join = Extract<ScenarioAction, { readonly operator: unknown }>['operator'] & { readonly kind: 'join' };
-
-function joinOf(context: FaultContext, node: NodeRef, stream: Stream): Join {
+function joinOf(context: FaultContext, node: NodeRef, stream: Stream): OperatorActionOf<'join'> {
   const via = viaWhom(context, node, stream);
   return {
     kind: 'join',
@@ -120,28 +119,20 @@ function generateStrike(context: FaultContext, node: NodeRef, stream: Stream): F
     ['both', 1],
     ['pause', 1],
   ]);
+  const duration = (): Micros => faultDuration(context, stream);
   switch (strike) {
     case 'leader':
-      return {
-        kind: 'crash',
-        node: '@leader',
-        when: leaderPoint(stream),
-        for: faultDuration(context, stream),
-      };
+      return { kind: 'crash', node: '@leader', when: leaderPoint(stream), for: duration() };
     case 'joiner':
-      return { kind: 'crash', node, when: joinerPoint(stream), for: faultDuration(context, stream) };
+      return { kind: 'crash', node, when: joinerPoint(stream), for: duration() };
     case 'to':
-      return { kind: 'cut', link: { from: '@leader', to: node }, for: faultDuration(context, stream) };
+      return { kind: 'cut', link: { from: '@leader', to: node }, for: duration() };
     case 'from':
-      return { kind: 'cut', link: { from: node, to: '@leader' }, for: faultDuration(context, stream) };
+      return { kind: 'cut', link: { from: node, to: '@leader' }, for: duration() };
     case 'both':
-      return { kind: 'isolate', node, for: faultDuration(context, stream) };
+      return { kind: 'isolate', node, for: duration() };
     case 'pause':
-      return {
-        kind: 'pause',
-        node: stream.chance(0.5) ? '@leader' : node,
-        for: faultDuration(context, stream),
-      };
+      return { kind: 'pause', node: stream.chance(0.5) ? '@leader' : node, for: duration() };
   }
 }
 
@@ -167,8 +158,4 @@ function joinerPoint(stream: Stream): StrikePoint {
     ['saved', 3],
   ]);
   return pointOf(moment, moment === 'join-finding' ? stream.int(1, 3) : stream.int(1, 2));
-}
-
-function pointOf(moment: string, n: number): StrikePoint {
-  return moment === 'save' || moment === 'saved' ? { on: moment, n } : { on: 'send', n, message: moment };
 }

@@ -1,11 +1,12 @@
 import { MILLISECOND } from '../../sim/index.ts';
 import type { Micros, Stream } from '../../sim/index.ts';
-import type { OperatorActionOf, ScenarioAction } from '../file/scenario.ts';
+import type { ScenarioAction, ActionOf } from '../file/scenario.ts';
 import { times } from './random-values.ts';
 import type { FaultContext } from './fault-context.ts';
 import { occurs } from './fault-kinds.ts';
 import type { Kinds } from './fault-kinds.ts';
 import { leaderReturnsWithin } from './raft-timing.ts';
+import { isActionOf } from '../file/scenario.ts';
 
 /**
  * Around some promotions: the learner is isolated just before it becomes a voter, and the leader crashes as soon as it has
@@ -20,11 +21,15 @@ export function generateMissedPromotions(
   if (!occurs(kinds, 'isolate') || !occurs(kinds, 'crash')) return [];
   const stream = context.streams.stream('draw/plan/unawareness');
   return actions
-    .filter(isPromotion)
+    .filter((action) => isActionOf(action, 'promote'))
     .flatMap((action) => (stream.chance(0.5) ? isolatePromoted(context, action, stream) : []));
 }
 
-function isolatePromoted(context: FaultContext, action: Promotion, stream: Stream): ScenarioAction[] {
+function isolatePromoted(
+  context: FaultContext,
+  action: ActionOf<'promote'>,
+  stream: Stream,
+): ScenarioAction[] {
   const { leaderLeaseTimeout, latency } = context.timing;
   const exchange = Math.max(MILLISECOND, latency[1]) + context.diskLatency;
   // A leader promotes only a learner that it has heard within its lease.
@@ -42,12 +47,6 @@ function downtime(context: FaultContext, stream: Stream): Micros {
   return times(stream, leaderReturnsWithin(context.timing), 0.2, 1.5);
 }
 
-type Promotion = ScenarioAction & { readonly operator: OperatorActionOf<'promote'> };
-
-function isPromotion(action: ScenarioAction): action is Promotion {
-  return 'operator' in action && action.operator.kind === 'promote';
-}
-
 /**
  * Before some of the removals of a named node: it hears nothing more of its leader, and so asks for votes, while the
  * leader is slow to commit that it goes. Only where links are cut and slowed anyway.
@@ -60,11 +59,12 @@ export function generateMissedRemovals(
   if (!occurs(kinds, 'cut') || !occurs(kinds, 'slow')) return [];
   const stream = context.streams.stream('draw/plan/deafness');
   return actions
-    .filter(isRemoval)
+    .filter((action) => isActionOf(action, 'remove'))
+    .filter(({ operator }) => !operator.node.startsWith('@'))
     .flatMap((action) => (stream.chance(0.5) ? isolateRemoved(context, action, stream) : []));
 }
 
-function isolateRemoved(context: FaultContext, action: Removal, stream: Stream): ScenarioAction[] {
+function isolateRemoved(context: FaultContext, action: ActionOf<'remove'>, stream: Stream): ScenarioAction[] {
   const guard = context.timing.heartbeatTimeout;
   const at = Math.max(0, action.at - times(stream, guard, 2, 4));
   const link = { from: '@leader', to: action.operator.node };
@@ -75,10 +75,4 @@ function isolateRemoved(context: FaultContext, action: Removal, stream: Stream):
     { at, fault: { kind: 'cut', link, for: times(stream, guard, 4, 9) } },
     { at: slowFrom, fault: { kind: 'slow', target: '@leader', latency, for: 2 * guard } },
   ];
-}
-
-type Removal = ScenarioAction & { readonly operator: OperatorActionOf<'remove'> };
-
-function isRemoval(action: ScenarioAction): action is Removal {
-  return 'operator' in action && action.operator.kind === 'remove' && !action.operator.node.startsWith('@');
 }

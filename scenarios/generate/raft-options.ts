@@ -3,8 +3,10 @@ import type { Micros, Stream, Streams } from '../../sim/index.ts';
 import type { RaftOptions } from '../../core/raft/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import type { Scenario } from '../file/scenario.ts';
-import { valueOf, intIn, wordFrom } from './random-values.ts';
+import { valueOf, intIn, wordFrom, rangeFrom } from './random-values.ts';
 import type { Timing } from './raft-timing.ts';
+import type { RaftSettings } from '../configuration/configuration-shape.ts';
+import { alone } from '../configuration/defaults.ts';
 
 /** In a swarm, replication to one peer is never slower than this many entries a second. */
 const SLOWEST_PER_SECOND = 25;
@@ -22,6 +24,9 @@ const SLOWEST_APPLYING = 100;
 const SOME_LOSS = 0.01;
 const BATCH_DESPITE_LOSS = 8;
 
+/** The options that a file states as ranges. */
+type Ranged = Exclude<keyof RaftOptions & keyof RaftSettings, 'reads'>;
+
 /** Draws the settings of all members. `loss` is the share of messages that the network loses without a fault. */
 export function generateRaftOptions(
   scenario: Scenario,
@@ -35,26 +40,13 @@ export function generateRaftOptions(
   const apply = streams.stream('draw/apply');
   const reading = streams.stream('draw/reads');
   const defaults = DEFAULTS.raft;
-  const maxAppendEntries = valueOf(stream, raft?.maxAppendEntries, () =>
-    swarm
-      ? Math.max(swarmBatch(stream), loss > SOME_LOSS ? BATCH_DESPITE_LOSS : 1)
-      : defaults.maxAppendEntries,
+  /** What the file states, or else what the swarm draws, or else the default. */
+  const setting = (key: Ranged, from: Stream, swarmed: (from: Stream) => number): number =>
+    valueOf(from, raft?.[key], () => (swarm ? swarmed(from) : defaults[key]));
+  const maxAppendEntries = setting('maxAppendEntries', stream, () =>
+    Math.max(swarmBatch(stream), loss > SOME_LOSS ? BATCH_DESPITE_LOSS : 1),
   );
-  const maxInflight = valueOf(stream, raft?.maxInflight, () =>
-    swarm ? swarmInflight(stream, maxAppendEntries, timing.latency[1]) : defaults.maxInflight,
-  );
-  const snapshotThreshold = valueOf(stream, raft?.snapshotThreshold, () =>
-    swarm ? swarmThreshold(stream) : defaults.snapshotThreshold,
-  );
-  const trailingLogs = valueOf(stream, raft?.trailingLogs, () =>
-    swarm ? swarmTrailing(stream) : defaults.trailingLogs,
-  );
-  const maxApplyBatch = valueOf(apply, raft?.maxApplyBatch, () =>
-    swarm ? swarmBatch(apply) : defaults.maxApplyBatch,
-  );
-  const applyDelay = valueOf(apply, raft?.applyDelay, () =>
-    swarm ? swarmApplyDelay(apply, maxApplyBatch) : defaults.applyDelay,
-  );
+  const maxApplyBatch = setting('maxApplyBatch', apply, swarmBatch);
   return {
     heartbeatInterval: timing.heartbeatInterval,
     heartbeatTimeout: timing.heartbeatTimeout,
@@ -63,15 +55,15 @@ export function generateRaftOptions(
     clockDriftPpm: raft?.clockDriftBound ?? (swarm ? swarmDriftBound(streams) : defaults.clockDriftPpm),
     reads: raft?.reads ?? (swarm ? reading.pick(['lease', 'read-index'] as const) : defaults.reads),
     maxAppendEntries,
-    maxInflight,
-    snapshotThreshold,
-    trailingLogs,
-    maxPending: valueOf(stream, raft?.maxPending, () => (swarm ? swarmPending(stream) : defaults.maxPending)),
-    maxSessions: valueOf(stream, raft?.maxSessions, () =>
-      swarm ? swarmSessions(stream) : defaults.maxSessions,
+    maxInflight: setting('maxInflight', stream, () =>
+      swarmInflight(stream, maxAppendEntries, timing.latency[1]),
     ),
+    snapshotThreshold: setting('snapshotThreshold', stream, swarmThreshold),
+    trailingLogs: setting('trailingLogs', stream, swarmTrailing),
+    maxPending: setting('maxPending', stream, swarmPending),
+    maxSessions: setting('maxSessions', stream, swarmSessions),
     maxApplyBatch,
-    applyDelay,
+    applyDelay: setting('applyDelay', apply, () => swarmApplyDelay(apply, maxApplyBatch)),
   };
 }
 
@@ -98,41 +90,23 @@ function swarmInflight(stream: Stream, batch: number, longest: Micros): number {
 }
 
 function swarmThreshold(stream: Stream): number {
-  const kind = wordFrom(stream, [
-    ['tiny', 5],
-    ['small', 2],
-    ['medium', 2],
-    ['default', 1],
+  const range = rangeFrom(stream, [
+    { range: [1, 4], weight: 5 },
+    { range: [5, 20], weight: 2 },
+    { range: [21, 200], weight: 2 },
+    { range: alone(DEFAULTS.raft.snapshotThreshold), weight: 1 },
   ]);
-  switch (kind) {
-    case 'tiny':
-      return intIn(stream, [1, 4]);
-    case 'small':
-      return intIn(stream, [5, 20]);
-    case 'medium':
-      return intIn(stream, [21, 200]);
-    case 'default':
-      return DEFAULTS.raft.snapshotThreshold;
-  }
+  return intIn(stream, range);
 }
 
 function swarmTrailing(stream: Stream): number {
-  const kind = wordFrom(stream, [
-    ['none', 4],
-    ['few', 3],
-    ['many', 2],
-    ['default', 1],
+  const range = rangeFrom(stream, [
+    { range: [0, 0], weight: 4 },
+    { range: [1, 5], weight: 3 },
+    { range: [6, 100], weight: 2 },
+    { range: alone(DEFAULTS.raft.trailingLogs), weight: 1 },
   ]);
-  switch (kind) {
-    case 'none':
-      return 0;
-    case 'few':
-      return intIn(stream, [1, 5]);
-    case 'many':
-      return intIn(stream, [6, 100]);
-    case 'default':
-      return DEFAULTS.raft.trailingLogs;
-  }
+  return intIn(stream, range);
 }
 
 function swarmPending(stream: Stream): number {

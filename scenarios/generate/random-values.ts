@@ -40,3 +40,11 @@ export function wordFrom<const W extends string>(
 ): W {
   return stream.weighted(weights);
 }
+
+/** One of some ranges, each as likely as its weight is to the sum of all. */
+export function rangeFrom(
+  stream: Stream,
+  choices: readonly { readonly range: Range; readonly weight: number }[],
+): Range {
+  return stream.weighted(choices.map(({ range, weight }) => [range, weight] as const));
+}

@@ -4,6 +4,10 @@ import type { Scenario } from '../file/scenario.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { NodeSettings } from '../raft-cluster/system.ts';
 import { intIn } from './random-values.ts';
+import { given } from '../../format/faults/fault-variant.ts';
+
+/** In the order in which they are drawn. */
+const OWN_OPTIONS = ['snapshotThreshold', 'trailingLogs', 'maxInflight', 'maxPending'] as const;
 
 /** Draws what single nodes have for themselves; of nodes that this run does not have, nothing is. */
 export function generateNodeSettings(
@@ -24,20 +28,13 @@ export function generateNodeSettings(
 
 function settingsOf(
   node: number,
-  {
-    preferredLeader,
-    snapshotThreshold,
-    trailingLogs,
-    maxInflight,
-    maxPending,
-  }: NonNullable<NodeConfiguration['raft']>,
+  stated: NonNullable<NodeConfiguration['raft']>,
   stream: Stream,
 ): NodeSettings {
-  const options = {
-    ...(snapshotThreshold === undefined ? {} : { snapshotThreshold: intIn(stream, snapshotThreshold) }),
-    ...(trailingLogs === undefined ? {} : { trailingLogs: intIn(stream, trailingLogs) }),
-    ...(maxInflight === undefined ? {} : { maxInflight: intIn(stream, maxInflight) }),
-    ...(maxPending === undefined ? {} : { maxPending: intIn(stream, maxPending) }),
-  };
-  return { node, options, ...(preferredLeader === undefined ? {} : { preferredLeader }) };
+  const options: Partial<Record<(typeof OWN_OPTIONS)[number], number>> = {};
+  for (const key of OWN_OPTIONS) {
+    const range = stated[key];
+    if (range !== undefined) options[key] = intIn(stream, range);
+  }
+  return { node, options, ...given('preferredLeader', stated.preferredLeader) };
 }

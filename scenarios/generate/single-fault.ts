@@ -19,76 +19,41 @@ export function generateFault(
 }
 
 function faultsOf(context: FaultContext, kind: PlainKind, stream: Stream): readonly Fault[] {
+  const node = (): NodeRef => faultTarget(context, stream);
+  const target = (): NodeRef | LinkRef => linkOrNode(context, stream);
+  const duration = (): Micros => faultDuration(context, stream);
   switch (kind) {
     case 'isolate':
-      return [
-        {
-          kind,
-          node: faultTarget(context, stream),
-          // Mostly clients still reach the one who is cut off: that is how stale answers are caught.
-          ...(stream.chance(0.2) ? { clients: true } : {}),
-          for: faultDuration(context, stream),
-        },
-      ];
+      // Mostly clients still reach the one who is cut off: that is how stale answers are caught.
+      return [{ kind, node: node(), ...(stream.chance(0.2) ? { clients: true } : {}), for: duration() }];
     case 'partition':
       return generatePartition(context, stream);
     case 'cut':
     case 'clog': {
       const link = anyLink(context, stream);
-      return link === null ? [] : [{ kind, link, for: faultDuration(context, stream) }];
+      return link === null ? [] : [{ kind, link, for: duration() }];
     }
     case 'flap': {
-      const target = linkOrNode(context, stream);
-      const up = times(stream, context.scale, 0.02, 0.6);
-      const down = times(stream, context.scale, 0.02, 0.6);
-      return [{ kind, target, up, down, for: faultDuration(context, stream) }];
+      const phase = (): Micros => times(stream, context.scale, 0.02, 0.6);
+      return [{ kind, target: target(), up: phase(), down: phase(), for: duration() }];
     }
     case 'slow':
-      return [
-        {
-          kind,
-          target: linkOrNode(context, stream),
-          latency: slowness(context, stream),
-          for: faultDuration(context, stream),
-        },
-      ];
+      return [{ kind, target: target(), latency: slowness(context, stream), for: duration() }];
     case 'lossy':
-      return [
-        {
-          kind,
-          target: linkOrNode(context, stream),
-          loss: shareIn(stream, [0.05, 0.9]),
-          for: faultDuration(context, stream),
-        },
-      ];
+      return [{ kind, target: target(), loss: shareIn(stream, [0.05, 0.9]), for: duration() }];
     case 'duplicate':
-      return [
-        {
-          kind,
-          target: linkOrNode(context, stream),
-          rate: shareIn(stream, [0.1, 1]),
-          for: faultDuration(context, stream),
-        },
-      ];
+      return [{ kind, target: target(), rate: shareIn(stream, [0.1, 1]), for: duration() }];
     case 'crash':
       return [generateCrash(context, stream)];
     case 'pause':
-      return [{ kind, node: faultTarget(context, stream), for: faultDuration(context, stream) }];
+    case 'diskFull':
+      return [{ kind, node: node(), for: duration() }];
     case 'drift':
-      return [{ kind, node: faultTarget(context, stream), ppm: generateDrift(context, stream) }];
+      return [{ kind, node: node(), ppm: generateDrift(context, stream) }];
     case 'diskSlow': {
       const longest = Math.max(context.diskLatency, times(stream, context.scale, 0.02, 0.5));
-      return [
-        {
-          kind,
-          node: faultTarget(context, stream),
-          latency: [0, longest],
-          for: faultDuration(context, stream),
-        },
-      ];
+      return [{ kind, node: node(), latency: [0, longest], for: duration() }];
     }
-    case 'diskFull':
-      return [{ kind, node: faultTarget(context, stream), for: faultDuration(context, stream) }];
   }
 }
 
@@ -115,21 +80,13 @@ function crashPoint(stream: Stream): StrikePoint {
     ['timeout-now', 1],
     ['any', 2],
   ]);
-  const n = stream.chance(0.6) ? 1 : stream.int(2, 12);
-  switch (moment) {
-    case 'save':
-    case 'saved':
-      return { on: moment, n };
-    case 'any':
-      return { on: 'send', n };
-    case 'append':
-    case 'append-response':
-    case 'vote':
-    case 'vote-response':
-    case 'snapshot':
-    case 'timeout-now':
-      return { on: 'send', n, message: moment };
-  }
+  return pointOf(moment, stream.chance(0.6) ? 1 : stream.int(2, 12));
+}
+
+/** The n-th time that a node saves, has saved, or sends a message of a kind or `any`. */
+export function pointOf(moment: string, n: number): StrikePoint {
+  if (moment === 'save' || moment === 'saved') return { on: moment, n };
+  return moment === 'any' ? { on: 'send', n } : { on: 'send', n, message: moment };
 }
 
 /** At the bound as often as within it: the bound is where leases are decided. */

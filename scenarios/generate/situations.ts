@@ -1,18 +1,17 @@
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros, Stream, Streams } from '../../sim/index.ts';
-import type { RaftSettings } from '../configuration/settings.ts';
-import type {
-  ScenarioAction,
-  ChaosSettings,
-  ClusterSettings,
-  NetworkSettings,
-  Scenario,
-  WorkloadSettings,
-} from '../file/scenario.ts';
+import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import type { FaultContext } from './fault-context.ts';
 import { generateFigureEight } from './fault-sequences.ts';
 import type { Overrides } from './generated-run.ts';
 import { times, wordFrom } from './random-values.ts';
+import type {
+  ClusterSettings,
+  NetworkSettings,
+  WorkloadSettings,
+  ChaosSettings,
+} from '../file/scenario-shape.ts';
+import type { RaftSettings } from '../configuration/configuration-shape.ts';
 
 /** Settings and faults that matter only together, and that independent draws seldom bring together. */
 export interface Situation {

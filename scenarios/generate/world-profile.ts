@@ -3,15 +3,18 @@ import type { Stream, Streams, WorldProfile } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import type { Range } from '../../format/yaml/quantity.ts';
 import type { Scenario } from '../file/scenario.ts';
-import { valueOf, intIn, shareIn, wordFrom } from './random-values.ts';
+import { valueOf, intIn, shareIn, wordFrom, rangeFrom } from './random-values.ts';
 import type { Timing } from './raft-timing.ts';
 
-/** Draws the share of messages that are lost where no fault says otherwise. */
-export function generateLoss(scenario: Scenario, streams: Streams): number {
-  const stream = streams.stream('draw/loss');
-  const stated = scenario.network?.loss;
+/** Draws the share of messages that are lost, or arrive twice, where no fault says otherwise. */
+export function generateShare(
+  { network, chaos }: Scenario,
+  key: 'loss' | 'duplicate',
+  stream: Stream,
+): number {
+  const stated = network?.[key];
   if (stated !== undefined) return shareIn(stream, stated);
-  return scenario.chaos?.swarm === true ? swarmShare(stream) : 0;
+  return chaos?.swarm === true ? swarmShare(stream) : 0;
 }
 
 /** Draws the conditions where no fault says otherwise. `driftBound` in parts per million is what Raft allows for. */
@@ -24,7 +27,7 @@ export function generateProfile(
 ): WorldProfile {
   const swarm = scenario.chaos?.swarm === true;
   const stated = scenario.network;
-  const duplication = streams.stream('draw/duplication');
+
   const drift = streams.stream('draw/drift');
   const driftPpm = valueOf(drift, scenario.clocks?.drift, () => (swarm ? swarmDrift(drift, driftBound) : 0));
   return {
@@ -32,12 +35,7 @@ export function generateProfile(
       latency: timing.latency,
       ...(timing.clientLatency === undefined ? {} : { clientLatency: timing.clientLatency }),
       loss,
-      duplicate:
-        stated?.duplicate === undefined
-          ? swarm
-            ? swarmShare(duplication)
-            : 0
-          : shareIn(duplication, stated.duplicate),
+      duplicate: generateShare(scenario, 'duplicate', streams.stream('draw/duplication')),
       order: stated?.order ?? (swarm && streams.stream('draw/order').chance(0.3) ? 'fifo' : 'any'),
       ...(stated?.bandwidth === undefined ? {} : { bandwidth: stated.bandwidth }),
     },
@@ -52,19 +50,12 @@ export function generateProfile(
 
 /** Off in most seeds; else up to what still counts as a working link (5 %), sometimes more. */
 function swarmShare(stream: Stream): number {
-  const kind = wordFrom(stream, [
-    ['none', 5],
-    ['little', 3],
-    ['much', 1],
+  const range = rangeFrom(stream, [
+    { range: [0, 0], weight: 5 },
+    { range: [0.001, 0.05], weight: 3 },
+    { range: [0.05, 0.2], weight: 1 },
   ]);
-  switch (kind) {
-    case 'none':
-      return 0;
-    case 'little':
-      return shareIn(stream, [0.001, 0.05]);
-    case 'much':
-      return shareIn(stream, [0.05, 0.2]);
-  }
+  return shareIn(stream, range);
 }
 
 function swarmDiskLatency(stream: Stream): Range {

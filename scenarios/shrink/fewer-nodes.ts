@@ -5,7 +5,9 @@ import { memberName } from '../raft-cluster/system.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import { scenariosTried } from './candidate.ts';
 import type { RunPass } from './candidate.ts';
-import { withSetting, alone } from './settings.ts';
+import { withSetting } from './settings.ts';
+import { namedBy } from '../file/scenario.ts';
+import { alone } from '../configuration/defaults.ts';
 
 /**
  * Fewer members: only the most important ones, as few as possible; then without each in turn. The rest are renumbered,
@@ -44,12 +46,7 @@ function byWeight(scenario: Scenario, { node, others }: Violation, count: number
 }
 
 function namesIn(action: ScenarioAction): readonly NodeRef[] {
-  if ('fault' in action) return nodesOfFault(action.fault);
-  const { operator } = action;
-  if (operator.kind === 'transfer') return operator.to === undefined ? [] : [operator.to];
-  return operator.kind === 'join' && operator.via !== undefined
-    ? [operator.node, operator.via]
-    : [operator.node];
+  return 'fault' in action ? nodesOfFault(action.fault) : namedBy(action.operator);
 }
 
 /** The scenario with these members alone, numbered anew in the order in which they were. */

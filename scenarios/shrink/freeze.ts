@@ -1,12 +1,14 @@
 import { objectivesOf } from '../../sim/index.ts';
-import type { TimedRequest } from '../../sim/index.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
-import type { ScenarioAction, Scenario, ScenarioRequest, WorkloadSettings } from '../file/scenario.ts';
+import type { ScenarioAction, Scenario, ScenarioRequest } from '../file/scenario.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import { BALANCER, memberName } from '../raft-cluster/system.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 import { frozenConfiguration, frozenPerNode } from './frozen-settings.ts';
-import { alone, aloneIfAny, stated, unless } from './settings.ts';
+import { aloneIfAny, stated, unless } from './settings.ts';
+import { alone } from '../configuration/defaults.ts';
+import type { WorkloadSettings } from '../file/scenario-shape.ts';
+import { actionOf } from '../file/scenario.ts';
 
 /**
  * A scenario in which everything stands that a seed generates from another: settings, faults and requests, one by one. With
@@ -94,36 +96,24 @@ function frozenWorkload(
 
 /** The plan's faults, and operators' requests with their clients; `cluster` says when nodes are powered on. */
 function frozenActions(scenario: Scenario, { plan, voters }: GeneratedRun): readonly ScenarioAction[] {
-  const off = new Set(scenario.cluster?.starts === undefined ? [] : membersOf(voters));
+  const off = new Set(
+    scenario.cluster?.starts === undefined
+      ? []
+      : Array.from({ length: voters }, (_, index) => memberName(index)),
+  );
   const faults = plan.faults.filter(({ fault }) => fault.kind !== 'start' || !off.delete(fault.node));
   const asked = plan.requests.flatMap(({ at, node, body }): ScenarioAction[] => {
-    const request = body as ClusterRequest;
-    if (request.kind === 'operation' || request.kind === 'http' || request.kind === 'lie') return [];
-    return node === BALANCER ? [] : [{ at, operator: request, by: node }];
+    const operator = actionOf(body as ClusterRequest);
+    return operator === undefined || node === BALANCER ? [] : [{ at, operator, by: node }];
   });
   return [...faults, ...asked].toSorted((a, b) => a.at - b.at);
 }
 
-function membersOf(count: number): readonly string[] {
-  return Array.from({ length: count }, (_, index) => memberName(index));
-}
-
 /** What clients ask for before the recovery, in which they ask by themselves. */
 function frozenRequests({ plan, span }: GeneratedRun): readonly ScenarioRequest[] {
-  return plan.requests.flatMap((request) => (request.at < span.chaos ? operationIn(request) : []));
-}
-
-function operationIn({ at, node, body }: TimedRequest): ScenarioRequest[] {
-  const operation = body as ClusterRequest;
-  if (operation.kind !== 'operation') return [];
-  switch (operation.op) {
-    case 'put':
-    case 'cas':
-    case 'get':
-      return [{ at, client: node, operation }];
-    case 'change':
-    case 'transfer':
-    case 'verb':
-      return [];
-  }
+  return plan.requests.flatMap(({ at, node, body }) => {
+    const operation = body as ClusterRequest;
+    const isOfKey = operation.kind === 'operation' && 'key' in operation;
+    return isOfKey && at < span.chaos ? [{ at, client: node, operation }] : [];
+  });
 }

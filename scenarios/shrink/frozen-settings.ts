@@ -1,35 +1,31 @@
 import type { RaftOptions } from '../../core/raft/index.ts';
-import { CRITICAL_FACTOR, HEARTBEATS_PER_TIMEOUT } from '../configuration/defaults.ts';
+import { CRITICAL_FACTOR, HEARTBEATS_PER_TIMEOUT, alone } from '../configuration/defaults.ts';
 import type {
   ControllerConfig,
   ControllerConfiguration,
-  DiscoveryConfig,
-  EvictionConfig,
   NodeConfiguration,
-  RaftSettings,
 } from '../configuration/settings.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { AboveRaft } from '../raft-cluster/system.ts';
-import { alone, orNothing, stated, unless, aloneIfAny } from './settings.ts';
+import { stated, unless, aloneIfAny, section, orNothing } from './settings.ts';
+import type { RaftSettings, DiscoveryConfig, EvictionConfig } from '../configuration/configuration-shape.ts';
 
 /** The settings that a run was generated with, as far as they are not what holds anyway. */
 export function frozenConfiguration({
   options,
   controller,
 }: GeneratedRun): ControllerConfiguration | undefined {
-  return orNothing(
-    stated<ControllerConfiguration>({
-      raft: orNothing({
-        ...raftSettings(options),
-        ...(controller === undefined ? {} : watchSettings(controller, options)),
-      }),
-      controller: controller === undefined ? undefined : controllerSettings(controller),
-      discovery: controller === undefined ? undefined : discoverySettings(controller),
-      eviction: controller === undefined ? undefined : evictionSettings(controller),
+  return section<ControllerConfiguration>({
+    raft: orNothing({
+      ...raftSettings(options),
+      ...(controller === undefined ? {} : watchSettings(controller, options)),
     }),
-  );
+    controller: controller === undefined ? undefined : controllerSettings(controller),
+    discovery: controller === undefined ? undefined : discoverySettings(controller),
+    eviction: controller === undefined ? undefined : evictionSettings(controller),
+  });
 }
 
 /** What single nodes have for themselves. */
@@ -70,10 +66,6 @@ function raftSettings(options: RaftOptions): RaftSettings {
     maxSessions: unless(options.maxSessions, raft.maxSessions),
     maxApplyBatch: unless(options.maxApplyBatch, raft.maxApplyBatch),
     applyDelay: unless(options.applyDelay, raft.applyDelay),
-    preferredLeader: undefined,
-    warnWhenLeaderlessFor: undefined,
-    criticalWhenLeaderlessFor: undefined,
-    leaderlessEndsAfter: undefined,
   });
 }
 
@@ -92,48 +84,36 @@ function controllerSettings({ heartbeat, stateSyncInterval, join }: AboveRaft): 
   const { controller } = DEFAULTS;
   const { interval, baseTimeout, dynamicAdjustment } = heartbeat;
   const adjusts = controller.heartbeat.dynamicAdjustment === dynamicAdjustment;
-  return orNothing(
-    stated<ControllerConfig>({
-      heartbeat: orNothing(
-        stated<NonNullable<ControllerConfig['heartbeat']>>({
-          interval: unless(interval, controller.heartbeat.interval),
-          base_timeout: unless(baseTimeout, controller.heartbeat.baseTimeout),
-          dynamic_adjustment: adjusts ? undefined : dynamicAdjustment,
-        }),
-      ),
-      state_sync_interval: unless(stateSyncInterval, controller.stateSyncInterval),
-      join: orNothing(
-        stated<NonNullable<ControllerConfig['join']>>({
-          timeout: unless(join.timeout, controller.join.timeout),
-          stepTimeout: unless(join.stepTimeout, controller.join.stepTimeout),
-          bindTimeout: unless(join.bindTimeout, controller.join.bindTimeout),
-          reservationTime: unless(join.reservationTime, controller.join.reservationTime),
-        }),
-      ),
+  return section<ControllerConfig>({
+    heartbeat: section<NonNullable<ControllerConfig['heartbeat']>>({
+      interval: unless(interval, controller.heartbeat.interval),
+      base_timeout: unless(baseTimeout, controller.heartbeat.baseTimeout),
+      dynamic_adjustment: adjusts ? undefined : dynamicAdjustment,
     }),
-  );
+    state_sync_interval: unless(stateSyncInterval, controller.stateSyncInterval),
+    join: section<NonNullable<ControllerConfig['join']>>({
+      timeout: unless(join.timeout, controller.join.timeout),
+      stepTimeout: unless(join.stepTimeout, controller.join.stepTimeout),
+      bindTimeout: unless(join.bindTimeout, controller.join.bindTimeout),
+      reservationTime: unless(join.reservationTime, controller.join.reservationTime),
+    }),
+  });
 }
 
 function discoverySettings({ bootstrapExpect, retry }: AboveRaft): DiscoveryConfig | undefined {
   const { controller } = DEFAULTS;
-  return orNothing(
-    stated<Pick<DiscoveryConfig, 'bootstrapExpect' | 'retry'>>({
-      bootstrapExpect: unless(bootstrapExpect, 0),
-      retry: orNothing(
-        stated<NonNullable<DiscoveryConfig['retry']>>({
-          min: unless(retry.min, controller.retry.min),
-          max: unless(retry.max, controller.retry.max),
-        }),
-      ),
+  return section<Pick<DiscoveryConfig, 'bootstrapExpect' | 'retry'>>({
+    bootstrapExpect: unless(bootstrapExpect, 0),
+    retry: section<NonNullable<DiscoveryConfig['retry']>>({
+      min: unless(retry.min, controller.retry.min),
+      max: unless(retry.max, controller.retry.max),
     }),
-  );
+  });
 }
 
 function evictionSettings({ eviction }: AboveRaft): EvictionConfig | undefined {
-  return orNothing(
-    stated<EvictionConfig>({
-      after: eviction.after === null ? undefined : alone(eviction.after),
-      minVoters: unless(eviction.minimumVoters, DEFAULTS.controller.eviction.minimumVoters),
-    }),
-  );
+  return section<EvictionConfig>({
+    after: eviction.after === null ? undefined : alone(eviction.after),
+    minVoters: unless(eviction.minimumVoters, DEFAULTS.controller.eviction.minimumVoters),
+  });
 }

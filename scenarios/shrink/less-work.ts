@@ -4,7 +4,8 @@ import type { Scenario, ScenarioRequest } from '../file/scenario.ts';
 import { clientName } from '../raft-cluster/system.ts';
 import { scenariosTried } from './candidate.ts';
 import type { Candidate, RunPass } from './candidate.ts';
-import { withSetting, alone } from './settings.ts';
+import { withSetting } from './settings.ts';
+import { alone } from '../configuration/defaults.ts';
 
 /** Fewer clients: none, one, and so on; then without each in turn. Who is left is numbered anew. */
 const fewerClients: RunPass = scenariosTried(function* ({ candidate: { scenario } }) {

@@ -1,5 +1,6 @@
 import type { Range } from '../../format/yaml/quantity.ts';
 import type { Scenario } from '../file/scenario.ts';
+import { alone } from '../configuration/defaults.ts';
 
 /** Where something stands in a scenario: keys from the top down. */
 export type SettingPath = readonly string[];
@@ -36,11 +37,6 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** A range of one value. */
-export function alone(value: number): Range {
-  return [value, value];
-}
-
 /** A range of one value, or nothing where there is none. */
 export function aloneIfAny(value: number | undefined): Range | undefined {
   return value === undefined ? undefined : alone(value);
@@ -60,6 +56,11 @@ export function stated<T extends object>(fields: { readonly [K in keyof T]: T[K]
   }
   // Every key that is left has a value of its own type, and whatever is missing may be.
   return left as T;
+}
+
+/** The same, or nothing if no key is left. */
+export function section<T extends object>(fields: Parameters<typeof stated<T>>[0]): T | undefined {
+  return orNothing(stated<T>(fields));
 }
 
 /** The record, or nothing if it has no key. */

@@ -3,7 +3,7 @@ import type { Fault, Micros } from '../../sim/index.ts';
 import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { scenariosTried } from './candidate.ts';
 import type { RunPass } from './candidate.ts';
-import { alone } from './settings.ts';
+import { alone } from '../configuration/defaults.ts';
 
 /** Less waiting: the time from one action to the next, and from the last to the violation, is cut where nothing is lost. */
 export const lessWaiting: RunPass = scenariosTried(function* ({ candidate: { scenario } }) {
