@@ -3,6 +3,7 @@ import type { KnownOfViolation, PageRun, PagedRun, RecordedRun } from '../../rep
 import {
   FailureTimeline,
   RunRecorder,
+  evidenceIn,
   pageFile,
   pageRunOf,
   replayCommand,
@@ -29,6 +30,8 @@ export interface ShownRun {
   readonly timeline: FailureTimeline;
   /** What repeating the run has told of its violation. Absent: it was not repeated. */
   readonly known?: KnownOfViolation;
+  /** What was observed beside the verdict. Absent: it was not repeated. */
+  readonly observed?: Pick<PagedRun, 'findings' | 'account' | 'service' | 'attempts'>;
 }
 
 /** A page that was written. */
@@ -43,7 +46,7 @@ export interface TracePage {
 export async function writeTracePage(
   { file, mutant }: Pick<ShowTraceRequest, 'file' | 'mutant'>,
   { prepared }: OpenTrace,
-  { result, recorded, timeline, known }: ShownRun,
+  { result, recorded, timeline, known, observed }: ShownRun,
   host: Host,
   curve?: PageRun['curve'],
 ): Promise<TracePage> {
@@ -54,7 +57,11 @@ export async function writeTracePage(
     violation === null
       ? null
       : timeline.context(violation, [], { isShrunk: isShrunk(prepared.scenario), ...known });
-  const run = pageRunOf({ ...prepared, result, files: {}, rerun: null, replay }, context, 'found');
+  const run = pageRunOf(
+    { ...prepared, ...observed, result, files: {}, rerun: null, replay },
+    context,
+    'found',
+  );
   const path = besideTrace(file, 'html', host.directory);
   const text = pageFile(await viewerCode(), curve === undefined ? run : { ...run, curve }, recorded);
   writeFileWhole(resolve(host.directory, path), text);
@@ -73,10 +80,11 @@ export async function repeatedRun(
   };
   try {
     const outcome = await prepared.trace(() => undefined, onEvent, yieldNow, true);
-    const { result, recorded, witnesses, steps, losses, next } = outcome;
+    const { result, recorded, witnesses, steps, losses, next, account } = outcome;
     const isSame = result.hash === footer.hash && result.events === footer.events;
     const known = { witnesses, steps, losses, next };
-    return isSame && recorded !== undefined ? { result, recorded, timeline, known } : null;
+    const observed = { ...evidenceIn(outcome), ...(account && { account }) };
+    return isSame && recorded !== undefined ? { result, recorded, timeline, known, observed } : null;
   } catch (error) {
     const isOther = error instanceof SpecError || (error instanceof CommandError && error.kind === 'system');
     if (isOther) return null;
