@@ -11,11 +11,11 @@ import type { Mutant } from './mutant-catalogue.ts';
  * @throws {CommandError} of kind `usage` if there is none of a name, or none at all: an installed package has no sources to
  *   put them into
  */
-export function expectMutants(
+export function expectMutants<M extends Pick<Mutant, 'id'>>(
   ids: readonly string[] | null,
   option: string,
-  all: readonly Mutant[],
-): readonly Mutant[] {
+  all: readonly M[],
+): readonly M[] {
   if (all.length === 0) {
     throw new CommandError('usage', `${option}: there are no known bugs here`, {
       notes: [

@@ -19,7 +19,7 @@ import { expectMutants } from '../mutants/expect-mutants.ts';
 import { Release } from '../upgrade/release.ts';
 import type { UpgradeFrom } from '../upgrade/release.ts';
 import { upgradedNodes } from '../upgrade/upgraded-nodes.ts';
-import { mutantsOf } from './own-files.ts';
+import { bugsOf } from './own-files.ts';
 import { ModulePlaces } from './module-places.ts';
 import { MODULE_META, metaOf, moduleMeta } from './module-meta.ts';
 import { RecordedInputs } from './recorded-inputs.ts';
@@ -124,7 +124,8 @@ async function withBug(
   directory: string,
   mutant: string,
 ): Promise<ReadonlyMap<string, string>> {
-  const [bug] = expectMutants([mutant], '--mutant', mutantsOf(await loadSystem(path, directory), directory));
+  const bugs = bugsOf(await loadSystem(path, directory), directory);
+  const [bug] = expectMutants([mutant], '--mutant', [...bugs.values()]);
   const changed = new Map<string, string>();
   for (const { file, find, replace } of bug?.patches ?? []) {
     const source = resolve(directory, dirname(path), file);

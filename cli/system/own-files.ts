@@ -1,11 +1,12 @@
-import { readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { AnyForm, CatalogueEntry } from '../../sim/index.ts';
 import { CommandError, reasonOf } from '../command-error.ts';
-import { readMutants } from '../mutants/mutant-catalogue.ts';
 import type { Mutant } from '../mutants/mutant-catalogue.ts';
 import { scenarioIn, textOf } from '../scenario-loader.ts';
 import type { LoadedSystem } from './load-system.ts';
+import { isSystemPath } from './system-path.ts';
+import { moduleNamedIn } from './system-scenario.ts';
 
 /** The scenarios of the folder that the system names, each by the path that `--scenario` takes. */
 export function scenariosOf(
@@ -25,15 +26,59 @@ export function scenariosOf(
     });
 }
 
-/** The known bugs of the folder that the system names. One that names no scenario is hunted with whatever seeds generate. */
-export function mutantsOf(loaded: LoadedSystem, directory: string): readonly Mutant[] {
+/** A known bug as its file has it. */
+type StatedBug = Omit<Mutant, 'scenario'> & { readonly scenario?: unknown };
+
+/**
+ * The known bugs of the folder that the system names, by the paths of their files.
+ *
+ * @throws {CommandError} of kind `system` if a file cannot be read
+ */
+export function bugsOf(loaded: LoadedSystem, directory: string): ReadonlyMap<string, StatedBug> {
   const { path, system } = loaded;
-  if (system.knownBugs === undefined) return [];
+  if (system.knownBugs === undefined) return new Map();
   const folder = join(dirname(path), system.knownBugs.folder);
-  filesOf(loaded, folder, directory);
-  return readMutants(resolve(directory, folder)).map((mutant: Partial<Mutant> & Omit<Mutant, 'scenario'>) => {
-    const { scenario } = mutant;
-    return { ...mutant, scenario: scenario === undefined ? path : join(dirname(path), scenario) };
+  const names = filesOf(loaded, folder, directory).filter((name) => name.endsWith('.json'));
+  return new Map(
+    names.map((name) => {
+      const file = join(folder, name);
+      try {
+        return [file, JSON.parse(readFileSync(resolve(directory, file), 'utf8')) as StatedBug];
+      } catch (error) {
+        throw new CommandError('system', `cannot read the known bug: ${reasonOf(error)}`, {
+          position: { file },
+        });
+      }
+    }),
+  );
+}
+
+/**
+ * The same, each with what it is hunted with. One that names no scenario is hunted with whatever seeds generate.
+ *
+ * @throws {CommandError} of kind `system` if a bug names a scenario that cannot run the system
+ */
+export function mutantsOf(loaded: LoadedSystem, directory: string): readonly Mutant[] {
+  const { path } = loaded;
+  return [...bugsOf(loaded, directory)].map(([file, { scenario: named, ...bug }]) => {
+    if (named === undefined) return { ...bug, scenario: path };
+    const refusal = (why: string): CommandError =>
+      new CommandError('system', `scenario: ${why}`, {
+        position: { file },
+        notes: [`It takes the path of a scenario file, from the folder of ${path}.`],
+      });
+    if (typeof named !== 'string') throw refusal(`${JSON.stringify(named)} is no path`);
+    const scenario = join(dirname(path), named);
+    let text: string;
+    try {
+      text = readFileSync(resolve(directory, scenario), 'utf8');
+    } catch (error) {
+      throw refusal(`${scenario} cannot be read: ${reasonOf(error)}`);
+    }
+    // It would be run with the clusters that ship, which do not have this bug.
+    if (!isSystemPath(scenario) && moduleNamedIn(text) === null)
+      throw refusal(`${scenario} names no module as its system`);
+    return { ...bug, scenario };
   });
 }
 
