@@ -27,8 +27,14 @@ export function scenarioNamed(
   catalogue: ScenarioCatalogue,
   directory: string,
 ): CommonScenario {
-  if (isScenarioPath(nameOrPath))
-    return scenarioIn(nameOrPath, textOf('scenario', nameOrPath, resolve(directory, nameOrPath)), form);
+  if (isScenarioPath(nameOrPath)) {
+    const reading = form.read(nameOrPath, textOf('scenario', nameOrPath, resolve(directory, nameOrPath)));
+    if ('value' in reading) return reading.value;
+    const error = refusal('scenario', nameOrPath, reading.mistakes);
+    throw reading.mistakes.some(isForeignKey)
+      ? error.withNote('If this is a scenario of a system of your own, name its module: system: ./FILE.ts')
+      : error;
+  }
   const text = catalogue.textOf(nameOrPath);
   if (text !== undefined) return scenarioIn(catalogue.pathOf(nameOrPath), text, form);
   if (existsSync(resolve(directory, nameOrPath))) {
@@ -38,6 +44,11 @@ export function scenarioNamed(
   const nearest = nearestWord(nameOrPath, catalogue.names);
   const hint = nearest === null ? `there are ${catalogue.names.join(', ')}` : `did you mean ${nearest}?`;
   throw new CommandError('scenario', `there is no scenario '${nameOrPath}': ${hint}`);
+}
+
+/** Whether a mistake is a key at the top of a file that is not even like a known one, as a setting of another system is. */
+function isForeignKey({ message, column }: FileMistake): boolean {
+  return column === 1 && message.includes('the unknown key') && !message.includes('did you mean');
 }
 
 /** @throws {CommandError} of kind `scenario` with all that is wrong with the text of a file */

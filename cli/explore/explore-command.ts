@@ -1,6 +1,7 @@
 import { asCalled } from '../../reports/index.ts';
 import type { Bound, SearchBounds } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
+import { scenarioBesideSystem } from '../options/option-errors.ts';
 import { DEFAULT_SYSTEM } from '../default-system.ts';
 import { inputsOfRun, isScenarioPath } from '../input/inputs.ts';
 import { jobsOf, outOf } from '../options/raw-options.ts';
@@ -80,8 +81,7 @@ Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had noth
 };
 
 function searchedOf({ system, scenario }: RawOptions): string {
-  if (system !== undefined && scenario !== undefined)
-    throw new CommandError('usage', '--scenario does not go with --system');
+  if (system !== undefined && scenario !== undefined) throw scenarioBesideSystem();
   if (system !== undefined) return systemValue(system);
   if (scenario === undefined)
     throw new CommandError(

@@ -2,6 +2,7 @@ import { Option } from 'commander';
 import { seedsToConfirm } from '../../reports/index.ts';
 import { DEFAULT_SYSTEM } from '../default-system.ts';
 import { CommandError } from '../command-error.ts';
+import { scenarioBesideSystem } from './option-errors.ts';
 import { queueAddress } from '../campaign/queue/queue-address.ts';
 import { seedsOf, shardValue } from '../campaign/shards/seed-share.ts';
 import { DEFAULT_OUT, explainTimeOf, jobsOf, junitOf, outOf, showOf, shrinkTimeOf } from './raw-options.ts';
@@ -200,6 +201,7 @@ function scenarioOf(raw: RawOptions): string {
       ? DEFAULT_SYSTEM.catalogue.standard
       : pathValue('--scenario', raw.scenario);
   const other = OF_CLUSTERS.find((name) => raw[name] !== undefined);
+  if (other === 'scenario') throw scenarioBesideSystem();
   if (other !== undefined) throw new CommandError('usage', `--${other} does not go with --system`);
   return systemValue(raw.system);
 }

@@ -167,11 +167,14 @@ describe('a system of the user’s own', () => {
     for (const option of [
       ['--nodes', '3'],
       ['--config', 'x.yaml'],
-      ['--scenario', 'calm'],
     ]) {
       expect(await lock(...option)).toBe(2);
       expect(sandbox.stderr).toBe(`error: ${option[0] ?? ''} does not go with --system\n`);
     }
+    expect(await lock('--scenario', 'calm')).toBe(2);
+    expect(sandbox.stderr).toMatch(
+      /^error: --scenario does not go with --system\n.*--scenario FILE is enough/,
+    );
     expect(await lock('--mutant', 'no-noop')).toBe(2);
     expect(sandbox.stderr).toMatch(/^error: --mutant: there are no known bugs here\n.*knownBugs/);
     expect(await run('--system', 'raft')).toBe(2);
