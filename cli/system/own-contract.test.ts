@@ -1,7 +1,9 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { fromBase85 } from '../../reports/page/encoding/base85.ts';
 import { runDocumentSchema } from '../../reports/testing/document-schemas.ts';
 import { createBackend } from '../create-backend.ts';
 import { Sandbox } from '../testing/sandbox.ts';
@@ -27,6 +29,12 @@ function scenario(change: (text: string) => string): string {
   const text = readFileSync(join(sandbox.directory, 'scenarios/five.yaml'), 'utf8');
   writeFileSync(join(sandbox.directory, 'scenarios/other.yaml'), change(text));
   return 'scenarios/other.yaml';
+}
+
+/** What a page holds of the run that was found. */
+function dataOf(page: string): string {
+  const [, packed = ''] = /<script type="text\/plain" data-run="found">(.*?)<\/script>/s.exec(page) ?? [];
+  return gunzipSync(fromBase85(packed)).toString();
 }
 
 describe('a cluster of the user’s own', () => {
@@ -62,6 +70,41 @@ describe('a cluster of the user’s own', () => {
     expect(sandbox.stdout).toMatch(/attention +no leader for 70\.0 s\n +→ Make the nodes less patient\./);
     expect(await run('--scenario', calm, '--seed', '1', '--json')).toBe(0);
     expect(JSON.parse(sandbox.stdout)).toMatchObject({ remarks: [{ kind: 'leaderless' }] });
+  });
+
+  it('has its findings in the report and on the page of a failure that a campaign has found', async () => {
+    const file = join(sandbox.directory, 'election.ts');
+    writeFileSync(file, readFileSync(file, 'utf8').replace('10 * patience)', '0)'));
+    const campaign = ['--seeds', '2..2', '--jobs', '1', '--no-shrink', '--out', 'out'];
+    expect(await run('--system', './election.ts', '--mutant', 'two-votes', ...campaign)).toBe(1);
+    const written = (name: string): string =>
+      readFileSync(join(sandbox.directory, 'out/election-2', name), 'utf8');
+    expect(written('report.txt')).toContain('no leader for');
+    expect(dataOf(written('report.html'))).toContain('no leader for');
+    expect(await run('show', 'out/election-2/trace.jsonl', '--mutant', 'two-votes')).toBe(0);
+    expect(dataOf(written('trace.html'))).toContain('no leader for');
+  });
+
+  it.each([
+    ['five', 'cannot be read'],
+    ['scenarios/none.yaml', 'cannot be read'],
+    ['scenarios/other.yaml', 'names no module'],
+  ])('refuses a known bug with the scenario %s, which %s', async (named, why) => {
+    scenario((text) => text.replace(/^system:.*\n/m, ''));
+    const file = join(sandbox.directory, 'bugs/vote-not-saved.json');
+    writeFileSync(file, readFileSync(file, 'utf8').replace('scenarios/five.yaml', named));
+    expect(await run('mutants', '--system', './election.ts')).toBe(2);
+    expect(sandbox.stderr).toContain(`bugs/vote-not-saved.json: scenario: ${named} ${why}`);
+  });
+
+  it('is pointed to by a scenario file that does not name it', async () => {
+    expect(
+      await run(
+        '--scenario',
+        scenario((text) => text.replace(/^system:.*\n/m, '')),
+      ),
+    ).toBe(2);
+    expect(sandbox.stderr).toContain('system: ./FILE.ts');
   });
 
   it('lists its scenarios and its known bugs', async () => {
