@@ -201,7 +201,9 @@ export { continuedDigest, digestOfText, digestWith } from './world/rolling-hash.
 // Properties.
 export { isShare, shareOf } from './property/measure.ts';
 export type { Measure, Share, Summary } from './property/measure.ts';
+export { counterOf } from './property/property.ts';
 export type {
+  Counter,
   Monitor,
   PropertyFamily,
   PropertyInfo,

@@ -3,6 +3,7 @@ import type { ScriptTypes } from '../testing/scripted-process.ts';
 import { say } from '../testing/scripted-process.ts';
 import { runScripted } from '../testing/scripted-run.ts';
 import type { ScriptedRun } from '../testing/scripted-run.ts';
+import { counterOf } from './property.ts';
 import type { Monitor, PropertyFamily, Reporter } from './property.ts';
 import type { WorldView } from '../world/world-view.ts';
 
@@ -67,6 +68,23 @@ describe('the properties of a run', () => {
       ['idle', 'not-exercised', 0],
     ]);
     expect(result.verdict).toBe('passed');
+  });
+
+  it('are counted by their counters, too, whether they are selected or not', () => {
+    const counting: MonitorOf = (_view, report) => {
+      const { counter: _, ...plain } = report;
+      const counters = [counterOf(report, 'tested'), counterOf(plain, 'tested'), counterOf(report, 'other')];
+      return {
+        onDeliver() {
+          for (const counter of counters) counter.add();
+          report.exercise('tested');
+        },
+      };
+    };
+    const families = [family(['tested', 'other'], counting)];
+    const { result } = runScripted({ ...oneWord, families, properties: ['tested'] });
+    expect(result.properties.slice(2)).toMatchObject([{ id: 'tested', exercised: 3 }]);
+    expect(() => runScripted({ families: [family(['tested'], counting)] })).toThrow('no family has: other');
   });
 
   it('end the run with the first violation, after the event it was seen in', () => {

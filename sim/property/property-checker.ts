@@ -7,13 +7,29 @@ import { shareOf } from './measure.ts';
 import type { Measure } from './measure.ts';
 import { BUILT_IN, NO_CRASH, NO_STORM } from './built-in.ts';
 import { patternOfError } from './message-pattern.ts';
-import type { Monitor, PropertyFamily, PropertyInfo, Reporter, ViolationDetail, Watch } from './property.ts';
+import type {
+  Counter,
+  Monitor,
+  PropertyFamily,
+  PropertyInfo,
+  Reporter,
+  ViolationDetail,
+  Watch,
+} from './property.ts';
 import { summarise } from './summary.ts';
 import { WakeList } from './wake-list.ts';
 
-interface Tally {
+class Tally implements Counter {
   readonly info: PropertyInfo;
-  exercised: number;
+  exercised = 0;
+
+  constructor(info: PropertyInfo) {
+    this.info = info;
+  }
+
+  add(): void {
+    this.exercised += 1;
+  }
 }
 
 /** At most this many wake-ups in a row without time passing: more is a monitor that keeps asking for now. */
@@ -24,7 +40,8 @@ export class PropertyChecker<T extends ProcessTypes> {
   readonly monitors: readonly Monitor<T>[];
   private readonly view: WorldView<T>;
   private readonly tallies = new Map<string, Tally>();
-  private readonly unselected = new Set<string>();
+  /** These are counted like the others, and never reported. */
+  private readonly unselected = new Map<string, Tally>();
   private readonly observations = new Map<string, number[]>();
   private readonly shares = new Map<string, { right: number; n: number }>();
   private readonly wakes = new WakeList();
@@ -41,7 +58,7 @@ export class PropertyChecker<T extends ProcessTypes> {
     watch: Watch<T> | readonly Watch<T>[] = [],
   ) {
     this.view = view;
-    for (const info of BUILT_IN) this.tallies.set(info.id, { info, exercised: 0 });
+    for (const info of BUILT_IN) this.tallies.set(info.id, new Tally(info));
     const wanted = selected === undefined ? null : new Set(selected);
     const monitors: Monitor<T>[] = [];
     for (const family of families) {
@@ -52,9 +69,9 @@ export class PropertyChecker<T extends ProcessTypes> {
         }
         if (wanted === null || wanted.has(info.id)) {
           chosen.add(info.id);
-          this.tallies.set(info.id, { info, exercised: 0 });
+          this.tallies.set(info.id, new Tally(info));
         } else {
-          this.unselected.add(info.id);
+          this.unselected.set(info.id, new Tally(info));
         }
       }
       if (chosen.size > 0) monitors.push(family.monitor(view, this.reporter(monitors.length), chosen));
@@ -88,10 +105,7 @@ export class PropertyChecker<T extends ProcessTypes> {
 
   /** A node has been started: from now on it may do whatever every run forbids. */
   nodeStarted(): void {
-    for (const { id } of BUILT_IN) {
-      const tally = this.tallies.get(id);
-      if (tally !== undefined) tally.exercised += 1;
-    }
+    for (const { id } of BUILT_IN) this.tallyOf(id).add();
   }
 
   /** A process threw an error out of a step. */
@@ -146,8 +160,7 @@ export class PropertyChecker<T extends ProcessTypes> {
 
   private violated(property: string, found: ViolationDetail): void {
     if (this.found !== null || this.unselected.has(property)) return;
-    if (!this.tallies.has(property))
-      throw new Error(`a monitor reports on a property that no family has: ${property}`);
+    const { id } = this.tallyOf(property).info;
     const { view } = this;
     const detail = { ...found, ...found.more?.() };
     const versions = Array.from({ length: view.nodeCount }, (_, node) => node).flatMap((node) => {
@@ -155,7 +168,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       return version === undefined ? [] : [[view.name(node), version] as const];
     });
     this.found = {
-      property,
+      property: id,
       atMicros: view.now,
       node: detail.node === null ? null : view.name(detail.node),
       others: (detail.others ?? []).map((node) => view.name(node)),
@@ -171,16 +184,19 @@ export class PropertyChecker<T extends ProcessTypes> {
     };
   }
 
+  private tallyOf(property: string): Tally {
+    const tally = this.tallies.get(property) ?? this.unselected.get(property);
+    if (tally === undefined)
+      throw new Error(`a monitor reports on a property that no family has: ${property}`);
+    return tally;
+  }
+
   private reporter(monitor: number): Reporter {
     return {
       exercise: (property, times = 1) => {
-        const tally = this.tallies.get(property);
-        if (tally !== undefined) {
-          tally.exercised += times;
-        } else if (!this.unselected.has(property)) {
-          throw new Error(`a monitor reports on a property that no family has: ${property}`);
-        }
+        this.tallyOf(property).exercised += times;
       },
+      counter: (property) => this.tallyOf(property),
       violate: (property, detail) => {
         this.violated(property, detail);
       },

@@ -87,6 +87,8 @@ export interface Monitor<T extends ProcessTypes> {
 export interface Reporter {
   /** The antecedent of the property was true, so that it was really tested: `times` times (once, if absent). */
   exercise(property: string, times?: number): void;
+  /** The counter behind {@link Reporter.exercise}; ask for it with {@link counterOf}. */
+  readonly counter?: (property: string) => Counter;
   /** The property is violated. The run ends after the present event. The first violation counts. */
   violate(property: string, violation: ViolationDetail): void;
   /** Adds one observation, to be summarised at the end as `{ n, min, p50, p99, max, mean }`. */
@@ -95,6 +97,22 @@ export interface Reporter {
   share(name: string, right: number, n: number): void;
   /** Asks for {@link Monitor.onWake} at that true time (now, if it is past). Several requests are all honoured. */
   wakeAt(at: Micros): void;
+}
+
+/** Counts how often one property is exercised. */
+export interface Counter {
+  add(): void;
+}
+
+/** For checks that run at nearly every event: finding a property by its id each time can take a tenth of a run. */
+export function counterOf(report: Reporter, property: string): Counter {
+  return (
+    report.counter?.(property) ?? {
+      add: () => {
+        report.exercise(property);
+      },
+    }
+  );
 }
 
 /** Makes a monitor that checks nothing, and collects data of a run for its report. */

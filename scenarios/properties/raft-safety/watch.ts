@@ -1,8 +1,12 @@
 import type { Charter } from '../../../core/controller/index.ts';
+import { counterOf } from '../../../sim/index.ts';
+import type { Counter } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { memberNodes } from '../../facts/members.ts';
 import type { Image, MemberState, Reporter, View } from '../cluster.ts';
+import { RAFT_SAFETY } from './properties.ts';
+import type { SafetyId } from './properties.ts';
 
 /** What all checkers of a run look at: the members' latest released states and disk images. */
 export class Watch {
@@ -14,7 +18,12 @@ export class Watch {
   /** Undefined while blank or corrupt. May be ahead of the released state of a paused node. */
   readonly images: (Image | undefined)[] = [];
 
+  /** By property, how often its antecedent was true. */
+  readonly exercised: Readonly<Record<SafetyId, Counter>>;
+
   constructor(view: View, report: Reporter) {
+    const counters = RAFT_SAFETY.map(({ id }) => [id, counterOf(report, id)]);
+    this.exercised = Object.fromEntries(counters) as Record<SafetyId, Counter>;
     this.view = view;
     this.report = report;
     this.nodes = memberNodes(view);
@@ -25,11 +34,6 @@ export class Watch {
   /** The released state of a member; undefined while it is down. */
   stateOf(node: number): MemberState | undefined {
     return asMember(this.view.state(node));
-  }
-
-  /** The antecedent of the property was true. */
-  exercised(property: string, times = 1): void {
-    this.report.exercise(property, times);
   }
 
   name(node: number): string {
@@ -43,7 +47,14 @@ export class Watch {
     return names.length === 0 ? last : `${names.join(', ')} and ${last}`;
   }
 
-  violate(property: string, node: number, message: string, expected: string, seen: string, other = -1): void {
+  violate(
+    property: SafetyId,
+    node: number,
+    message: string,
+    expected: string,
+    seen: string,
+    other = -1,
+  ): void {
     const second = secondCluster(this.nodes.map((member) => this.view.durable(member)));
     const cause =
       second === null

@@ -1,5 +1,6 @@
 import type { ControllerState } from '../../../core/controller/index.ts';
-import type { Input, Micros } from '../../../sim/index.ts';
+import { counterOf } from '../../../sim/index.ts';
+import type { Counter, Input, Micros } from '../../../sim/index.ts';
 import { asController, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterMonitor, MemberState, Payload, Reporter, View } from '../cluster.ts';
@@ -107,11 +108,20 @@ class CurrentStep implements ControllerStep {
   }
 }
 
-/** The rules for the steps of one cause. */
-interface Concerned {
+/** The rules of a run. */
+interface Rules {
   readonly raft: readonly Rule<Step>[];
   readonly controller: readonly Rule<ControllerStep>[];
 }
+
+/** A rule with its counter. */
+interface Counted {
+  readonly rule: Rule<ControllerStep>;
+  readonly exercised: Counter;
+}
+
+/** The rules for the steps of one cause. */
+type Concerned = Readonly<Record<keyof Rules, readonly Counted[]>>;
 
 /**
  * Puts each step of a member together from what the world reports, and has it judged by the rules for its cause. Effects come
@@ -121,7 +131,7 @@ interface Concerned {
 export class StepMonitor implements ClusterMonitor {
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly rules: Concerned;
+  private readonly rules: Rules;
   private readonly byCause = new Map<Cause, Concerned[]>();
   /** By node; undefined for those that are no members. */
   private readonly steps: (CurrentStep | undefined)[] = [];
@@ -133,7 +143,7 @@ export class StepMonitor implements ClusterMonitor {
   private isController = false;
   private wakesAt: Micros = -1;
 
-  constructor(rules: Concerned, view: View, report: Reporter) {
+  constructor(rules: Rules, view: View, report: Reporter) {
     this.rules = rules;
     this.view = view;
     this.report = report;
@@ -246,16 +256,19 @@ export class StepMonitor implements ClusterMonitor {
   }
 
   private select(cause: Cause, traits: number): Concerned {
-    const isAbout = ({ on, only }: Pick<Rule<Step>, 'on' | 'only'>): boolean =>
-      (on?.includes(cause) ?? true) && (only === null || (traits & TRAITS[only]) !== 0);
-    return { raft: this.rules.raft.filter(isAbout), controller: this.rules.controller.filter(isAbout) };
+    const chosen = (rules: readonly Rule<ControllerStep>[]): Counted[] =>
+      rules
+        .filter(
+          ({ on, only }) => (on?.includes(cause) ?? true) && (only === null || (traits & TRAITS[only]) !== 0),
+        )
+        .map((rule) => ({ rule, exercised: counterOf(this.report, rule.info.id) }));
+    return { raft: chosen(this.rules.raft), controller: chosen(this.rules.controller) };
   }
 
-  private check(rules: readonly Rule<ControllerStep>[], step: CurrentStep): void {
-    for (let i = 0; i < rules.length; i += 1) {
-      const rule = rules[i];
-      if (rule === undefined || rule.when?.(step) === false) continue;
-      this.report.exercise(rule.info.id);
+  private check(rules: readonly Counted[], step: CurrentStep): void {
+    for (const { rule, exercised } of rules) {
+      if (rule.when?.(step) === false) continue;
+      exercised.add();
       const wrong = rule.wrong(step);
       if (wrong === null) continue;
       this.report.violate(rule.info.id, {

@@ -129,7 +129,7 @@ export class CommittedLog {
   private compare(node: number, index: number, entry: ClusterEntry): void {
     const committed = this.window.at(index);
     if (committed === undefined) return;
-    this.watch.exercised('state-machine-safety');
+    this.watch.exercised['state-machine-safety'].add();
     if (sameEntry(entry, committed.entry)) return;
     this.watch.violate(
       'state-machine-safety',

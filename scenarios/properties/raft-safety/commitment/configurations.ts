@@ -44,7 +44,7 @@ export class Configurations {
   /** A configuration entry has appeared on a disk, behind those that it had. */
   appeared(node: number, incarnation: number, index: number, members: readonly Member[]): void {
     const previous = this.latest[node] ?? NONE;
-    this.watch.exercised('configuration-discipline');
+    this.watch.exercised['configuration-discipline'].add();
     if (!this.isCommitted(previous)) this.doubted[node] = { previous, index };
     const changed = changedVoters(previous.members, members);
     if (changed > 1 && previous.members.length > 0) {
@@ -72,7 +72,7 @@ export class Configurations {
     members: readonly Member[],
   ): void {
     if (!votes(before, node, incarnation)) return;
-    this.watch.exercised('vote-kept-until-committed');
+    this.watch.exercised['vote-kept-until-committed'].add();
     if (votes({ index, members }, node, incarnation)) return;
     this.watch.violate(
       'vote-kept-until-committed',
@@ -116,7 +116,7 @@ export class Configurations {
   /** A leader has appended a configuration. `state` is its state after the step. */
   appendedByLeader(node: number, state: MemberState, index: number, entry: ClusterEntry): void {
     if (state.role.kind !== 'leader' || entry.term !== state.durable.term) return;
-    this.watch.exercised('configuration-discipline');
+    this.watch.exercised['configuration-discipline'].add();
     const { firstIndex } = state.role;
     if (firstIndex < index && state.commit >= firstIndex) return;
     this.watch.violate(

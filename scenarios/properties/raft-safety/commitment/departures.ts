@@ -56,7 +56,7 @@ export class Departures {
     if (this.removal[pair] !== removal) {
       this.removal[pair] = removal;
       this.since[pair] = clock;
-      this.watch.exercised('departed-are-left');
+      this.watch.exercised['departed-are-left'].add();
       return;
     }
     const told = clock - (this.since[pair] ?? clock);

@@ -43,7 +43,7 @@ export class Durability {
     const { commit, configuration } = now;
     const term = termOf(now.durable.log, commit);
     const { members } = configuration;
-    this.watch.exercised('durable-quorum');
+    this.watch.exercised['durable-quorum'].add();
     const holders = this.holders(members, commit, term);
     const needed = majorityOf(members);
     if (holders >= needed) return;
@@ -80,7 +80,7 @@ export class Durability {
     if (configuration === undefined) return;
     const { last, lastTerm } = this.committed;
     const { members } = configuration;
-    this.watch.exercised('durable-quorum');
+    this.watch.exercised['durable-quorum'].add();
     let lacking = 0;
     for (let i = 0; i < members.length; i += 1) {
       const member = members[i];
@@ -157,7 +157,7 @@ export class Durability {
   }
 
   private term(node: number, term: number, kind: string): void {
-    this.watch.exercised('message-term');
+    this.watch.exercised['message-term'].add();
     const image = this.watch.images[node];
     if (image !== undefined && term <= image.term) return;
     this.watch.violate(
@@ -170,7 +170,7 @@ export class Durability {
   }
 
   private stands(node: number, term: number): void {
-    this.watch.exercised('durable-before-send');
+    this.watch.exercised['durable-before-send'].add();
     const image = this.watch.images[node];
     if (image !== undefined && image.term === term && image.vote === node) return;
     this.watch.violate(
@@ -183,7 +183,7 @@ export class Durability {
   }
 
   private acknowledged(node: number, to: number, index: number, term: number): void {
-    this.watch.exercised('durable-before-send');
+    this.watch.exercised['durable-before-send'].add();
     const image = this.watch.images[node];
     if (image !== undefined && lastIndexOf(image.log) >= index && image.term >= term) return;
     this.watch.violate(

@@ -28,7 +28,7 @@ export class Ballots {
 
   /** A granted vote leaves the voter. */
   sent(node: number, to: number, term: number): void {
-    this.watch.exercised('vote-sound');
+    this.watch.exercised['vote-sound'].add();
     const image = this.watch.images[node];
     if (image === undefined || image.term < term || (image.term === term && image.vote !== to)) {
       this.watch.violate(
@@ -63,12 +63,12 @@ export class Ballots {
     for (let i = 0; i < granted.length; i += 1) {
       const voter = granted[i] ?? -1;
       const member = memberOf(state.configuration, voter);
-      this.watch.exercised('counts-only-members');
+      this.watch.exercised['counts-only-members'].add();
       if (member === undefined || member.suffrage !== 'voter') {
         this.outsider(node, voter);
         continue;
       }
-      this.watch.exercised('vote-sound');
+      this.watch.exercised['vote-sound'].add();
       const candidate = this.cast.get(member.incarnation)?.get(term);
       if (candidate === node) continue;
       this.watch.violate(
@@ -87,14 +87,14 @@ export class Ballots {
     for (let i = 0; i < granted.length; i += 1) {
       const voter = granted[i] ?? -1;
       const member = memberOf(state.configuration, voter);
-      this.watch.exercised('counts-only-members');
+      this.watch.exercised['counts-only-members'].add();
       if (member === undefined || member.suffrage !== 'voter') this.outsider(node, voter);
     }
   }
 
   /** A member has become leader. */
   elected(node: number, state: MemberState): void {
-    this.watch.exercised('elected-by-majority');
+    this.watch.exercised['elected-by-majority'].add();
     const term = state.durable.term;
     const members = state.configuration.members;
     let votes = 0;
@@ -124,7 +124,7 @@ export class Ballots {
   }
 
   private compare(node: number, before: Image, after: Image): void {
-    this.watch.exercised('term-vote-monotonic');
+    this.watch.exercised['term-vote-monotonic'].add();
     if (after.term > before.term) return;
     if (after.term < before.term) {
       this.watch.violate(

@@ -21,7 +21,7 @@ export class KnownLeaders {
   believes(node: number, state: MemberState): void {
     const { leader } = state;
     const leads = state.role.kind === 'leader';
-    this.watch.exercised('leader-belief');
+    this.watch.exercised['leader-belief'].add();
     if (leads !== (leader === node)) {
       const expected = leads ? 'itself' : 'another node or none: it does not lead';
       this.misled(node, state, expected);
@@ -39,7 +39,7 @@ export class KnownLeaders {
   /** A member answers an append or a snapshot. */
   answered(node: number, to: number, { term, sentAt }: AppendResponse): void {
     if (sentAt < 0) return;
-    this.watch.exercised('answers-its-leader');
+    this.watch.exercised['answers-its-leader'].add();
     const known = this.leaderOf[term] ?? -1;
     if (known < 0 || known === to) return;
     this.watch.violate(

@@ -32,7 +32,7 @@ export class Voting {
   asks(node: number, to: number, request: VoteRequest): void {
     const log = this.watch.images[node]?.log;
     if (log === undefined) return;
-    this.watch.exercised('votes-for-up-to-date');
+    this.watch.exercised['votes-for-up-to-date'].add();
     const last = lastIndexOf(log);
     const lastTerm = termOf(log, last);
     if (request.preVote) this.remember(node * this.nodes + to, request);
@@ -81,7 +81,7 @@ export class Voting {
     term: number,
     state: MemberState,
   ): void {
-    this.watch.exercised('votes-for-up-to-date');
+    this.watch.exercised['votes-for-up-to-date'].add();
     const { log } = state.durable;
     const last = lastIndexOf(log);
     const lastTerm = termOf(log, last);
@@ -100,7 +100,7 @@ export class Voting {
   stands(node: number): void {
     const since = this.watch.view.localClock(node) - (this.grantedAt[node] ?? -Infinity);
     if (since === Infinity) return;
-    this.watch.exercised('waits-after-vote');
+    this.watch.exercised['waits-after-vote'].add();
     if (since >= this.patience) return;
     this.watch.violate(
       'waits-after-vote',

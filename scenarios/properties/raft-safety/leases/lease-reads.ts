@@ -47,7 +47,7 @@ export class LeaseReads {
       votersIn(after.configuration.members) === 1
     )
       return;
-    this.watch.exercised('reads-by-lease');
+    this.watch.exercised['reads-by-lease'].add();
     const now = this.clock.of(node);
     // The same step may begin a handover, once it has served the reads.
     const sentAt =

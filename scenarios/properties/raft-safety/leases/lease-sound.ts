@@ -19,7 +19,7 @@ export class LeaseSound {
 
   /** A leader's lease runs on from a later time. */
   renewed(node: number, state: MemberState): void {
-    this.watch.exercised('lease-sound');
+    this.watch.exercised['lease-sound'].add();
     if (state.durable.term < this.committed.commitTerm) this.check(node, state);
   }
 

@@ -24,7 +24,7 @@ export class Counting {
   /** The commit index of a member has risen in a step. */
   committed(node: number, before: MemberState, after: MemberState): void {
     if (after.role.kind !== 'leader') return;
-    this.watch.exercised('counts-only-members');
+    this.watch.exercised['counts-only-members'].add();
     const { progress } = after.role;
     const own = lastIndexOf(after.durable.log);
     const { commit } = after;
@@ -47,7 +47,7 @@ export class Counting {
     if (state.role.kind !== 'leader') return;
     const { progress, quorumSentAt } = state.role;
     if (quorumSentAt < 0) return;
-    this.watch.exercised('counts-only-members');
+    this.watch.exercised['counts-only-members'].add();
     const { members } = state.configuration;
     let missing = this.majority(members);
     for (let i = 0; i < members.length; i += 1) {
@@ -76,7 +76,7 @@ export class Counting {
     const { progress, reads } = after.role;
     for (const read of before.role.reads) {
       if (read.round <= 0 || reads.includes(read)) continue;
-      this.watch.exercised('counts-only-members');
+      this.watch.exercised['counts-only-members'].add();
       // A step that serves reads and then appends the next configuration has counted by the one before.
       const counted = before.configuration;
       if (this.hasAnswered(after.configuration, progress, node, read.round)) continue;

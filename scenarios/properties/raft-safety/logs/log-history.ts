@@ -28,7 +28,7 @@ export class LogHistory {
 
   /** An entry has appeared on a disk. `term` is the disk's current term. */
   appeared(node: number, index: number, entry: ClusterEntry, previousTerm: number, term: number): void {
-    this.watch.exercised('terms-monotone-along-log');
+    this.watch.exercised['terms-monotone-along-log'].add();
     if (entry.term < previousTerm || entry.term > term) {
       this.watch.violate(
         'terms-monotone-along-log',
@@ -82,7 +82,7 @@ export class LogHistory {
     previousTerm: number,
     sighting: Sighting,
   ): void {
-    this.watch.exercised('log-matching');
+    this.watch.exercised['log-matching'].add();
     const same = sameEntry(entry, sighting.entry);
     if (same && previousTerm === sighting.previousTerm) return;
     const where = `(index ${index}, term ${entry.term})`;

@@ -21,7 +21,7 @@ export class Logs {
   cut(node: number, cutFrom: number, image: Image): void {
     const state = this.watch.stateOf(node);
     this.wasCut[node] = true;
-    this.watch.exercised('truncation-discipline');
+    this.watch.exercised['truncation-discipline'].add();
     if (state === undefined) return;
     if (state.role.kind === 'leader' && image.term === state.durable.term) {
       this.watch.violate(
@@ -52,7 +52,7 @@ export class Logs {
   grown(node: number, image: Image): void {
     const state = this.watch.stateOf(node);
     if (state?.role.kind === 'leader' && image.term === state.durable.term)
-      this.watch.exercised('leader-append-only');
+      this.watch.exercised['leader-append-only'].add();
   }
 
   /** A step is released whose disk image is new. */
@@ -91,11 +91,11 @@ export class Logs {
 
   /** The commit index has moved within a run of the node. */
   commitMoved(node: number, before: MemberState, after: MemberState): void {
-    this.watch.exercised('commit-applied-monotonic');
+    this.watch.exercised['commit-applied-monotonic'].add();
     if (after.commit < before.commit) this.fell(node, 'commit index', before.commit, after.commit);
     const ledOn = before.role.kind === 'leader' && after.durable.term === before.durable.term;
     if (!ledOn && after.role.kind !== 'leader') return;
-    this.watch.exercised('commit-own-term');
+    this.watch.exercised['commit-own-term'].add();
     const term = termOf(after.durable.log, after.commit);
     if (term === after.durable.term) return;
     this.watch.violate(
@@ -109,7 +109,7 @@ export class Logs {
 
   /** The applied index has moved within a run of the node. */
   appliedMoved(node: number, before: MemberState, after: MemberState): void {
-    this.watch.exercised('commit-applied-monotonic');
+    this.watch.exercised['commit-applied-monotonic'].add();
     if (after.replica.applied < before.replica.applied) {
       this.fell(node, 'applied index', before.replica.applied, after.replica.applied);
     }
@@ -121,7 +121,7 @@ export class Logs {
     const { applied } = state.replica;
     const { commit } = state;
     const last = lastIndexOf(log);
-    this.watch.exercised('index-order');
+    this.watch.exercised['index-order'].add();
     if (log.baseIndex <= snapshot.index && snapshot.index <= applied && applied <= commit && commit <= last)
       return;
     this.watch.violate(
@@ -134,7 +134,7 @@ export class Logs {
   }
 
   private complete(node: number, state: MemberState, index: number, term: number): void {
-    this.watch.exercised('leader-completeness');
+    this.watch.exercised['leader-completeness'].add();
     if (holds(state.durable, index, term)) return;
     const entry = entryOf(state.durable.log, index);
     this.watch.violate(

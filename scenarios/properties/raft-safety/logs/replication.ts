@@ -58,7 +58,7 @@ export class Replication {
       }
       const matched = earlier === undefined || earlier.incarnation !== known.incarnation ? 0 : earlier.match;
       if (known.match === matched) continue;
-      this.watch.exercised('match-monotonic');
+      this.watch.exercised['match-monotonic'].add();
       if (known.match < matched) this.fell(node, peer, matched, known.match);
       this.check(node, state, peer, known);
     }
@@ -68,7 +68,7 @@ export class Replication {
   /** What a leader keeps for others has changed; `longest`: the most appends on their way to a peer for which that did. */
   kept(node: number, state: MemberState, role: Lead, longest: number): void {
     const { maxPending, maxInflight } = state.fixed.options;
-    this.watch.exercised('bounded-windows');
+    this.watch.exercised['bounded-windows'].add();
     const newest = role.proposals.at(-1);
     if (newest !== this.newest[node]) {
       this.newest[node] = newest;
@@ -128,7 +128,7 @@ export class Replication {
     // A disk that was lost is another member's now; and a peer of a higher term follows another leader's log.
     if (image === undefined || image.incarnation !== known.incarnation) return;
     if (image.term > state.durable.term) return;
-    this.watch.exercised('match-index-sound');
+    this.watch.exercised['match-index-sound'].add();
     const log = state.durable.log;
     // Below the leader's base its own term is no longer known; there only the length can be compared.
     const term = known.match < log.baseIndex ? termOf(image.log, known.match) : termOf(log, known.match);

@@ -56,7 +56,7 @@ export class Resends {
     term: number,
     member: number,
   ): void {
-    this.watch.exercised('bounded-resends');
+    this.watch.exercised['bounded-resends'].add();
     const times = repeats.sent(node * this.nodes + to, { index, term, member }, this.watch.view.now);
     if (times <= repeats.most) return;
     this.watch.violate(

@@ -148,7 +148,7 @@ export class ClientPromises {
       const latest = latestUpTo(image, lastIndexOf(image.log));
       if (this.isOnMajority(latest.members, request, index)) return;
     }
-    this.watch.exercised('acknowledged-is-durable');
+    this.watch.exercised['acknowledged-is-durable'].add();
     this.watch.violate(
       'acknowledged-is-durable',
       node,
@@ -184,7 +184,7 @@ export class ClientPromises {
         this.written(node, request, response);
         return;
       case 'session':
-        this.watch.exercised('acknowledged-is-durable');
+        this.watch.exercised['acknowledged-is-durable'].add();
         if (this.committed.at(response.session)?.kind === 'open-session') return;
         this.broken(node, response.session, 'a session opened', 'an open-session entry');
         return;
@@ -198,7 +198,7 @@ export class ClientPromises {
   }
 
   private read(node: number, request: Open, index: number): void {
-    this.watch.exercised('read-index-sound');
+    this.watch.exercised['read-index-sound'].add();
     if (index >= request.floor) return;
     this.watch.violate(
       'read-index-sound',
@@ -215,7 +215,7 @@ export class ClientPromises {
     if (body.kind !== 'read') return;
     const expected = this.fold.valueAt(body.query.key, index);
     if (expected === undefined) return;
-    this.watch.exercised('reads-return-the-state');
+    this.watch.exercised['reads-return-the-state'].add();
     if (answer === expected) return;
     this.watch.violate(
       'reads-return-the-state',
@@ -227,7 +227,7 @@ export class ClientPromises {
   }
 
   private written(node: number, request: Open, response: Response & { kind: 'result' }): void {
-    this.watch.exercised('acknowledged-is-durable');
+    this.watch.exercised['acknowledged-is-durable'].add();
     const { body } = request;
     const entry = this.committed.at(response.index);
     if (body.kind !== 'command' || !answers(body, entry)) {
@@ -247,7 +247,7 @@ export class ClientPromises {
   }
 
   private changed(node: number, request: Open, index: number): void {
-    this.watch.exercised('acknowledged-is-durable');
+    this.watch.exercised['acknowledged-is-durable'].add();
     const configuration = this.committed.configurationAt(index);
     if (index > this.committed.last) {
       this.broken(node, index, 'a membership change', 'a configuration');

@@ -39,7 +39,7 @@ export class Refusals {
   /** A member has refused a request that would have made it append something; `attempt`: what it did append. */
   refused(node: number, reason: Refusal, attempt: Attempt | undefined): void {
     if (reason === 'UNKNOWN_OUTCOME') return;
-    this.watch.exercised('refused-has-no-effect');
+    this.watch.exercised['refused-has-no-effect'].add();
     if (attempt === undefined || attempt.index < this.committed.first) return;
     const refused = { node, term: attempt.term, reason };
     if (attempt.index <= this.committed.last) {

@@ -5,6 +5,7 @@ import { describeConfiguration, sameMembers, sameRemoved } from '../../log-readi
 import type { CommittedLog } from '../commitment/committed-log.ts';
 import { digestOfMachine, digestOfSessions } from './reference-fold.ts';
 import type { ReferenceFold, SessionLike } from './reference-fold.ts';
+import type { SafetyId } from '../properties.ts';
 import type { Watch } from '../watch.ts';
 
 /** Whether the members' replicated states and snapshots are what the committed log makes of them. */
@@ -30,10 +31,10 @@ export class Replicas {
       if (applied > this.committed.last) this.ahead(node, applied);
       return;
     }
-    this.watch.exercised('state-digest');
+    this.watch.exercised['state-digest'].add();
     const from = before === undefined ? undefined : this.fold.at(before.replica.applied);
     const retried = from !== undefined && mark.suppressed > from.suppressed;
-    if (retried) this.watch.exercised('exactly-once');
+    if (retried) this.watch.exercised['exactly-once'].add();
     if (digestOfMachine(machine) !== mark.machine) {
       this.differs(node, applied, retried ? 'exactly-once' : 'state-digest', machine);
     } else if (digestOfSessions(sessions) !== mark.sessions) {
@@ -66,7 +67,7 @@ export class Replicas {
       if (after.index > this.committed.last) this.early[node] = after.index;
       return;
     }
-    this.watch.exercised('snapshot-fold');
+    this.watch.exercised['snapshot-fold'].add();
     const entry = this.committed.at(after.index);
     if (
       digestOfMachine(after.machine) !== mark.machine ||
@@ -80,7 +81,7 @@ export class Replicas {
         `term ${after.term}, ${describeMachine(after.machine)}`,
       );
     }
-    if (mark.sessions !== EMPTY_SESSIONS) this.watch.exercised('snapshot-sessions');
+    if (mark.sessions !== EMPTY_SESSIONS) this.watch.exercised['snapshot-sessions'].add();
     if (digestOfSessions(after.sessions) !== mark.sessions) {
       this.watch.violate(
         'snapshot-sessions',
@@ -98,7 +99,7 @@ export class Replicas {
   private configurationOf(node: number, snapshot: ClusterSnapshot): void {
     const inForce = this.committed.configurationAt(snapshot.index);
     if (inForce === undefined) return;
-    this.watch.exercised('snapshot-configuration');
+    this.watch.exercised['snapshot-configuration'].add();
     const { configuration } = snapshot;
     const same =
       configuration.index === inForce.index &&
@@ -114,7 +115,7 @@ export class Replicas {
     );
   }
 
-  private differs(node: number, applied: number, property: string, machine: StateMachine): void {
+  private differs(node: number, applied: number, property: SafetyId, machine: StateMachine): void {
     this.watch.violate(
       property,
       node,
