@@ -15,8 +15,8 @@ const INSTALLED = `build/ci/libraries-${kind}`;
 const FOLDER = `${INSTALLED}/libraries`;
 const SEEDS = 50;
 const DATABASES = /_URL|better-sqlite3/;
-/** A program that says this has other runs from that version on: see docs/determinism.md. */
-const JOINED_CHUNKS = { text: 'which Node 24 joins', version: 24 };
+/** These have other runs from that version of Node on: see docs/determinism.md. */
+const OTHER_RUNS_FROM = new Map([['aws-s3.mjs', 24]]);
 
 execFileSync(process.execPath, ['programs/compatibility/install.mjs', INSTALLED], { stdio: 'inherit' });
 
@@ -46,10 +46,10 @@ for (const program of programs) {
   const told = outcomes.map(({ document }) => document.hash ?? document.error.message);
   /** @type {readonly (readonly { readonly violation: { readonly message: string } }[])[]} */
   const failures = outcomes.map(({ document }) => document.failures ?? []);
-  const isJoined = readFileSync(`${FOLDER}/${program}`, 'utf8').includes(JOINED_CHUNKS.text);
-  const groups = versions.map((version) => isJoined && Number(version) >= JOINED_CHUNKS.version);
+  const otherFrom = OTHER_RUNS_FROM.get(program) ?? Infinity;
+  const groups = versions.map((version) => Number(version) >= otherFrom);
   const isSame = groups.every((group, at) => told[at] === told[groups.indexOf(group)]);
-  const hashes = [...new Set(told)].join(`, and from Node ${JOINED_CHUNKS.version} on `);
+  const hashes = [...new Set(told)].join(`, and from Node ${otherFrom} on `);
   const counts = new Set(failures.map(({ length }) => length));
   if (!isSame || counts.size > 1 || [...counts].some((count) => count > 0 && count < SEEDS))
     wrong.push(program);
