@@ -28,10 +28,12 @@ export function scenarioNamed(
   directory: string,
 ): CommonScenario {
   if (isScenarioPath(nameOrPath)) {
-    const reading = form.read(nameOrPath, textOf('scenario', nameOrPath, resolve(directory, nameOrPath)));
+    const text = textOf('scenario', nameOrPath, resolve(directory, nameOrPath));
+    const reading = form.read(nameOrPath, text);
     if ('value' in reading) return reading.value;
     const error = refusal('scenario', nameOrPath, reading.mistakes);
-    throw reading.mistakes.some(isForeignKey)
+    // The settings of a system stand at the top of its files, where the system that runs by default does not know them.
+    throw reading.mistakes.some(({ column }) => column === 1)
       ? error.withNote('If this is a scenario of a system of your own, name its module: system: ./FILE.ts')
       : error;
   }
@@ -44,11 +46,6 @@ export function scenarioNamed(
   const nearest = nearestWord(nameOrPath, catalogue.names);
   const hint = nearest === null ? `there are ${catalogue.names.join(', ')}` : `did you mean ${nearest}?`;
   throw new CommandError('scenario', `there is no scenario '${nameOrPath}': ${hint}`);
-}
-
-/** Whether a mistake is a key at the top of a file that is not even like a known one, as a setting of another system is. */
-function isForeignKey({ message, column }: FileMistake): boolean {
-  return column === 1 && message.includes('the unknown key') && !message.includes('did you mean');
 }
 
 /** @throws {CommandError} of kind `scenario` with all that is wrong with the text of a file */
