@@ -72,7 +72,8 @@ describe('the properties of a run', () => {
 
   it('are counted by their counters, too, whether they are selected or not', () => {
     const counting: MonitorOf = (_view, report) => {
-      const { counter: _, ...plain } = report;
+      const plain = { ...report };
+      delete plain.counter;
       const counters = [counterOf(report, 'tested'), counterOf(plain, 'tested'), counterOf(report, 'other')];
       return {
         onDeliver() {
