@@ -171,7 +171,7 @@ async function writeFailureFiles(
     const { gate } = execution.host;
     const replay = gate === undefined ? undefined : replayRunCommand(failed.files.trace, gate);
     const whole = {
-      // Of a campaign's run only the result is kept: all else that is told of it comes from the traced one.
+      // A campaign keeps only the result of each run, so the findings come from the traced rerun.
       ...reportOf(prepared, failed, report.realMs, execution),
       ...report,
       files: { ...failed.files, report: path },
