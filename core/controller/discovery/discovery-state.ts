@@ -28,11 +28,6 @@ export interface DiscoveryState {
   readonly repairing: boolean;
 }
 
-/** A state, field by field. */
-export function makeDiscovery({ known, sweeps, wait, repairing }: DiscoveryState): DiscoveryState {
-  return { known, sweeps, wait, repairing };
-}
-
 /** The nodes of the deployment that answer, by their own account, sorted by node. */
 export function contactsOf(state: DiscoveryState): readonly Contact[] {
   const contacts: Contact[] = [];

@@ -66,18 +66,6 @@ export interface FoundingState {
   readonly ready: boolean;
 }
 
-/** A state, field by field. */
-export function makeFounding({
-  durable,
-  attempt,
-  highestRound,
-  wait,
-  armed,
-  ready,
-}: FoundingState): FoundingState {
-  return { durable, attempt, highestRound, wait, armed, ready };
-}
-
 /** How much longer than the shortest wait the longest may be: wide enough that rivals rarely wake together. */
 const SPREAD = 3;
 

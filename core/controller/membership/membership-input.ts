@@ -58,8 +58,6 @@ import {
 } from './controller-context.ts';
 import type { ControllerContext } from './controller-context.ts';
 import type { Replicated } from '../replicated/replicated.ts';
-import { makeDiscovery } from '../discovery/discovery-state.ts';
-import { makeFounding } from '../founding/founding-state.ts';
 import { NOT_LEADING } from '../joining/leading.ts';
 import { NOTHING_ASKED } from '../asking/asked.ts';
 
@@ -437,15 +435,15 @@ function beforeStart(disk: MembershipDurable, controller: ControllerContext): Me
     now: controller.now,
   };
   return {
-    discovery: makeDiscovery({ known: [], sweeps: 0, wait: discovery.retry.min, repairing: false }),
-    founding: makeFounding({
+    discovery: { known: [], sweeps: 0, wait: discovery.retry.min, repairing: false },
+    founding: {
       durable,
       attempt: null,
       highestRound: durable.promised.round,
       wait: discovery.retry.min,
       armed: false,
       ready: false,
-    }),
+    },
     gossip: startGossip(context, nothing),
     joining: {
       asked: NOTHING_ASKED,
