@@ -30,26 +30,31 @@ export interface ClientHabits {
   readonly onlyReads?: true;
 }
 
+type Connection = Pick<ClientConnection, 'ask' | 'close'>;
+
 /** From an answer to the next request, and after a refusal. */
 const PAUSE_MS = 20;
 const BACKOFF_MS = [50, 100] as const;
+
+/** A client that is stopped still repeats its last operation for this long: the leader may be changing just then. */
+const FINISHING_MS = 30_000;
 
 /** A controller that refuses a request for one of these reasons has not applied it. */
 const NOT_APPLIED = ['NOT_LEADER', 'CLUSTER_NO_LEADER', 'BUSY'];
 
 /** A client of the store that does one thing after the other, and records it. */
 export class RecordedClient {
-  private readonly connection: ClientConnection;
+  private readonly connection: Connection;
   private readonly habits: ClientHabits;
   private readonly record: ClientRecord;
   /** By key, what it has last read. */
   private readonly seen = new Map<number, Scalar>();
   private session = 0;
   private sequence = 0;
-  private isStopped = false;
+  private stoppedAt: number | null = null;
   private working: Promise<void> = Promise.resolve();
 
-  constructor(connection: ClientConnection, habits: ClientHabits, record: ClientRecord) {
+  constructor(connection: Connection, habits: ClientHabits, record: ClientRecord) {
     this.connection = connection;
     this.habits = habits;
     this.record = record;
@@ -59,7 +64,7 @@ export class RecordedClient {
   work(first: number): void {
     const { keys } = this.record;
     const ask = async (): Promise<void> => {
-      for (let count = 0; !this.isStopped; count += 1) {
+      for (let count = 0; this.stoppedAt === null; count += 1) {
         const key = keys[Math.floor(count / 4) % keys.length] ?? 0;
         const choice = this.habits.onlyReads === true ? 0 : count % 4;
         const { kind } = await this.perform(inputFor(choice, key, first + count, this.seen.get(key)));
@@ -71,7 +76,7 @@ export class RecordedClient {
 
   /** Resolves when it has ended what it does. */
   async stop(): Promise<void> {
-    this.isStopped = true;
+    this.stoppedAt = performance.now();
     await this.working;
     this.connection.close();
   }
@@ -93,7 +98,7 @@ export class RecordedClient {
         const { json } = await this.attempt('POST', '/sessions');
         this.session = (json as { data?: { session: number } } | null)?.data?.session ?? 0;
         if (this.session !== 0) this.sequence = 0;
-        else if (this.isStopped) return { kind: 'fail' };
+        else if (this.givesUp()) return { kind: 'fail' };
         else await sleep(backoff());
       }
       this.sequence += 1;
@@ -108,9 +113,13 @@ export class RecordedClient {
         this.session = 0;
         return { kind: 'info' };
       }
-      if (outcome.kind === 'ok' || !this.habits.repeats || this.isStopped) return outcome;
+      if (outcome.kind === 'ok' || !this.habits.repeats || this.givesUp()) return outcome;
       await sleep(backoff());
     }
+  }
+
+  private givesUp(): boolean {
+    return this.stoppedAt !== null && performance.now() - this.stoppedAt > FINISHING_MS;
   }
 
   private requestFor(input: CompareAndSetInput): readonly [string, string, string?] {
