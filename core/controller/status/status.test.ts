@@ -235,6 +235,21 @@ describe('what is listed', () => {
     expect(isOnlineLocally(status, 0, 2)).toBe(true);
   });
 
+  it('is what this controller sees itself once the leader is a member with another disk', () => {
+    const { out } = recordingOutbox();
+    const seen = proven([1, 2], 300 * MS, 100 * MS);
+    const told = heartbeat(1, { sentAt: 2, echo: 150 * MS, view });
+    const status = onHeartbeat(seen, 1, told, at(400 * MS, follower()), out);
+    const listedWith = (incarnation: number) => {
+      const members = MEMBERS.map((member) => (member.id === 1 ? { ...member, incarnation } : member));
+      const raft = { ...follower(), configuration: { ...follower().configuration, members } };
+      const next = withMembers(status, at(500 * MS, raft));
+      return [1, 2].map((node) => isOnline(next, 0, node));
+    };
+    expect(listedWith(2)).toEqual([true, false]);
+    expect(listedWith(9)).toEqual([false, true]);
+  });
+
   it('is what this controller sees itself once the leader is out of reach', () => {
     const { out } = recordingOutbox();
     const seen = proven([1, 2], 300 * MS, 100 * MS);

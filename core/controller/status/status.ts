@@ -78,7 +78,9 @@ export function withMembers(status: StatusState, context: StatusContext): Status
     peers[member.id] =
       known?.incarnation === member.incarnation ? known : unseenPeer(member.incarnation, now);
   }
-  const told = status.told !== null && peers[status.told.from] === undefined ? null : status.told;
+  // A leader's view goes with its disk: the member may be back under the same id with another one, which is still unseen.
+  const from = status.told?.from;
+  const told = from !== undefined && peers[from] === status.peers[from] ? status.told : null;
   return makeStatus({
     peers,
     told,
