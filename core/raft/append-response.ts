@@ -14,6 +14,7 @@ import { dispatchOf, probe, sendAppends, sendSnapshot } from './replicate.ts';
 import type { Leader, Progress, RaftState } from './state.ts';
 import { onLaterTerm } from './step-down.ts';
 import { announceTransfer } from './transfer.ts';
+import { narrowed, widened } from './window.ts';
 
 /** An answer to an append or a snapshot. Only current members count, and only answers of this very term. */
 export function onAppendResponse<M extends MachineTypes>(
@@ -95,6 +96,7 @@ function contacted(
     match,
     next,
     inflight,
+    window: peer.window,
     ackedRound: message.round > peer.ackedRound ? message.round : peer.ackedRound,
     ackedSentAt: message.sentAt > peer.ackedSentAt ? message.sentAt : peer.ackedSentAt,
     sentAt,
@@ -136,7 +138,8 @@ function accepted<M extends MachineTypes>(
       const left = lost ? NO_INFLIGHT : unanswered(inflight, match);
       const next = lost || peer.next <= match ? match + 1 : peer.next;
       const sentAt = advanced ? now : peer.sentAt;
-      const after = contacted(peer, message, mode, match, next, left, sentAt, lost ? now : peer.since);
+      const known = advanced ? widened(peer, inflight.length - left.length, state.fixed.options) : peer;
+      const after = contacted(known, message, mode, match, next, left, sentAt, lost ? now : peer.since);
       return next > lastIndex(log)
         ? after
         : sendAppends(dispatchOf(state, role.round, now), from, after, out);
@@ -191,7 +194,8 @@ function refused<M extends MachineTypes>(
     return contacted(peer, message, peer.mode, peer.match, peer.next, peer.inflight, peer.sentAt, peer.since);
   }
   const next = Math.max(peer.match + 1, Math.min(message.index, nextFromHint(state.durable.log, message)));
-  const after = contacted(peer, message, 'probe', peer.match, next, NO_INFLIGHT, now, now);
+  const known = peer.mode === 'replicate' ? narrowed(peer, state.fixed.options) : peer;
+  const after = contacted(known, message, 'probe', peer.match, next, NO_INFLIGHT, now, now);
   return probe(dispatchOf(state, role.round, now), from, after, next, out);
 }
 

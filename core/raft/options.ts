@@ -23,7 +23,7 @@ export interface RaftOptions {
   readonly reads: 'lease' | 'read-index';
   /** Most entries in one append message, at least 1. */
   readonly maxAppendEntries: number;
-  /** Most append messages with entries on their way to one peer, at least 1. */
+  /** Most append messages with entries on their way to one peer, at least 1. Refusals narrow a wide window for a while. */
   readonly maxInflight: number;
   /** Take a snapshot when this many entries have been applied since the last one, at least 1. */
   readonly snapshotThreshold: number;

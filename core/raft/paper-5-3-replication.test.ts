@@ -266,6 +266,22 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     expect(c.leader(0).progress[1]?.mode).toBe('probe');
   });
 
+  it('each refusal halves a wide window, down to 16, and acknowledgements widen it up to the limit', () => {
+    const { c, propose } = leading({ maxAppendEntries: 1, maxInflight: 100, maxPending: 1000 });
+    propose(400);
+    expect(take(c, 'append', 0, 1)).toHaveLength(100);
+    const answer = (index, more = {}) => {
+      c.receive({ from: 1, to: 0, message: acknowledgement(1, 2, index, { sentAt: c.now, ...more }) });
+      return take(c, 'append', 0, 1).length;
+    };
+    const pipelines = [2, 3, 4, 5].map((match) => {
+      expect(answer(match + 5, { success: false, conflictIndex: match + 1 })).toBe(1);
+      return answer(match + 1);
+    });
+    expect(pipelines).toEqual([50, 25, 16, 16]);
+    expect([22, 54, 118, 218].map((index) => answer(index))).toEqual([32, 64, 100, 100]);
+  });
+
   it('appends that overtake each other are repaired by one probe', () => {
     const { c, propose } = leading();
     propose(3);

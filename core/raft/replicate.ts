@@ -123,6 +123,7 @@ export function probe<M extends MachineTypes>(
     match: peer.match,
     next,
     inflight: NO_INFLIGHT,
+    window: peer.window,
     ackedRound: peer.ackedRound,
     ackedSentAt: peer.ackedSentAt,
     sentAt: dispatch.sentAt,
@@ -140,12 +141,13 @@ export function sendAppends<M extends MachineTypes>(
 ): Progress {
   const log = dispatch.log;
   const { maxInflight, maxAppendEntries } = dispatch.options;
+  const window = peer.window ?? maxInflight;
   const last = sendableUpTo(log, peer);
-  if (peer.mode !== 'replicate' || peer.next > last || peer.inflight.length >= maxInflight) return peer;
+  if (peer.mode !== 'replicate' || peer.next > last || peer.inflight.length >= window) return peer;
   if (peer.next <= log.baseIndex) return sendSnapshot(dispatch, id, peer, out);
   const inflight = peer.inflight.slice();
   let next = peer.next;
-  while (next <= last && inflight.length < maxInflight) {
+  while (next <= last && inflight.length < window) {
     const entries = entriesFrom(log, next, Math.min(last + 1 - next, maxAppendEntries));
     sendAppend(dispatch, id, peer.incarnation, next - 1, termAt(log, next - 1), entries, out);
     next += entries.length;
@@ -157,6 +159,7 @@ export function sendAppends<M extends MachineTypes>(
     match: peer.match,
     next,
     inflight,
+    window: peer.window,
     ackedRound: peer.ackedRound,
     ackedSentAt: peer.ackedSentAt,
     sentAt: peer.inflight.length === 0 ? dispatch.sentAt : peer.sentAt,
@@ -205,6 +208,7 @@ export function sendSnapshot<M extends MachineTypes>(
     match: peer.match,
     next: snapshot.index + 1,
     inflight: NO_INFLIGHT,
+    window: peer.window,
     ackedRound: peer.ackedRound,
     ackedSentAt: peer.ackedSentAt,
     sentAt: dispatch.sentAt,

@@ -101,6 +101,8 @@ export interface Progress {
   readonly next: LogIndex;
   /** Last index of each append with entries that is on its way, oldest first; at most `maxInflight`. Only in `replicate`. */
   readonly inflight: readonly LogIndex[];
+  /** How many appends may be on their way while refusals keep that below `maxInflight`; otherwise undefined. */
+  readonly window?: number | undefined;
   /** Highest round answered, and the own clock when the newest answered message was sent; -1 before the first answer. */
   readonly ackedRound: number;
   readonly ackedSentAt: Micros;

@@ -17,4 +17,4 @@ duration: 15s
 recovery: 0s
 faults:
   - { at: 8s, isolate: '@follower', for: 5s }
-properties: []
+properties: [refusals-move-back]

@@ -145,21 +145,21 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'entries-leave-at-once',
     sentence:
-      'A leader holds no entry back from a peer whose log agrees with its own and whose window has room.',
+      'A leader holds no entry back from a peer whose log agrees with its own and whose window has room. Only a refusal narrows a window, and every acknowledged append widens it again.',
     only: 'leader',
     when: ({ from, before, after }) =>
       after.durable.log !== before.durable.log ||
       progressOf(after, from)?.inflight !== progressOf(before, from)?.inflight,
     wrong(step) {
-      const { role, durable, fixed } = step.after;
+      const { role, durable } = step.after;
       if (role.kind !== 'leader') return null;
       for (let id = 0; id < role.progress.length; id += 1) {
         const peer = role.progress[id];
         if (peer?.mode !== 'replicate' || peer.membershipChange?.kind === 'withheld') continue;
-        if (peer.next <= lastIndexOf(durable.log) && peer.inflight.length < fixed.options.maxInflight)
+        if (peer.next <= lastIndexOf(durable.log) && peer.inflight.length < windowOf(peer, step.after))
           return `does not send entry ${peer.next} to ${step.name(id)}`;
       }
-      return null;
+      return isWindowTooNarrow(step) ? `leaves the window of ${step.name(step.from)} too narrow` : null;
     },
     expected: 'an append for every free place in the window',
   }),
@@ -360,4 +360,18 @@ function canCommit({ role, configuration: { members }, commit, fixed }: MemberSt
     if (member.id === fixed.self || (role.progress[member.id]?.match ?? 0) >= next) holders += 1;
   }
   return holders >= majorityOf(members);
+}
+
+function windowOf(peer: Progress, { fixed }: MemberState): number {
+  return peer.window ?? fixed.options.maxInflight;
+}
+
+/** Whether a leader has less room for a peer than its acknowledgement calls for. */
+function isWindowTooNarrow({ from, message, before, after }: Step): boolean {
+  const was = progressOf(before, from);
+  const is = progressOf(after, from);
+  if (was === undefined || is?.window === undefined) return false;
+  if (message?.kind === 'append-response' && !message.success) return false;
+  const answered = was.inflight.filter((last) => last <= is.match).length;
+  return is.window < windowOf(was, before) + answered;
 }
