@@ -270,7 +270,7 @@ describe('log replication, at the leader (paper, 5.3)', () => {
     const { c, propose } = leading({ maxAppendEntries: 1, maxInflight: 100, maxPending: 1000 });
     propose(400);
     expect(take(c, 'append', 0, 1)).toHaveLength(100);
-    const answer = (index, more = {}) => {
+    const answer = (index: number, more = {}) => {
       c.receive({ from: 1, to: 0, message: acknowledgement(1, 2, index, { sentAt: c.now, ...more }) });
       return take(c, 'append', 0, 1).length;
     };
