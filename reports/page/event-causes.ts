@@ -49,13 +49,14 @@ export class EventCauses {
   private arrived(event: TraceEvent, message: unknown, at: unknown): number | null {
     const sent = this.sent.get(keyOf(senderOf(event), nodeOf(event)));
     if (sent === undefined) return null;
-    // What a trace was read from is no longer the same object.
-    const fits = (each: Sent): boolean =>
-      at === undefined
-        ? each.message === message || isDeepStrictEqual(each.message, message)
-        : each.at === at && (each.message === message || isDeepStrictEqual(each.message, message));
-    // The network may deliver a message twice.
-    const found = sent.findLast((each) => !each.hasArrived && fits(each)) ?? sent.findLast(fits);
+    const latest = (isSame: (a: unknown, b: unknown) => boolean): Sent | undefined => {
+      const fits = (each: Sent): boolean =>
+        (at === undefined || each.at === at) && isSame(each.message, message);
+      // The network may deliver a message twice.
+      return sent.findLast((each) => !each.hasArrived && fits(each)) ?? sent.findLast(fits);
+    };
+    // What a trace was read from is no longer the same object. Contents come second, since they are slow to compare.
+    const found = latest(Object.is) ?? latest(isDeepStrictEqual);
     if (found === undefined) return null;
     found.hasArrived = true;
     while (sent[0]?.hasArrived === true && sent.length > 8) sent.shift();
