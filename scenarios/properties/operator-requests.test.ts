@@ -5,23 +5,42 @@ import { OperatorRequests } from './operator-requests.ts';
 import { follower, voters } from './testing/building.ts';
 import { FakeWorld } from './testing/fake-world.ts';
 
-it('explains what a controller does in the step in which it answers, and no later change of its term', () => {
+/** In term 3, node 0 has just confirmed the demotion of node 2: the only voter that is left commits a change at once. */
+function answered() {
   const world = new FakeWorld(3);
   world.node(0).state = follower(0, { ...initialDurable(voters(3), 1, replicatedMachine), term: 3 });
   const requests = OperatorRequests.of(world);
-  requests.onRequest(0, 1, {
-    kind: 'operate',
-    tag: 0,
-    wish: { verb: 'set-suffrage', node: 2, suffrage: 'learner' },
-  });
-  // The only voter that is left commits the change at once.
+  const wish = { verb: 'set-suffrage', node: 2, suffrage: 'learner' } as const;
+  requests.onRequest(0, 1, { kind: 'operate', tag: 0, wish });
   requests.onRespond(0, 1, {
     kind: 'operated',
     tag: 0,
     outcome: { kind: 'done', index: 9, unchanged: false },
   });
+  const explainsNextStepOf = (node: number) => {
+    world.events += 1;
+    requests.onStep(node);
+    return requests.explaining(2, 'demoted', 3).length > 0;
+  };
+  return { requests, explainsNextStepOf };
+}
+
+it('explains what a controller does in the step in which it answers, and no later change of its term', () => {
+  const { requests, explainsNextStepOf } = answered();
   expect(requests.explaining(2, 'demoted', 3)).toHaveLength(1);
-  world.events += 1;
-  expect(requests.explaining(2, 'demoted', 3)).toHaveLength(0);
+  expect(explainsNextStepOf(0)).toBe(false);
   expect(requests.explaining(2, 'demoted', 2)).toHaveLength(1);
+});
+
+it('explains that step if it saves again after the answer, but no step of another node', () => {
+  const { requests, explainsNextStepOf } = answered();
+  requests.onSaving(0);
+  expect([1, 0, 0].map(explainsNextStepOf)).toEqual([false, true, false]);
+});
+
+it('explains nothing after the controller has stopped during that save', () => {
+  const { requests, explainsNextStepOf } = answered();
+  requests.onSaving(0);
+  requests.onStop(0);
+  expect(explainsNextStepOf(0)).toBe(false);
 });

@@ -10,6 +10,9 @@ const REQUEST_AGE: Micros = 120_000_000;
 /** No event has this number. */
 const NEVER = -1;
 
+/** Nor this: the step that has answered waits for another save. */
+const WHEN_SAVED = -2;
+
 /** What a request does to a member. */
 export type Change = 'removed' | 'promoted' | 'demoted';
 
@@ -24,8 +27,8 @@ export interface OperatorRequest {
   until: Micros;
   /** After its answer, only leaders of earlier terms may still carry it out: they cannot know; of any term, if `Infinity`. */
   before: number;
-  /** The event in which it is answered: what the controller does in the same step is seen later than that. */
-  answeredIn: number;
+  /** The event in which the step that answers it is released: the answer may be seen before what else that step does. */
+  releasedIn: number;
 }
 
 /** What a verb asks of the membership; undefined for one that is no change of it. */
@@ -55,6 +58,7 @@ const ofRuns = new WeakMap<View, OperatorRequests>();
  * carry out a request that its successor has answered.
  */
 export class OperatorRequests implements ClusterMonitor {
+  readonly stepsOf = ['raft'];
   private readonly view: View;
   private requests: OperatorRequest[] = [];
 
@@ -79,7 +83,7 @@ export class OperatorRequests implements ClusterMonitor {
       ...requested,
       until: Infinity,
       before: Infinity,
-      answeredIn: NEVER,
+      releasedIn: NEVER,
     });
   }
 
@@ -90,14 +94,29 @@ export class OperatorRequests implements ClusterMonitor {
       if (pending.request !== request) continue;
       pending.until = this.view.now + REQUEST_AGE;
       pending.before = isUnknown ? Infinity : latestTerm(this.view);
-      pending.answeredIn = this.view.events;
+      pending.releasedIn = this.view.events;
     }
   }
 
-  /** A stopped node answers no more. */
+  onSaving(node: number): void {
+    this.moveRelease(node, this.view.events, WHEN_SAVED);
+  }
+
+  onStep(node: number): void {
+    this.moveRelease(node, WHEN_SAVED, this.view.events);
+  }
+
+  /** A stopped node answers no more, and releases no step. */
   onStop(node: number): void {
+    this.moveRelease(node, WHEN_SAVED, NEVER);
     for (const pending of this.requests) {
       if (pending.asked === node && pending.until === Infinity) pending.until = this.view.now + REQUEST_AGE;
+    }
+  }
+
+  private moveRelease(node: number, from: number, to: number): void {
+    for (const pending of this.requests) {
+      if (pending.asked === node && pending.releasedIn === from) pending.releasedIn = to;
     }
   }
 
@@ -109,7 +128,7 @@ export class OperatorRequests implements ClusterMonitor {
         pending.target === target &&
         pending.change === change &&
         pending.until >= now &&
-        (term < pending.before || pending.answeredIn === this.view.events),
+        (term < pending.before || pending.releasedIn === this.view.events),
     );
   }
 }
