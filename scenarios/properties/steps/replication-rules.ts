@@ -366,12 +366,12 @@ function windowOf(peer: Progress, { fixed }: MemberState): number {
   return peer.window ?? fixed.options.maxInflight;
 }
 
-/** Whether a leader has less room for a peer than its acknowledgement calls for. */
+/** Whether a leader has less room for a peer than its answer calls for: a refusal takes half at most. */
 function isWindowTooNarrow({ from, message, before, after }: Step): boolean {
   const was = progressOf(before, from);
   const is = progressOf(after, from);
   if (was === undefined || is?.window === undefined) return false;
-  if (message?.kind === 'append-response' && !message.success) return false;
+  if (message?.kind === 'append-response' && !message.success) return 2 * is.window < windowOf(was, before);
   const answered = was.inflight.filter((last) => last <= is.match).length;
   return is.window < windowOf(was, before) + answered;
 }
