@@ -35,6 +35,7 @@ const SLOW = [
   'released/*.test.ts',
   'rules/compiler.test.ts',
   'rules/determinism-rules.test.ts',
+  'rules/project-rules.test.ts',
   'scenarios/balancer/haproxy.test.ts',
   'scenarios/findings/cluster-observer.test.ts',
   'scenarios/real-bugs/real-bugs.test.ts',

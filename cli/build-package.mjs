@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { bundleOf } from './build.mjs';
 import { ROOT, bundled, viewerCode } from './bundle.mjs';
 
@@ -40,7 +40,7 @@ await bundleOf('sim');
 /** The compiler is one of the packages for development, which may have been left out. */
 function compilerOrNone() {
   try {
-    return createRequire(import.meta.url).resolve('typescript/bin/tsc');
+    return join(dirname(createRequire(import.meta.url).resolve('typescript/package.json')), 'bin/tsc');
   } catch {
     return undefined;
   }

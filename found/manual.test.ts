@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import * as prettier from 'prettier';
 import { expect, it } from 'vitest';
+import { formatted } from '../rules/testing/format.ts';
 import { FOUND, foundBugs } from './testing/bugs.ts';
 import type { FoundBug } from './testing/bugs.ts';
 
@@ -24,8 +24,7 @@ it('the manual lists each bug; `-u` renews its table', async () => {
   const rows = bugs.toSorted((a, b) => (b.downloads ?? 0) - (a.downloads ?? 0)).map(rowOf);
   const table = ['| package | bug | downloads a month | earlier report |', '| - | - | -: | - |', ...rows];
   const renewed = page.replace(/(?<=^## The bugs\n\n)(?:\|.*\n)*/m, () => `${table.join('\n')}\n`);
-  const options = { ...(await prettier.resolveConfig(PAGE)), parser: 'markdown' };
-  await expect(await prettier.format(renewed, options)).toMatchFileSnapshot(PAGE);
+  await expect(await formatted(PAGE, renewed)).toMatchFileSnapshot(PAGE);
 });
 
 it.each(['README.md', 'docs/found.md'])('%s has their number', (page) => {

@@ -1,14 +1,16 @@
 import { posix } from 'node:path';
 import { pathInRepository } from './path-in-repository.js';
 
+/** @import { ESTree, Rule } from '@oxlint/plugins' */
+
 /**
  * Imports run one way through the repository. The options say what a module may import besides itself: other modules (folders
  * at the top of the repository), packages by name, and Node's own modules.
  *
- * @typedef {{ readonly modules: readonly string[], readonly packages: readonly string[], readonly node: boolean }} AllowedImports
+ * @typedef {{ modules: string[], packages: string[], node: boolean }} AllowedImports
  */
 
-/** @type {import('eslint').Rule.RuleModule} */
+/** @type {Rule} */
 export const allowedImports = {
   meta: {
     type: 'problem',
@@ -33,12 +35,11 @@ export const allowedImports = {
     ],
   },
   create(context) {
-    /** @type {AllowedImports} */
-    const allowed = context.options[0];
+    const allowed = /** @type {AllowedImports} */ (context.options[0]);
     const file = pathInRepository(context);
     const module = moduleOf(file);
 
-    /** @param {import('estree').Node | null | undefined} source */
+    /** @param {ESTree.Node | null | undefined} source */
     function check(source) {
       if (!source) return;
       if (source.type !== 'Literal' || typeof source.value !== 'string') {
@@ -57,7 +58,7 @@ export const allowedImports = {
       ExportNamedDeclaration: (node) => check(node.source),
       ExportAllDeclaration: (node) => check(node.source),
       ImportExpression: (node) => check(node.source),
-      /** @param {{ source: import('estree').Node }} node `import('…').Name` in a type */
+      // `import('…').Name` in a type
       TSImportType: (node) => check(node.source),
     };
   },

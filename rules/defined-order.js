@@ -1,3 +1,7 @@
+import { constDeclarator } from './const-declarator.js';
+
+/** @import { Context, ESTree, Rule } from '@oxlint/plugins' */
+
 /** Functions that list an object's keys in its own order. */
 const LISTINGS = new Set([
   'Object.keys',
@@ -21,7 +25,7 @@ const ORDER_FREE = new Set(['sort', 'toSorted', 'length', 'includes', 'every', '
  *
  * Map and Set go by insertion and are free to use.
  *
- * @type {import('eslint').Rule.RuleModule}
+ * @type {Rule}
  */
 export const definedOrder = {
   meta: {
@@ -48,7 +52,7 @@ export const definedOrder = {
         context.report({ node, messageId: 'listing', data: { name } });
       },
       "VariableDeclarator[id.type='ObjectPattern'][init.name='Object']"(
-        /** @type {import('estree').VariableDeclarator} */ node,
+        /** @type {ESTree.VariableDeclarator} */ node,
       ) {
         context.report({ node, messageId: 'listing', data: { name: 'Object' } });
       },
@@ -56,7 +60,7 @@ export const definedOrder = {
   },
 };
 
-/** @param {import('eslint').Rule.Node} call */
+/** @param {ESTree.Node} call */
 function usedWithoutOrder(call) {
   const { parent } = call;
   return (
@@ -68,15 +72,12 @@ function usedWithoutOrder(call) {
 }
 
 /**
- * @param {import('eslint').Rule.RuleContext} context
- * @param {import('estree').Node} listed
+ * @param {Context} context
+ * @param {ESTree.Node} listed
  */
 function isTableOfThisFile(context, listed) {
   if (listed.type !== 'Identifier') return false;
-  const reference = context.sourceCode.getScope(listed).references.find((each) => each.identifier === listed);
-  const definition = reference?.resolved?.defs[0];
-  if (definition?.type !== 'Variable' || definition.parent?.kind !== 'const') return false;
-  return isWrittenOut(definition.node.init);
+  return isWrittenOut(constDeclarator(context, listed)?.init);
 }
 
 /**
@@ -91,7 +92,7 @@ function isWrittenOut(init) {
     return isWrittenOut(init.expression);
   if (init?.type !== 'ObjectExpression') return false;
   return init.properties.every(
-    (/** @type {import('estree').Property | import('estree').SpreadElement} */ property) =>
+    (/** @type {ESTree.ObjectPropertyKind} */ property) =>
       property.type === 'Property' &&
       !property.computed &&
       (property.key.type === 'Identifier' ||

@@ -1,5 +1,8 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { brokenRules, brokenTypedRules } from './testing/lint.ts';
+
+// Concurrent tests share one oxlint process.
+vi.setConfig({ maxConcurrency: 1000 });
 
 const MODULES = ['core', 'sim', 'format', 'scenarios'];
 
@@ -119,7 +122,7 @@ const ALLOWED: readonly (readonly [what: string, code: string])[] = [
   ['a generator', 'function* f() { yield 1; }'],
 ];
 
-describe.each(MODULES)('in %s, lint', (module) => {
+describe.concurrent.each(MODULES)('in %s, lint', (module) => {
   test.each(FORBIDDEN)('forbids %s', async (_, rule, code) => {
     expect(await brokenRules(`${module}/planted.ts`, code)).toContain(rule);
   });
@@ -136,10 +139,7 @@ describe.each(MODULES)('in %s, lint', (module) => {
   });
 
   test.each(ALLOWED)('allows %s', async (_, code) => {
-    const unrelated = new Set([
-      '@typescript-eslint/no-unused-vars',
-      '@typescript-eslint/no-unused-expressions',
-    ]);
+    const unrelated = new Set(['no-unused-vars', 'no-unused-expressions']);
     const broken = await brokenRules(`${module}/planted.ts`, code);
     expect(broken.filter((rule) => !unrelated.has(rule))).toEqual([]);
   });
@@ -151,11 +151,11 @@ describe.each(MODULES)('in %s, lint', (module) => {
   });
 });
 
-describe('with types, lint', () => {
-  const inSim = (code: string): Promise<string[]> => brokenTypedRules('sim/index.ts', code);
+describe.concurrent('with types, lint', () => {
+  const inSim = (code: string): Promise<string[]> => brokenTypedRules('sim/planted.ts', code);
 
   test('forbids to sort numbers as if they were text', async () => {
-    const rule = '@typescript-eslint/require-array-sort-compare';
+    const rule = 'typescript/require-array-sort-compare';
     expect(await inSim('const sorted = [10, 9].sort();')).toContain(rule);
     expect(await inSim('const sorted = [10, 9].toSorted();')).toContain(rule);
     expect(await inSim("const sorted = ['b', 'a'].sort();")).not.toContain(rule);
@@ -163,7 +163,7 @@ describe('with types, lint', () => {
   });
 });
 
-describe('in cli, lint', () => {
+describe.concurrent('in cli, lint', () => {
   test('lets the world in', async () => {
     expect(await brokenRules('cli/planted.ts', 'export default Date.now() + Math.random();')).toEqual([
       'lockstep/exported-doc',

@@ -86,7 +86,7 @@ const SYNTAX = [
  * is one rule with one list.
  *
  * @param {readonly { selector: string, message: string }[]} syntax
- * @returns {import('eslint').Linter.RulesRecord}
+ * @returns {import('oxlint').DummyRuleMap}
  */
 export function determinismRules(syntax) {
   return {
@@ -98,11 +98,11 @@ export function determinismRules(syntax) {
       'error',
       ...LOCALE_METHODS.map((property) => ({ property, message: WHY.locale })),
     ],
-    'no-restricted-syntax': ['error', ...syntax, ...SYNTAX],
+    'eslint-js/no-restricted-syntax': ['error', ...syntax, ...SYNTAX],
     'no-eval': 'error',
     'no-new-func': 'error',
     'lockstep/defined-order': 'error',
     'lockstep/exact-math': 'error',
-    '@typescript-eslint/require-array-sort-compare': ['error', { ignoreStringArrays: true }],
+    'typescript/require-array-sort-compare': ['error', { ignoreStringArrays: true }],
   };
 }

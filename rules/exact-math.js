@@ -1,3 +1,7 @@
+import { constDeclarator } from './const-declarator.js';
+
+/** @import { Context, ESTree, Rule } from '@oxlint/plugins' */
+
 /**
  * The functions whose result IEEE 754 and ECMAScript fix to the last bit. All others (exp, log, pow, the trigonometry,
  * cbrt, hypot, …) may differ between engines and versions.
@@ -21,7 +25,7 @@ const EXACT = new Set([
  * Only arithmetic with one possible result: no inexact function of Math, no random one, and `**` only between
  * constant integers of the same file, with a power of at most 2 ** 53.
  *
- * @type {import('eslint').Rule.RuleModule}
+ * @type {Rule}
  */
 export const exactMath = {
   meta: {
@@ -51,10 +55,10 @@ export const exactMath = {
           context.report({ node: parent, messageId: 'inexact', data: { name: property.name } });
         }
       },
-      "BinaryExpression[operator='**']"(/** @type {import('estree').BinaryExpression} */ node) {
+      "BinaryExpression[operator='**']"(/** @type {ESTree.BinaryExpression} */ node) {
         if (constantOf(context, node) === undefined) context.report({ node, messageId: 'power' });
       },
-      "AssignmentExpression[operator='**=']"(/** @type {import('estree').AssignmentExpression} */ node) {
+      "AssignmentExpression[operator='**=']"(/** @type {ESTree.AssignmentExpression} */ node) {
         context.report({ node, messageId: 'power' });
       },
     };
@@ -64,8 +68,8 @@ export const exactMath = {
 /**
  * Is this name a reference to the global, and neither a local variable nor the name of a property?
  *
- * @param {import('eslint').Rule.RuleContext} context
- * @param {import('estree').Identifier} node
+ * @param {Context} context
+ * @param {ESTree.Node} node
  */
 function isGlobal(context, node) {
   const scope = context.sourceCode.getScope(node);
@@ -77,21 +81,20 @@ function isGlobal(context, node) {
  * The value of an expression of literal integers and constants of the same file; undefined if it is not one, or if
  * some part of it is no exact number.
  *
- * @param {import('eslint').Rule.RuleContext} context
- * @param {import('estree').Node | null | undefined} node
+ * @param {Context} context
+ * @param {ESTree.Node | null | undefined} node
  * @returns {bigint | undefined}
  */
 function constantOf(context, node) {
   if (node?.type === 'Literal')
     return Number.isSafeInteger(node.value) ? BigInt(Number(node.value)) : undefined;
   if (node?.type === 'Identifier') {
-    const { references } = context.sourceCode.getScope(node);
-    const definition = references.find(({ identifier }) => identifier === node)?.resolved?.defs[0];
-    if (definition?.type !== 'Variable' || definition.parent?.kind !== 'const') return undefined;
-    const { id, init, range } = definition.node;
+    const declarator = constDeclarator(context, node);
+    if (declarator === undefined) return undefined;
+    const { id, init, range } = declarator;
     // Only what stands above: a constant that refers to itself is none, and must not lead round in circles.
-    const isAbove = range !== undefined && node.range !== undefined && range[1] <= node.range[0];
-    return isAbove && id === definition.name ? constantOf(context, init) : undefined;
+    const isAbove = range[1] <= node.range[0];
+    return isAbove && id.type === 'Identifier' ? constantOf(context, init) : undefined;
   }
   if (node?.type !== 'BinaryExpression') return undefined;
   const left = constantOf(context, node.left);
@@ -102,7 +105,7 @@ function constantOf(context, node) {
 }
 
 /**
- * @param {import('estree').BinaryOperator} operator
+ * @param {ESTree.BinaryOperator} operator
  * @param {bigint} left
  * @param {bigint} right
  */

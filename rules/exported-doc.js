@@ -1,9 +1,11 @@
+/** @import { ESTree, Rule } from '@oxlint/plugins' */
+
 /**
  * What a file exports says what it is: every exported declaration follows a doc comment. Re-exports need none (the
  * declaration has it); of overloads the first one carries it, and so it is with constants line by line beneath each
  * other.
  *
- * @type {import('eslint').Rule.RuleModule}
+ * @type {Rule}
  */
 export const exportedDoc = {
   meta: {
@@ -18,7 +20,7 @@ export const exportedDoc = {
     /** The line on which the last documented constant ends. */
     let constantsUntil = -1;
 
-    /** @param {import('estree').ExportNamedDeclaration | import('estree').ExportDefaultDeclaration} node */
+    /** @param {ESTree.ExportNamedDeclaration | ESTree.ExportDefaultDeclaration} node */
     function check(node) {
       const { declaration } = node;
       if (!declaration) return;
@@ -30,9 +32,7 @@ export const exportedDoc = {
         constantsUntil = end;
         return;
       }
-      const comment = context.sourceCode
-        .getCommentsBefore(/** @type {import('estree').Node} */ (node))
-        .at(-1);
+      const comment = context.sourceCode.getCommentsBefore(/** @type {ESTree.Node} */ (node)).at(-1);
       if (comment?.type === 'Block' && comment.value.startsWith('*') && /\p{L}/u.test(comment.value)) {
         documented.add(name);
         if (isConstant) constantsUntil = end;
@@ -48,7 +48,7 @@ export const exportedDoc = {
 /**
  * The first and the last line of a node.
  *
- * @param {import('estree').BaseNode} node
+ * @param {ESTree.Node} node
  */
 function placeOf({ loc }) {
   return { start: loc?.start.line ?? 0, end: loc?.end.line ?? 0 };
@@ -56,7 +56,7 @@ function placeOf({ loc }) {
 
 /**
  * @param {NonNullable<
- *   (import('estree').ExportNamedDeclaration | import('estree').ExportDefaultDeclaration)['declaration']
+ *   (ESTree.ExportNamedDeclaration | ESTree.ExportDefaultDeclaration)['declaration']
  * >} declaration
  */
 function nameOf(declaration) {

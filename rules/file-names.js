@@ -1,12 +1,14 @@
 import { pathInRepository } from './path-in-repository.js';
 
+/** @import { Rule } from '@oxlint/plugins' */
+
 /** Names that say nothing about what is inside. */
 const EMPTY_NAMES = new Set(['util', 'utils', 'helper', 'helpers', 'common', 'misc']);
 
 /**
  * A file or folder is named for its concept, in kebab-case: the list of files shows the structure.
  *
- * @type {import('eslint').Rule.RuleModule}
+ * @type {Rule}
  */
 export const fileNames = {
   meta: {

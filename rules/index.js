@@ -3,13 +3,16 @@ import { exactMath } from './exact-math.js';
 import { exportedDoc } from './exported-doc.js';
 import { allowedImports } from './allowed-imports.js';
 import { fileNames } from './file-names.js';
+import { noInlineConfig } from './no-inline-config.js';
+
+/** @import { Plugin } from '@oxlint/plugins' */
 
 /**
- * The repository's own lint rules, as an ESLint plugin.
+ * The repository's own lint rules, as an oxlint plugin.
  *
- * @type {import('eslint').ESLint.Plugin}
+ * @type {Plugin}
  */
-export const projectRules = {
+export default {
   meta: { name: 'lockstep' },
   rules: {
     'defined-order': definedOrder,
@@ -17,5 +20,6 @@ export const projectRules = {
     'exported-doc': exportedDoc,
     'allowed-imports': allowedImports,
     'file-names': fileNames,
+    'no-inline-config': noInlineConfig,
   },
 };

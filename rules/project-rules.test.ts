@@ -1,7 +1,10 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { brokenRules, brokenTypedRules } from './testing/lint.ts';
 
-describe('imports run one way', () => {
+// Concurrent tests share one oxlint process.
+vi.setConfig({ maxConcurrency: 1000 });
+
+describe.concurrent('imports run one way', () => {
   test.each([
     ['core/raft/planted.ts', 'node:fs'],
     ['core/raft/planted.ts', 'fs'],
@@ -93,7 +96,7 @@ describe('imports run one way', () => {
   });
 });
 
-describe('files and folders are named for their concept', () => {
+describe.concurrent('files and folders are named for their concept', () => {
   test.each([
     'core/utils.ts',
     'sim/helpers/log.ts',
@@ -117,7 +120,7 @@ describe('files and folders are named for their concept', () => {
   });
 });
 
-describe('what is exported says what it is', () => {
+describe.concurrent('what is exported says what it is', () => {
   test.each([
     'export function f(): void {}',
     'export const x = 1;',
@@ -148,12 +151,12 @@ describe('what is exported says what it is', () => {
   });
 });
 
-describe('everywhere', () => {
+describe.concurrent('everywhere', () => {
   test.each([
-    ['any', '@typescript-eslint/no-explicit-any', 'const f = (x: any) => x;\nf;'],
+    ['any', 'typescript/no-explicit-any', 'const f = (x: any) => x;\nf;'],
     [
       'a claim that something is there',
-      '@typescript-eslint/no-non-null-assertion',
+      'typescript/no-non-null-assertion',
       'const f = (x?: string) => x!.length;\nf;',
     ],
     [
@@ -161,14 +164,14 @@ describe('everywhere', () => {
       'no-restricted-syntax',
       'const f = (x: string) => x as unknown as number;\nf;',
     ],
-    ['silencing the compiler', '@typescript-eslint/ban-ts-comment', '// @ts-ignore\nconst x = 1;\nx;'],
+    ['silencing the compiler', 'typescript/ban-ts-comment', '// @ts-ignore\nconst x = 1;\nx;'],
     ['a note to come back', 'no-warning-comments', '// TODO: more\nconst x = 1;\nx;'],
     [
       'a result whose type is left open',
-      '@typescript-eslint/explicit-module-boundary-types',
+      'typescript/explicit-module-boundary-types',
       'export const f = (x: number) => x;',
     ],
-    ['an unused variable', '@typescript-eslint/no-unused-vars', 'const x = 1;'],
+    ['an unused variable', 'no-unused-vars', 'const x = 1;'],
     ['a variable that never varies', 'prefer-const', 'let x = 1;\nx;'],
     ['a file of many concepts', 'max-lines', 'f();\n'.repeat(501)],
     [
@@ -207,6 +210,18 @@ describe('everywhere', () => {
   });
 
   test.each([
+    '/* oxlint-disable */\nDate.now();',
+    'Date.now(); // oxlint-disable-line',
+    'Date.now(); /* oxlint-disable-line */ String(1);\nString(2);',
+    'Date.now(); // oxlint-disable-line\nString(1);',
+    '/* oxlint-disable-line */ Date.now();',
+    'String(1);\n// oxlint-disable-next-line\nDate.now();',
+    'String(1);\n// oxlint-disable no-restricted-globals\nDate.now();',
+  ])('lint forbids the directive in %j', async (code) => {
+    expect(await brokenRules('sim/planted.ts', code)).toContain('lockstep/no-inline-config');
+  });
+
+  test.each([
     ['a promise left to itself', 'no-floating-promises', 'Promise.resolve(1);'],
     [
       'a promise where a truth is asked for',
@@ -231,11 +246,11 @@ describe('everywhere', () => {
     ],
     ['an unsafe value at work', 'no-unsafe-call', "JSON.parse('x')();"],
   ])('lint forbids %s', async (_, rule, code) => {
-    expect(await brokenTypedRules('sim/index.ts', code)).toContain(`@typescript-eslint/${rule}`);
+    expect(await brokenTypedRules('sim/planted.ts', code)).toContain(`typescript/${rule}`);
   });
 });
 
-describe('the tool has no word of the system that ships with it', () => {
+describe.concurrent('the tool has no word of the system that ships with it', () => {
   test.each([
     ['sim/planted.ts', "const text = 'the leader is down';\nString(text);"],
     ['reports/planted.ts', 'const ofVoters = 1;\nString(ofVoters);'],

@@ -2,11 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
-import ts from 'typescript';
+import ts from 'typescript6';
 import { parse } from 'yaml';
 import { describe, expect, it } from 'vitest';
 import { campaignDocumentSchema } from '../../reports/testing/document-schemas.ts';
-import { brokenRules } from '../../rules/testing/lint.ts';
+import { brokenTypedRules } from '../../rules/testing/lint.ts';
 import { createBackend } from '../create-backend.ts';
 import { ROOT, block, manual, pages, timeless, transcript } from '../testing/readme.ts';
 import { Sandbox } from '../testing/sandbox.ts';
@@ -75,18 +75,9 @@ describe('the README and the manual', () => {
   });
 
   it('have examples that pass the lint where they are to be saved', async () => {
-    // In the place of a file of the top folder that is there, so that the compiler finds it; and in a process of its own, for
-    // the compiler of this one may have been told samples in the place of the files that this imports.
-    const { stdout } = spawnSync('npx', ['eslint', '--stdin', '--stdin-filename', 'vitest.config.ts'], {
-      cwd: ROOT,
-      input: block('ring.ts'),
-      encoding: 'utf8',
-    });
-    expect(stdout).toBe('');
-    // These import it: what the compiler would know of that is not known here.
-    for (const file of ['ring-seeds.ts', 'ring.test.ts']) {
-      expect(await brokenRules(file, block(file)), file).toEqual([]);
-    }
+    const files = ['ring.ts', 'ring-seeds.ts', 'ring.test.ts'];
+    const broken = await Promise.all(files.map((file) => brokenTypedRules(file, block(file))));
+    expect(broken).toEqual([[], [], []]);
   });
 
   it('break something in a line that is there once, and the failure is found and reported as shown', async () => {

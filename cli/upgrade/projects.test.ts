@@ -27,7 +27,7 @@ function packed(version: string, name: string, from = '.'): object {
 const IMPORT = "import { FIELD } from 'field';";
 const EITHER = 'state.total ?? state.count';
 const PG = createRequire(import.meta.url).resolve('pg');
-const TSC = createRequire(import.meta.url).resolve('typescript/bin/tsc');
+const TSC = join(createRequire(import.meta.url).resolve('typescript/package.json'), '../bin/tsc');
 
 /** The files of a project with a version of `field` and of the server, and the file that is started. */
 interface Kind {

@@ -18,7 +18,12 @@ export type ControllerMessage = RaftMessage<Replicated> | StatusMessage | Member
 
 /** What clients, balancers and operators ask of a controller. */
 export type ControllerRequest =
-  RaftRequest<Replicated> | ConnectRequest | HttpRequest | ListRequest | MembersRequest | MembershipRequest;
+  | RaftRequest<Replicated>
+  | ConnectRequest
+  | HttpRequest
+  | ListRequest
+  | MembersRequest
+  | MembershipRequest;
 
 /** What operators are answered. */
 export type MembershipResponse = FoundingResponse | JoinResponse | OperateResponse;

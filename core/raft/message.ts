@@ -7,7 +7,12 @@ import type { Micros } from '../process/process.ts';
  * `to` and `incarnation` name the member addressed and the sender, so that a node whose disk was lost is never taken for its former self.
  */
 export type RaftMessage<M extends MachineTypes> =
-  VoteRequest | VoteResponse | AppendRequest<M> | AppendResponse | SnapshotRequest<M> | TimeoutNow;
+  | VoteRequest
+  | VoteResponse
+  | AppendRequest<M>
+  | AppendResponse
+  | SnapshotRequest<M>
+  | TimeoutNow;
 
 /** RequestVote (paper, figure 2) and its pre-vote form (dissertation, 9.6). */
 export interface VoteRequest {

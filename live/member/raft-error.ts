@@ -7,7 +7,12 @@
  * - `STOPPED`: the member has been stopped.
  */
 export type RaftErrorCode =
-  'NO_LEADER' | 'UNKNOWN_OUTCOME' | 'COMMAND_FAILED' | 'CANNOT_START' | 'HALTED' | 'STOPPED';
+  | 'NO_LEADER'
+  | 'UNKNOWN_OUTCOME'
+  | 'COMMAND_FAILED'
+  | 'CANNOT_START'
+  | 'HALTED'
+  | 'STOPPED';
 
 /** Why a member has not done what it was asked for, with what to do. */
 export class RaftError extends Error {

@@ -46,7 +46,8 @@ export interface StreamingMemberSettings<M extends StreamingMachineTypes> extend
 
 /** The settings with either kind of machine. */
 export type AnyMemberSettings<M extends MachineTypes> =
-  MemberSettings<M> | StreamingMemberSettings<M & StreamingMachineTypes>;
+  | MemberSettings<M>
+  | StreamingMemberSettings<M & StreamingMachineTypes>;
 
 /** The figures of a member, for a monitoring system. */
 export interface MemberMetrics extends NodeStatus {

@@ -45,7 +45,9 @@ const HANDOVER_MS = 3_000;
 
 /** What members send each other. */
 type Message<M extends MachineTypes> =
-  MemberTypes<Packed<M>>['Message'] | ClientMessage<Packed<M>> | FetchMessage;
+  | MemberTypes<Packed<M>>['Message']
+  | ClientMessage<Packed<M>>
+  | FetchMessage;
 
 /** A member on this machine: its process, with real clocks, disks and sockets. */
 export class RunningMember<M extends MachineTypes> implements RaftMember<M> {

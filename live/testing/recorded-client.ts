@@ -146,7 +146,9 @@ export class RecordedClient {
 
 /** What an operation has come to: see {@link HistoryEvent}. */
 type Outcome =
-  { readonly kind: 'ok'; readonly output: Scalar } | { readonly kind: 'fail' } | { readonly kind: 'info' };
+  | { readonly kind: 'ok'; readonly output: Scalar }
+  | { readonly kind: 'fail' }
+  | { readonly kind: 'info' };
 
 function inputFor(choice: number, key: number, value: number, seen: Scalar | undefined): CompareAndSetInput {
   if (choice === 1) return { kind: 'write', key, value };

@@ -8,7 +8,8 @@ import type { HostAndPort } from './web-server.ts';
 
 /** What a controller has answered: the content, which is a `Buffer` for a backup, or why there is none. */
 export type ControllerAnswer =
-  { readonly data: unknown } | { readonly error: { readonly code: string; readonly message: string } };
+  | { readonly data: unknown }
+  | { readonly error: { readonly code: string; readonly message: string } };
 
 /** Operators' requests may wait for an election. */
 const PATIENCE_MS = 30_000;

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { paymentService, program, simulate } from 'lockstep';
-import * as prettier from 'prettier';
+import { formatted } from '../../rules/testing/format.ts';
 import { simulatedModules } from '../node/modules.ts';
 import { remedies } from '../unsupported/modules.ts';
 import { asCode, libraryFiles, rowOf } from './testing/compatibility-table.ts';
@@ -51,11 +51,7 @@ it('the table of packages is as programs find them', { timeout: 1_800_000 }, asy
   const rows = [];
   for (const file of libraryFiles())
     rows.push(`| ${(await rowOf(file, join(INSTALLED, 'libraries'))).join(' | ')} |`);
-  const options = await prettier.resolveConfig(DOCUMENT);
-  const text = await prettier.format(`${HEAD}${rows.join('\n')}\n${TAIL}`, {
-    ...options,
-    parser: 'markdown',
-  });
+  const text = await formatted(DOCUMENT, `${HEAD}${rows.join('\n')}\n${TAIL}`);
   await expect(text).toMatchFileSnapshot(DOCUMENT);
 });
 

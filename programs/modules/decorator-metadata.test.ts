@@ -8,7 +8,9 @@ import { runProgram } from '../testing/run-program.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-decorators-'));
 afterAll(() => rmSync(folder, { recursive: true }));
-symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
+// A project whose compiler has the JavaScript API.
+mkdirSync(join(folder, 'node_modules'));
+symlinkSync(resolve('node_modules/typescript6'), join(folder, 'node_modules/typescript'));
 
 /** The names of the types that a decorator finds for the constructor's parameters. */
 async function typesWith(project: string, compilerOptions: object): Promise<unknown> {

@@ -75,7 +75,8 @@ function sendFrom(
 ): boolean {
   const [message] = given;
   const done = given.find((value, at) => at > 0 && typeof value === 'function') as
-    ((error: Error | null) => void) | undefined;
+    | ((error: Error | null) => void)
+    | undefined;
   if (!end.connected) {
     const error = coded(new Error('Channel closed'), 'ERR_IPC_CHANNEL_CLOSED');
     process.nextTick(() => (done === undefined ? end.emit('error', error) : done(error)));

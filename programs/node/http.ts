@@ -144,10 +144,12 @@ type Arguments = [target: string | URL | RequestOptions, ...rest: unknown[]];
 /** The arguments of a request with an agent for those that name none: it says how to connect. */
 function withAgent(agent: http.Agent, given: readonly unknown[]): Arguments {
   const callback = given.find((value) => typeof value === 'function') as
-    ((response: IncomingMessage) => void) | undefined;
+    | ((response: IncomingMessage) => void)
+    | undefined;
   const [first, second] = given;
   const options = (typeof first === 'string' || first instanceof URL ? second : first) as
-    RequestOptions | undefined;
+    | RequestOptions
+    | undefined;
   const settings = { ...options, _defaultAgent: options?._defaultAgent ?? agent } as RequestOptions;
   return typeof first === 'string' || first instanceof URL
     ? [first, settings, callback]

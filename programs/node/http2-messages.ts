@@ -268,7 +268,8 @@ export class Http2ServerResponse extends Stream {
 
   write(chunk: string | Uint8Array, ...given: readonly unknown[]): boolean {
     const done = given.find((value) => typeof value === 'function') as
-      ((error?: Error | null) => void) | undefined;
+      | ((error?: Error | null) => void)
+      | undefined;
     const failure = this.isEnding
       ? http2Error('ERR_STREAM_WRITE_AFTER_END')
       : this.isClosed

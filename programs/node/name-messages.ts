@@ -16,7 +16,8 @@ const TYPES = {
 /** The same by what Node calls a query for them. */
 export const typeOf = (syscall: string): number | undefined =>
   Reflect.get(TYPES, syscall === 'getHostByAddr' ? 'PTR' : syscall.slice('query'.length).toUpperCase()) as
-    number | undefined;
+    | number
+    | undefined;
 
 /** What a server says is wrong, by its number, in the words of Node. */
 const FAILURES = [null, 'EFORMERR', 'ESERVFAIL', 'ENOTFOUND', 'ENOTIMP', 'EREFUSED'];

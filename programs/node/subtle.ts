@@ -184,7 +184,7 @@ const NEEDED: Readonly<Record<string, number>> = {
 
 const methods = refusingAll('crypto.subtle', Object.getPrototypeOf(real) as object, SUBTLE, {
   ...Object.fromEntries(
-    SAME.map((name) => [name, inTurn((...given: never[]) => (real[name] as Work).apply(real, given))]),
+    SAME.map((name) => [name, inTurn((...given: never[]) => (real[name] as Work).call(real, ...given))]),
   ),
   encrypt: inTurn(encrypt),
   generateKey: inTurn(generateKey),

@@ -1,4 +1,4 @@
-import ts from 'typescript';
+import ts from 'typescript6';
 
 const root = new URL('../..', import.meta.url).pathname;
 

@@ -1,35 +1,82 @@
-import { readFileSync } from 'node:fs';
-import { ESLint } from 'eslint';
-import tseslint from 'typescript-eslint';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 
-const cwd = new URL('../..', import.meta.url).pathname;
+const root = fileURLToPath(new URL('../..', import.meta.url));
 
-/** The real configuration, without what needs types: a file need not exist, and a sample takes a millisecond. */
-const untyped = new ESLint({ cwd, overrideConfig: [tseslint.configs.disableTypeChecked] });
-
-/** The real configuration in full; the file must exist, for the compiler to find it. */
-const typed = new ESLint({ cwd });
-
-/** The ids of the rules that a file of this path and content breaks, in order of place; parse errors throw. */
-export async function brokenRules(filePath: string, code: string): Promise<string[]> {
-  return report(untyped, filePath, code);
+interface Diagnostic {
+  readonly filename: string;
+  /** `plugin(rule)`; a syntax error has none. */
+  readonly code?: string;
+  readonly message: string;
 }
 
-/** The same with the rules that need types; the text stands in for that of a file that exists. */
-export async function brokenTypedRules(filePath: string, code: string): Promise<string[]> {
+/** The ids of the rules that a file of this path and content breaks, without the type-aware ones. A syntax error throws. */
+export const brokenRules = batchedLint(false);
+
+/** The same with the type-aware rules. Files that are linted concurrently can import each other. */
+export const brokenTypedRules = batchedLint(true);
+
+/** oxlint reads files only, and is slow to start: concurrent calls share a process. Each `planted` in a path is made unique. */
+function batchedLint(typeAware: boolean): (path: string, code: string) => Promise<string[]> {
+  let batch: { files: Map<string, string>; diagnostics: Promise<readonly Diagnostic[]> } | undefined;
+  return async (path, code) => {
+    if (batch === undefined) {
+      const files = new Map<string, string>();
+      const diagnostics = setTimeout(20).then(() => {
+        batch = undefined;
+        return lint(files, typeAware);
+      });
+      batch = { files, diagnostics };
+    }
+    const file = path.replace('planted', `planted-${batch.files.size}`);
+    if (batch.files.has(file)) throw new Error(`${file} is linted twice at the same time`);
+    batch.files.set(file, code);
+    return (await batch.diagnostics).filter(({ filename }) => filename === file).map(ruleOf);
+  };
+}
+
+/** Lints the files in a temporary folder, with the repository's configuration. */
+function lint(files: ReadonlyMap<string, string>, typeAware: boolean): readonly Diagnostic[] {
+  const cwd = mkdtempSync(join(tmpdir(), 'lockstep-lint-'));
+  const project = {
+    'config.mjs': `import config from './oxlint.config.js';
+      export default { ...config, options: { ...config.options, typeAware: config.options.typeAware && ${typeAware} } };`,
+    'tsconfig.json': JSON.stringify({
+      extends: join(root, 'tsconfig.base.json'),
+      compilerOptions: { types: ['node'], composite: false, rootDir: '/' },
+    }),
+  };
   try {
-    return await report(typed, filePath, code);
+    for (const name of ['node_modules', 'rules', 'oxlint.config.js'])
+      symlinkSync(join(root, name), join(cwd, name));
+    for (const [file, text] of [...Object.entries(project), ...files]) {
+      mkdirSync(dirname(join(cwd, file)), { recursive: true });
+      writeFileSync(join(cwd, file), text);
+    }
+    const oxlint = ['node_modules/oxlint/bin/oxlint', '--config', 'config.mjs', '--format', 'json'];
+    const { stdout, stderr } = spawnSync(process.execPath, [...oxlint, ...files.keys()], {
+      cwd,
+      encoding: 'utf8',
+      maxBuffer: Infinity,
+    });
+    if (!stdout.startsWith('{')) throw new Error(stdout + stderr);
+    const report = JSON.parse(stdout) as { diagnostics: Diagnostic[]; number_of_files: number };
+    const general = report.diagnostics.find(({ filename }) => !files.has(filename));
+    if (general !== undefined) throw new Error(general.message);
+    if (report.number_of_files !== files.size) throw new Error('some files were not linted');
+    return report.diagnostics;
   } finally {
-    // The compiler keeps the planted text for files that import this one: restore it.
-    await typed.lintText(readFileSync(`${cwd}${filePath}`, 'utf8'), { filePath: `${cwd}${filePath}` });
+    rmSync(cwd, { recursive: true });
   }
 }
 
-async function report(eslint: ESLint, filePath: string, code: string): Promise<string[]> {
-  const [result] = await eslint.lintText(code, { filePath: `${cwd}${filePath}` });
-  if (result === undefined) throw new Error(`${filePath} is not linted`);
-  return result.messages.map(({ ruleId, message, line, fatal }) => {
-    if (fatal === true) throw new Error(`${filePath}:${line}: ${message}`);
-    return ruleId ?? message;
-  });
+/** `lockstep/exact-math`; ESLint's core rules have no prefix. */
+function ruleOf({ filename, code, message }: Diagnostic): string {
+  const [, plugin, rule] = /^(.+)\((.+)\)$/.exec(code ?? '') ?? [];
+  if (rule === undefined || plugin === 'TS') throw new Error(`${filename}: ${message}`);
+  return plugin === 'eslint' || plugin === 'eslint-js' ? rule : `${plugin}/${rule}`;
 }

@@ -23,8 +23,9 @@ const MODULES = [
 
 /** The project's own tooling, as it is. */
 const TOOLING = [
-  ...['.ci', '.prettierignore', '.prettierrc.json', 'eslint.config.js', 'package.json', 'package-lock.json'],
+  ...['.ci', '.gitignore', '.oxfmtrc.json', 'oxlint.config.js', 'package.json', 'package-lock.json'],
   ...['tsconfig.base.json', 'tsconfig.json', 'tsconfig.test.json', 'tsconfig.tools.json', 'vitest.config.ts'],
+  ...['tsconfig.source.json', 'tsconfig.examples.json'],
   ...['tsconfig.package.json', 'cli/build-package.mjs', 'cli/build.mjs', 'cli/bundle.mjs', 'cli/launch.mjs'],
   ...[
     'reports/page/viewer-build.json',
@@ -77,6 +78,7 @@ export function createSmallRepository(): SmallRepository {
       `${module}/index.ts`,
       `/** The ${module} of a small repository. */\nexport const module = '${module}';\n`,
     );
+  write('examples/index.ts', '/** An example. */\nexport const example = 1;\n');
   write('reports/page/viewer/main.tsx', "document.title = 'viewer';\n");
   return {
     path,

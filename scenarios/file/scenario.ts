@@ -125,7 +125,8 @@ export interface ScenarioRequest {
  * without `by` the generator chooses.
  */
 export type ScenarioAction =
-  TimedFault | { readonly at: Micros; readonly operator: OperatorAction; readonly by?: NodeRef };
+  | TimedFault
+  | { readonly at: Micros; readonly operator: OperatorAction; readonly by?: NodeRef };
 
 /** The kinds of operator's action. */
 export type OperatorKind = OperatorAction['kind'];

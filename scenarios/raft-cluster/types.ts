@@ -94,9 +94,15 @@ export interface ClusterTypes {
     | ServiceTypes['State'];
   readonly Durable: MemberTypes['Durable'] | ControllerTypes['Durable'];
   readonly Message:
-    MemberTypes['Message'] | ControllerTypes['Message'] | ClientTypes['Message'] | BalancerTypes['Message'];
+    | MemberTypes['Message']
+    | ControllerTypes['Message']
+    | ClientTypes['Message']
+    | BalancerTypes['Message'];
   readonly Request:
-    MemberTypes['Request'] | ControllerTypes['Request'] | ClientTypes['Request'] | ServiceTypes['Request'];
+    | MemberTypes['Request']
+    | ControllerTypes['Request']
+    | ClientTypes['Request']
+    | ServiceTypes['Request'];
   readonly Response: MemberTypes['Response'] | ControllerTypes['Response'] | ClientTypes['Response'];
   readonly Note: MemberTypes['Note'] | ControllerTypes['Note'];
 }

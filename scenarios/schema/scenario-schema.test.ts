@@ -1,7 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import { Ajv } from 'ajv';
 import fc from 'fast-check';
-import { format } from 'prettier';
+import { formatted } from '../../rules/testing/format.ts';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { SCENARIO_NAMES, scenarioText } from '../testing/scenario-files.ts';
@@ -16,7 +16,7 @@ const base = { name: 'x', summary: 'y' };
 
 describe('the JSON schema of scenario files', () => {
   it('is the one in the repository (npx vitest run scenarios/schema -u)', async () => {
-    const text = await format(JSON.stringify(scenarioSchema()), { parser: 'json', printWidth: 110 });
+    const text = await formatted('scenario.schema.json', JSON.stringify(scenarioSchema()));
     await expect(text).toMatchFileSnapshot('scenario.schema.json');
   });
 

@@ -29,7 +29,13 @@ export const SAVE_BEGINS = 1;
 export const SAVE_ENDS = 2;
 
 type Body<T extends ProcessTypes> =
-  T['Message'] | T['Durable'] | T['Response'] | T['Note'] | ToldAction | string | undefined;
+  | T['Message']
+  | T['Durable']
+  | T['Response']
+  | T['Note']
+  | ToldAction
+  | string
+  | undefined;
 
 /** The effects of one step, in order, as parallel lists that are used again and again. */
 export class EffectList<T extends ProcessTypes> {

@@ -14,7 +14,10 @@ export interface Known {
 
 /** Why a node is not believed to be one of the deployment. */
 export type ContactRefusal =
-  'OTHER_DEPLOYMENT' | 'MALFORMED_ADDRESS' | 'MALFORMED_IDENTITY' | 'ADDRESS_TAKEN';
+  | 'OTHER_DEPLOYMENT'
+  | 'MALFORMED_ADDRESS'
+  | 'MALFORMED_IDENTITY'
+  | 'ADDRESS_TAKEN';
 
 /** Where a node is in its search for the others. Nothing of it outlives a crash: the seeds are in the settings. */
 export interface DiscoveryState {

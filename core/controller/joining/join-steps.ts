@@ -163,11 +163,17 @@ function startStep(
 
 /** How Raft took a change. */
 export type ChangeAnswer =
-  { readonly kind: 'changed' } | { readonly kind: 'refused'; readonly reason: RaftRefusal };
+  | { readonly kind: 'changed' }
+  | { readonly kind: 'refused'; readonly reason: RaftRefusal };
 
 /** Raft's reasons, as far as changes have them. */
 export type RaftRefusal =
-  'NOT_LEADER' | 'BUSY' | 'UNKNOWN_OUTCOME' | 'CHANGE_IN_PROGRESS' | 'INVALID_CHANGE' | 'INCARNATION_REMOVED';
+  | 'NOT_LEADER'
+  | 'BUSY'
+  | 'UNKNOWN_OUTCOME'
+  | 'CHANGE_IN_PROGRESS'
+  | 'INVALID_CHANGE'
+  | 'INCARNATION_REMOVED';
 
 /** Raft has answered what was asked with this ticket. That the entry is committed is seen from the configuration instead. */
 export function onEntryAnswer(

@@ -63,7 +63,13 @@ import { NOTHING_ASKED } from '../asking/asked.ts';
 
 /** The parts' timers. */
 export type MembershipTimer =
-  'discovery' | 'founding' | 'gossip' | 'joining' | 'operating' | 'eviction' | 'preference';
+  | 'discovery'
+  | 'founding'
+  | 'gossip'
+  | 'joining'
+  | 'operating'
+  | 'eviction'
+  | 'preference';
 
 /** What operators and joiners ask for. */
 export type MembershipRequest = InitRequest | JoinRequest | OperateRequest;

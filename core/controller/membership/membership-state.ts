@@ -66,7 +66,11 @@ export function blankMembership(incarnation: number): MembershipDurable {
 
 /** What controllers send each other about membership. */
 export type MembershipMessage =
-  DiscoveryMessage | FoundingMessage | GossipMessage | JoinMessage | OperateMessage;
+  | DiscoveryMessage
+  | FoundingMessage
+  | GossipMessage
+  | JoinMessage
+  | OperateMessage;
 
 /** Everything else that controllers send each other. */
 type OtherKind = RaftMessage<Replicated>['kind'] | StatusMessage['kind'];

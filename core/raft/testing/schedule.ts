@@ -15,14 +15,30 @@ const UNKNOWN_SESSION = 1;
 /** An event of the environment. `pick` chooses its target among all there are. */
 export interface EnvironmentEvent {
   readonly kind:
-    'deliver' | 'duplicate' | 'drop' | 'timer' | 'crash' | 'fail' | 'restart' | 'isolate' | 'heal';
+    | 'deliver'
+    | 'duplicate'
+    | 'drop'
+    | 'timer'
+    | 'crash'
+    | 'fail'
+    | 'restart'
+    | 'isolate'
+    | 'heal';
   readonly pick: number;
 }
 
 /** Something that is asked of a leader, or of any node if there is none. */
 export interface ChangeRequest {
   readonly kind:
-    'session' | 'command' | 'retry' | 'read' | 'transfer' | 'add' | 'promote' | 'demote' | 'remove';
+    | 'session'
+    | 'command'
+    | 'retry'
+    | 'read'
+    | 'transfer'
+    | 'add'
+    | 'promote'
+    | 'demote'
+    | 'remove';
   readonly pick: number;
 }
 

@@ -30,7 +30,7 @@ console.log(registry);
 console.log(
   require('./beside/plugins/second.cjs') === require(fileURLToPath(new URL('plugins/second.cjs', folder))),
 );
-const codes = ['./beside/none.js', 'esbuild/lib/none.js', 'eslint/lib/api'].map((name) => {
+const codes = ['./beside/none.js', 'esbuild/lib/none.js', 'commander/lib/command'].map((name) => {
   try {
     return typeof require(name);
   } catch ({ code }) {
@@ -39,7 +39,7 @@ const codes = ['./beside/none.js', 'esbuild/lib/none.js', 'eslint/lib/api'].map(
 });
 console.log(
   codes,
-  require.resolve('eslint').slice(-26),
+  require.resolve('commander').slice(-31),
   await import('./none.mjs').catch(({ code }) => code),
 );
 const written = join(tmpdir(), 'same-as-node.cjs');

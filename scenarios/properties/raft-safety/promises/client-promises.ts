@@ -47,7 +47,8 @@ export class ClientPromises {
   private readonly writes: AcknowledgedWrites;
   /** By node, what it refused last, having appended nothing for it: perhaps its step was not released yet. */
   private readonly lastRefused: (
-    { readonly id: number; readonly open: Open; readonly reason: Refusal } | undefined
+    | { readonly id: number; readonly open: Open; readonly reason: Refusal }
+    | undefined
   )[] = [];
 
   /** `byLease`: reads may rest on clocks; then they are judged only while those can be trusted. */

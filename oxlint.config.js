@@ -1,0 +1,161 @@
+import { defineConfig } from 'oxlint';
+import { determinismRules } from './rules/determinism.js';
+import { SYNTACTIC_RULES, TYPE_AWARE_RULES } from './rules/typescript.js';
+
+const TESTS = ['**/*.test.ts', '**/testing/**/*.ts'];
+
+/** The repository's modules and what each may import besides itself. Tests may import what they need. */
+const ALLOWED_IMPORTS = {
+  core: { modules: [], packages: [], node: false },
+  sim: { modules: [], packages: ['seedrandom'], node: false },
+  format: { modules: ['sim'], packages: ['yaml'], node: false },
+  programs: { modules: ['sim', 'format', 'reports'], packages: ['esbuild', 'http-parser-js'], node: true },
+  scenarios: { modules: ['core', 'sim', 'format'], packages: ['yaml'], node: false },
+  reports: { modules: ['sim', 'format'], packages: ['fast-xml-builder', 'preact'], node: true },
+  live: { modules: ['core', 'sim'], packages: ['prom-client'], node: true },
+  cli: {
+    // `exports`, so that a system of the user's own gets this very code as `lockstep`.
+    modules: ['sim', 'format', 'programs', 'reports', 'exports', 'live'],
+    packages: ['bullmq', 'cli-progress', 'commander', 'edn-data', 'esbuild', 'piscina', 'yaml'],
+    node: true,
+  },
+  bench: {
+    modules: ['core', 'sim', 'format', 'scenarios', 'exports', 'live'],
+    packages: ['commander', 'playwright-core', 'seedrandom'],
+    node: true,
+  },
+  gates: {
+    modules: ['sim', 'format', 'programs', 'reports', 'cli'],
+    packages: ['fast-check', 'vitest'],
+    node: true,
+  },
+  exports: { modules: ['core', 'sim', 'programs', 'live'], packages: [], node: false },
+  examples: { modules: [], packages: ['lockstep'], node: false },
+};
+
+/** The only file outside `scenarios` and `bench` that imports a system: it names the one that runs by default. */
+const DEFAULT_SYSTEM = 'cli/default-system.ts';
+
+/** Tests can import what they need, but reach that system as the command does, or through what it has for tests. */
+const SYSTEM_IN_TESTS = {
+  group: ['../**/scenarios/**', '!../**/testing/**'],
+  message: `Import the system from ${DEFAULT_SYSTEM}.`,
+};
+
+/** Where every run must follow from its seed alone. */
+const DETERMINISTIC = [
+  ...['core', 'sim', 'format', 'scenarios'].map((folder) => `${folder}/**/*.ts`),
+  // In folders of their own there are ordinary programs.
+  'examples/*.ts',
+];
+
+/** Restricted everywhere. */
+const SYNTAX = [
+  {
+    selector: 'TSAsExpression > TSAsExpression > TSUnknownKeyword',
+    message: "A cast through 'unknown' proves nothing: narrow the value, or change the type.",
+  },
+  {
+    selector:
+      'CallExpression[callee.object.name="fc"][callee.property.name=/^(assert|check|sample|statistics)$/]' +
+      ':not(:has(> ObjectExpression:has(> Property[key.name="seed"])))',
+    message: 'Without a seed, fast-check draws other values in every run: give it one, as in { seed: 1 }.',
+  },
+];
+
+/** The tool has no word of the system that ships with it: what a system wants to tell of itself is data. */
+const NO_SYSTEM = [
+  { selector: 'Literal[value=/\\b(voters?|leaders?|controllers?|ctrl\\d+)\\b/i]' },
+  { selector: 'TemplateElement[value.raw=/\\b(voters?|leaders?|controllers?|ctrl\\d+)\\b/i]' },
+  { selector: 'Identifier[name=/[Vv]oter|[Ll]eader|^controller|(?<!Abort)Controller/]' },
+].map((word) => ({ ...word, message: 'This is a word of one system: let the system say it.' }));
+
+/** Where that system is named all the same. */
+const NAMES_SYSTEM = [
+  // Commands and options that are about it alone.
+  ...['check-config.ts', 'compare/*.ts', 'default-system.ts', 'live/*.ts', 'subcommands.ts'],
+  ...['options/examples.ts', 'options/run-or-campaign.ts', 'replay/show-trace.ts'],
+].map((file) => `cli/${file}`);
+
+/**
+ * @param {import('./rules/allowed-imports.js').AllowedImports} allowed
+ * @returns {import('oxlint').DummyRuleMap}
+ */
+function moduleRules(allowed) {
+  return { 'lockstep/allowed-imports': ['error', allowed], 'lockstep/exported-doc': 'error' };
+}
+
+export default defineConfig({
+  plugins: ['typescript'],
+  jsPlugins: [
+    { name: 'lockstep', specifier: './rules/index.js' },
+    // For `no-restricted-syntax`, which oxlint does not have natively.
+    { name: 'eslint-js', specifier: 'oxlint-plugin-eslint' },
+  ],
+  categories: { correctness: 'off' },
+  options: { typeAware: true, respectEslintDisableDirectives: false },
+  ignorePatterns: [
+    'released/declarations.d.ts',
+    // They use packages that the project does not have.
+    'programs/compatibility/libraries/*.ts',
+  ],
+  rules: {
+    'lockstep/file-names': 'error',
+    'lockstep/no-inline-config': 'error',
+    eqeqeq: 'error',
+    'eslint-js/no-restricted-syntax': ['error', ...SYNTAX],
+    'no-warning-comments': ['error', { terms: ['todo', 'fixme', 'xxx'], location: 'start' }],
+  },
+  overrides: [
+    { files: ['**/*.ts', '**/*.tsx'], rules: SYNTACTIC_RULES },
+    // The packages of `found` are installed only by a long job, so their types are unknown here.
+    { files: ['**/*.ts', '**/*.tsx'], excludeFiles: ['found/*/*.ts'], rules: TYPE_AWARE_RULES },
+    { files: TESTS.map((tests) => `found/${tests}`), rules: TYPE_AWARE_RULES },
+    { files: ['**/*.generated.ts'], rules: { 'max-lines': 'off' } },
+    ...Object.entries(ALLOWED_IMPORTS).map(([module, allowed]) => ({
+      files: [`${module}/**/*.ts`, `${module}/**/*.tsx`],
+      excludeFiles: TESTS,
+      rules: moduleRules(allowed),
+    })),
+    {
+      files: [DEFAULT_SYSTEM],
+      rules: moduleRules({ ...ALLOWED_IMPORTS.cli, modules: ['scenarios'] }),
+    },
+    {
+      files: ['sim', 'format', 'reports', 'cli', 'gates'].flatMap((module) =>
+        TESTS.map((tests) => `${module}/${tests}`),
+      ),
+      rules: { 'no-restricted-imports': ['error', { patterns: [SYSTEM_IN_TESTS] }] },
+    },
+    {
+      files: ['examples/*/**/*.ts'],
+      excludeFiles: TESTS,
+      rules: moduleRules({
+        modules: [],
+        packages: ['bullmq', 'express', 'lockstep', 'pg', 'ws'],
+        node: true,
+      }),
+    },
+    { files: DETERMINISTIC, excludeFiles: TESTS, rules: determinismRules(SYNTAX) },
+    {
+      files: ['sim/**/*.ts', 'format/**/*.ts'],
+      excludeFiles: TESTS,
+      rules: determinismRules([...SYNTAX, ...NO_SYSTEM]),
+    },
+    {
+      files: ['reports/**/*.ts', 'cli/**/*.ts', 'gates/**/*.ts'],
+      // The page has colours for what nodes are called in most protocols.
+      excludeFiles: [...TESTS, ...NAMES_SYSTEM, 'reports/page/viewer/colours.ts'],
+      rules: { 'eslint-js/no-restricted-syntax': ['error', ...SYNTAX, ...NO_SYSTEM] },
+    },
+    {
+      // What is written out as an object is listed in the order of the source. Users' names for which that is not so are refused.
+      files: [
+        'sim/system/as-written.ts',
+        'scenarios/configuration/node-settings.ts',
+        'scenarios/trace/plan-requests.ts',
+      ],
+      rules: { 'lockstep/defined-order': 'off' },
+    },
+  ],
+});
