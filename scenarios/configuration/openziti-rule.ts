@@ -13,7 +13,14 @@ const HOST = /^[\w.~!$&'()*+,;=<>"\-\u0080-\uffff]*$/;
 /** What OpenZiti takes as a value. Whatever else stands there keeps it from starting. */
 export type Rule =
   | { readonly is: 'anything' | 'text' | 'truth' | 'address' | 'host' | 'host and port' }
-  | { readonly is: 'number'; readonly from?: number; readonly to?: number; readonly elseDefault?: true }
+  /** An integer. `orFloat`: it may also be written as a float, such as `4.0`. */
+  | {
+      readonly is: 'number';
+      readonly from?: number;
+      readonly to?: number;
+      readonly elseDefault?: true;
+      readonly orFloat?: true;
+    }
   | { readonly is: 'decimal' }
   /** In nanoseconds. `text`: a number without a unit is no text, not even 0. */
   | { readonly is: 'duration'; readonly from?: number; readonly to?: number; readonly text?: true }
@@ -27,8 +34,15 @@ export type Rule =
     }
   | { readonly is: 'list'; readonly of: Rule; readonly atLeastOne?: true; readonly elseIgnored?: true };
 
-/** `needed`: what it is for, if OpenZiti does not start without it, or without the key `unless` beside it. */
-export type Key = Rule & { readonly needed?: string; readonly unless?: string };
+/**
+ * `needed`: what it is for, if OpenZiti does not start without it, or without the key `unless` beside it. `overriddenBy`: a key
+ * beside which this one is not read.
+ */
+export type Key = Rule & {
+  readonly needed?: string;
+  readonly unless?: string;
+  readonly overriddenBy?: string;
+};
 
 /** A key of a section, with its name. */
 export type NamedKey = readonly [name: string, key: Key];
@@ -69,6 +83,7 @@ export function judge(rule: Rule, node: Node | undefined, place: Place, verdicts
 
 function judgeKeys(keys: readonly NamedKey[], node: Node, place: Place, verdicts: Verdicts): void {
   for (const [name, key] of keys) {
+    if (key.overriddenBy !== undefined && keyIn(node, key.overriddenBy) !== undefined) continue;
     const found = keyIn(node, name);
     const at = place.key(name);
     if (found !== undefined) judge(key, found.value, at, verdicts);
@@ -121,8 +136,9 @@ function complaintOf(rule: PlainRule, { type, text }: GoValue): Complaint | null
         ...(type === 'int' ? { nearest: `${text}.0` } : {}),
       };
     case 'number': {
-      const { from = -Infinity, to = Infinity, elseDefault } = rule;
-      if (type !== 'int')
+      const { from = -Infinity, to = Infinity, elseDefault, orFloat } = rule;
+      const isWholeFloat = type === 'float' && Number.isSafeInteger(Number(text));
+      if (type !== 'int' && !(orFloat === true && isWholeFloat))
         return elseDefault === true
           ? null
           : {

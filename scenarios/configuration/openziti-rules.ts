@@ -85,12 +85,15 @@ const heartbeats = optional(
   ['closeUnresponsiveTimeout', written],
 );
 
+/** `ctrl.options`, most of which openziti/channel 5.0.27 reads. */
 const channel = optional(
+  ['outQueueSize', { is: 'number', from: 0, orFloat: true }],
+  ['connectTimeout', { is: 'duration', text: true, from: 30 * MILLISECOND, to: MINUTE }],
   ['writeTimeout', written],
   ['newListener', { is: 'address' }],
   ['routerHeartbeats', heartbeats],
   ['peerHeartbeats', heartbeats],
-  ['connectTimeoutMs', bounded(30, 60_000)],
+  ['connectTimeoutMs', { ...bounded(30, 60_000), overriddenBy: 'connectTimeout' }],
   ['maxOutstandingConnects', bounded(1, 1_000)],
   ['maxQueuedConnects', bounded(1, 5_000)],
 );
