@@ -80,4 +80,23 @@ describe('lockstep cluster', () => {
     expect(existsSync(directory)).toBe(false);
     expect(await client.ask(Number(port), LEADER)).toBeNull();
   });
+
+  it('exits with 2 and keeps the files once all controllers have stopped', async () => {
+    const cluster = started('cluster');
+    await vi.waitFor(
+      () => {
+        expect(cluster.output).toContain('controller --config');
+      },
+      { timeout: 100_000, interval: 20 },
+    );
+    const [, directory = ''] = /curl --cacert (.*?)\/ca.pem/.exec(cluster.output) ?? [];
+    onTestFinished(() => {
+      rmSync(directory, { recursive: true, force: true });
+    });
+    for (const [, pid] of cluster.output.matchAll(/kill -9 ([1-9]\d*)/g))
+      process.kill(Number(pid), 'SIGKILL');
+    expect(await cluster.exited()).toBe(2);
+    expect(cluster.output).toContain('all controllers have stopped');
+    expect(existsSync(join(directory, 'ctrl1.yml'))).toBe(true);
+  });
 });

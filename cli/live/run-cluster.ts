@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline';
 import { availablePorts, writeClusterFiles } from '../../live/index.ts';
 import type { LocalController } from '../../live/index.ts';
 import { COMMAND } from '../../reports/index.ts';
+import { CommandError } from '../command-error.ts';
 import { EXIT } from '../exit-code.ts';
 import type { ExitCode } from '../exit-code.ts';
 import type { Host } from '../host.ts';
@@ -22,7 +23,11 @@ const PORTS: readonly (readonly [web: number, peer: number])[] = [
   [1283, 6263],
 ];
 
-/** Runs three controllers on loopback until Ctrl-C, each in a process of its own, so that one can be killed. */
+/**
+ * Runs three controllers on loopback until Ctrl-C, each in a process of its own, so that one can be killed.
+ *
+ * @throws {CommandError} if all of them stop before that
+ */
 export function runCluster(host: Host): Promise<ExitCode> {
   return interruptible(host, async (interrupt) => {
     const folder = await mkdtemp(join(tmpdir(), 'lockstep-cluster-'));
@@ -35,15 +40,32 @@ export function runCluster(host: Host): Promise<ExitCode> {
     const children = controllers.map(({ id }) => started(id, join(folder, `${id}.yml`), host));
     host.stdout.write(advice(folder, controllers, children));
     let stopListening: (() => void) | undefined;
-    await new Promise<void>((stop) => {
+    const interrupted = new Promise<void>((stop) => {
       interrupt.onPress(stop);
       // The controllers would outlive a terminal that is closed.
       stopListening = host.onHangUp?.(stop);
     });
-    await Promise.all(children.map(ended));
-    await rm(folder, { recursive: true });
-    stopListening?.();
-    return EXIT.passed;
+    const closed = Promise.all(children.map((child) => once(child, 'close')));
+    try {
+      const isInterrupted = await Promise.race([interrupted.then(() => true), closed.then(() => false)]);
+      if (!isInterrupted) throw allStopped(folder);
+      for (const child of children) child.kill('SIGTERM');
+      await closed;
+      await rm(folder, { recursive: true });
+      return EXIT.passed;
+    } finally {
+      stopListening?.();
+    }
+  });
+}
+
+/** The folder stays: a controller that was restarted by hand may be using it. */
+function allStopped(folder: string): CommandError {
+  return new CommandError('output', 'all controllers have stopped', {
+    notes: [
+      `Their configuration and data remain in ${folder}. Delete it when you are done.`,
+      `To restart one: ${COMMAND} controller --config ${folder}/ctrl1.yml`,
+    ],
   });
 }
 
@@ -55,16 +77,10 @@ function started(id: string, configuration: string, { stdout }: Host): ChildProc
       stdout.write(`${id}  ${line}\n`);
     });
   }
-  child.on('exit', (_code, signal) => {
-    if (signal !== null) stdout.write(`${id}  ended by ${signal}\n`);
+  child.on('close', (code, signal) => {
+    stdout.write(`${id}  ${signal === null ? `exited with code ${code}` : `ended by ${signal}`}\n`);
   });
   return child;
-}
-
-async function ended(child: ChildProcess): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) return;
-  child.kill('SIGTERM');
-  await once(child, 'exit');
 }
 
 function advice(
@@ -98,6 +114,9 @@ export const CLUSTER: Subcommand = {
   name: 'cluster',
   about: 'run three controllers on this machine, and print what to try, until Ctrl-C',
   accepts: [],
+  help: `Exit codes: 0 after Ctrl-C, which removes the controllers' files; 2 if all three controllers have
+stopped before that, and their files remain.
+`,
   read: () => ({}),
   carryOut: (_request, _show, host) => runCluster(host),
 };

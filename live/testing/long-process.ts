@@ -24,6 +24,11 @@ export class LongProcess {
   /** Ends it. Returns its exit code; null for a signal's. */
   async end(signal: NodeJS.Signals): Promise<number | null> {
     this.child.kill(signal);
+    return this.exited();
+  }
+
+  /** Waits until it exits. Returns its exit code; null for a signal's. */
+  async exited(): Promise<number | null> {
     await this.ended;
     return this.child.exitCode;
   }
