@@ -44,6 +44,15 @@ duration: 30s
 recovery: 20s
 faults: [{ at: 10s, crash: ctrl1, for: 8s }]`;
 
+/** Its clients time out before any response can arrive. */
+const IMPATIENT = `
+system: raft
+cluster: { nodes: 3 }
+network: { latency: 100ms..200ms }
+workload: { clients: 1, rate: 1/s, attemptTimeout: 50ms, patience: 100ms }
+duration: 30s
+recovery: 20s`;
+
 describe('explain', () => {
   it('names what was over long before, if it has left something behind that the wait needs', async () => {
     const file = scenario(`
@@ -105,6 +114,35 @@ faults:
     expect(sandbox.stdout).toMatch(/^NO WAIT {2}/);
     expect(await run('--scenario', 'calm', '--seed', '1')).toBe(0);
     expect(sandbox.stdout).not.toContain('explain');
+  });
+
+  it.each([
+    ['with a fault', 'faults: [{ at: 10s, crash: ctrl1, for: 1s }]'],
+    ['without faults', ''],
+  ])('blames the settings for a run %s that serves nobody', async (_, faults) => {
+    const file = scenario(`${IMPATIENT}\n${faults}`);
+    expect(await run('explain', file, '--seed', '1')).toBe(0);
+    expect(sandbox.stdout).toMatch(/^EXPLAINED {2}1 of 1 wait[^]*the settings\s+alone\s+cause\s+it/);
+    expect(sandbox.stdout).not.toContain('up to 0 ms');
+    expect(await run('explain', file, '--seed', '1', '--json')).toBe(0);
+    const { waits } = JSON.parse(sandbox.stdout) as { waits: readonly Wait[] };
+    expect(waits.map(({ because }) => because)).toEqual(['no-fault']);
+    expect(waits[0]?.untilMs).toBeGreaterThan(40_000);
+  });
+
+  it('separates a slow start that the settings cause from a wait that a fault causes', async () => {
+    const file = scenario(`
+system: raft
+cluster: { nodes: 3, config: { raft: { electionTimeout: 20s, heartbeatTimeout: 20s } } }
+workload: { clients: 1, rate: 1/s }
+duration: 3m
+faults: [{ at: 90s, crash: ctrl1, for: 20s }, { at: 90s, crash: ctrl2, for: 20s }]`);
+    expect(await run('explain', file, '--seed', '1', '--json')).toBe(0);
+    const { waits } = JSON.parse(sandbox.stdout) as { waits: readonly Wait[] };
+    expect(waits.toSorted((a, b) => a.fromMs - b.fromMs).map(({ because }) => because)).toEqual([
+      'no-fault',
+      'parts',
+    ]);
   });
 
   it('is not recommended for a wait that the same seed has without faults', async () => {

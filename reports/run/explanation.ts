@@ -7,7 +7,7 @@ export interface Explanation {
   readonly seed: Seed;
   /** How long clients waited without a fault, at most. Null: nothing could have disturbed them, or time was up before. */
   readonly usual: { readonly start: Micros; readonly outage: Micros; readonly answer: Micros } | null;
-  /** Times in which they waited longer, the longest first. */
+  /** Times in which they waited longer, and a long outage that needs no fault, the longest first. */
   readonly waits: readonly ExplainedWait[];
   /** Those whose causes were not found in time. */
   readonly open: readonly OpenWait[];

@@ -63,12 +63,13 @@ function openInWords(time: OpenWait): string {
   return `${waitInWords(time)}: the search has not come to an end`;
 }
 
-function usualInWords({ outage, answer }: NonNullable<Explanation['usual']>): string {
+function usualInWords({ start, outage, answer }: NonNullable<Explanation['usual']>): string {
+  if (start === Infinity) return 'a run without faults serves nobody';
   return `without faults, nobody is served for up to ${durationOfMicros(outage)}, and an answer takes up to ${durationOfMicros(answer)}`;
 }
 
 function verdictOf({ usual, waits, open, ending }: Explanation, paint: Paint): string {
-  const found = waits.filter(({ because }) => because === 'parts').length;
+  const found = waits.filter(({ because }) => because === 'parts' || because === 'no-fault').length;
   const all = waits.length + open.length;
   if (all > 0) {
     const none = open.length > 0 ? 'UNDECIDED' : 'NOT EXPLAINED';
@@ -122,7 +123,14 @@ function sentencesOf(wait: ExplainedWait): string[] {
   const what = waitInWords(wait);
   if (because === 'chance')
     return [`${what}: by chance, for with other delays the same faults do not lead to it`];
-  if (because === 'no-fault') return [`${what}: no fault is needed, the same seed has it without any`];
+  if (because === 'no-fault')
+    return [
+      `${what}: no fault is needed, the settings alone cause it`,
+      again.of === 0
+        ? 'the same seed has this wait without any fault'
+        : `${again.times} of ${again.of} runs without any fault have a wait about as long`,
+      ...remediesInWords(remedies),
+    ];
   const isOpen = because === 'unknown';
   const open = `${what}: not explained by ${MOST_PARTS} faults or fewer`;
   if (isOpen && (parts.length === 0 || parts.length > MOST_PARTS)) return [open];
@@ -130,16 +138,20 @@ function sentencesOf(wait: ExplainedWait): string[] {
   const rest = percent === 0 ? 'nothing' : `${percent} %`;
   const [these, them] = parts.length === 1 ? ['this', 'it'] : ['these', 'them'];
   const from = since === null ? '' : ` from ${minuteAndSecond(since)} on`;
-  const helps = remedies.map(({ setting, value, isTime, isDefault }) => {
-    const shown = isTime ? durationOfMicros(Number(value)) : String(value);
-    return `\`${setting}\` at ${shown}${isDefault ? ', its default' : ''}`;
-  });
   return [
     isOpen ? `${open}, of which these matter most` : what,
     `with only ${these}${from}, the wait returns in ${again.times} of ${again.of} draws`,
     `without ${them}, ${rest} is left`,
-    ...(helps.length === 0 ? [] : [`prevented by ${helps.join('; or ')}`]),
+    ...remediesInWords(remedies),
   ];
+}
+
+function remediesInWords(remedies: ExplainedWait['remedies']): string[] {
+  const helps = remedies.map(({ setting, value, isTime, isDefault }) => {
+    const shown = isTime ? durationOfMicros(Number(value)) : String(value);
+    return `\`${setting}\` at ${shown}${isDefault ? ', its default' : ''}`;
+  });
+  return helps.length === 0 ? [] : [`prevented by ${helps.join('; or ')}`];
 }
 
 function waitInWords({ kind, clients, ...time }: OpenWait): string {

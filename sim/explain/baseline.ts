@@ -1,3 +1,4 @@
+import { SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex } from '../process/process.ts';
 import { joined, lengthOf, outagesIn, overlapOf, waitedIn } from '../service/client-waits.ts';
@@ -81,6 +82,28 @@ export function disturbancesIn({ waits, end }: TrialOutcome, usual: Baseline): r
       })),
   ];
   return disturbances.sort((a, b) => lengthOf(b) - lengthOf(a));
+}
+
+/** The baseline against which every wait counts in full. */
+export const ZERO_BASELINE: Baseline = { start: 0, outage: 0, answer: 0 };
+
+/** An outage of this length, or of this share of its run, needs an explanation even if runs without faults have it too. */
+const LONG_OUTAGE = 10 * SECOND;
+const LONG_SHARE = 0.2;
+
+/** The longest outage that is long in itself, but within the baseline. `usual`: null if the run has no faults. */
+export function baselineOutageIn(outcome: TrialOutcome, usual: Baseline | null): Disturbance | undefined {
+  const min = Math.min(LONG_OUTAGE, LONG_SHARE * outcome.end);
+  const beyond = usual === null ? [] : disturbancesIn(outcome, usual).filter(({ kind }) => kind === 'outage');
+  return disturbancesIn(outcome, ZERO_BASELINE).find(
+    (time) =>
+      time.kind === 'outage' && lengthOf(time) >= min && !beyond.some(({ from }) => from === time.from),
+  );
+}
+
+/** Whether a run has an outage, at any moment, that is not clearly shorter than this one. */
+export function hasOutageLike({ waits, end }: TrialOutcome, time: Span): boolean {
+  return CLEARLY * longest(outagesIn(waits, end)) >= lengthOf(time);
 }
 
 /** Runs without a fault hardly ever differ by so much. */

@@ -18,7 +18,8 @@ const CHECKED_AFTER = 10;
 export interface Cause extends Disturbance {
   /**
    * `parts`: with these, the wait comes back, and without them it does not. `chance`: with other delays, the same faults do not have
-   * this effect. `no-fault`: the same seed has it without any fault. `unknown`: more is needed than can be told, or something else.
+   * this effect. `no-fault`: the same seed has it without any fault, or most runs without faults have one as long.
+   * `unknown`: more is needed than can be told, or something else.
    */
   readonly because: 'parts' | 'chance' | 'no-fault' | 'unknown';
   readonly parts: readonly Part[];
@@ -26,7 +27,7 @@ export interface Cause extends Disturbance {
   readonly roles: readonly Roles[];
   /** They bring it back from the state that the run had at this moment, after other faults. Null: no others have to strike. */
   readonly since: Micros | null;
-  /** In how many of so many fresh draws it came back with these parts alone. */
+  /** In how many of so many fresh draws it came back with these parts alone; 0 of 0: not tried. */
   readonly again: { readonly times: number; readonly of: number };
   /** How much of it was left without them, from 0 to 1. */
   readonly left: number;
@@ -65,6 +66,27 @@ export class CauseSearch {
       if (orUntil > time.until && (yield* anyTime.causeOf(known, tell)).because === 'parts') return;
     }
     tell(found);
+  }
+
+  /**
+   * The same for an outage within the baseline, whose likely cause is the settings. `again`: how many runs without faults have one
+   * about as long.
+   */
+  *causeWithinBaseline(
+    again: Cause['again'],
+    known: readonly (readonly Part[])[],
+    tell: (cause: Cause) => void,
+  ): Search<void> {
+    const { experiments, time, before } = this;
+    const isCommon = 2 * again.times > again.of;
+    if (!isCommon && before.length > 0 && (yield* experiments.leftOfRun(time, before)) <= HALF)
+      return yield* this.cause(known, tell);
+    const cause = { ...this.without('no-fault'), ...(isCommon && { again }) };
+    tell(cause);
+    tell({
+      ...cause,
+      remedies: yield* experiments.remedies(time, [], { since: 0, after: 0, byRole: false }),
+    });
   }
 
   /** Tells only of parts that are its cause. */

@@ -3,7 +3,16 @@ import type { FaultWord } from '../plan/fault-name.ts';
 import type { ClientTerms } from '../service/client-waits.ts';
 import { lengthOf } from '../service/client-waits.ts';
 import type { SystemInput } from '../system/system-input.ts';
-import { baselineOf, disturbancesIn, firstServed, harmIn, isFarBeyond } from './baseline.ts';
+import {
+  ZERO_BASELINE,
+  baselineOf,
+  baselineOutageIn,
+  hasOutageLike,
+  disturbancesIn,
+  firstServed,
+  harmIn,
+  isFarBeyond,
+} from './baseline.ts';
 import type { Baseline, Disturbance } from './baseline.ts';
 import { CauseSearch } from './cause-search.ts';
 import type { Cause } from './cause-search.ts';
@@ -40,20 +49,33 @@ export class Explainer {
     this.terms = terms;
   }
 
-  /** Finds the times in which clients waited longer than without faults, and why they did. */
+  /** Finds the times in which clients waited longer than without faults, or long in any case, and why they did. */
   *search(): Search<void> {
-    const actual = yield* this.disturbed();
-    const { usual, disturbances, causes } = this;
-    if (usual === null) return;
+    const { explained, causes } = this;
+    const actual = yield { input: explained.input, branch: null };
     const parts = this.partsOf(actual);
-    const experiments = new Experiments(this.explained, parts, actual, usual);
+    const calm: TrialOutcome[] = [];
+    if (parts.length > 0) for (const trial of calmTrials(explained.input, parts)) calm.push(yield trial);
+    const usual = (this.usual = calm.length === 0 ? null : baselineOf(calm));
+    const outage = baselineOutageIn(actual, usual);
+    this.disturbances = [
+      ...(usual === null ? [] : longestIn(actual, usual)),
+      ...(outage === undefined ? [] : [outage]),
+    ].sort((a, b) => lengthOf(b) - lengthOf(a));
+    const aboveUsual = new Experiments(explained, parts, actual, usual ?? ZERO_BASELINE);
+    const inFull = new Experiments(explained, parts, actual, ZERO_BASELINE);
     const known: (readonly Part[])[] = [];
-    const open = disturbances.map((time): OpenSearch => {
+    const open = this.disturbances.map((time): OpenSearch => {
       const tell = (cause: Cause): void => {
         if (cause.because === 'parts' && !causes.has(time)) known.push(cause.parts);
         causes.set(time, cause);
       };
-      return { search: new CauseSearch(experiments, time, parts).cause(known, tell), next: null };
+      const again = { times: calm.filter((each) => hasOutageLike(each, time)).length, of: calm.length };
+      const search =
+        time === outage
+          ? new CauseSearch(inFull, time, parts).causeWithinBaseline(again, known, tell)
+          : new CauseSearch(aboveUsual, time, parts).cause(known, tell);
+      return { search, next: null };
     });
     // One that takes long must not keep the others waiting.
     for (let next = open.shift(); next !== undefined; next = open.shift())
@@ -81,19 +103,6 @@ export class Explainer {
     return longestIn(actual, usual).some(
       (time) => harmIn(without, time, usual) / harmIn(actual, time, usual) <= HALF,
     );
-  }
-
-  /** Finds the times in which clients waited longer than without faults. Returns how the run itself came out. */
-  private *disturbed(): Search<TrialOutcome> {
-    const { input } = this.explained;
-    const actual = yield { input, branch: null };
-    const parts = this.partsOf(actual);
-    if (parts.length === 0) return actual;
-    const calm: TrialOutcome[] = [];
-    for (const trial of calmTrials(input, parts)) calm.push(yield trial);
-    this.usual = baselineOf(calm);
-    this.disturbances = longestIn(actual, this.usual);
-    return actual;
   }
 
   /** What may have disturbed clients, in its order. */
