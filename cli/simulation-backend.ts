@@ -159,6 +159,8 @@ export interface PreparedRun {
   readonly nodes: number;
   /** How many of these do nothing but ask others, as `httpClient()` does; absent: none. */
   readonly clientNodes?: number;
+  /** What reports call a member, in the singular. Default: `node`. */
+  readonly nodeNoun?: string;
   /** Clients and operators around it. */
   readonly clients: number;
   readonly plan: FaultPlan;

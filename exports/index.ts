@@ -128,6 +128,7 @@ export type { PropertyResult, RunResult, RunSpec, Violation } from '../sim/index
 
 // Properties: what must hold.
 export type {
+  Headline,
   Monitor,
   PropertyFamily,
   PropertyInfo,

@@ -30,6 +30,7 @@ export { CampaignTally } from './campaign/campaign-tally.ts';
 export { seedsToConfirm } from './campaign/confirming-seeds.ts';
 export type { Coverage } from './campaign/campaign-coverage.ts';
 export { statesInWords } from './campaign/campaign-coverage.ts';
+export type { Checklist, ChecklistRow } from './checklist/checklist.ts';
 export type { FailureKind } from './campaign/failure-list.ts';
 export type { FailureContext } from './failure/failure-timeline.ts';
 export type { NearestPass } from './failure/nearest-pass.ts';

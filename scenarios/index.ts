@@ -14,6 +14,7 @@ export default defineSystem({
   properties: familiesOf,
   words: (run) => clusterWords(clusterOf(run).nodes.map(({ name }) => name)),
   clients: ({ clients }) => clients,
+  nodeNoun: ({ controller }) => (controller === undefined ? 'node' : 'controller'),
   clientTerms,
   variations: variationsOf,
   findings: clusterObserver,

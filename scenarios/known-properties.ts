@@ -1,9 +1,10 @@
 import { nearestWord } from '../format/yaml/nearest-word.ts';
-import { BUILT_IN, objectiveProperties, worldFidelity } from '../sim/index.ts';
+import { BUILT_IN, objectiveProperties, withHeadlines, worldFidelity } from '../sim/index.ts';
 import type { Objectives, PropertyInfo, WorldProfile } from '../sim/index.ts';
 import { DEFAULTS } from './file/defaults.ts';
 import type { Vocabulary } from './file/parse-scenario.ts';
 import type { SystemKind } from './file/scenario.ts';
+import { HEADLINES } from './properties/headlines.ts';
 import { clusterFamilies } from './properties/index.ts';
 import type { ClusterContext } from './properties/index.ts';
 import type { ClusterTypes } from './raft-cluster/types.ts';
@@ -15,13 +16,16 @@ const profile: WorldProfile = {
 };
 
 /** All properties that there are, in the order of their families. The first are checked in every run. What they say depends on no setting. */
-export const ALL_PROPERTIES: readonly PropertyInfo[] = [
-  ...BUILT_IN,
-  ...[
-    ...clusterFamilies({ options: DEFAULTS.raft, profile, controller: DEFAULTS.controller }),
-    worldFidelity<ClusterTypes>(profile),
-  ].flatMap((family) => family.properties),
-];
+export const ALL_PROPERTIES: readonly PropertyInfo[] = withHeadlines(
+  [
+    ...BUILT_IN,
+    ...[
+      ...clusterFamilies({ options: DEFAULTS.raft, profile, controller: DEFAULTS.controller }),
+      worldFidelity<ClusterTypes>(profile),
+    ].flatMap((family) => family.properties),
+  ],
+  HEADLINES,
+);
 
 function idsWith(above: Pick<ClusterContext, 'controller'>): readonly string[] {
   const families = clusterFamilies({ options: DEFAULTS.raft, profile, ...above });

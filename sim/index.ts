@@ -201,6 +201,9 @@ export { continuedDigest, digestOfText, digestWith } from './world/rolling-hash.
 // Properties.
 export { isShare, shareOf } from './property/measure.ts';
 export type { Measure, Share, Summary } from './property/measure.ts';
+export { parseFigure } from './property/figure.ts';
+export { propertiesUnder, withHeadlines } from './property/headline.ts';
+export type { Headline, HeadlineRole } from './property/headline.ts';
 export { counterOf } from './property/property.ts';
 export type {
   Counter,

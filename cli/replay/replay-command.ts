@@ -77,6 +77,7 @@ async function carriedOut(
     nodes: prepared.nodes,
     clients: prepared.clients,
     ...(prepared.clientNodes !== undefined && { clientNodes: prepared.clientNodes }),
+    ...(prepared.nodeNoun !== undefined && { nodeNoun: prepared.nodeNoun }),
     plan: prepared.plan,
     properties: prepared.properties,
     result,

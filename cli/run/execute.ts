@@ -136,6 +136,7 @@ function reportOf(
     nodes: prepared.nodes,
     clients: prepared.clients,
     ...(prepared.clientNodes !== undefined && { clientNodes: prepared.clientNodes }),
+    ...(prepared.nodeNoun !== undefined && { nodeNoun: prepared.nodeNoun }),
     plan: prepared.plan,
     properties: prepared.properties,
     result,

@@ -33,6 +33,7 @@ export function preparedRun<T extends ProcessTypes>(
     seed,
     nodes: members,
     ...(clientNodes > 0 && { clientNodes }),
+    ...(run.nodeNoun !== undefined && { nodeNoun: run.nodeNoun }),
     clients: run.clients ?? nodes.length - members,
     plan,
     properties,

@@ -43,11 +43,18 @@ export function plainForm(
   // What they are required for is known of the clusters that ship.
   const everywhere = BUILT_IN.map((info) => ({ ...info, requirements: [] }));
   const promises = new Set(objectiveProperties().map(({ id }) => id));
-  const properties = (objectives: Objectives = {}): readonly PropertyInfo[] => [
-    ...everywhere,
-    ...system.properties.filter(({ id }) => !promises.has(id)),
-    ...objectiveProperties(objectives),
-  ];
+  const properties = (objectives: Objectives = {}): readonly PropertyInfo[] => {
+    const own = system.properties;
+    return [
+      ...everywhere,
+      ...own.filter(({ id }) => !promises.has(id)),
+      // A scenario may state other objectives than the system; their headlines stay.
+      ...objectiveProperties(objectives).map((info) => ({
+        ...own.find(({ id }) => id === info.id),
+        ...info,
+      })),
+    ];
+  };
   const upgraded = loaded.upgrade && { upgradeFrom: loaded.upgrade.commit };
   const plainest: SystemScenario = { name: loaded.name, summary: '', system: path };
   return {

@@ -139,7 +139,7 @@ export function observerOf(
       const findings = [...skippedIn(result), ...found.flatMap((each) => each.findings ?? [])];
       const counts = found.flatMap((each) => each.counts ?? []);
       return Object.assign(
-        {},
+        { latency: input.profile.network.latency },
         ...found,
         findings.length > 0 && { findings },
         counts.length > 0 && { counts: Object.assign({}, ...counts) as RunCounts },

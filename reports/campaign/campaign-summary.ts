@@ -1,4 +1,6 @@
 import type { Measure, PropertyKind, PropertyResult, Violation } from '../../sim/index.ts';
+import type { Checklist } from '../checklist/checklist.ts';
+import type { Injected } from '../checklist/injected.ts';
 import type { ChainStep } from '../failure/chain-steps.ts';
 import type { RunFiles } from '../run/run-report.ts';
 import type { ShrunkReport } from '../run/shrunk-report.ts';
@@ -67,6 +69,9 @@ export interface CampaignSummary {
   readonly eventsPerSecond: number;
   readonly virtualPerReal: number;
   readonly properties: readonly CampaignProperty[];
+  readonly checklist: Checklist;
+  /** Null if it includes runs of an older release, which did not count that. */
+  readonly injected: Injected | null;
   readonly sentences: ReadonlyMap<string, string>;
   /** The first ten thousand, in order of seed. */
   readonly failures: readonly CampaignFailure[];
@@ -79,6 +84,8 @@ export interface CampaignSummary {
   readonly skipped: { readonly items: number; readonly runs: number };
   /** What operators would have to look at, by kind. */
   readonly attention: AttentionSummary;
+  /** Whether all of that is an expected effect of faults that the seeds generated. */
+  readonly isRoutine: boolean;
   readonly coverage: Coverage;
   /** Whether it was to end as soon as all was seen. */
   readonly untilCovered: boolean;

@@ -1,6 +1,10 @@
 import { createHash } from 'node:crypto';
 import { isShare, shareOf } from '../../sim/index.ts';
 import type { Finding, Measure, PropertyInfo, RunResult, Violation } from '../../sim/index.ts';
+import { checklistOf } from '../checklist/checklist.ts';
+import { addInjected } from '../checklist/injected.ts';
+import type { Injected } from '../checklist/injected.ts';
+import { runInjected } from '../checklist/run-checklist.ts';
 import type { FailureFiles } from '../run/run-report.ts';
 import type { Seed } from '../seed.ts';
 import type { AttentionSummary } from './attention-tally.ts';
@@ -66,6 +70,9 @@ export interface CampaignState {
   /** Absent in older records. */
   readonly attention?: AttentionSummary;
   readonly evidence?: Evidence;
+  readonly injected?: Injected;
+  /** Runs whose findings are all expected effects of generated faults. */
+  readonly routineRuns?: number;
 }
 
 /** How one property fared so far. */
@@ -97,6 +104,8 @@ export class CampaignTally {
   private failed = new FailureList();
   private attention = CALM;
   private readonly evidence = new EvidenceTally();
+  private injected: Injected | null = { faults: {} };
+  private routineRuns = 0;
   private done = 0;
   private events = 0;
   private virtualMicros = 0;
@@ -119,6 +128,8 @@ export class CampaignTally {
     tally.failed = FailureList.from(state.failures);
     if (state.attention !== undefined) tally.attention = state.attention;
     if (state.evidence !== undefined) tally.evidence.append(state.evidence);
+    tally.injected = state.injected ?? null;
+    tally.routineRuns = state.routineRuns ?? 0;
     return tally;
   }
 
@@ -148,6 +159,8 @@ export class CampaignTally {
     for (const [name, pooled] of state.measures) this.pooled(name).append(pooled);
     for (const [name, { right, n }] of state.shares) this.addShare(name, right, n);
     this.failed.append(state.failures, adopted);
+    this.inject(state.injected);
+    this.routineRuns += state.routineRuns ?? 0;
     if (state.attention !== undefined) this.attention = addedUp(this.attention, state.attention);
     if (state.evidence !== undefined) this.evidence.append(state.evidence);
   }
@@ -168,6 +181,8 @@ export class CampaignTally {
       failures: this.failed.state(),
       attention: this.attention,
       evidence: this.evidence.evidence,
+      ...(this.injected !== null && { injected: this.injected }),
+      routineRuns: this.routineRuns,
     };
   }
 
@@ -212,6 +227,8 @@ export class CampaignTally {
     this.done += 1;
     this.attention = addedUp(this.attention, attentionOf(seed, findingsOf(run), run.counts));
     this.evidence.add(run);
+    this.inject(runInjected(run));
+    if (run.isRoutine === true) this.routineRuns += 1;
     this.skippedItems += skipped;
     if (skipped > 0) this.skippedRuns += 1;
     this.events += result.events;
@@ -244,6 +261,9 @@ export class CampaignTally {
       end === 'ended' && this.failed.count === 0 && this.frame.isPart !== true ? nothingTested(evidence) : [];
     const seconds = Math.max(realMs, 0.001) / 1000;
     const { scenario, from, to } = this.frame;
+    const measures = this.measures();
+    const failures = this.failed.all();
+    const violations = failures.map(({ violation }) => violation);
     return {
       scenario,
       seeds: { from, to: to ?? Math.max(from, from + this.done - 1), done: this.done },
@@ -259,13 +279,16 @@ export class CampaignTally {
       eventsPerSecond: this.events / seconds,
       virtualPerReal: this.virtualMicros / 1_000_000 / seconds,
       properties,
+      checklist: checklistOf({ infos: this.frame.properties, results: properties, measures, violations }),
+      injected: this.injected,
       sentences: new Map(this.frame.properties.map(({ id, sentence }) => [id, sentence])),
-      failures: this.failed.all(),
+      failures,
       failed: this.failed.count,
       kinds: this.failed.kinds(),
-      measures: this.measures(),
+      measures,
       skipped: { items: this.skippedItems, runs: this.skippedRuns },
       attention: this.attention,
+      isRoutine: this.routineRuns === this.done,
       coverage: coverageOf(properties),
       untilCovered: this.frame.untilCovered === true,
       ...(this.frame.untilFailure === true ? { untilFailure: true } : {}),
@@ -302,6 +325,10 @@ export class CampaignTally {
         return measure === null ? [] : [[name, measure] as const];
       }),
     );
+  }
+
+  private inject(more: Injected | undefined): void {
+    this.injected = this.injected === null || more === undefined ? null : addInjected(this.injected, more);
   }
 
   private link(runHash: string): void {

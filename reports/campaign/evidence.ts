@@ -17,16 +17,22 @@ export interface Evidence {
 }
 
 /** What an observer has found in any run, as plain data. */
-export type RunEvidence = Pick<RunFindings, 'attempts' | 'programs' | 'findings' | 'counts' | 'service'>;
+export type RunEvidence = Pick<
+  RunFindings,
+  'attempts' | 'programs' | 'findings' | 'counts' | 'service' | 'isRoutine' | 'latency'
+>;
 
 /** What is known of that, without anything else that an object has. */
-export function evidenceIn({ attempts, programs, findings, counts, service }: RunEvidence): RunEvidence {
+export function evidenceIn(run: RunEvidence): RunEvidence {
+  const { attempts, programs, findings, counts, service, isRoutine, latency } = run;
   return {
     ...(attempts && { attempts }),
     ...(programs && { programs }),
     ...(findings && { findings }),
     ...(counts && { counts }),
     ...(service && { service }),
+    ...(isRoutine && { isRoutine }),
+    ...(latency && { latency }),
   };
 }
 

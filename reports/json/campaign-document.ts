@@ -11,6 +11,7 @@ import type { ProgramEvidence } from '../campaign/evidence.ts';
 import { seedsToConfirm } from '../campaign/confirming-seeds.ts';
 import type { FailureKind } from '../campaign/failure-list.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
+import type { ChecklistRow } from '../checklist/checklist.ts';
 import type { RunFiles } from '../run/run-report.ts';
 import type { Seed } from '../seed.ts';
 import { outageDocument } from './service-document.ts';
@@ -32,6 +33,8 @@ export interface CampaignDocument {
   readonly hash: string;
   readonly eventsPerSecond: number;
   readonly virtualPerReal: number;
+  /** The rows that the summary leads with. */
+  readonly checklist: readonly ChecklistRow[];
   readonly properties: readonly CampaignPropertyDocument[];
   readonly failures: readonly FailureDocument[];
   /** Failures beyond the first ten thousand, which `failures` has; absent: none. */
@@ -122,6 +125,7 @@ export function campaignDocument(summary: CampaignSummary): CampaignDocument {
     hash: summary.hash,
     eventsPerSecond: Math.round(summary.eventsPerSecond),
     virtualPerReal: Math.round(summary.virtualPerReal * 10) / 10,
+    checklist: summary.checklist.rows,
     properties: summary.properties.map(({ id, requirements, kind, status, exercised, runs }) => {
       return { id, requirements, kind, status, exercised, runs };
     }),

@@ -1,4 +1,6 @@
 import type { Attempts, Finding, Measure, PropertyKind, PropertyResult, Violation } from '../../sim/index.ts';
+import type { ChecklistRow } from '../checklist/checklist.ts';
+import { runChecklist } from '../checklist/run-checklist.ts';
 import { evidenceFields, evidenceOf } from '../campaign/evidence.ts';
 import type { ProgramEvidence } from '../campaign/evidence.ts';
 import { nothingTested } from '../campaign/nothing-tested.ts';
@@ -26,6 +28,8 @@ export interface RunDocument {
   readonly hash: string;
   /** Members of the cluster. */
   readonly nodes: number;
+  /** The rows that the summary leads with. */
+  readonly checklist: readonly ChecklistRow[];
   readonly properties: readonly PropertyDocument[];
   readonly measures: Readonly<Record<string, Measure>>;
   readonly violation?: ViolationDocument;
@@ -107,6 +111,7 @@ export function runDocument(report: RunReport): RunDocument {
     events: result.events,
     hash: result.hash,
     nodes: report.nodes,
+    checklist: runChecklist(report).rows,
     properties: result.properties.map(({ id, requirements, kind, status, exercised }) => {
       return { id, requirements, kind, status, exercised };
     }),

@@ -14,6 +14,8 @@ export interface RunReport extends RunEvidence {
   readonly nodes: number;
   /** How many of these do nothing but ask others: people count them among the clients. Absent: none. */
   readonly clientNodes?: number;
+  /** What a member is called, in the singular. Default: `node`. */
+  readonly nodeNoun?: string;
   /** Clients around it; operators and balancers are not among them. */
   readonly clients: number;
   readonly plan: FaultPlan;

@@ -112,3 +112,12 @@ export function attentionTable(
     ...(more > 0 ? [`  and ${counted(more, 'more kind')} of refusals; --json lists all`] : []),
   ];
 }
+
+/** The findings of a campaign, one of each kind, with the hint that goes with it. */
+export function remarkList({ remarks = [] }: AttentionSummary, paint: Paint): string[] {
+  if (remarks.length === 0) return [];
+  const entries = remarks.map(
+    (remark) => [`${counted(remark.runs, 'run')}, e.g. seed ${remark.firstSeed}`, remark] as const,
+  );
+  return ['', ...sectionLines({ title: 'Findings', inShort: '', entries }, paint)];
+}

@@ -8,7 +8,7 @@ import type {
 } from '../campaign/campaign-summary.ts';
 import { replayRunCommand, runCommand } from '../rerun.ts';
 import type { Rerun } from '../rerun.ts';
-import { attentionTable } from './attention-report.ts';
+import { attentionTable, remarkList } from './attention-report.ts';
 import { columns, facts } from './columns.ts';
 import type { Cell } from './columns.ts';
 import { measureTable } from './measure-table.ts';
@@ -40,6 +40,7 @@ export function campaignTables(summary: CampaignSummary, rerun: Rerun, paint: Pa
     ...requestTable(summary.evidence, paint),
     ...measureTable(summary.measures, paint),
     ...attentionTable(summary.attention, paint),
+    ...remarkList(summary.attention, paint),
     ...skippedLines(summary),
     '',
     `${pace(summary.events, summary.virtualMs, summary.realMs)}  ${paint.dim('hash')} ${summary.hash}`,

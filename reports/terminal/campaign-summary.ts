@@ -1,7 +1,8 @@
 import { signatureOf } from '../../sim/index.ts';
 import type { CampaignFailure, CampaignSummary } from '../campaign/campaign-summary.ts';
+import { statesInWords, statesSeenIn } from '../campaign/campaign-coverage.ts';
 import { clearestFailure } from '../campaign/clearest-failure.ts';
-import { notToldBefore, canBeBadLuck } from '../campaign/nothing-tested.ts';
+import { NOTHING_TESTED, notToldBefore, canBeBadLuck } from '../campaign/nothing-tested.ts';
 import {
   campaignCommand,
   confirmingCommand,
@@ -14,12 +15,13 @@ import type { Rerun } from '../rerun.ts';
 import { answerLines } from './answer-lines.ts';
 import { campaignAttentionLines, campaignClientLines } from './attention-summary.ts';
 import { campaignVerdictLine } from './campaign-report.ts';
+import { checklistLines } from './checklist-lines.ts';
 import { clipped, folded, hanging, headed, wrapped } from './columns.ts';
 import { some, violationLines } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
 import { count, counted, duration } from '../../format/words/number-format.ts';
 import { shrunkLine } from './shrunk-tables.ts';
-import { SUMMARY_WIDTH, checkedLines, missedLines, summaryFacts, vacuousLines } from './summary-facts.ts';
+import { SUMMARY_WIDTH, injectedLines, missedLines, summaryFacts, vacuousLines } from './summary-facts.ts';
 import { violationTexts } from '../words/violation-texts.ts';
 
 /** Most kinds of failures that are named, and seeds of each; `--verbose` has more. */
@@ -31,13 +33,18 @@ const REQUIRED_NAMED = 3;
 
 /** The last lines of a campaign: the verdict, what was checked, what failed or needs attention, the next command. */
 export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: Paint): string[] {
-  const { events, realMs, hash, properties } = summary;
+  const { events, realMs, hash, injected, checklist } = summary;
   const clearest = clearestFailure(summary.failures);
   return [
     ...folded(campaignVerdictLine(summary, paint)),
     ...summaryFacts(
+      [['injected', injected === null || summary.seeds.done === 0 ? [] : injectedLines(injected)]],
+      paint.dim,
+    ),
+    ...checklistLines(checklist, paint),
+    ...summaryFacts(
       [
-        ['checked', [...checkedLines(properties), ...missed(summary)]],
+        ['coverage', [...statesLines(summary), ...missed(summary)]],
         ['vacuous', vacuousLines(summary.vacuous)],
         ['failed', failedLines(summary, clearest)],
         ['answers', answerLines(summary.measures, summary.evidence)],
@@ -52,6 +59,14 @@ export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: P
     ),
     ...(clearest === undefined ? [] : failureLines(clearest, summary, rerun, paint)),
   ];
+}
+
+/** How many of the states to be seen were, where the checklist does not name them. */
+function statesLines({ properties, checklist }: CampaignSummary): string[] {
+  const states = statesSeenIn(
+    properties.filter(({ id }) => !checklist.rows.some(({ property }) => property === id)),
+  );
+  return states.states === 0 ? [] : [statesInWords(states)];
 }
 
 /** A required property that fewer of the runs exercised was hardly tested, if there were enough of them. */
@@ -159,10 +174,11 @@ function failureLines(
   ];
 }
 
-/** What needs attention and is not said yet. */
-function untold({ attention, evidence }: CampaignSummary): CampaignSummary['attention'] {
-  const { remarks } = attention;
-  return remarks === undefined ? attention : { ...attention, remarks: notToldBefore(remarks, evidence) };
+/** The findings that the summary lists: not those that another line has, nor the expected effects of generated faults. */
+function untold({ attention, evidence, isRoutine }: CampaignSummary): CampaignSummary['attention'] {
+  const remarks = notToldBefore(attention.remarks ?? [], evidence);
+  if (!isRoutine) return { ...attention, remarks };
+  return { refused: [], nonMembers: [], remarks: remarks.filter(({ kind }) => kind === NOTHING_TESTED) };
 }
 
 /**

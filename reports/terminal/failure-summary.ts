@@ -1,4 +1,5 @@
 import type { Violation } from '../../sim/index.ts';
+import { headlineOf } from '../checklist/checklist.ts';
 import type { ChainStep } from '../failure/chain-steps.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
 import type { RunReport } from '../run/run-report.ts';
@@ -28,6 +29,7 @@ export function failureSummary(report: RunReport, { chain }: FailureContext, pai
       `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
       `${scenario}, seed ${seedText(seed)}`,
     ),
+    ...failedHeadline(violation, report, paint),
     ...violationLines({ violation, sentence, waitingFor, chain }, paint),
     ...summaryFacts(
       [
@@ -41,6 +43,11 @@ export function failureSummary(report: RunReport, { chain }: FailureContext, pai
       paint.dim,
     ),
   ];
+}
+
+/** The line of the headline that a violation fails, if there is one. */
+export function failedHeadline(violation: Violation, { properties }: RunReport, paint: Paint): string[] {
+  return some(headlineOf(violation, properties)).map((title) => `  ${paint.red('✗')} ${title}`);
 }
 
 /** What a report says about a violation. */

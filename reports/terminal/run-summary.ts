@@ -1,37 +1,34 @@
 import { evidenceOf } from '../campaign/evidence.ts';
 import { notToldBefore, nothingTested } from '../campaign/nothing-tested.ts';
 import type { RunReport } from '../run/run-report.ts';
+import { runChecklist, runInjected } from '../checklist/run-checklist.ts';
 import { answerLines } from './answer-lines.ts';
 import { findingLines, mostUsefulFirst } from './attention-summary.ts';
+import { checklistLines } from './checklist-lines.ts';
 import { clientLines } from './client-lines.ts';
 import { folded, hanging } from './columns.ts';
 import { replayOf, some } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
 import { count, duration } from '../../format/words/number-format.ts';
 import { passedLine } from './run-tables.ts';
-import { SUMMARY_WIDTH, checkedLines, missedLines, summaryFacts, vacuousLines } from './summary-facts.ts';
+import { SUMMARY_WIDTH, injectedLines, summaryFacts, vacuousLines } from './summary-facts.ts';
 
-/** Most lines. */
-const LINES = 20;
+/** Findings get the room that the other lines leave of these. */
+const MAX_LINES = 20;
 
 /** The last lines of a run that violated nothing: the verdict, what was checked, what needs attention, the next command. */
 export function runSummary(report: RunReport, paint: Paint): string[] {
-  const { result, realMs, required = [], next, explain, files, rerun, mutant } = report;
-  const account = report.account?.();
+  const { result, realMs, isRoutine, next, explain, files, rerun, mutant } = report;
+  // The effects of generated faults are expected: `--verbose` lists them.
+  const account = isRoutine === true ? undefined : report.account?.();
   const evidence = evidenceOf(report);
-  const missed = result.properties.filter(({ id, exercised }) => exercised === 0 && required.includes(id));
+  const head = [
+    ...folded(passedLine(report, paint)),
+    ...summaryFacts([['injected', injectedLines(runInjected(report))]], paint.dim),
+    ...checklistLines(runChecklist(report), paint),
+  ];
   const before = summaryFacts(
     [
-      [
-        'checked',
-        [
-          ...checkedLines(result.properties),
-          ...missedLines(
-            'a campaign must also exercise',
-            missed.map(({ id }) => id),
-          ),
-        ],
-      ],
       ['vacuous', vacuousLines(nothingTested(evidence))],
       ['clients', clientLines(report.service, evidence).flatMap(onOneLineOrMore)],
       ...Object.entries(account?.facts ?? {}).map(
@@ -51,11 +48,13 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
     ],
     paint.dim,
   );
-  const verdict = folded(passedLine(report, paint));
-  const room = LINES - verdict.length - before.length - after.length;
+  const room = MAX_LINES - head.length - before.length - after.length;
   const findings = account?.summary ?? mostUsefulFirst(notToldBefore(report.findings ?? [], evidence));
-  const found = summaryFacts([['attention', findingLines(findings, room)]], paint.dim);
-  return [...verdict, ...before, ...found, ...after];
+  const found = summaryFacts(
+    [['attention', isRoutine === true ? [] : findingLines(findings, room)]],
+    paint.dim,
+  );
+  return [...head, ...before, ...found, ...after];
 }
 
 function onOneLineOrMore(parts: readonly string[]): string[] {

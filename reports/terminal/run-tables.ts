@@ -25,8 +25,8 @@ export function runReport(report: RunReport, paint: Paint): string[] {
 
 /** The verdict on a run that violated nothing. */
 export function passedLine(report: RunReport, paint: Paint): string {
-  const { scenario, seed, nodes, clientNodes = 0, clients, result } = report;
-  const size = [counted(nodes - clientNodes, 'node'), counted(clients + clientNodes, 'client')].join(', ');
+  const { scenario, seed, nodes, clientNodes = 0, nodeNoun = 'node', clients, result } = report;
+  const size = [counted(nodes - clientNodes, nodeNoun), counted(clients + clientNodes, 'client')].join(', ');
   const length = `${duration(result.virtualMicros / 1000)} of virtual time`;
   const word = isVacuous(report) ? paint.yellow('VACUOUS') : paint.green('PASSED');
   return `${paint.bold(word)}  ${scenario}, seed ${seedText(seed)}: ${size}, ${length}`;
@@ -98,7 +98,10 @@ function cells({ status, id, exercised }: PropertyResult, paint: Paint): Cell[] 
 }
 
 /** What happened in the world, in a few lines of counts. */
-function whatHappened({ plan, result }: RunReport, paint: Paint): string[] {
+function whatHappened(
+  { plan, result, required = [], isRoutine, account }: RunReport,
+  paint: Paint,
+): string[] {
   const { counts, properties, stalled, waitingFor } = result;
   const sometimes = properties.filter(({ kind }) => kind === 'sometimes');
   const seen = sometimes.filter(({ exercised }) => exercised > 0);
@@ -116,6 +119,14 @@ function whatHappened({ plan, result }: RunReport, paint: Paint): string[] {
     ['nodes', `${stops}, ${work}`],
     ['clients', `${counted(counts.requests, 'request')}, ${counted(counts.responses, 'answer')}`],
   ];
+  // Otherwise the summary has them.
+  if (isRoutine === true) {
+    for (const [title, lines] of Object.entries(account?.().facts ?? {}))
+      if (lines.length > 0) rows.push([title, lines.flat().join('; ')]);
+  }
+  const missed = properties.filter(({ id, exercised }) => exercised === 0 && required.includes(id));
+  if (missed.length > 0)
+    rows.push(['required', `a campaign must also exercise ${missed.map(({ id }) => id).join(', ')}`]);
   if (seen.length > 0) {
     rows.push(['seen', seen.map(({ id, exercised }) => `${id} ${count(exercised)}×`).join(', ')]);
   }

@@ -2,7 +2,7 @@ import type { RunReport } from '../run/run-report.ts';
 import type { ShrunkReport } from '../run/shrunk-report.ts';
 import { decisionCommand, replayCommand, seedText } from '../seed.ts';
 import { folded, headed } from './columns.ts';
-import { replayOf, some, violationLines } from './failure-summary.ts';
+import { failedHeadline, replayOf, some, violationLines } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
 import { effort, nearestPassLines, shrunkLine } from './shrunk-tables.ts';
 import { summaryFacts } from './summary-facts.ts';
@@ -20,6 +20,7 @@ export function shrunkFirstSummary(report: RunReport, shrunk: ShrunkReport, pain
       `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
       `${scenario}, seed ${seedText(seed)}, ${shrunkLine(shrunk)}`,
     ),
+    ...failedHeadline(violation, report, paint),
     ...violationLines({ violation, sentence, waitingFor: null, chain }, paint),
     ...summaryFacts(
       [

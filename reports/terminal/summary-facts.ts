@@ -1,5 +1,7 @@
 import type { PropertyKind, PropertyResult } from '../../sim/index.ts';
 import { statesInWords, statesSeenIn } from '../campaign/campaign-coverage.ts';
+import { formatInjected } from '../checklist/injected.ts';
+import type { Injected } from '../checklist/injected.ts';
 import type { Ink } from './paint.ts';
 import { TERMINAL_WIDTH, folded, hanging, wrappedInto } from './columns.ts';
 import { count, counted } from '../../format/words/number-format.ts';
@@ -41,6 +43,11 @@ export function checkedLines(properties: readonly CheckedProperty[]): string[] {
     ...(states.states === 0 ? [] : [statesInWords(states)]),
   ];
   return folded(parts.join(', '), SUMMARY_WIDTH);
+}
+
+/** The network's latency and the faults by kind. */
+export function injectedLines(injected: Injected): string[] {
+  return folded(formatInjected(injected), SUMMARY_WIDTH);
 }
 
 /** Why nothing was tested. */

@@ -33,6 +33,7 @@ export function clusterObserver(generated: GeneratedRun, whole: boolean): RunObs
         ...(operator && { operator: (layout, measures) => operatorReport(operator, measures, layout) }),
         ...(attempts && { attempts: [attempts] }),
         findings: found.findings,
+        ...(generated.stated === undefined && { isRoutine: true }),
         counts: countsOf(found),
         account: () => accountOf(found, facts),
       };

@@ -177,6 +177,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       seen: detail.seen,
       event: view.events,
       ...(detail.cause === undefined ? {} : { cause: detail.cause }),
+      ...(detail.protects === undefined ? {} : { protects: detail.protects }),
       ...(detail.remedy === undefined ? {} : { remedy: detail.remedy }),
       ...(detail.pattern === undefined ? {} : { pattern: detail.pattern }),
       ...(detail.evidence === undefined ? {} : { evidence: detail.evidence }),

@@ -2,6 +2,7 @@ import type { Micros } from '../clock/micros.ts';
 import type { ArmableFault, Fault } from '../plan/fault-plan.ts';
 import type { Disk, Input, NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { WorldView } from '../world/world-view.ts';
+import type { HeadlineRole } from './headline.ts';
 import type { Measure } from './measure.ts';
 
 /**
@@ -22,6 +23,8 @@ export interface PropertyInfo {
   readonly kind: PropertyKind;
   /** What it promises of measures: by name, the greatest value, in the measure's unit. Absent: nothing. */
   readonly bounds?: Readonly<Record<string, number>>;
+  /** Its part in one of the system's headlines, set by `defineSystem`. Absent: it has none. */
+  readonly headline?: HeadlineRole;
 }
 
 /**
@@ -136,6 +139,8 @@ export interface ViolationDetail {
    * in it do not count, nor does it matter which node of a kind it names.
    */
   readonly cause?: string;
+  /** For a property that supports several others: the id of the one at stake here, whose headline the violation fails. */
+  readonly protects?: string;
   /** What to change where the system was set up in such a way that this could not but happen. Absent: it was not. */
   readonly remedy?: string;
   /** The message without names and values of this run, by which failures are counted as one. Absent: the message itself. */

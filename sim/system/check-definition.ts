@@ -7,6 +7,7 @@ import type { StatedObjectives } from '../service/objectives.ts';
 import { entriesAsWritten, looksLikeInteger } from './as-written.ts';
 import type { PropertyFamily, PropertyInfo } from '../property/property.ts';
 import type { ProcessTypes } from '../process/process.ts';
+import { headlineFormError } from './check-headlines.ts';
 import type { SystemDefinition, SystemTemplate } from './define-system.ts';
 import { REQUESTS_DELIVERED } from './delivery.ts';
 import { complaintAboutDeployment, complaintAboutNext } from './deployment-steps.ts';
@@ -51,6 +52,7 @@ const FAULTS: Readonly<Record<DrawnFault, true>> = {
 const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   nodes: true,
   properties: true,
+  headlines: true,
   requests: true,
   faults: true,
   atMost: true,
@@ -148,6 +150,7 @@ function complaintAbout(definition: SettledDefinition): string | null {
     complaintAboutLimits(definition) ??
     complaintAboutSearch(definition.explore ?? {}, [...timers]) ??
     complaintAboutProperties(properties, objectives) ??
+    headlineFormError(definition.headlines ?? []) ??
     complaintAboutWords(words) ??
     complaintAboutDeployment(definition.deployment, [...machines.keys()]) ??
     complaintAboutRequests(

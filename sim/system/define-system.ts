@@ -5,6 +5,8 @@ import { mapNodes } from '../plan/map-nodes.ts';
 import type { Disk, Process, ProcessTypes, SettlingProcess } from '../process/process.ts';
 import type { Monitor, PropertyFamily, PropertyInfo } from '../property/property.ts';
 import { BUILT_IN } from '../property/built-in.ts';
+import { withHeadlines } from '../property/headline.ts';
+import type { Headline } from '../property/headline.ts';
 import type { Stream } from '../random/stream.ts';
 import type { Variation } from '../explain/variation.ts';
 import { ANY_CLIENT } from '../service/client-waits.ts';
@@ -21,6 +23,7 @@ import type { NodeSpec } from '../world/system.ts';
 import type { WorldView } from '../world/world-view.ts';
 import type { Finding } from './finding.ts';
 import { checkSettings } from './check-definition.ts';
+import { headlineReferenceError } from './check-headlines.ts';
 import { deliveryOfRequests } from './delivery.ts';
 import { completionOfDeployment } from './deployment-steps.ts';
 import type { DeploymentSteps } from './deployment-steps.ts';
@@ -85,6 +88,8 @@ export interface SystemTemplate<S extends Settings = Settings> {
   readonly nodes: Given<S, Nodes>;
   /** What must hold: invariants made with `always`, and monitors. */
   readonly properties: Given<S, readonly PropertyFamily<ProcessTypes>[]>;
+  /** The properties that summaries lead with. Default: all of them, if they are few. */
+  readonly headlines?: readonly Headline[];
   /**
    * What each node may be asked for, by its name, as JSON. A seed draws what is asked when; it arrives at the node's process
    * as a request. Absent: nothing, the nodes work by themselves.
@@ -204,7 +209,7 @@ export interface DefinedSystem {
   /** See {@link SystemTemplate.objectives}. */
   readonly objectives?: Objectives;
   /** The words and the number of clients of a run, where they depend on its input. */
-  describe?(input: SystemInput): Pick<SystemRun<ProcessTypes>, 'words' | 'clients'>;
+  describe?(input: SystemInput): Pick<SystemRun<ProcessTypes>, 'words' | 'clients' | 'nodeNoun'>;
   /** What a search needs of the system, with the settings of this input. Absent: it cannot be searched. */
   searchSubject?(input: SystemInput): SearchSubject;
   /** The names of the nodes of a run with this input. Absent: {@link DefinedSystem.nodes}. */
@@ -311,13 +316,23 @@ export function defineSystem(
           isServed,
           ...(program?.runsAfter !== undefined && { runsAfter: program.runsAfter }),
         };
+  const allProperties = (): readonly PropertyInfo[] => [
+    ...familiesOf(standard).flatMap(({ properties }) => properties),
+    ...objectiveProperties(objectives ?? {}),
+  ];
+  const { headlines = [] } = definition;
+  const headlineError =
+    headlines.length === 0
+      ? null
+      : headlineReferenceError(
+          headlines,
+          allProperties().map(({ id }) => id),
+        );
+  if (headlineError !== null) throw new TypeError(`defineSystem: ${headlineError}`);
   return {
     nodes: names,
     get properties() {
-      return [
-        ...familiesOf(standard).flatMap(({ properties }) => properties),
-        ...objectiveProperties(objectives ?? {}),
-      ];
+      return withHeadlines(allProperties(), headlines);
     },
     ...(Object.keys(words).length === 0 ? {} : { words }),
     definedAt: new Error('defined here').stack ?? '',
@@ -394,6 +409,7 @@ function systemWithForm(
     describe: (input) => ({
       ...(parts.words !== undefined && { words: parts.words(input) }),
       ...(parts.clients !== undefined && { clients: parts.clients(input) }),
+      ...(parts.nodeNoun !== undefined && { nodeNoun: parts.nodeNoun(input) }),
     }),
     ...(parts.findings !== undefined && {
       observe: (input, whole) => parts.findings?.(input, whole) ?? { watches: [], findings: () => ({}) },

@@ -84,6 +84,8 @@ export interface SystemWithForm<T extends ProcessTypes, S extends CommonScenario
   words?(input: I): SystemWords;
   /** How many clients reports count. Default: all nodes that are not members. */
   clients?(input: I): number;
+  /** What reports call a member, in the singular. Default: `node`. */
+  nodeNoun?(input: I): string;
   /** Observes a run for its report. `whole`: also for what is only reported of single runs. */
   findings?(input: I, whole: boolean): RunObserver<T>;
   /** See `DefinedSystem`. */

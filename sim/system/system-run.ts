@@ -1,4 +1,4 @@
-import type { FaultPlan } from '../plan/fault-plan.ts';
+import type { FaultPlan, MicrosRange } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { PropertyInfo, Watch } from '../property/property.ts';
 import type { ClientWait } from '../service/client-waits.ts';
@@ -17,6 +17,8 @@ export interface SystemRun<T extends ProcessTypes> {
   readonly plan: FaultPlan;
   /** How many clients reports count. Default: all nodes that are not members. */
   readonly clients?: number;
+  /** What reports call a member, in the singular. Default: `node`. */
+  readonly nodeNoun?: string;
   /** The properties that are checked. */
   readonly properties: readonly PropertyInfo[];
   /** What the header of a trace says beside seed and plan, as JSON: the same run follows from it. */
@@ -42,6 +44,10 @@ export interface RunFindings {
   readonly operator?: ReportText;
   /** What needs attention, whatever the verdict is. Absent: nothing, as for the next. */
   readonly findings?: readonly Finding[];
+  /** The findings and counts are all expected effects of faults that the seed generated: only `--verbose` lists them. */
+  readonly isRoutine?: true;
+  /** One-way latency of the network without a fault. */
+  readonly latency?: MicrosRange;
   /** What a campaign adds up beside findings of the same kind. */
   readonly counts?: RunCounts;
   /** What clients got; absent: they asked for nothing, or the run is one of a campaign. */

@@ -60,6 +60,8 @@ export interface Violation {
   readonly seen: string;
   /** What led to it, where one message stands for several causes. */
   readonly cause?: string;
+  /** For a property that supports several others: the id of the one at stake here. */
+  readonly protects?: string;
   /** What to change where the system was set up in such a way that this could not but happen. */
   readonly remedy?: string;
   /** The message without names and values of this run: violations with the same one are counted as one failure. */

@@ -234,7 +234,7 @@ class JoinValidation implements ClusterMonitor {
     const ticket = this.conduct.ticketOf(node, target);
     this.conduct.ended(node, note);
     this.answering.ended(node, note);
-    this.times.end(target, outcome === 'joined');
+    this.times.end(target, outcome);
     if (outcome === 'joined') this.promises.joined(node, cluster, target, ticket);
   }
 
@@ -274,7 +274,7 @@ class JoinValidation implements ClusterMonitor {
   }
 }
 
-/** Measures how long joins take: from the first request, or the first question of the joiner itself, to success, and to a vote. */
+/** Measures how long joins take: from the first request, or the first question of the joiner itself, to success, to a vote, and to the rejection of an initialized node. */
 class JoinTimes {
   private readonly view: View;
   private readonly report: Reporter;
@@ -294,10 +294,13 @@ class JoinTimes {
   }
 
   /** A join of the node has ended; what follows is another one. */
-  end(node: number, joined: boolean): void {
+  end(node: number, outcome: Ended['outcome']): void {
     const since = this.asked[node];
     this.asked[node] = undefined;
-    if (!joined || since === undefined) return;
+    if (since === undefined) return;
+    if (outcome === 'ALREADY_INITIALIZED')
+      this.report.measure('joinRejectionMs', toMillis(this.view.now - since));
+    if (outcome !== 'joined') return;
     this.joining[node] = since;
     this.report.measure('joinMs', toMillis(this.view.now - since));
   }

@@ -180,7 +180,10 @@ export class Watched {
     if (account.flapped) this.report.exercise('flapping-does-not-silence');
     if (account.ended.length > 0) this.report.exercise('rearms');
     const late = Math.round(this.overdue.past(rank - 1) / 1000);
-    if (level === 'warning') this.report.measure('leaderlessWarningDelayMs', late);
+    if (level === 'warning') {
+      this.report.measure('leaderlessWarningDelayMs', late);
+      this.report.measure('leaderlessWarningMs', Math.round(age / 1000));
+    }
     account.said = rank;
   }
 

@@ -14,8 +14,9 @@ const WRONG_AT_MOST = 0.001;
 const FEWEST_OBSERVATIONS = 10_000;
 
 /**
- * converges-in-3s, record-converges (see {@link AgreedRecords}) and the measures `statusConvergenceMs`, `lostLeaderMs` (of that what follows the loss of
- * a leader), `statusAccuracy` and `statusPromised`: what each controller lists, and what is agreed, against the truth, once that has
+ * converges-in-3s, record-converges (see {@link AgreedRecords}) and the measures `statusConvergenceMs`, `checkedConvergenceMs` (those of its
+ * observations that the bound applies to), `lostLeaderMs` (those that follow the loss of a leader),
+ * `statusAccuracy` and `statusPromised`: what each controller lists, and what is agreed, against the truth, once that has
  * been constant for the bound. What a controller lists changes in its own steps alone, so it is looked at there, and
  * when a bound is over.
  */
@@ -138,11 +139,13 @@ export class Convergence {
       if ((this.agreedAt[at] ?? -1) >= 0) return;
       this.account(at);
       this.agreedAt[at] = this.view.now;
+      const isChecked = this.promised && this.isExcused[at] !== true;
       this.isExcused[at] = false;
       const turned = this.before[at] !== undefined && this.before[at] !== truth.online;
       if (turned && !this.isInflated(a, b, truth)) {
         const delay = Math.max(0, this.view.now - truth.since);
         this.report.measure('statusConvergenceMs', Math.round(delay / 1000));
+        if (isChecked) this.report.measure('checkedConvergenceMs', Math.round(delay / 1000));
         if (this.lost[at] === true && !truth.online) {
           this.report.measure('lostLeaderMs', Math.round(delay / 1000));
         }

@@ -145,6 +145,8 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       ANSWERS[step.cause].some((kind) => sentTo(step, step.from, kind) !== undefined)
         ? null
         : `does not answer the ${step.cause} of ${step.name(step.from)}`,
+    protects: ({ cause }) =>
+      cause === 'sync-request' ? 'active-sync' : cause.startsWith('join-') ? 'join-bounded' : undefined,
     expected: 'an answer',
   }),
   controllerRule({

@@ -271,7 +271,9 @@ export class StepMonitor implements ClusterMonitor {
       exercised.add();
       const wrong = rule.wrong(step);
       if (wrong === null) continue;
+      const protects = rule.protects?.(step);
       this.report.violate(rule.info.id, {
+        ...(protects !== undefined && { protects }),
         node: step.node,
         others: step.from < 0 ? [] : [step.from],
         message: `${step.name(step.node)} ${wrong}.`,

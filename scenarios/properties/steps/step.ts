@@ -113,6 +113,8 @@ interface Row<C extends Cause, S> {
   readonly when?: (step: S) => boolean;
   /** What the member does wrong, as the words that follow its name; null for nothing. */
   readonly wrong: (step: S) => string | null;
+  /** For a rule that serves several properties: the id of the one that this wrong step puts at risk. */
+  readonly protects?: (step: S) => string | undefined;
   /** What it should have done, in a few words. */
   readonly expected: string;
 }
@@ -124,6 +126,7 @@ export interface Rule<S> {
   readonly only: keyof typeof TRAITS | null;
   readonly when: ((step: S) => boolean) | null;
   readonly wrong: (step: S) => string | null;
+  readonly protects: ((step: S) => string | undefined) | null;
   readonly expected: string;
 }
 
@@ -148,10 +151,11 @@ function ruleOf(row: Row<Cause, never>): Rule<never> {
     on = null,
     only = null,
     when = null,
+    protects = null,
     wrong,
     expected,
   } = row;
-  return { info: { id, sentence, requirements, kind: 'always' }, on, only, when, wrong, expected };
+  return { info: { id, sentence, requirements, kind: 'always' }, on, only, when, wrong, protects, expected };
 }
 
 type OfKind<K> = Extract<Payload, { readonly kind: K }>;

@@ -44,6 +44,15 @@ export const RAFT_TIMER_RULES: readonly Rule<Step>[] = [
   }),
 ];
 
+/** The documented property that depends on each timer of a controller. */
+const PROTECTED_BY_TIMER: Readonly<Record<string, string>> = {
+  beat: 'converges-in-3s',
+  expiry: 'converges-in-3s',
+  repair: 'converges-in-3s',
+  leaderless: 'warns-when-leaderless',
+  joining: 'join-bounded',
+};
+
 /** The same for the timers above Raft. */
 export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
@@ -58,6 +67,11 @@ export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
         otherRange(step, BIT.beat, step.cause === 'start' ? 0 : heartbeat.interval) ??
         otherRange(step, BIT.repair, stateSyncInterval)
       );
+    },
+    protects(step) {
+      const lacking = neededByController(step.is, step.armed) & ~step.armed;
+      // With none missing, the interval of the heartbeats or of the repair task is wrong.
+      return PROTECTED_BY_TIMER[lacking === 0 ? 'beat' : nameOf(lacking)];
     },
     expected: 'a timer for everything that it waits for, as its settings say',
   }),

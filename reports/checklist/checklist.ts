@@ -1,0 +1,128 @@
+import { BUILT_IN } from '../../sim/index.ts';
+import type { Measure, PropertyInfo, PropertyResult, Violation } from '../../sim/index.ts';
+import { counted } from '../../format/words/number-format.ts';
+import { formatFigure } from './format-figure.ts';
+
+/** The properties of a run or a campaign as a test runner lists tests: the important ones by name, the others as a count. */
+export interface Checklist {
+  readonly rows: readonly ChecklistRow[];
+  /** Properties without a row of their own; states that are only to be seen (`sometimes`) do not count. */
+  readonly others: { readonly held: number; readonly notExercised: number };
+}
+
+/** A headline, or a single property under its id. */
+export interface ChecklistRow {
+  readonly title: string;
+  /** Id of the property; of a headline, its main one. */
+  readonly property: string;
+  readonly status: PropertyResult['status'];
+  /** What was checked, in a few words; empty unless the row has held. */
+  readonly figure: string;
+  /** Ids of the violated properties, each with the number of runs that violated it. */
+  readonly violations: readonly { readonly property: string; readonly runs: number }[];
+  /** The headline's measure, and the property's upper bound on it, in the measure's unit. */
+  readonly measure?: string;
+  readonly limit?: number;
+}
+
+/** The results that a checklist is made from. */
+export interface CheckedResults {
+  readonly infos: readonly PropertyInfo[];
+  readonly results: readonly Pick<PropertyResult, 'id' | 'kind' | 'status' | 'exercised'>[];
+  readonly measures: Readonly<Record<string, Measure>>;
+  /** One for each failed run. */
+  readonly violations: readonly Pick<Violation, 'property' | 'protects'>[];
+}
+
+type Result = CheckedResults['results'][number];
+
+/** If there are no more rows than these with every property listed, every one is. */
+const MAX_ROWS = 8;
+
+const DEFAULT_FIGURE = '{checks} check(s)';
+
+/** Makes the checklist of a run or a campaign. */
+export function checklistOf(checked: CheckedResults): Checklist {
+  const headlines = headlineRows(checked);
+  const titles = new Set(headlines.map(({ title }) => title));
+  const infos = new Map(checked.infos.map((info) => [info.id, info]));
+  const isUnderHeadline = (id: string): boolean => titles.has(infos.get(id)?.headline?.title ?? '');
+  const violations = checked.violations.filter(
+    ({ property, protects }) => !isUnderHeadline(protects ?? property),
+  );
+  const violated = new Set(violations.map(({ property }) => property));
+  const own = checked.results.filter(
+    ({ id }) => !isUnderHeadline(id) && !BUILT_IN.some((info) => info.id === id),
+  );
+  const listed = new Set(headlines.length + own.length <= MAX_ROWS ? own.map(({ id }) => id) : []);
+  const rows = [
+    ...headlines,
+    ...checked.results
+      .filter(({ id, status }) => violated.has(id) || (listed.has(id) && status !== 'violated'))
+      .map((result) => propertyRow(result, violations)),
+  ];
+  const shown = new Set(rows.map(({ property }) => property));
+  const others = checked.results.filter(({ id, kind }) => kind !== 'sometimes' && !shown.has(id));
+  const countOf = (wanted: Result['status']): number =>
+    others.filter(({ status }) => status === wanted).length;
+  return { rows, others: { held: countOf('held'), notExercised: countOf('not-exercised') } };
+}
+
+/** The title of the headline that a violation fails; undefined if there is none. */
+export function headlineOf(
+  { property, protects }: Pick<Violation, 'property' | 'protects'>,
+  infos: readonly PropertyInfo[],
+): string | undefined {
+  return infos.find(({ id }) => id === (protects ?? property))?.headline?.title;
+}
+
+function headlineRows({ infos, results, measures, violations }: CheckedResults): readonly ChecklistRow[] {
+  const resultOf = new Map(results.map((result) => [result.id, result]));
+  const members = infos.flatMap(({ id, headline, bounds }) => {
+    const result = resultOf.get(id);
+    return headline === undefined || result === undefined ? [] : [{ ...headline, result, bounds }];
+  });
+  return members
+    .filter(({ kind }) => kind === 'main')
+    .sort((a, b) => a.position - b.position)
+    .map(({ title, position, figure = DEFAULT_FIGURE, measure, result, bounds }): ChecklistRow => {
+      const limit = measure === undefined ? undefined : bounds?.[measure];
+      const row = {
+        title,
+        property: result.id,
+        figure: '',
+        violations: tallied(violations.filter((violation) => headlineOf(violation, infos) === title)),
+        ...(measure !== undefined && { measure }),
+        ...(limit !== undefined && { limit }),
+      };
+      if (row.violations.length > 0) return { ...row, status: 'violated' };
+      if (result.exercised === 0 || (measure !== undefined && measures[measure] === undefined))
+        return { ...row, status: 'not-exercised' };
+      const related = members.flatMap((each) =>
+        each.position === position &&
+        each.kind === 'related' &&
+        each.figure !== undefined &&
+        each.result.exercised > 0
+          ? [formatFigure(each.figure, { checks: each.result.exercised, measures })]
+          : [],
+      );
+      const main = formatFigure(figure, { ...row, checks: result.exercised, measures });
+      return { ...row, status: 'held', figure: [main, ...related].join(', ') };
+    });
+}
+
+function propertyRow(
+  { id, kind, status, exercised }: Result,
+  all: CheckedResults['violations'],
+): ChecklistRow {
+  const checks = kind === 'sometimes' ? `seen ${counted(exercised, 'time')}` : counted(exercised, 'check');
+  const violations = tallied(all.filter(({ property }) => property === id));
+  return { title: id, property: id, status, figure: status === 'held' ? checks : '', violations };
+}
+
+/** Violations by property, the most frequent first. */
+function tallied(violations: CheckedResults['violations']): ChecklistRow['violations'] {
+  const runs = new Map<string, number>();
+  for (const { property } of violations) runs.set(property, (runs.get(property) ?? 0) + 1);
+  return [...runs].map(([property, times]) => ({ property, runs: times })).sort((a, b) => b.runs - a.runs);
+}

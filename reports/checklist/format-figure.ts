@@ -1,0 +1,38 @@
+import { isShare, parseFigure } from '../../sim/index.ts';
+import type { Measure, Summary } from '../../sim/index.ts';
+import { quantityNamed } from '../../format/words/measure-name.ts';
+import { count } from '../../format/words/number-format.ts';
+
+/** The values of a figure's placeholders. */
+interface FigureValues {
+  readonly checks: number;
+  readonly measures: Readonly<Record<string, Measure>>;
+  /** The measure that {@link FigureValues.limit} bounds, which gives it its unit. */
+  readonly measure?: string;
+  readonly limit?: number;
+}
+
+const NO_VALUE = 'n/a';
+
+/** Fills in the placeholders of a headline's figure. */
+export function formatFigure(
+  figure: string,
+  { checks, measures, measure = '', limit }: FigureValues,
+): string {
+  let text = '';
+  for (const part of parseFigure(figure)) {
+    if (part.kind === 'text' || part.kind === 'invalid') text += part.text;
+    else if (part.kind === 'statistic') text += statisticOf(part.measure, part.statistic, measures);
+    else if (part.kind === 'checks') text += count(checks);
+    else if (part.kind === 'limit')
+      text += limit === undefined ? NO_VALUE : quantityNamed(measure).show(limit);
+    else if (!/(?<![\d,.])1\D*$/.test(text)) text += 's';
+  }
+  return text;
+}
+
+function statisticOf(name: string, statistic: keyof Summary, measures: FigureValues['measures']): string {
+  const measure = Object.hasOwn(measures, name) ? measures[name] : undefined;
+  if (statistic === 'n') return count(measure?.n ?? 0);
+  return measure === undefined || isShare(measure) ? NO_VALUE : quantityNamed(name).show(measure[statistic]);
+}

@@ -1,0 +1,43 @@
+import type { MicrosRange } from '../../sim/index.ts';
+import { durationOfMicros } from '../../format/words/number-format.ts';
+import { faultsCounted } from '../words/fault-count.ts';
+
+/** What the simulator did to a run, or to all runs of a campaign. */
+export interface Injected {
+  /** The lowest and highest one-way latency of the network without a fault; absent: not known. */
+  readonly latency?: MicrosRange;
+  /** Number of faults by kind. */
+  readonly faults: Readonly<Record<string, number>>;
+}
+
+/** Kinds of the plan that repair something, or power a node on. */
+const REPAIRS: readonly string[] = ['start', 'restart', 'heal'];
+
+/** Adds up two runs or campaigns. */
+export function addInjected(a: Injected, b: Injected): Injected {
+  const kinds = [...new Set([...Object.keys(a.faults), ...Object.keys(b.faults)])].sort();
+  const faults = Object.fromEntries(
+    kinds.map((kind) => [kind, (a.faults[kind] ?? 0) + (b.faults[kind] ?? 0)]),
+  );
+  const bounds = [...(a.latency ?? []), ...(b.latency ?? [])];
+  return bounds.length === 0 ? { faults } : { latency: [Math.min(...bounds), Math.max(...bounds)], faults };
+}
+
+/** `latency 50–200 ms, 3 partitions, 2 isolations` */
+export function formatInjected({ latency, faults }: Injected): string {
+  const kinds = faultsCounted(
+    Object.fromEntries(Object.entries(faults).filter(([kind]) => !REPAIRS.includes(kind))),
+  );
+  return [
+    ...(latency === undefined ? [] : [`latency ${formatRange(latency)}`]),
+    ...(kinds.length === 0 ? ['no faults'] : kinds),
+  ].join(', ');
+}
+
+/** A unit that both ends share is written once. */
+function formatRange([min, max]: MicrosRange): string {
+  const [low, high] = [durationOfMicros(min), durationOfMicros(max)];
+  if (low === high) return low;
+  const unit = / \S+$/.exec(high)?.[0] ?? '';
+  return low.endsWith(unit) ? `${low.slice(0, -unit.length)}–${high}` : `${low} to ${high}`;
+}

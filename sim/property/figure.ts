@@ -1,0 +1,29 @@
+import type { Summary } from './measure.ts';
+
+/** One piece of the figure of a headline. */
+export type FigurePart =
+  | { readonly kind: 'text'; readonly text: string }
+  | { readonly kind: 'checks' | 'limit' | 'plural' }
+  | { readonly kind: 'statistic'; readonly measure: string; readonly statistic: keyof Summary }
+  | { readonly kind: 'invalid'; readonly text: string };
+
+const STATISTICS: readonly (keyof Summary)[] = ['n', 'min', 'p50', 'p99', 'max', 'mean'];
+
+/** Splits a figure into text and placeholders; see `Headline.figure`. Never throws: an unknown placeholder is `invalid`. */
+export function parseFigure(figure: string): readonly FigurePart[] {
+  return figure
+    .split(/(\{[^{}]*\}|\(s\))/)
+    .map((text, at) => (at % 2 === 0 ? ({ kind: 'text', text } as const) : placeholder(text)))
+    .filter((part) => part.kind !== 'text' || part.text !== '');
+}
+
+function placeholder(text: string): FigurePart {
+  if (text === '(s)') return { kind: 'plural' };
+  const name = text.slice(1, -1);
+  if (name === 'checks' || name === 'limit') return { kind: name };
+  const dot = name.lastIndexOf('.');
+  const statistic = STATISTICS.find((each) => each === name.slice(dot + 1));
+  return dot < 1 || statistic === undefined
+    ? { kind: 'invalid', text }
+    : { kind: 'statistic', measure: name.slice(0, dot), statistic };
+}
