@@ -95,7 +95,8 @@ export default defineConfig({
   categories: { correctness: 'off' },
   options: { typeAware: true, respectEslintDisableDirectives: false },
   ignorePatterns: [
-    'released/declarations.d.ts',
+    'released/**/declarations.d.ts',
+    'released/ac490a1c/project/',
     // They use packages that the project does not have.
     'programs/compatibility/libraries/*.ts',
   ],

@@ -5,7 +5,8 @@ import { command } from '../cli/command.ts';
 import { createBackend } from '../cli/create-backend.ts';
 import { commandLine } from '../live/testing/long-command.ts';
 import { inRepository } from '../live/testing/repository.ts';
-import { releasedProject, releasedText } from './testing/released-project.ts';
+import { missingOutput } from './testing/missing-output.ts';
+import { releasedProject, releasedTexts } from './testing/released-project.ts';
 
 const sandbox = releasedProject();
 sandbox.tickMs = 0.1;
@@ -27,29 +28,15 @@ async function typed(argv: readonly string[]): Promise<{ code: number | null; st
   return { code, stdout: sandbox.stdout };
 }
 
-/** What a JSON document has: the path and the type of every value, list items taken together. */
-function shapeOf(value: unknown, path = ''): string[] {
-  if (Array.isArray(value)) return value.flatMap((item) => shapeOf(item, `${path}[]`));
-  if (typeof value !== 'object' || value === null) return [`${path}: ${typeof value}`];
-  return Object.entries(value).flatMap(([key, item]) => shapeOf(item, `${path}.${key}`));
-}
-
-/** What the release has printed, in parts that today's output must have as well. */
-const partsOf = (file: string, text: string): string[] =>
-  file.endsWith('.json') ? shapeOf(JSON.parse(text)) : text.split('\n');
+const linesOf = (name: string): string[] => releasedTexts(name).flatMap((text) => text.trim().split('\n'));
 
 const LINE = /^lockstep (?<words>.*?)(?: > (?<file>\S+))? # (?<code>\d+)$/;
-const commands = releasedText('commands.sh')
-  .trim()
-  .split('\n')
-  .map((line) => LINE.exec(line)?.groups ?? { words: line });
+const commands = linesOf('commands.sh').map((line) => LINE.exec(line)?.groups ?? { words: line });
 
 it.each(commands)('lockstep $words', async ({ words = '', file, code }) => {
   const found = await typed(words.split(' '));
   expect(found.code, found.stdout + sandbox.stderr).toBe(Number(code));
-  if (file === undefined) return;
-  const today = new Set(partsOf(file, found.stdout));
-  expect(partsOf(file, releasedText(file)).filter((part) => !today.has(part))).toEqual([]);
+  if (file !== undefined) expect(missingOutput(file, found.stdout)).toEqual([]);
 });
 
 it('the exit code is 130 after Ctrl-C, and 5 for a fault in Lockstep itself', async () => {
@@ -69,7 +56,7 @@ it('the exit code is 130 after Ctrl-C, and 5 for a fault in Lockstep itself', as
 
 it('has every option of each command', async () => {
   const missing: string[] = [];
-  for (const line of releasedText('../options.txt').trim().split('\n')) {
+  for (const line of linesOf('../options.txt')) {
     const [, name = '', option = ''] = /^([a-z-]* ?)(--.*)$/.exec(line) ?? [];
     await typed([...name.split(' ').filter(Boolean), '--help']);
     if (!sandbox.stdout.includes(option)) missing.push(line);

@@ -1,12 +1,14 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { createIdentities, startMember } from 'lockstep/raft';
+import { createIdentities, restoreMember, startMember } from 'lockstep/raft';
+import type { RecoverySettings } from 'lockstep/raft';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { readPlace } from '../cli/live/read-place.ts';
 import { createBackend } from '../cli/create-backend.ts';
 import type { Sandbox } from '../cli/testing/sandbox.ts';
 import { RunningController, availablePorts, writeClusterFiles } from '../live/index.ts';
 import { WebClient } from '../live/testing/web-client.ts';
+import { streamingStore } from './ac490a1c/project/streaming-store.ts';
 import { store } from './project/store.ts';
 import { releasedProject, releasedText } from './testing/released-project.ts';
 
@@ -22,25 +24,53 @@ afterEach(async () => {
 
 const file = (name: string): string => join(sandbox.directory, name);
 
-it('members go on from their folders with all of their data', async () => {
-  const names = ['a', 'b', 'c'];
-  const ports = await availablePorts(names.map(() => 0));
-  await createIdentities(file('keys'), names);
-  const members = await Promise.all(
-    names.map((name) =>
-      startMember({
-        machine: store,
-        folder: file(`stored/members/${name}`),
-        identity: { cert: file(`keys/${name}.pem`), key: file(`keys/${name}.key`), ca: file('keys/ca.pem') },
-        members: Object.fromEntries(names.map((each, at) => [each, `localhost:${String(ports[at])}`])),
-      }),
-    ),
-  );
-  running.push(...members);
-  for (const member of members) {
-    for (let key = 1; key <= 7; key += 1) expect(await member.read(`key ${key}`)).toBe('é'.repeat(key));
-    expect(member.voters.toSorted()).toEqual(names);
-  }
+const NAMES = ['a', 'b', 'c'];
+
+/** The settings of three members whose folders are in `folder`. */
+async function membersIn(folder: string): Promise<Required<RecoverySettings>[]> {
+  const ports = await availablePorts(NAMES.map(() => 0));
+  await createIdentities(file('keys'), NAMES);
+  return NAMES.map((name) => ({
+    folder: file(`${folder}/${name}`),
+    identity: { cert: file(`keys/${name}.pem`), key: file(`keys/${name}.key`), ca: file('keys/ca.pem') },
+    members: Object.fromEntries(NAMES.map((each, at) => [each, `localhost:${String(ports[at])}`])),
+  }));
+}
+
+/** Starts a member, checks that it holds exactly the keys 1 to `keys`, and returns its voters. */
+async function expectKeys(
+  settings: Required<RecoverySettings>,
+  machine: string,
+  keys: number,
+): Promise<readonly string[]> {
+  const member = await (machine === 'plain'
+    ? startMember({ ...settings, machine: store })
+    : startMember({ ...settings, machine: streamingStore }));
+  running.push(member);
+  for (let key = 1; key <= keys; key += 1) expect(await member.read(`key ${key}`)).toBe('é'.repeat(key));
+  expect(await member.read(`key ${keys + 1}`)).toBeNull();
+  return member.voters.toSorted();
+}
+
+it.each([
+  { version: 1, folder: 'stored/members', machine: 'plain', keys: 7 },
+  { version: 2, folder: 'stored/members/180d21c3', machine: 'plain', keys: 14 },
+  { version: 3, folder: 'stored/members/2052be90', machine: 'streaming', keys: 14 },
+  { version: 3, folder: 'stored/members/ac490a1c', machine: 'streaming', keys: 14 },
+])('members start from $folder (version $version) with all of their data', async (stored) => {
+  const members = await membersIn(stored.folder);
+  const voters = await Promise.all(members.map((each) => expectKeys(each, stored.machine, stored.keys)));
+  expect(voters).toEqual([NAMES, NAMES, NAMES]);
+});
+
+it.each([
+  { version: 1, commit: '180d21c3', machine: 'plain' },
+  { version: 2, commit: '2052be90', machine: 'streaming' },
+  { version: 2, commit: 'ac490a1c', machine: 'streaming' },
+])('the backup of $commit (version $version) is restored with all of its data', async (stored) => {
+  const [settings] = (await membersIn('restored')) as [Required<RecoverySettings>];
+  await restoreMember(settings, file(`stored/members/${stored.commit}/members.backup`), () => true);
+  expect(await expectKeys(settings, stored.machine, 7)).toEqual(['a']);
 });
 
 it('controllers go on from their folders with all of their data', async () => {

@@ -1,11 +1,11 @@
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createBackend } from '../cli/create-backend.ts';
 import type { Sandbox } from '../cli/testing/sandbox.ts';
 import { MergedTrace, readRecording } from '../live/index.ts';
-import { releasedProject, releasedText } from './testing/released-project.ts';
+import { releasedProject, releasedText, unpacked } from './testing/released-project.ts';
+import { expectReplayed, expectSamePlan, expectShownWhole, linesOf } from './testing/stored-trace.ts';
 
 let sandbox: Sandbox;
 beforeEach(() => {
@@ -22,39 +22,6 @@ async function documentOf(...argv: string[]): Promise<Record<string, unknown>> {
   return JSON.parse(sandbox.stdout) as Record<string, unknown>;
 }
 
-interface Header {
-  readonly scenario: string;
-  readonly seed: number;
-  readonly plan: { readonly faults: readonly unknown[]; readonly requests: readonly unknown[] };
-}
-
-interface Footer {
-  readonly verdict: string;
-  readonly violation: { readonly property: string; readonly message: string } | null;
-}
-
-const linesOf = (trace: string): unknown[] =>
-  trace
-    .trim()
-    .split('\n')
-    .map((line): unknown => JSON.parse(line));
-
-/** As text shows it: `1:02.500000`. */
-function shownTime(micros: number): string {
-  const minutes = Math.floor(micros / 60_000_000);
-  return `${minutes}:${(micros / 1_000_000 - 60 * minutes).toFixed(6).padStart(9, '0')}`;
-}
-
-const textOf = (name: string): string => readFileSync(join(sandbox.directory, name), 'utf8');
-
-/** Unpacks a file that is kept small. */
-function unpacked(name: string): string {
-  const packed = readFileSync(join(sandbox.directory, name));
-  const path = name.replace('.gz', '');
-  writeFileSync(join(sandbox.directory, path), gunzipSync(packed));
-  return path;
-}
-
 describe('a scenario file', () => {
   it.each([
     ['raft.yaml', 'stored/raft-plan.json'],
@@ -62,12 +29,14 @@ describe('a scenario file', () => {
     ['stored/tickets/scenario.yaml', 'stored/tickets/shrunk.jsonl'],
     ['stored/server/scenario.yaml', 'stored/server/trace.jsonl'],
     ['stored/chaos/scenario.yaml', 'stored/chaos/trace.jsonl'],
-  ])('%s has the same plan', async (file, trace) => {
-    const [header] = linesOf(textOf(trace.endsWith('.gz') ? unpacked(trace) : trace)) as [Header];
-    const { seed, scenario, plan } = header;
-    await run('--scenario', `./${file}`, '--seed', String(seed), '--trace', '--no-shrink', '--out', 'today');
-    const [today] = linesOf(textOf(`today/${scenario}-${seed}/trace.jsonl`)) as [Header];
-    expect(today.plan).toEqual(plan);
+  ])('%s has the same plan', (file, trace) => expectSamePlan(sandbox, file, trace));
+
+  it('of a search takes the same steps to the same violation', async () => {
+    const [, ...events] = linesOf(sandbox, 'stored/explored/trace.jsonl.gz');
+    expect(await documentOf('--scenario', './stored/explored/scenario.yaml')).toMatchObject({
+      events: events.length - 1,
+      violation: { property: 'no-two-customers-have-the-same-ticket' },
+    });
   });
 });
 
@@ -93,34 +62,15 @@ const TRACES = [
   'stored/tickets/trace.jsonl',
   'stored/tickets/shrunk.jsonl',
   'stored/server/trace.jsonl',
+  'stored/explored/trace.jsonl.gz',
 ];
 
 describe('a trace', () => {
-  it.each(TRACES)('%s: its plan is run again, and gives a verdict', async (name) => {
-    const path = name.endsWith('.gz') ? unpacked(name) : name;
-    const [header, ...events] = linesOf(textOf(path)) as [Header, ...unknown[]];
-    const { verdict, violation } = events.at(-1) as Footer;
-    const found = await documentOf('replay', path);
-    const { scenario, seed, plan } = header;
-    expect(found).toMatchObject({ scenario, seed, plan: { faults: plan.faults.length } });
-    // A known bug was in the code that wrote it.
-    if (name.includes('chaos')) expect(found).toMatchObject({ verdict: 'passed' });
-    else
-      expect(found).toMatchObject({
-        verdict,
-        ...(violation === null ? {} : { violation: { property: violation.property } }),
-      });
-  });
+  it.each(TRACES)('%s: its plan is run again, and gives a verdict', (name) =>
+    expectReplayed(sandbox, name, name.includes('chaos')),
+  );
 
-  it.each([...TRACES, 'stored/script.jsonl'])('%s is shown whole', async (name) => {
-    const path = name.endsWith('.gz') ? unpacked(name) : name;
-    const events = linesOf(textOf(path)).slice(1, -1) as { readonly t: number }[];
-    expect(await run('show', path, '--text')).toBe(0);
-    expect(events.filter(({ t }) => !sandbox.stdout.includes(shownTime(t)))).toEqual([]);
-    expect(await run('show', path)).toBe(0);
-    for (const format of ['shiviz', 'perfetto', 'mermaid'])
-      expect(await run('show', path, '--export', format)).toBe(0);
-  });
+  it.each([...TRACES, 'stored/script.jsonl'])('%s is shown whole', (name) => expectShownWhole(sandbox, name));
 
   it('of a script names the script that repeats it', async () => {
     expect(await run('replay', 'stored/script.jsonl')).toBe(2);
@@ -130,7 +80,7 @@ describe('a trace', () => {
 
 it('a campaign goes on where Ctrl-C has stopped it', async () => {
   const name = readdirSync(join(sandbox.directory, 'stored')).find((each) => each.endsWith('.record')) ?? '';
-  const [, content] = linesOf(textOf(`stored/${name}`));
+  const [, content] = linesOf(sandbox, `stored/${name}`);
   const { code, state } = content as { readonly code: string; readonly state: { readonly done: number } };
   const campaign = [
     '--seeds',
@@ -184,8 +134,8 @@ function kindOf(step: Recorded): string {
 }
 
 it('a recording of a controller is read whole', async () => {
-  const path = unpacked('stored/recording.jsonl.gz');
-  const recorded = linesOf(textOf(path)) as Recorded[];
+  const path = unpacked(sandbox, 'stored/recording.jsonl.gz');
+  const recorded = linesOf(sandbox, path) as Recorded[];
   const sent = recorded.flatMap(({ did }) => did.flatMap(outlineOf));
   const found: { kinds: string[]; sent: string[] } = { kinds: [], sent: [] };
   const steps = readRecording(join(sandbox.directory, path));

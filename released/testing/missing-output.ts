@@ -1,0 +1,18 @@
+import { releasedTexts } from './released-project.ts';
+
+/** The path and the type of every value of a JSON document, list items taken together. */
+function shapeOf(value: unknown, path = ''): string[] {
+  if (Array.isArray(value)) return value.flatMap((item) => shapeOf(item, `${path}[]`));
+  if (typeof value !== 'object' || value === null) return [`${path}: ${typeof value}`];
+  return Object.entries(value).flatMap(([key, item]) => shapeOf(item, `${path}.${key}`));
+}
+
+/** The JSON fields, or the lines of text, that a release has written to `file` and that today's output lacks. */
+export function missingOutput(file: string, output: string): string[] {
+  const partsOf = (text: string): string[] =>
+    file.endsWith('.json') ? shapeOf(JSON.parse(text)) : text.split('\n');
+  const today = new Set(partsOf(output));
+  return releasedTexts(file)
+    .flatMap(partsOf)
+    .filter((part) => !today.has(part));
+}
