@@ -21,6 +21,7 @@ const SLOW = [
   'cli/upgrade/release.test.ts',
   'examples/*/*.test.ts',
   'gates/scenarios.test.ts',
+  'gates/system/code-digest.test.ts',
   'gates/system/part-of-gate.test.ts',
   'live/member/operations.test.ts',
   'live/member/recover-member.test.ts',

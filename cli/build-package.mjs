@@ -3,7 +3,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { bundleOf } from './build.mjs';
-import { ROOT, bundled, viewerCode } from './bundle.mjs';
+import { ROOT, bundled, codeDigest, viewerCode } from './bundle.mjs';
 
 /**
  * `npm ci`, `npm pack` and an installation from a git URL run this: it makes dist/, which holds what the package exports as
@@ -30,6 +30,7 @@ if (compiler !== undefined) {
   }
   // Gates run in the process of a test, from what is compiled file by file.
   writeFileSync(join(DIST, 'viewer.js'), await viewerCode());
+  writeFileSync(join(DIST, 'code-digest.txt'), codeDigest());
 } else {
   process.stdout.write(
     'Without the packages for development, dist/ is not made: nothing but a package needs it.\n',

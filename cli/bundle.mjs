@@ -8,10 +8,10 @@ import { descriptionOf } from './mutate.mjs';
 export const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
 
 /** What a run is made of: a change here may change what a seed does. */
-const CODE_MODULES = ['core', 'sim', 'format', 'scenarios'];
+const CODE_MODULES = ['core', 'sim', 'format', 'programs', 'scenarios'];
 
 /** What a bundle may hold besides. */
-const OTHER_MODULES = ['live', 'programs', 'reports', 'cli', 'bench', 'exports'];
+const OTHER_MODULES = ['live', 'reports', 'cli', 'bench', 'exports'];
 
 /** What no bundle holds: helpers of tests, but for those that the benchmark uses as well, and what runs have written. */
 const isLeftOut = (/** @type {string} */ folder) =>
@@ -42,6 +42,15 @@ const IMPORTED = ['bullmq', 'esbuild', 'piscina', 'playwright-core'];
 /** All sources that a bundle may hold, as sorted paths from the root. */
 export function allSources() {
   return [...CODE_MODULES, ...OTHER_MODULES].flatMap(sourcesOf);
+}
+
+/**
+ * The digest of the code that decides a run. The command and the gates both use it.
+ *
+ * @param {readonly string[]} mutantFiles the description of a known bug in the code, as paths from the root
+ */
+export function codeDigest(mutantFiles = []) {
+  return digestOf([...CODE_MODULES.flatMap(sourcesOf), ...mutantFiles]);
 }
 
 /**
@@ -78,10 +87,7 @@ export async function bundled(main, { file, mutant, imported, command }) {
       plugins: [withViewer(), ...(mutant === null ? [] : [mutating(mutant.sources)])],
       define: {
         'import.meta': 'lockstep_import_meta',
-        // With a bug in it, it is other code.
-        __LOCKSTEP_CODE_DIGEST__: JSON.stringify(
-          digestOf([...CODE_MODULES.flatMap(sourcesOf), ...description]),
-        ),
+        __LOCKSTEP_CODE_DIGEST__: JSON.stringify(codeDigest(description)),
         __LOCKSTEP_PROGRAM_DIGEST__: JSON.stringify(digestOf([...allSources(), ...description])),
         __LOCKSTEP_VERSION__: JSON.stringify(version),
         ...(mutant === null ? {} : { __LOCKSTEP_MUTANT__: JSON.stringify(mutant.id) }),

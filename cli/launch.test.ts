@@ -171,7 +171,7 @@ describe('the launcher', () => {
     ]);
   });
 
-  test('tells the bundle the version and the digest of core, sim and scenarios', async () => {
+  test('tells the bundle the version and the digest of the code that decides a run', async () => {
     repository.write(
       'cli/main.ts',
       'declare const __LOCKSTEP_CODE_DIGEST__: string;\ndeclare const __LOCKSTEP_VERSION__: string;\n' +
@@ -186,8 +186,13 @@ describe('the launcher', () => {
     repository.write('reports/other.ts', 'export {};\n');
     repository.write('core/other.test.ts', 'export {};\n');
     expect((await sim()).stdout).toBe(first);
-    repository.write('sim/other.ts', 'export {};\n');
-    expect((await sim()).stdout).not.toBe(first);
+    const digests = new Set([first]);
+    for (const folder of ['core', 'sim', 'format', 'programs', 'scenarios']) {
+      repository.write(`${folder}/other.ts`, 'export {};\n');
+      const { stdout } = await sim();
+      expect(digests, folder).not.toContain(stdout);
+      digests.add(stdout);
+    }
   });
 
   test('needs not write where the bundle is there, and says what it needs where it is not', async () => {

@@ -10,8 +10,8 @@ import { directoryOf } from '../run/counterexample-files.ts';
 import { RunBudget } from '../run/run-budget.ts';
 import type { Bounds } from '../run/run-budget.ts';
 import type { TestLocation } from '../test-location.ts';
+import { codeDigest } from './code-digest.ts';
 import { WITHOUT_OPTIONS } from './command-in-test.ts';
-import { digestOfLockstep } from './lockstep-digest.ts';
 import type { GateSeeds } from './seeds-of-gate.ts';
 import type { Subject } from './subject.ts';
 import type { SystemGate } from './system-gate.ts';
@@ -75,7 +75,7 @@ export async function complaintAboutPart(
         console.log(text.trimEnd());
       },
     },
-    codeDigest: digestOfLockstep(),
+    codeDigest: codeDigest(),
     progress: {
       update({ done }: { readonly done: number }) {
         const news = runBudget.news(done);
