@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { objectiveProperties } from '../sim/index.ts';
 import type { Trace } from '../sim/index.ts';
 import { CommandError } from './command-error.ts';
+import { defaultScenario } from './default-scenario.ts';
 import { DEFAULT_SYSTEM } from './default-system.ts';
 import type { Host } from './host.ts';
 import { isRecordedConfiguration, openRecordedTrace } from './live/recorded-trace.ts';
@@ -35,13 +36,19 @@ export function createBackend(host: Host): SimulationBackend {
         ? []
         : readMutants(fileURLToPath(new URL(knownBugs.folder, ROOT)), knownBugs.families),
     open(nameOrPath, changes) {
-      const scenario = scenarioNamed(nameOrPath, form, catalogue, host.directory);
-      if (changes.config === null) return openSystem({ loaded, scenario }, changes, host);
+      const isDefault = nameOrPath === catalogue.standard;
+      const mutant = host.mutant === null ? undefined : bench.mutants().find(({ id }) => id === host.mutant);
+      const { scenario, notes } = isDefault
+        ? defaultScenario(changes, mutant, fileURLToPath(ROOT))
+        : { scenario: scenarioNamed(nameOrPath, form, catalogue, host.directory), notes: [] };
+      if (changes.config === null) return { ...openSystem({ loaded, scenario }, changes, host), notes };
       const { value, ignored = [] } = configurationIn(changes.config, form, host, (configuration, ...file) =>
         configuration.applied(scenario, ...file),
       );
-      const notes = notesOf(changes.config, ignored);
-      return { ...openSystem({ loaded, scenario: value }, changes, host), notes };
+      const opened = openSystem({ loaded, scenario: value }, changes, host);
+      // The default guarantees what it exercises for its own settings; others may promise no bound, for instance.
+      const required = isDefault ? (changes.properties ?? []) : opened.required;
+      return { ...opened, required, notes: [...notes, ...notesOf(changes.config, ignored)] };
     },
     checkConfiguration(path) {
       const { value, ignored = [] } = configurationIn(path, form, host, (configuration, ...file) =>

@@ -1,3 +1,4 @@
+import { DEFAULT_SCENARIO, FALLBACK_SCENARIO, obstacleToDefault } from '../scenarios/default-scenario.ts';
 import controllerCluster from '../scenarios/index.ts';
 import { SEARCHED } from '../scenarios/search/raft-systems.ts';
 import { scenarioFolder } from './scenario-folder.ts';
@@ -22,7 +23,9 @@ export const DEFAULT_SYSTEM = {
   loaded,
   form,
   properties: form.propertiesOf(form.plainest),
-  catalogue: scenarioFolder(scenarios, 'chaos', form),
+  catalogue: scenarioFolder(scenarios, DEFAULT_SCENARIO, form),
+  fallback: FALLBACK_SCENARIO,
+  obstacleToDefault,
   /** Parts of it that are small enough for a search of every order, by name. */
   searched: SEARCHED,
 };

@@ -1,62 +1,46 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 name: chaos
-summary: everything at once, drawn anew for each seed; safety always holds, and after the chaos the cluster recovers
-requirements: [C2, C3, C4, S0.3, S0.7]
-system: either
+summary: controllers with the documented settings on a 50–200 ms network, under partitions, isolation and crashes; every run exercises the four documented properties
+requirements: [C2, C3, C4, S0.3, S0.7, S1.5, S1.6, S1.7, S2.2, S2.8, S4.2, S4.3]
+system: controllers
+cluster:
+  nodes: 3..5
+  spares: 1..2
+  config:
+    controller:
+      heartbeat: { base_timeout: 2s, dynamic_adjustment: true }
+      state_sync_interval: 5s
+    raft:
+      warnWhenLeaderlessFor: 10s
+      criticalWhenLeaderlessFor: 15s..30s
+      electionTimeout: 2200ms..5s
+      heartbeatTimeout: 1s..3s
+      snapshotThreshold: 5..100
+      trailingLogs: 0..20
+network: { latency: 50ms..200ms, duplicate: 0%..2% }
+clocks: { drift: 0ppm..500ppm }
+workload: { clients: 1, rate: 0.5/s, visits: 0.5/s }
+duration: 2m..4m
+recovery: 20s
 chaos:
-  swarm: true
-duration: 20s..5m
-properties: all
-exercise:
-  - one-leader-per-term
-  - vote-sound
-  - elected-by-majority
-  - log-matching
-  - match-index-sound
-  - leader-completeness
-  - state-machine-safety
-  - durable-quorum
-  - commit-own-term
-  - state-digest
-  - snapshot-fold
-  - snapshot-sessions
-  - snapshot-configuration
-  - configuration-discipline
-  - truncation-discipline
-  - one-answer-200
-  - lease-covered
-  - lease-sound
-  - vote-guard
-  - transfer-ends
-  - leader-returns
-  - leader-stays
-  - promoted-when-caught-up
-  - removal-is-final
-  - leader-steps-down
-  - recovers
-  - acknowledged-is-durable
-  - exactly-once
-  - read-index-sound
-  - read-your-writes
-  - linearizable
-  - answered
-  - leader-changed
-  - leader-fell
-  - election-contested
-  - partition-healed
-  - log-truncated
-  - log-compacted
-  - snapshot-installed
-  - configuration-changed
-  - learner-promoted
-  - member-removed
-  - transfer-done
-  - read-by-lease
-  - read-by-index
-  - command-retried
-  - outcome-unknown
-  - restarted-with-disk
-  - restarted-blank
-  - isolated-leader-asked
-  - changes-raced
-  - world-fidelity
+  # In every run.
+  episodes: [joinBlank, joinInitialized, isolateLeader, loseQuorum]
+  # Further faults, as the seed decides.
+  every: 2s..10s
+  lasts: 500ms..20s
+  armed: 40%
+  kinds:
+    {
+      joinTrial: 6,
+      isolate: 3,
+      partition: 2,
+      cut: 2,
+      flap: 2,
+      clog: 1,
+      crash: 3,
+      pause: 2,
+      transfer: 2,
+      remove: 1,
+      figure8: 1,
+    }
+exercise: [one-leader-per-term, converges-in-3s, warns-when-leaderless, join-rejects-initialised]

@@ -1,5 +1,5 @@
 import type { MicrosRange } from '../../sim/index.ts';
-import { durationOfMicros } from '../../format/words/number-format.ts';
+import { counted, durationOfMicros } from '../../format/words/number-format.ts';
 import { faultsCounted } from '../words/fault-count.ts';
 
 /** What the simulator did to a run, or to all runs of a campaign. */
@@ -13,6 +13,10 @@ export interface Injected {
 /** Kinds of the plan that repair something, or power a node on. */
 const REPAIRS: readonly string[] = ['start', 'restart', 'heal'];
 
+/** With more kinds of fault than these, only {@link MAIN_KINDS} are named. */
+const MAX_KINDS = 4;
+const MAIN_KINDS: readonly string[] = ['partition', 'isolate', 'crash'];
+
 /** Adds up two runs or campaigns. */
 export function addInjected(a: Injected, b: Injected): Injected {
   const kinds = [...new Set([...Object.keys(a.faults), ...Object.keys(b.faults)])].sort();
@@ -25,12 +29,13 @@ export function addInjected(a: Injected, b: Injected): Injected {
 
 /** `latency 50–200 ms, 3 partitions, 2 isolations` */
 export function formatInjected({ latency, faults }: Injected): string {
-  const kinds = faultsCounted(
-    Object.fromEntries(Object.entries(faults).filter(([kind]) => !REPAIRS.includes(kind))),
-  );
+  const all = Object.entries(faults).filter(([kind, times]) => times > 0 && !REPAIRS.includes(kind));
+  const named = all.filter(([kind]) => all.length <= MAX_KINDS || MAIN_KINDS.includes(kind));
+  const others = all.reduce((sum, entry) => sum + (named.includes(entry) ? 0 : entry[1]), 0);
   return [
     ...(latency === undefined ? [] : [`latency ${formatRange(latency)}`]),
-    ...(kinds.length === 0 ? ['no faults'] : kinds),
+    ...(all.length === 0 ? ['no faults'] : faultsCounted(Object.fromEntries(named))),
+    ...(others === 0 ? [] : [named.length === 0 ? counted(others, 'fault') : counted(others, 'other')]),
   ].join(', ');
 }
 

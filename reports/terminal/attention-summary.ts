@@ -45,7 +45,7 @@ export function campaignClientLines({ unserved, outages }: AttentionSummary): st
     ...(outages === undefined
       ? []
       : [
-          `at worst, none served for ${duration(outages.longest.length / 1000)} (seed ${outages.seed}${likewise(outages.runs)})`,
+          `outages in ${counted(outages.runs, 'run')}, longest ${duration(outages.longest.length / 1000)} (seed ${outages.seed})`,
         ]),
   ].flatMap((line) => hanging(line, SUMMARY_WIDTH));
 }
@@ -54,7 +54,7 @@ export function campaignClientLines({ unserved, outages }: AttentionSummary): st
 export function campaignAttentionLines({ refused, nonMembers, remarks = [] }: AttentionSummary): string[] {
   const texts = [
     ...remarks.map(({ text, runs, firstSeed, remedy }) => {
-      const what = `${text} (seed ${firstSeed}${likewise(runs)})`;
+      const what = `${text} (${runs > 1 ? `${counted(runs, 'run')}, e.g. ` : ''}seed ${firstSeed})`;
       return remedy === undefined ? what : { what, details: [`→ ${remedy}`] };
     }),
     ...nonMembers.map(({ status, nodes, firstSeed }) => {
@@ -66,11 +66,6 @@ export function campaignAttentionLines({ refused, nonMembers, remarks = [] }: At
     }),
   ];
   return fitted(texts.map((entry) => (typeof entry === 'string' ? { what: entry } : entry)));
-}
-
-/** In how many runs there was such a thing. */
-function likewise(runs: number): string {
-  return runs > 1 ? `; the like in ${counted(runs, 'run')}` : '';
 }
 
 /** As many entries as fit, and then as many details. */

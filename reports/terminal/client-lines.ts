@@ -5,18 +5,14 @@ import {
   minuteAndSecond,
   percentage,
 } from '../../format/words/number-format.ts';
-import { enumerated } from '../../format/words/enumeration.ts';
-import type { Micros, Outage, ServedOperations, ServiceLevel } from '../../sim/index.ts';
+import type { Micros, ServedOperations, ServiceLevel } from '../../sim/index.ts';
 import type { Evidence } from '../campaign/evidence.ts';
 import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
 import type { Paint } from './paint.ts';
 
-/** So many outages are named one by one: the longest. */
-const NAMED = 3;
-
-/** So many clients are listed: those of which the smallest share was served. */
-const LISTED = 10;
+/** The table lists the clients with the lowest share of served requests. */
+const MAX_CLIENTS = 10;
 
 /** What clients got: lines with their parts. */
 export function clientLines(
@@ -28,8 +24,8 @@ export function clientLines(
   const [most] = attempts.find(({ kind }) => kind === 'operations')?.failures ?? [];
   const reason = most === undefined ? '' : `, ${count(most.times)} × ${most.reason}`;
   return [
-    [`${shareInWords(service)}${reason}`, ...timesInWords(service)],
-    ...(outages === undefined ? [] : [outagesInWords(outages.all)]),
+    [`${formatShare(service)}${reason}`, ...formatLatencies(service)],
+    ...(outages === undefined ? [] : [[formatOutages(outages)]]),
   ];
 }
 
@@ -40,14 +36,14 @@ export function clientTable(service: ServiceLevel | undefined, paint: Paint): st
   const shareOf = ({ asked, served }: ServedOperations): number => served / asked;
   const rows = clients
     .toSorted((a, b) => shareOf(a) - shareOf(b))
-    .slice(0, LISTED)
+    .slice(0, MAX_CLIENTS)
     .map(({ client, asked, served, p50, p99 }): Cell[] => [
       client,
       count(asked),
       count(served),
       ...[p50, p99].map((time) => (time === undefined ? '' : durationOfMicros(time))),
     ]);
-  const layout = ['Client', 'Asked', 'Served', 'Half in', '99 % in'].map((title, i) => {
+  const layout = ['Client', 'Requests', 'Served', 'p50', 'p99'].map((title, i) => {
     return { title, align: i === 0 ? 'left' : 'right' } as const;
   });
   const more = clients.length - rows.length;
@@ -59,32 +55,28 @@ export function clientTable(service: ServiceLevel | undefined, paint: Paint): st
 }
 
 /** Nothing is rounded up to all. */
-function shareInWords({ asked, served }: ServedOperations): string {
+function formatShare({ asked, served }: ServedOperations): string {
   if (served === asked) return `${asked === 1 ? '' : 'all '}${counted(asked, 'request')} served`;
   return `${percentage(Math.floor((served * 1000) / asked) / 1000)} of ${counted(asked, 'request')} served`;
 }
 
-/** How long half of them took at most, and 99 %; of fewer than a hundred, these are all. */
-function timesInWords({ reads, writes, ...all }: ServiceLevel): string[] {
-  const [first, second] = reads?.served && writes?.served ? [reads, writes] : [all];
-  if (first.p50 === undefined || first.p99 === undefined) return [];
-  const [half, most] = [first.p50, first.p99].map(durationOfMicros);
-  const inWords = `half in ${half}, ${first.served < 100 ? 'all' : '99 %'} in ${most}`;
-  if (second?.p50 === undefined || second.p99 === undefined)
-    return [all.served === 1 ? `in ${half}` : inWords];
-  return [`reads: ${inWords}; writes: ${durationOfMicros(second.p50)} and ${durationOfMicros(second.p99)}`];
+/** The median and the p99, which is the maximum of fewer than a hundred. */
+function formatLatency({ served, p50, p99 }: ServedOperations): string | null {
+  if (p50 === undefined || p99 === undefined) return null;
+  if (served === 1) return durationOfMicros(p50);
+  return `p50 ${durationOfMicros(p50)}, ${served < 100 ? 'max' : 'p99'} ${durationOfMicros(p99)}`;
 }
 
-function outagesInWords(all: readonly Outage[]): string[] {
-  const named = all
-    .toSorted((a, b) => b.length - a.length)
-    .slice(0, NAMED)
-    .sort((a, b) => a.from - b.from)
-    .map(({ from, length }) => `${durationOfMicros(length)} from ${minuteAndSecond(from)}`);
-  if (all.length === 1) return [`none served for ${named.join('')}`];
+function formatLatencies({ reads, writes, ...all }: ServiceLevel): string[] {
+  const [read, write] = [reads, writes].map((each) => (each === undefined ? null : formatLatency(each)));
+  if (read && write) return [`read latency ${read}; write ${write}`];
+  const latency = formatLatency(all);
+  return latency === null ? [] : [`latency ${latency}`];
+}
+
+function formatOutages({ all, longest }: NonNullable<ServiceLevel['outages']>): string {
+  const worst = `${durationOfMicros(longest.length)} from ${minuteAndSecond(longest.from)}`;
+  if (all.length === 1) return `1 outage, ${worst}`;
   const total: Micros = all.reduce((sum, { length }) => sum + length, 0);
-  const longest = all.length > NAMED ? ', the longest' : '';
-  return [
-    `none served for ${durationOfMicros(total)} in ${count(all.length)} outages${longest}: ${enumerated(named)}`,
-  ];
+  return `${count(all.length)} outages, ${durationOfMicros(total)} in total, longest ${worst}`;
 }

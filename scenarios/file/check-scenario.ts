@@ -255,8 +255,14 @@ function checkBalancer({ system, balancer, discovery, workload }: Scenario, comp
 }
 
 /** Plain members have neither founding nor join validation: their operator can add any node. */
-function checkOperator({ system, faults }: Scenario, complain: Complain): void {
+function checkOperator({ system, faults, chaos }: Scenario, complain: Complain): void {
   if (system === 'controllers') return;
+  if (chaos?.episodes !== undefined)
+    complain(
+      ['chaos', 'episodes'],
+      'episodes',
+      'system: controllers, because plain Raft members neither validate joins nor warn',
+    );
   const expected = 'system: controllers, for plain Raft members are asked for changes alone';
   faults?.forEach((action, index) => {
     if (!('operator' in action)) return;

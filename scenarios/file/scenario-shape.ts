@@ -30,7 +30,15 @@ import type { DocumentKind } from '../../format/yaml/yaml-source.ts';
 import { printInLines } from '../../format/yaml/print-in-lines.ts';
 import { drawnConfiguration } from '../configuration/configuration-shape.ts';
 import { perNodeShape } from '../configuration/node-configuration-shape.ts';
-import { wordOf, CHAOS_KINDS, PARTITION_SHAPES, SYSTEM_KINDS, THROUGH, SEEDS_WORDS } from './scenario.ts';
+import {
+  wordOf,
+  CHAOS_KINDS,
+  EPISODES,
+  PARTITION_SHAPES,
+  SYSTEM_KINDS,
+  THROUGH,
+  SEEDS_WORDS,
+} from './scenario.ts';
 import type { ScenarioAction, Scenario, SystemKind } from './scenario.ts';
 import { balancerShape } from './balancer-shape.ts';
 import { FAULT_NAMES } from './node-shapes.ts';
@@ -188,6 +196,11 @@ export type WorkloadSettings = ValueOf<typeof workloadShape>;
 /** `chaos:` */
 export const chaosShape = record('chaos: { every, kinds, … }', [
   optional('swarm', truth, 'Whether each seed draws whatever the file leaves out. Default false.'),
+  optional(
+    'episodes',
+    listOf(oneOf(EPISODES), 'episodes', { distinct: true }),
+    'What happens in every run, with `system: controllers`; the seed decides times and targets. `joinBlank`: the first spare starts and is joined. `joinInitialized`: a member, and later a removed node, is asked to join. `isolateLeader`: the leader is isolated until its warning is due. `loseQuorum`: at any later time, a partition into three groups lasts as long. The first three follow the first election in the order given, and other faults begin after them. A run is lengthened to hold them all, to at most 15 minutes, unless `--duration` is given. Default: none.',
+  ),
   optional('every', pace, 'Time from one fault to the next. Default 5s..40s.'),
   optional(
     'lasts',

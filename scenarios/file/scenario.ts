@@ -107,6 +107,12 @@ export const CHAOS_KINDS = [
 /** One of {@link CHAOS_KINDS}. */
 export type ChaosKind = (typeof CHAOS_KINDS)[number];
 
+/** Sequences of faults and requests that a scenario can have in every run. */
+export const EPISODES = ['joinBlank', 'joinInitialized', 'isolateLeader', 'loseQuorum'] as const;
+
+/** One of {@link EPISODES}. */
+export type Episode = (typeof EPISODES)[number];
+
 /** The shapes of a partition. */
 export const PARTITION_SHAPES = ['halves', 'minority', 'bridge', 'ring', 'oneWay'] as const;
 

@@ -18,6 +18,7 @@ import type { AboveRaft } from '../raft-cluster/system.ts';
 import { generateChaos, swarmEvery } from './chaos-faults.ts';
 import { generateBalancer, generateVisits } from './balancer-visits.ts';
 import { generateDiscovery } from './discovery-services.ts';
+import { delayed, generateEpisodes } from './episodes.ts';
 import { generateController } from './controller-settings.ts';
 import { intIn, times, weighted } from './random-values.ts';
 import type { ClientSettings, GeneratedRun, Overrides } from './generated-run.ts';
@@ -55,12 +56,19 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const perNode = generateNodeSettings(scenario, streams, size.voters + size.spares);
   const controller = generateController(scenario, streams, timing, size);
   const balancer = generateBalancer(scenario, streams);
-  const chaos = generateDuration(scenario, streams, overrides);
+  const { warnAfter } = (controller ?? DEFAULTS.controller).leaderless;
+  const episodes = generateEpisodes(scenario.chaos?.episodes ?? [], { size, timing, warnAfter }, streams);
+  const chaos = overrides.duration ?? Math.max(generateDuration(scenario, streams), episodes.minDuration);
   const discovery = generateDiscovery(scenario, streams, size, chaos);
   const recovery = scenario.recovery ?? recoveryFor(timing);
+  const settled = { size, timing, options, controller, profile };
   const drawn = [
     ...generateStarts(scenario, streams, size),
-    ...generateActions(scenario, situation, streams, { size, timing, options, controller, profile }, chaos),
+    ...episodes.actions(chaos),
+    ...delayed(
+      generateActions(scenario, situation, streams, settled, chaos - episodes.quietUntil),
+      episodes.quietUntil,
+    ),
   ];
   const fixed = scenario.faults ?? [];
   const requests = (scenario.requests ?? []).map(({ at, client, operation }) => {
@@ -128,7 +136,7 @@ function generateActions(
   end: Micros,
 ): readonly ScenarioAction[] {
   const { chaos } = scenario;
-  if (chaos === undefined) return [];
+  if (chaos === undefined || end <= 0) return [];
   const scale = electionScale(timing);
   const swarmed =
     chaos.swarm === true
@@ -276,9 +284,8 @@ const MILLION = 1_000_000;
  * How long the faults go on. Of a range, lengths from one value to its double are drawn twice as often as those of the next
  * doubling, so that a campaign spends as much time on short runs as on long ones: most bugs show early, and some only late.
  */
-function generateDuration({ duration }: Scenario, streams: Streams, overrides: Overrides): Micros {
+function generateDuration({ duration }: Scenario, streams: Streams): Micros {
   const [shortest, longest] = duration ?? [DEFAULTS.duration, DEFAULTS.duration];
-  if (overrides.duration !== undefined) return overrides.duration;
   if (shortest === longest) return shortest;
   const share = streams.stream('draw/duration').int(0, MILLION) / MILLION;
   const length = 1 / (share / shortest + (1 - share) / longest);

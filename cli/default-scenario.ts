@@ -1,0 +1,39 @@
+import type { CommonScenario, ScenarioChoices } from '../sim/index.ts';
+import { DEFAULT_SYSTEM } from './default-system.ts';
+import type { Mutant } from './mutants/mutant-catalogue.ts';
+import { scenarioNamed } from './scenario-loader.ts';
+
+/** A scenario, and what the user has to know about its choice. */
+export interface ChosenScenario {
+  readonly scenario: CommonScenario;
+  readonly notes: readonly string[];
+}
+
+/**
+ * What runs under the name of the default scenario. With a known bug, that is the scenario that finds it; with options that
+ * the default has no room for, a mixture that takes any. The name stays, because scripts find the output by it.
+ *
+ * @param root the directory from which known bugs name scenario files
+ */
+export function defaultScenario(
+  choices: ScenarioChoices,
+  mutant: Mutant | undefined,
+  root: string,
+): ChosenScenario {
+  const { form, catalogue, fallback, obstacleToDefault } = DEFAULT_SYSTEM;
+  const { standard: name } = catalogue;
+  const read = (nameOrPath: string): CommonScenario => scenarioNamed(nameOrPath, form, catalogue, root);
+  const instead = (other: CommonScenario, reason: string): ChosenScenario => ({
+    scenario: { ...other, name },
+    notes: [`note: ${name} runs the scenario ${other.name} here: ${reason}`],
+  });
+  if (mutant !== undefined && mutant.scenario !== name) {
+    const own = read(mutant.scenario);
+    return form.complaintAbout(own, choices) === null
+      ? instead(own, `that finds ${mutant.id}`)
+      : instead(read(fallback), `the options do not fit ${own.name}, which finds ${mutant.id}`);
+  }
+  const scenario = read(name);
+  const obstacle = obstacleToDefault(choices, form.required(scenario, null));
+  return obstacle === null ? { scenario, notes: [] } : instead(read(fallback), obstacle);
+}

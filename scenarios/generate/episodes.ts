@@ -1,0 +1,136 @@
+import { MINUTE, SECOND } from '../../sim/index.ts';
+import type { Micros, NodeRef, Stream, Streams } from '../../sim/index.ts';
+import type { Episode, ScenarioAction } from '../file/scenario.ts';
+import { memberName } from '../raft-cluster/system.ts';
+import type { Size } from './cluster-size.ts';
+import type { Timing } from './raft-timing.ts';
+import { times } from './random-values.ts';
+
+/** The settings that episodes depend on. */
+interface EpisodeContext {
+  readonly size: Size;
+  readonly timing: Timing;
+  /** The threshold of the leaderless warning. */
+  readonly warnAfter: Micros;
+}
+
+/** The episodes of a run, as far as they do not depend on its duration. */
+export interface Episodes {
+  /** No other fault is generated before this time, so that the episodes up to there have their effect. */
+  readonly quietUntil: Micros;
+  /** The shortest duration that has room for all of them. */
+  readonly minDuration: Micros;
+  /** The faults and requests of all episodes, in a run whose faults end at `end`. */
+  actions(end: Micros): readonly ScenarioAction[];
+}
+
+/** Faults and requests, at times from their own start. */
+interface Sequence {
+  readonly actions: readonly ScenarioAction[];
+  readonly length: Micros;
+}
+
+/** `quiet` happens at the start of the run, undisturbed; `later` at any time after that, among the other faults. */
+interface EpisodeParts {
+  readonly quiet?: Sequence;
+  readonly later?: Sequence;
+}
+
+/** Episodes lengthen a run to no more than this, whatever the threshold of the warning is. */
+const MAX_DURATION: Micros = 15 * MINUTE;
+
+const GENERATORS: Readonly<Record<Episode, (context: EpisodeContext, stream: Stream) => EpisodeParts>> = {
+  joinBlank,
+  joinInitialized,
+  isolateLeader,
+  loseQuorum,
+};
+
+/** Generates the episodes that a scenario has in every run. Their quiet parts follow each other in the order given. */
+export function generateEpisodes(
+  names: readonly Episode[],
+  context: EpisodeContext,
+  streams: Streams,
+): Episodes {
+  const { heartbeatTimeout, electionTimeout } = context.timing;
+  const parts = names.map((name) => GENERATORS[name](context, streams.stream(`draw/episodes/${name}`)));
+  const quiet: ScenarioAction[] = [];
+  // The first election, and a second round if its votes are split.
+  let quietUntil = names.length === 0 ? 0 : 2 * (heartbeatTimeout + electionTimeout);
+  for (const { actions, length } of parts.flatMap((part) => part.quiet ?? [])) {
+    quiet.push(...delayed(actions, quietUntil));
+    quietUntil += length;
+  }
+  const later = parts.flatMap((part) => part.later ?? []);
+  return {
+    quietUntil,
+    minDuration: Math.min(MAX_DURATION, quietUntil + Math.max(0, ...later.map(({ length }) => length))),
+    actions(end) {
+      const stream = streams.stream('draw/episodes/times');
+      const start = (length: Micros): Micros => stream.int(quietUntil, Math.max(quietUntil, end - length));
+      return [...quiet, ...later.flatMap(({ actions, length }) => delayed(actions, start(length)))];
+    },
+  };
+}
+
+/** The actions, each later by `delay`. */
+export function delayed(actions: readonly ScenarioAction[], delay: Micros): readonly ScenarioAction[] {
+  return actions.map((action) => ({ ...action, at: action.at + delay }));
+}
+
+/** The first spare starts with a blank disk, and any voter is asked to join it. */
+function joinBlank({ size }: EpisodeContext, stream: Stream): EpisodeParts {
+  if (size.spares === 0) return {};
+  const node = memberName(size.voters);
+  const start = times(stream, SECOND, 0, 2);
+  const requested = start + times(stream, SECOND, 0, 1);
+  const actions: readonly ScenarioAction[] = [
+    { at: start, fault: { kind: 'start', node } },
+    { at: requested, operator: { kind: 'join', node, via: anyVoter(size, stream) } },
+  ];
+  return { quiet: { actions, length: requested + times(stream, SECOND, 3, 4) } };
+}
+
+/** A voter is asked to join again, as a learner. Later the first spare is removed, keeps its disk, and is asked to join. */
+function joinInitialized({ size }: EpisodeContext, stream: Stream): EpisodeParts {
+  const member = {
+    kind: 'join',
+    node: anyVoter(size, stream),
+    as: 'learner',
+    via: anyVoter(size, stream),
+  } as const;
+  const quiet = { actions: [{ at: 0, operator: member }], length: times(stream, SECOND, 3, 5) };
+  if (size.spares === 0) return { quiet };
+  const node = memberName(size.voters);
+  const requested = times(stream, SECOND, 2, 8);
+  const actions: readonly ScenarioAction[] = [
+    { at: 0, operator: { kind: 'remove', node } },
+    { at: requested, operator: { kind: 'join', node, via: anyVoter(size, stream) } },
+  ];
+  return { quiet, later: { actions, length: requested + 5 * SECOND } };
+}
+
+/** The leader is isolated until after its warning is due. It steps down when its lease ends. */
+function isolateLeader({ timing, warnAfter }: EpisodeContext, stream: Stream): EpisodeParts {
+  const length = timing.leaderLeaseTimeout + timing.heartbeatInterval + warnAfter + 2 * SECOND;
+  const fault = { kind: 'isolate', node: '@leader', for: length + times(stream, SECOND, 0, 8) } as const;
+  return { quiet: { actions: [{ at: 0, fault }], length } };
+}
+
+/** The nodes are split into three groups of about equal size until after their warnings are due. */
+function loseQuorum({ size, timing, warnAfter }: EpisodeContext, stream: Stream): EpisodeParts {
+  const names = Array.from({ length: size.voters + size.spares }, (_, index) => memberName(index));
+  // Voters are dealt first, so that no group has a majority of them.
+  const dealt = [...stream.shuffle(names.slice(0, size.voters)), ...names.slice(size.voters)];
+  const groups = [0, 1, 2]
+    .map((group) => dealt.filter((_, index) => index % 3 === group))
+    .filter((group) => group.length > 0);
+  if (groups.length < 2) return {};
+  // A follower notices within three heartbeat timeouts that its leader is gone.
+  const length = 3 * timing.heartbeatTimeout + warnAfter + times(stream, SECOND, 2, 10);
+  return { later: { actions: [{ at: 0, fault: { kind: 'partition', groups, for: length } }], length } };
+}
+
+function anyVoter({ voters }: Size, stream: Stream): NodeRef {
+  return memberName(stream.int(0, voters - 1));
+}
