@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { ROOT, block } from '../testing/readme.ts';
 
 it('shows a script that is a test of an example', () => {
-  const example = readFileSync(join(ROOT, 'examples/lock-service/lock.test.ts'), 'utf8');
+  const example = readFileSync(join(ROOT, 'examples/lock-service/lock.slow.test.ts'), 'utf8');
   expect(block('lock.test.ts')).toBe(example);
 });
 

@@ -15,7 +15,7 @@ import type { EnvironmentOverrides } from '../environment-overrides.ts';
 import { complaintAbout } from './system-gate.ts';
 import type { SystemGate } from './system-gate.ts';
 
-const WHERE = { file: 'gates/system/system-gate.test.ts', test: 'a gate of the test' };
+const WHERE = { file: 'gates/system/system-gate.long.test.ts', test: 'a gate of the test' };
 const NO_WISHES: EnvironmentOverrides = { replay: null, seed: null, runs: null, shard: null };
 
 /** What a gate says; null if it passes. */
@@ -92,7 +92,7 @@ describe('a gate over a system', () => {
         { runs: 3 },
       ),
     ).toMatch(
-      /^gates\/system\/system-gate\.test\.ts:\d+:\d+: [ab] calls Math\.random when it handles its timer work: /,
+      /^gates\/system\/system-gate\.long\.test\.ts:\d+:\d+: [ab] calls Math\.random when it handles its timer work: /,
     );
     const list: number[] = [];
     expect(
@@ -100,7 +100,7 @@ describe('a gate over a system', () => {
         sending(() => (list.push(1), list)),
         { runs: 3 },
       ),
-    ).toMatch(/^gates\/system\/system-gate\.test\.ts:\d+:\d+: [ab] changes a value in place when /);
+    ).toMatch(/^gates\/system\/system-gate\.long\.test\.ts:\d+:\d+: [ab] changes a value in place when /);
   });
 
   it('fails if a process keeps anything outside its state', async () => {

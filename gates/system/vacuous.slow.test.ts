@@ -195,7 +195,7 @@ it('names the cause everywhere', async () => {
     properties: [always('it holds', () => true)],
   });
   const overrides = { replay: null, seed: null, runs: null, shard: null };
-  const where = { file: 'gates/system/vacuous.test.ts', test: 'a gate' };
+  const where = { file: 'gates/system/vacuous.slow.test.ts', test: 'a gate' };
   const options = { runs: 1, exercise: ['it-holds'] };
   const said = (await complaintAbout(system, options, overrides, where)) ?? '';
   const words = (text: string): string => text.replace(/[\d,]+/g, '#');

@@ -72,15 +72,15 @@ describe('docs/real-bugs.md', () => {
 
   it('has a row for each case, and a case for each row', () => {
     const cases = readdirSync(folder).filter(
-      (name) => name.endsWith('.test.ts') && name !== 'real-bugs.test.ts',
+      (name) => name.endsWith('.test.ts') && name !== 'real-bugs.slow.test.ts',
     );
-    expect(rows.map(({ file }) => `${file}.test.ts`).sort()).toEqual(cases.sort());
+    expect(rows.map(({ file }) => `${file}.slow.test.ts`).sort()).toEqual(cases.sort());
   });
 
   it.each(rows)(
     '$file speaks of its issue, and exercises $properties',
     ({ issues, properties, bugs, file }) => {
-      const text = readFileSync(new URL(`${file}.test.ts`, folder), 'utf8');
+      const text = readFileSync(new URL(`${file}.slow.test.ts`, folder), 'utf8');
       const [, title = ''] = /describe\(\s*(['"].*['"]),/.exec(text) ?? [];
       for (const issue of issues) expect(title).toContain(issue === 'read' ? 'read in OpenZiti' : issue);
       const ends = [...text.matchAll(/run\.end\(([^)]*)\)/g)].map(([, named = '']) => named);

@@ -30,7 +30,7 @@ interface Bundled {
  */
 export async function isSeenBy(property: string, mutant: string, file: string): Promise<boolean> {
   const bundled = (await withBug(mutant, {
-    contents: `import './${file}.test.ts'; export { cases, violated } from 'vitest';`,
+    contents: `import './${file}.slow.test.ts'; export { cases, violated } from 'vitest';`,
     resolveDir: fileURLToPath(new URL('..', import.meta.url)),
     define: { __LOCKSTEP_CHECKED__: JSON.stringify([property]) },
     plugins: [withoutRunner()],
