@@ -8,7 +8,7 @@ import { createWorld } from '../sim/index.ts';
 import { MEASURED_BUGS } from './known-bugs.ts';
 
 /** The scenario that a campaign runs if none is named. */
-const SCENARIO = 'chaos';
+const SCENARIO = 'swarm';
 
 /** The searches begin at different thousands, and each gives up after so many seeds: it then counts with the time of all. */
 const APART = 1_000;

@@ -1,5 +1,5 @@
 /**
- * The known bugs by which `npm run bench -- --bugs` judges a campaign: the documented ones that `chaos` finds, without the six that
+ * The known bugs by which `npm run bench -- --bugs` judges a campaign: the documented ones that `swarm` finds, without the six that
  * almost every seed finds. The list stays as it is, so that figures of different commits can be compared.
  */
 export const MEASURED_BUGS = [

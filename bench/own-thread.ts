@@ -13,7 +13,7 @@ interface Order {
 /**
  * Measures controllers in a thread of their own. Compiled code is a thread's own: in one with plain Raft members each would
  * make the other slower, by a sixth, for the engine compiles the world for all states and messages that it has seen. What
- * people run is one or the other, `chaos` apart. Nothing else is measured meanwhile.
+ * people run is one or the other, `swarm` apart. Nothing else is measured meanwhile.
  */
 export class OwnThread {
   private readonly worker: Worker;

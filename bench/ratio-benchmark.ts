@@ -169,9 +169,11 @@ async function realMs(...args: string[]): Promise<number> {
   return performance.now() - start;
 }
 
-/** The CPU time of a campaign of `chaos`. As a part of a larger one, it need not see everything. */
+/** The CPU time of a campaign of `swarm`. As a part of a larger one, it need not see everything. */
 async function campaignSeconds(jobs: number, seeds = 200): Promise<number> {
   const campaign = [
+    '--scenario',
+    'swarm',
     '--seeds',
     `1..${seeds}`,
     '--shard',

@@ -206,7 +206,7 @@ describe("--config runs a scenario with a controller's file", () => {
   });
 
   it('lets a swarm draw nothing of what the file leaves out', async () => {
-    const drawn = await drawnWith('chaos', '{}');
+    const drawn = await drawnWith('swarm', '{}');
     expect(drawn['options']).toMatchObject({
       electionTimeout: 5_000_000,
       snapshotThreshold: 500,

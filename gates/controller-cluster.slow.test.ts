@@ -7,6 +7,7 @@ import { generateRun } from '../scenarios/generate/generate-run.ts';
 import { openScenario } from '../scenarios/generate/testing/open-scenario.ts';
 import { prepare } from '../scenarios/prepare.ts';
 import { HEADLINES } from '../scenarios/properties/headlines.ts';
+import { FOREIGN } from '../scenarios/raft-cluster/foreign-controller.ts';
 import type { OperatorAction } from '../scenarios/raft-cluster/operator-action.ts';
 import { OPERATOR, memberName } from '../scenarios/raft-cluster/system.ts';
 import { clusterWords } from '../scenarios/words/cluster-words.ts';
@@ -27,14 +28,14 @@ const CHECKED = HEADLINES.flatMap(propertiesUnder);
 
 const namesOf = (voters: number) => Array.from({ length: voters + SPARES }, (_, index) => memberName(index));
 
-/** Any node is asked to join: blank, initialized, removed or down. */
+/** Any node is asked to join: blank, a member, removed, down, or of another cluster. */
 function operatorActions(voters: number): fc.Arbitrary<OperatorAction> {
   const nodes = namesOf(voters);
   const spares = nodes.slice(voters);
   const join = fc.record(
     {
       kind: fc.constant('join' as const),
-      node: fc.oneof(fc.constantFrom(...nodes), fc.constantFrom(...spares, '@removed')),
+      node: fc.oneof(fc.constantFrom(...nodes), fc.constantFrom(...spares, '@removed', FOREIGN)),
       via: fc.constantFrom(...nodes.slice(0, voters)),
       as: fc.constant('learner' as const),
     },

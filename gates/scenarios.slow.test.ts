@@ -6,7 +6,7 @@ import { gate } from './gate.ts';
  * with `LOCKSTEP_GATE_RUNS` and `LOCKSTEP_GATE_SEED` they are as many, and as fresh, as one likes.
  */
 const GATES: readonly (readonly [scenario: string, runs: number])[] = [
-  ['chaos', 2],
+  ['swarm', 2],
   ['membership', 2],
   ['one-way', 2],
   ['status-convergence', 1],

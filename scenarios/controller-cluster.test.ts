@@ -38,6 +38,7 @@ describe('the scenarios that come with the controller cluster', () => {
       'status-convergence',
       'stress-11',
       'stress-25',
+      'swarm',
       'two-clusters-one-node',
       'wiped-twice',
     ]);

@@ -9,7 +9,7 @@ import { openScenario } from './generate/testing/open-scenario.ts';
 import { prepare } from './prepare.ts';
 import { asController, asMember } from './raft-cluster/types.ts';
 
-const chaos = openScenario('chaos');
+const chaos = openScenario('swarm');
 
 function exercised(result: RunResult, id: string): number {
   return result.properties.find((property) => property.id === id)?.exercised ?? 0;
@@ -118,7 +118,7 @@ describe.each(SCENARIO_NAMES)('the scenario %s', (name) => {
   });
 });
 
-describe('chaos', () => {
+describe('swarm', () => {
   it('has runs of all lengths up to five virtual minutes, and leaders fall and partitions heal in most', () => {
     const runs = Array.from({ length: 24 }, (_, seed) => generateRun(chaos, seed));
     const lengths = runs.map(({ span }) => span.chaos).toSorted((a, b) => a - b);

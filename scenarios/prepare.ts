@@ -4,6 +4,7 @@ import type { GeneratedRun } from './generate/generated-run.ts';
 import { clusterFamilies } from './properties/index.ts';
 import type { ClusterContext } from './properties/index.ts';
 import { clientTerms } from './raft-cluster/client-terms.ts';
+import { joinsForeign } from './raft-cluster/foreign-controller.ts';
 import { plannedLearners } from './raft-cluster/planned-learners.ts';
 import { raftCluster } from './raft-cluster/system.ts';
 import type { ClusterTypes } from './raft-cluster/types.ts';
@@ -41,6 +42,7 @@ export function clusterOf(generated: GeneratedRun): System<ClusterTypes> {
   const above = {
     ...(generated.perNode === undefined ? {} : { perNode: generated.perNode }),
     ...(controller === undefined ? {} : { controller, learners: plannedLearners(generated.plan, generated) }),
+    ...(controller !== undefined && joinsForeign(generated.plan) && { foreign: true }),
     ...(balancer === undefined ? {} : { balancer }),
     ...(discovery === undefined ? {} : { discovery }),
     ...(through === undefined ? {} : { through }),

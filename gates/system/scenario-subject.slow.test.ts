@@ -14,11 +14,11 @@ function said(
 
 describe('a gate over a scenario', () => {
   it('asks for no property in its only run, as the test of a failure that is fixed', async () => {
-    expect(await said('chaos', { runs: 1, seed: 42 })).toBeNull();
+    expect(await said('swarm', { runs: 1, seed: 42 })).toBeNull();
     const exercise = ['election-contested'];
-    expect(await said('chaos', { runs: 1, seed: 42, exercise })).toContain('  election-contested: ');
+    expect(await said('swarm', { runs: 1, seed: 42, exercise })).toContain('  election-contested: ');
     // That the environment asks for fewer runs makes no such test of it.
-    expect(await said('chaos', { runs: 9, seed: 42 }, 1)).toContain('  election-contested: ');
+    expect(await said('swarm', { runs: 9, seed: 42 }, 1)).toContain('  election-contested: ');
   });
 
   it('finds it beside the test', async () => {

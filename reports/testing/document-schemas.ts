@@ -56,6 +56,18 @@ const property = z.strictObject({
   exercised: count,
 });
 
+const checklist = z.array(
+  z.strictObject({
+    title: z.string().min(1),
+    property: z.string(),
+    status,
+    figure: z.string(),
+    violations: z.array(z.strictObject({ property: z.string(), runs: z.int().min(1) })),
+    measure: z.string().optional(),
+    limit: z.number().optional(),
+  }),
+);
+
 const outage = z.strictObject({ fromMs: z.number().min(0), ms: z.number().min(0) });
 const served = z.strictObject({
   asked: z.int().min(1),
@@ -132,6 +144,7 @@ export const runDocumentSchema = z.strictObject({
   events: count,
   hash,
   nodes: count,
+  checklist,
   properties: z.array(property),
   measures,
   violation: violation.optional(),
@@ -200,6 +213,7 @@ export const campaignDocumentSchema = z.strictObject({
   hash,
   eventsPerSecond: z.number().min(0),
   virtualPerReal: z.number().min(0),
+  checklist,
   properties: z.array(property.extend({ runs: count })),
   failures: z.array(
     z.strictObject({ seed, violation, events: count, plan, shrunk: shrunk.optional(), files }),

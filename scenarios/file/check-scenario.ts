@@ -8,6 +8,7 @@ import type { Mention } from '../../format/yaml/place.ts';
 import { UNREADABLE } from '../../format/yaml/shape.ts';
 import type { Shape } from '../../format/yaml/shape.ts';
 import type { Found, YamlSource } from '../../format/yaml/yaml-source.ts';
+import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 import { clientName, memberName, OPERATOR } from '../raft-cluster/system.ts';
 import type { ControllerConfiguration } from '../configuration/settings.ts';
 import { wordOf } from './scenario.ts';
@@ -269,6 +270,7 @@ function checkOperator({ system, faults, chaos }: Scenario, complain: Complain):
     const { operator } = action;
     if (operator.kind === 'init') complain(['faults', index, 'init'], 'init', expected);
     if (operator.kind !== 'join') return;
+    if (operator.node === FOREIGN) complain(['faults', index, 'join', 'node'], FOREIGN, expected);
     if (operator.via !== undefined) complain(['faults', index, 'join', 'via'], operator.via, expected);
     if (operator.address !== undefined) {
       complain(['faults', index, 'join', 'address'], operator.address, expected);

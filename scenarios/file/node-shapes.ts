@@ -1,8 +1,10 @@
 import type { NodeRef } from '../../sim/index.ts';
 import { groupsOf, nodeShape } from '../../format/faults/node-name-shapes.ts';
 import type { FaultNames } from '../../format/faults/node-name-shapes.ts';
+import { writtenText } from '../../format/yaml/place.ts';
 import { oneOf } from '../../format/yaml/scalars.ts';
 import type { Shape } from '../../format/yaml/shape.ts';
+import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 
 /** What a plan's symbols may be; the cluster resolves them when a fault strikes. */
 export const SYMBOLS: readonly string[] = ['@leader', '@follower', '@learner', '@removed'];
@@ -33,6 +35,14 @@ export const member: Shape<NodeRef> = nodeShape(
   MEMBER_PATTERN,
   'a member such as ctrl1, or "@leader"',
 );
+
+const joiningMember = nodeShape('member', `${MEMBER_PATTERN}|${FOREIGN}`, member.expected);
+
+/** A node that can be asked to join: a member, a spare, or the controller of another cluster. */
+export const joiner: Shape<NodeRef> = {
+  ...joiningMember,
+  read: (node, place) => (writtenText(node) === FOREIGN ? FOREIGN : joiningMember.read(node, place)),
+};
 
 /** Any node: a member, a client or the operator. */
 export const anyNode: Shape<NodeRef> = nodeShape(

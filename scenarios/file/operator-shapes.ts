@@ -2,7 +2,7 @@ import type { Micros, NodeRef } from '../../sim/index.ts';
 import type { OperatorActionOf, OperatorKind, ScenarioAction } from './scenario.ts';
 import type { Variant } from '../../format/yaml/keyed-union.ts';
 import { given, at } from '../../format/faults/fault-variant.ts';
-import { asker, member } from './node-shapes.ts';
+import { asker, joiner, member } from './node-shapes.ts';
 import { optional, record, required } from '../../format/yaml/record.ts';
 import { oneOf, text } from '../../format/yaml/scalars.ts';
 import { mapped } from '../../format/yaml/shape.ts';
@@ -20,7 +20,11 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
       required(
         'join',
         record('join: { node: NODE }', [
-          required('node', member, 'The node to add, which runs.'),
+          required(
+            'node',
+            joiner,
+            'The node to add, which runs; or `foreign`, an initialized controller of another cluster, of which only the answers to the checks of a join are simulated.',
+          ),
           optional(
             'as',
             oneOf(['learner']),

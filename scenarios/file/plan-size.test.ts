@@ -23,7 +23,7 @@ describe('the size of a plan', () => {
   });
 
   it('is small enough in every scenario that comes with Lockstep, and in runs of an hour of any swarm', () => {
-    expect(scenarioText('chaos')).toContain('swarm: true');
+    expect(scenarioText('swarm')).toContain('swarm: true');
     expect(tooLarge({ name: 'x', summary: 'y', chaos: { swarm: true } }, HOUR)).toBeNull();
     expect(tooLarge({ name: 'x', summary: 'y', chaos: { swarm: true } }, LONGEST_RUN)).not.toBeNull();
   });

@@ -1,6 +1,7 @@
 import { MINUTE, SECOND } from '../../sim/index.ts';
 import type { Micros, NodeRef, Stream, Streams } from '../../sim/index.ts';
 import type { Episode, ScenarioAction } from '../file/scenario.ts';
+import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { Size } from './cluster-size.ts';
 import type { Timing } from './raft-timing.ts';
@@ -78,34 +79,47 @@ export function delayed(actions: readonly ScenarioAction[], delay: Micros): read
   return actions.map((action) => ({ ...action, at: action.at + delay }));
 }
 
-/** The first spare starts with a blank disk, and any voter is asked to join it. */
+/** An address at which no node listens. */
+const UNUSED_ADDRESS = 'tls:nowhere.lockstep:1280';
+
+/** The first spare starts with a blank disk and is joined. Half of the time, the first request has a wrong address. */
 function joinBlank({ size }: EpisodeContext, stream: Stream): EpisodeParts {
   if (size.spares === 0) return {};
   const node = memberName(size.voters);
-  const start = times(stream, SECOND, 0, 2);
-  const requested = start + times(stream, SECOND, 0, 1);
+  const join = { kind: 'join', node, via: anyVoter(size, stream) } as const;
+  // Before the start: a blank node asks to be joined by itself, with its right address.
+  const mistaken = stream.chance(0.5) ? [{ at: 0, operator: { ...join, address: UNUSED_ADDRESS } }] : [];
+  const start = times(stream, SECOND, 0.2, 1);
+  const requested = start + times(stream, SECOND, 0, 1) + mistaken.length * 3 * SECOND;
   const actions: readonly ScenarioAction[] = [
+    ...mistaken,
     { at: start, fault: { kind: 'start', node } },
-    { at: requested, operator: { kind: 'join', node, via: anyVoter(size, stream) } },
+    { at: requested, operator: join },
   ];
   return { quiet: { actions, length: requested + times(stream, SECOND, 3, 4) } };
 }
 
-/** A voter is asked to join again, as a learner. Later the first spare is removed, keeps its disk, and is asked to join. */
+/**
+ * Initialized nodes are asked to join: a controller of another cluster, and a voter under another suffrage or address. Later
+ * the first spare is removed, keeps its disk, and is asked to join.
+ */
 function joinInitialized({ size }: EpisodeContext, stream: Stream): EpisodeParts {
-  const member = {
-    kind: 'join',
-    node: anyVoter(size, stream),
-    as: 'learner',
-    via: anyVoter(size, stream),
-  } as const;
-  const quiet = { actions: [{ at: 0, operator: member }], length: times(stream, SECOND, 3, 5) };
+  const join = (node: NodeRef) => ({ kind: 'join', node, via: anyVoter(size, stream) }) as const;
+  const changed = stream.pick([{ as: 'learner' }, { address: UNUSED_ADDRESS }] as const);
+  const second = times(stream, SECOND, 2, 3);
+  const quiet = {
+    actions: [
+      { at: 0, operator: join(FOREIGN) },
+      { at: second, operator: { ...join(anyVoter(size, stream)), ...changed } },
+    ],
+    length: second + times(stream, SECOND, 2, 3),
+  };
   if (size.spares === 0) return { quiet };
   const node = memberName(size.voters);
   const requested = times(stream, SECOND, 2, 8);
   const actions: readonly ScenarioAction[] = [
     { at: 0, operator: { kind: 'remove', node } },
-    { at: requested, operator: { kind: 'join', node, via: anyVoter(size, stream) } },
+    { at: requested, operator: join(node) },
   ];
   return { quiet, later: { actions, length: requested + 5 * SECOND } };
 }

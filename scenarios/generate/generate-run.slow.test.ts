@@ -10,7 +10,7 @@ import { generateRun } from './generate-run.ts';
 import type { GeneratedRun } from './generated-run.ts';
 import { openScenario } from './testing/open-scenario.ts';
 
-const chaos = openScenario('chaos');
+const chaos = openScenario('swarm');
 const seeds = fc.oneof(fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER }), fc.string({ maxLength: 12 }));
 const scenarios = fc.constantFrom(...SCENARIO_NAMES.map(openScenario));
 

@@ -13,6 +13,7 @@ import type {
 import { PARTITION_SHAPES, namedBy } from '../file/scenario.ts';
 import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { DEFAULTS } from '../file/defaults.ts';
+import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 import { OPERATOR, clientName, memberName } from '../raft-cluster/system.ts';
 import type { AboveRaft } from '../raft-cluster/system.ts';
 import { generateChaos, swarmEvery } from './chaos-faults.ts';
@@ -237,7 +238,7 @@ interface Wanted {
  * aside, to be told of.
  */
 function planOf(wanted: Wanted, size: Size, streams: Streams, { chaos, recovery }: RunSpan): FaultPlan {
-  const names = new Set<NodeRef>([OPERATOR]);
+  const names = new Set<NodeRef>([OPERATOR, FOREIGN]);
   for (let i = 0; i < size.voters + size.spares; i++) names.add(memberName(i));
   for (let i = 0; i < size.clients; i++) names.add(clientName(i));
   const known = (ref: NodeRef): boolean => ref.startsWith('@') || names.has(ref);

@@ -7,7 +7,7 @@ import { generateRun } from './generate-run.ts';
 import type { GeneratedRun } from './generated-run.ts';
 import { openScenario } from './testing/open-scenario.ts';
 
-const chaos = openScenario('chaos');
+const chaos = openScenario('swarm');
 
 const MANY = Array.from({ length: 400 }, (_, seed) => generateRun(chaos, seed));
 

@@ -10,6 +10,7 @@ import type { LieRequest, ServiceKind } from '../discovery/service-state.ts';
 import type { ClientFixed, ClientOperation } from './client-state.ts';
 import { clientProcess } from './client.ts';
 import { digestOf, kindOf, payloadKinds, sizeOf } from './digest.ts';
+import { FOREIGN, foreignController } from './foreign-controller.ts';
 import { isDirectRequest, directRequest, operationOf, verbOf } from './operator-action.ts';
 import type { OperatorAction } from './operator-action.ts';
 import { resolveSymbol } from './resolve-symbol.ts';
@@ -24,6 +25,8 @@ export interface ClusterShape {
   readonly spares: number;
   /** Nodes whose settings say that they join as learners; absent: none. */
   readonly learners?: readonly NodeIndex[];
+  /** Whether there is also an initialized controller of another cluster, named `foreign`; absent: no. */
+  readonly foreign?: boolean;
   /** `client1` …; beside them there is always one `operator`. */
   readonly clients: number;
   /** The plan powers the first members on; absent: they are on from the start. */
@@ -155,6 +158,12 @@ export function raftCluster(shape: ClusterShape): System<ClusterTypes> {
     });
     nodes.push({ name, group: 'service', process, disk: { kind: 'blank' }, autostart: true });
   });
+  if (shape.foreign === true) {
+    const id = nodes.length;
+    const durable = preparedDisk(shape, [{ id, incarnation: id + 1, suffrage: 'voter' }], id + 1);
+    const process = foreignController(memberProcess(shape, id, memberCount), durable);
+    nodes.push({ name: FOREIGN, group: 'service', process, disk: { kind: 'blank' }, autostart: true });
+  }
 
   const byName = new Map(nodes.map((node, index) => [node.name, index]));
   return {
@@ -253,7 +262,7 @@ function preparedDisk(
   const founders = members.map(({ id, incarnation: each }) => {
     return { node: id, incarnation: each, address: addressOf(id) };
   });
-  const decided = { cluster: 1, founders };
+  const decided = { cluster: founders[0]?.incarnation ?? incarnation, founders };
   const founding = { promised: NO_BALLOT, accepted: null, decided, untold: [] };
   return { raft: durable, membership: { founding, joining: blankSlice(incarnation) }, settled: 0 };
 }

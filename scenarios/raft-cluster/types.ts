@@ -91,7 +91,8 @@ export interface ClusterTypes {
     | ControllerTypes['State']
     | ClientTypes['State']
     | BalancerTypes['State']
-    | ServiceTypes['State'];
+    | ServiceTypes['State']
+    | { readonly foreign: ControllerState };
   readonly Durable: MemberTypes['Durable'] | ControllerTypes['Durable'];
   readonly Message:
     | MemberTypes['Message']
@@ -137,6 +138,11 @@ export function asBalancer(state: ClusterTypes['State'] | undefined): BalancerSt
 /** The state as a service's, or undefined if it is another's (or there is none). */
 export function asService(state: ClusterTypes['State'] | undefined): ServiceState | undefined {
   return state !== undefined && 'service' in state ? state : undefined;
+}
+
+/** The state of the controller of another cluster, or undefined if it is another node's (or there is none). */
+export function asForeign(state: ClusterTypes['State'] | undefined): ControllerState | undefined {
+  return state !== undefined && 'foreign' in state ? state.foreign : undefined;
 }
 
 /** What a member's disk holds of Raft. */

@@ -10,6 +10,7 @@ const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
 describe('a scenario with everything in it that a seed has drawn', () => {
   it.each([
     'chaos',
+    'swarm',
     'membership',
     'join-validation',
     'eviction',
@@ -39,7 +40,7 @@ describe('a scenario with everything in it that a seed has drawn', () => {
   });
 
   it('draws no more settings, faults and requests with another seed', () => {
-    const scenario = openScenario('chaos');
+    const scenario = openScenario('swarm');
     for (const seed of SEEDS) {
       const still = frozen(scenario, generateRun(scenario, seed), 'log-matching');
       expect(generateRun(still, 'another')).toEqual({ ...generateRun(still, seed), seed: 'another' });
@@ -47,7 +48,7 @@ describe('a scenario with everything in it that a seed has drawn', () => {
   });
 
   it('can be written to a file and read back', () => {
-    const scenario = openScenario('chaos');
+    const scenario = openScenario('swarm');
     for (const seed of SEEDS.slice(0, 4)) {
       const candidate = { scenario: frozen(scenario, generateRun(scenario, seed), 'log-matching'), seed };
       expect(fileOf(candidate, VOCABULARY)).toContain('requests:');

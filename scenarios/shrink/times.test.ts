@@ -28,7 +28,7 @@ function generatedFaults(): TimedFault[] {
 
 describe('simpler faults', () => {
   it('are read back from a file as they are, down to the order of their fields, which the hash takes in', () => {
-    const { cluster, duration = [0, 0] } = openScenario('chaos');
+    const { cluster, duration = [0, 0] } = openScenario('swarm');
     const generated = generatedFaults();
     expect(new Set(generated.map(({ fault }) => fault.kind)).size).toBeGreaterThan(10);
     for (const timed of generated) {

@@ -31,6 +31,8 @@ export function headlineReferenceError(
   const unknown = named.find((id) => !ids.includes(id));
   if (unknown !== undefined)
     return `a headline names the property '${unknown}', which does not exist; there are ${ids.join(', ')}`;
+  const title = headlines.map((each) => each.title).find((each, at, all) => all.indexOf(each) !== at);
+  if (title !== undefined) return `headlines have the title '${title}' twice`;
   const repeated = named.find((id, at) => named.indexOf(id) !== at);
   return repeated === undefined ? null : `headlines name the property '${repeated}' twice`;
 }

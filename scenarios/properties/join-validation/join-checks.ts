@@ -1,6 +1,6 @@
 import { committedConfiguration } from '../../../core/raft/index.ts';
 import type { MembershipMessage, MembershipNote } from '../../../core/controller/index.ts';
-import { diskOf, asController } from '../../raft-cluster/types.ts';
+import { diskOf, asController, asForeign } from '../../raft-cluster/types.ts';
 import type { Member, Reporter, View } from '../cluster.ts';
 import { memberOf } from '../log-reading.ts';
 import { isInitialised } from './initialised.ts';
@@ -48,6 +48,7 @@ export class JoinChecks {
     if (message.kind !== 'join-finding' || message.finding.layer !== 'state') return;
     const progress = this.joins[leader];
     if (progress?.join !== message.join || progress.target !== target) return;
+    if (asForeign(this.view.state(target)) !== undefined) return;
     const disk = diskOf(this.view.durable(target));
     if (disk === undefined || !isInitialised(disk)) progress.blank = true;
     else progress.saidAs = disk.raft.incarnation;

@@ -35,7 +35,7 @@ export interface FleetOutcome {
   readonly isComplete: boolean;
 }
 
-// As measured for `chaos`: the mean of a run; the start of a worker's thread; and what the start needs to add up a result.
+// As measured for `swarm`: the mean of a run; the start of a worker's thread; and what the start needs to add up a result.
 const RUN_MS = 80;
 const THREAD_START_MS = 2_300;
 const ADDING_MS = 1;

@@ -1,0 +1,105 @@
+import { describe, expect, it } from 'vitest';
+import { BUILT_IN, summarise, withHeadlines } from '../../sim/index.ts';
+import type { PropertyInfo } from '../../sim/index.ts';
+import { checklistLines } from '../terminal/checklist-lines.ts';
+import { plainPaint } from '../terminal/paint.ts';
+import { checklistOf } from './checklist.ts';
+import type { CheckedResults } from './checklist.ts';
+
+const info = (id: string): PropertyInfo => ({ id, sentence: '', requirements: [], kind: 'always' });
+const MANY = Array.from({ length: 10 }, (_, n) => `rule-${n}`);
+const INFOS = withHeadlines(
+  [
+    ...BUILT_IN,
+    { ...info('in-time'), bounds: { waitMs: 3_000 } },
+    ...['one-owner', 'one-grant', 'not-early', ...MANY].map(info),
+  ],
+  [
+    { title: 'lock', property: 'one-owner', figure: '{checks} grant(s)', related: ['one-grant'] },
+    {
+      title: 'waits',
+      property: 'in-time',
+      measure: 'waitMs',
+      figure: '{waitMs.n} wait(s), slowest {waitMs.max} (limit {limit})',
+      related: [{ property: 'not-early', figure: 'none early' }],
+    },
+  ],
+);
+const MEASURES = { waitMs: summarise([10, 2_130]) ?? expect.unreachable() };
+const ALL = Object.fromEntries(INFOS.map(({ id }) => [id, 1]));
+
+/** `exercised` has the properties that were checked. */
+function checklist(
+  exercised: Record<string, number>,
+  { measures = MEASURES, violations = [] }: Partial<CheckedResults> = {},
+) {
+  const results = Object.entries(exercised).map(([id, times]) => {
+    const isViolated = violations.some(({ property }) => property === id);
+    const status = isViolated ? 'violated' : times > 0 ? 'held' : 'not-exercised';
+    return { id, kind: 'always', status, exercised: times } as const;
+  });
+  return checklistOf({ infos: INFOS.filter(({ id }) => id in exercised), results, measures, violations });
+}
+
+const statuses = (...given: Parameters<typeof checklist>) =>
+  checklist(...given).rows.map(({ title, status }) => `${title}: ${status}`);
+
+describe('the checklist', () => {
+  it('leads with the headlines in their order, and counts the other properties', () => {
+    expect(checklistLines(checklist({ ...ALL, 'rule-0': 0 }), plainPaint)).toEqual([
+      '  ✓ lock                1 grant',
+      '  ✓ waits               2 waits, slowest 2.13 s (limit 3 s), none early',
+      '  ✓ 13 more properties  (--verbose)',
+      '  – 1 more property     not exercised',
+    ]);
+  });
+
+  it.each([
+    [0, '0 grants'],
+    [11, '11 grants'],
+    [1_001, '1,001 grants'],
+  ])('writes the plural for %i', (n, figure) => {
+    const { rows } = checklistOf({
+      infos: withHeadlines([info('a')], [{ title: 'a', property: 'a', figure: '{grants.n} grant(s)' }]),
+      results: [{ id: 'a', kind: 'always', status: 'held', exercised: 1 }],
+      measures: n === 0 ? {} : { grants: { n, right: n, share: 1 } },
+      violations: [],
+    });
+    expect(rows[0]?.figure).toBe(figure);
+  });
+
+  it('never shows as held what was not exercised, whatever its related properties did', () => {
+    expect(statuses({ ...ALL, 'one-owner': 0 })).toEqual(['lock: not-exercised', 'waits: held']);
+    expect(statuses(ALL, { measures: {} })).toEqual(['lock: held', 'waits: not-exercised']);
+  });
+
+  it('claims nothing for a property that was not checked', () => {
+    expect(checklist({ 'in-time': 1 }).rows.map(({ figure }) => figure)).toEqual([
+      '2 waits, slowest 2.13 s (limit 3 s)',
+    ]);
+    expect(statuses({ 'one-grant': 1 })).toEqual(['one-grant: held']);
+  });
+
+  it('lists every property of a system that has few, but for the built-in ones', () => {
+    const few = { 'no-crash': 1, 'no-storm': 1, 'rule-0': 4, 'rule-1': 0 };
+    expect(statuses(few)).toEqual(['rule-0: held', 'rule-1: not-exercised']);
+    expect(checklist(few).others).toEqual({ held: 2, notExercised: 0 });
+  });
+
+  it('fails a headline for a related property, and for a rule that protects one', () => {
+    const violations = [
+      { property: 'one-grant' },
+      { property: 'rule-3', protects: 'in-time' },
+      { property: 'one-grant' },
+    ];
+    expect(checklist(ALL, { violations }).rows).toMatchObject([
+      { title: 'lock', status: 'violated', figure: '', violations: [{ property: 'one-grant', runs: 2 }] },
+      { title: 'waits', status: 'violated', violations: [{ property: 'rule-3', runs: 1 }] },
+    ]);
+  });
+
+  it('gives any other violated property a row', () => {
+    const violations = [{ property: 'rule-3' }, { property: 'no-crash' }];
+    expect(statuses(ALL, { violations }).slice(2)).toEqual(['no-crash: violated', 'rule-3: violated']);
+  });
+});

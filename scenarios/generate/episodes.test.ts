@@ -1,0 +1,56 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
+import { hasArticlesSettings } from '../properties/status-convergence/status-convergence.ts';
+import { generateRun } from './generate-run.ts';
+import { openScenario } from './testing/open-scenario.ts';
+
+const chaos = openScenario('chaos');
+
+const withThreshold = (warnAfter: number) => ({
+  ...chaos,
+  cluster: { ...chaos.cluster, config: { raft: { warnWhenLeaderlessFor: [warnAfter, warnAfter] as const } } },
+});
+
+describe('the default scenario', () => {
+  it('has the documented settings, a partition and an isolation with every seed, also in one minute', () => {
+    fc.assert(
+      fc.property(fc.nat(), fc.constantFrom({}, { duration: MINUTE }, { nodes: 2 }), (seed, overrides) => {
+        const { controller, profile, plan } = generateRun(chaos, seed, overrides);
+        expect(controller !== undefined && hasArticlesSettings(controller)).toBe(true);
+        expect(profile.network).toMatchObject({ latency: [50 * MILLISECOND, 200 * MILLISECOND], loss: 0 });
+        expect(plan.faults.map(({ fault }) => fault.kind)).toEqual(
+          expect.arrayContaining(['partition', 'isolate']),
+        );
+        expect(plan.skipped).toBeUndefined();
+      }),
+      { seed: 1, numRuns: 200 },
+    );
+  });
+
+  it('injects nothing else until the isolated leader has had time to warn', () => {
+    for (let seed = 1; seed <= 50; seed += 1) {
+      const { options, plan } = generateRun(chaos, seed);
+      const [start, isolation, next] = plan.faults;
+      expect([start?.fault.kind, isolation?.fault]).toMatchObject([
+        'start',
+        { kind: 'isolate', node: '@leader' },
+      ]);
+      expect((next?.at ?? 0) - (isolation?.at ?? 0)).toBeGreaterThan(
+        options.leaderLeaseTimeout + 10 * SECOND,
+      );
+    }
+  });
+
+  it('varies sizes, times and targets with the seed', () => {
+    const runs = Array.from({ length: 30 }, (_, seed) => generateRun(chaos, seed));
+    expect(new Set(runs.map(({ voters }) => voters))).toEqual(new Set([3, 4, 5]));
+    expect(new Set(runs.map(({ plan }) => plan.faults[1]?.at)).size).toBe(runs.length);
+  });
+
+  it('lasts longer for a longer threshold of the warning, up to a limit, unless a duration is given', () => {
+    expect(generateRun(withThreshold(3 * MINUTE), 1).span.chaos).toBeGreaterThan(6 * MINUTE);
+    expect(generateRun(withThreshold(60 * MINUTE), 1).span.chaos).toBe(15 * MINUTE);
+    expect(generateRun(withThreshold(3 * MINUTE), 1, { duration: MINUTE }).span.chaos).toBe(MINUTE);
+  });
+});
