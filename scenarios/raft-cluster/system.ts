@@ -144,6 +144,7 @@ export function raftCluster(shape: ClusterShape): System<ClusterTypes> {
   }
   // The services come last: they stand wherever the balancer leaves off.
   const services = shape.discovery?.services ?? [];
+  const addressOf = (id: NodeIndex): string => addressIn(shape, id);
   const addresses = servers.map(addressOf);
   const lifetime = REGISTRATION_WAITS * (shape.controller?.retry.max ?? 0);
   serviceNames(services).forEach((name, at) => {
@@ -206,8 +207,9 @@ const REGISTRATION_WAITS = 3;
 /** The one deployment that there is. */
 const DEPLOYMENT = 'lockstep';
 
-function addressOf(id: NodeIndex): string {
-  return `tls:${memberName(id)}.lockstep:1280`;
+/** The only controller after the members and spares is the foreign one. */
+function addressIn({ voters, spares }: ClusterShape, id: NodeIndex): string {
+  return `tls:${id < voters + spares ? memberName(id) : FOREIGN}.lockstep:1280`;
 }
 
 function memberProcess(
@@ -227,7 +229,7 @@ function memberProcess(
     heartbeat: above.heartbeat,
     stateSyncInterval: above.stateSyncInterval,
     leaderless: above.leaderless,
-    address: addressOf(id),
+    address: addressIn(shape, id),
     discovery: {
       deployment: DEPLOYMENT,
       seeds: discovery?.seeds[id] ?? all,
@@ -260,7 +262,7 @@ function preparedDisk(
   if (shape.controller === undefined) return durable;
   // As a founding leaves it: the cluster is named after the first founder.
   const founders = members.map(({ id, incarnation: each }) => {
-    return { node: id, incarnation: each, address: addressOf(id) };
+    return { node: id, incarnation: each, address: addressIn(shape, id) };
   });
   const decided = { cluster: founders[0]?.incarnation ?? incarnation, founders };
   const founding = { promised: NO_BALLOT, accepted: null, decided, untold: [] };
