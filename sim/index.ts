@@ -284,6 +284,9 @@ export type { Scalar, ScalarState } from './linearizability/models/scalar.ts';
 
 // A search of every order of events.
 export { OrderSearch } from './search/order-search.ts';
+export { CoverageSet, missedBy } from './search/coverage.ts';
+export type { Coverage } from './search/coverage.ts';
+export type { BoundName } from './search/search-subject.ts';
 export type { SearchCourse, SearchProgress } from './search/order-search.ts';
 export { SearchError } from './search/search-error.ts';
 export { boundsOf, complaintAboutBounds } from './search/search-subject.ts';

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runDocumentSchema } from '../../reports/testing/document-schemas.ts';
 import { searchDocumentSchema } from '../../reports/testing/search-schema.ts';
@@ -98,11 +99,38 @@ describe('without a violation', () => {
 
   it('says that the search is complete, or how deep it came', async () => {
     expect(await explore('--quiet')).toBe(0);
-    expect(sandbox.stdout).toMatch(/^COMPLETE {2}register: \d+ states, nothing found\n$/);
+    expect(sandbox.stdout).toMatch(
+      /^COMPLETE {2}register: \d+ states, nothing found with at most 2 requests, 1 crash\n$/,
+    );
     expect(await explore('--depth', '3', '--quiet')).toBe(0);
     expect(sandbox.stdout).toBe('INCOMPLETE  register: nothing found up to depth 3\n');
     expect(await explore('--requests', 'any', '--for', '30ms')).toBe(0);
     expect(sandbox.stdout).toMatch(/nothing found up to depth \d+\n {2}stopped +the time was over/);
+  });
+
+  it('says that a two-phase commit never reached a commit, and which bounds cut the search', async () => {
+    const example = fileURLToPath(new URL('../../examples/two-phase-commit.ts', import.meta.url));
+    write(
+      'commit.ts',
+      readFileSync(example, 'utf8').replace('({ impatient: true })', '({ impatient: false })'),
+    );
+    const search = (timers: string, ...argv: string[]): Promise<number> =>
+      run('explore', '--system', './commit.ts', '--crashes', '0', '--timers', timers, ...argv);
+    sandbox.tickMs = 0;
+    expect(await search('give-up=1')).toBe(0);
+    expect(sandbox.stdout).toMatch(/^COMPLETE .* with at most 0 crashes, 0 begin timers\n/);
+    expect(sandbox.stdout).toMatch(/unreached +states that only seeds reach: .*committed/);
+    expect(await search('begin=1', '--duplicates', '0', '--json')).toBe(0);
+    expect(searchDocumentSchema.parse(JSON.parse(sandbox.stdout))).toMatchObject({
+      verdict: 'complete',
+      boundsReached: ['crashes', 'duplicates', 'timers.begin', 'timers.give-up', 'timers.outcome-missing'],
+      reached: { labels: ['collecting votes', 'committed', 'prepared'], timers: ['begin'] },
+      neverReached: {
+        labels: ['aborted'],
+        messages: ['ask-outcome'],
+        timers: ['give-up', 'outcome-missing'],
+      },
+    });
   });
 
   it('tells how far it came on Ctrl-C', async () => {

@@ -1,7 +1,7 @@
 import { basename, join, resolve } from 'node:path';
-import { runCommand, scenarioCommand, searchDocument, searchSummary } from '../../reports/index.ts';
+import { scenarioCommand, searchDocument, searchSummary } from '../../reports/index.ts';
 import type { SearchReport, Seed } from '../../reports/index.ts';
-import { boundsOf, complaintAboutBounds } from '../../sim/index.ts';
+import { boundsOf, complaintAboutBounds, missedBy } from '../../sim/index.ts';
 import type { EventOrder, SearchBounds } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
 import { EXIT } from '../exit-code.ts';
@@ -13,14 +13,13 @@ import type { ShowOptions } from '../options/command-request.ts';
 import { writeFileWhole } from '../output/output-file.ts';
 import type { Show } from '../output/show.ts';
 import { execute, expectSame } from '../run/execute.ts';
-import { inTime, limited } from '../run/time-limit.ts';
-import type { OpenScenario, SimulationBackend } from '../simulation-backend.ts';
-import { isSystemPath } from '../system/system-path.ts';
+import type { SimulationBackend } from '../simulation-backend.ts';
 import { runSearch } from './run-search.ts';
 import type { SearchOptions } from './run-search.ts';
 import { withTightHeaps } from './search-memory.ts';
 import { searchProgressOf } from './search-progress.ts';
 import type { Searchable } from './searchable.ts';
+import { coverageOfSeeds, failedSeed } from './seed-checks.ts';
 
 /** A search of every order of events. */
 export interface ExploreRequest extends ShowOptions, Omit<SearchOptions, 'bounds'> {
@@ -76,13 +75,18 @@ export async function explore(
   const { found, neverExercised } = made.progress;
   const checked = subject.invariants.map(({ id }) => id);
   const isOver = found !== null || made.ending === 'interrupted';
+  const failed = isOver
+    ? null
+    : await failedSeed(backend.open(scenario, { ...changes, properties: checked }), request, host);
   const report: SearchReport = {
     ...{ scenario: opened.name, seed, bounds, memoryBytes: request.memoryBytes, ...made },
     isNarrowed: subject.defaults.within !== undefined,
     checked,
-    failedSeed: isOver
-      ? null
-      : await failedSeed(backend.open(scenario, { ...changes, properties: checked }), request, host),
+    failedSeed: failed,
+    neverReached:
+      isOver || failed !== null
+        ? null
+        : missedBy(made.reached, await coverageOfSeeds(opened, subject, host), subject),
     unchecked: unchecked.map(({ id }) => id),
     failure:
       found === null
@@ -94,39 +98,6 @@ export async function explore(
   if (found !== null || report.failedSeed !== null) return { code: EXIT.violated, report };
   if (made.ending === 'interrupted') return { code: EXIT.interrupted, report };
   return { code: neverExercised.length > 0 ? EXIT.vacuous : EXIT.passed, report };
-}
-
-/** So many seeds are run after a search that has found nothing, for a second at most. */
-const [SEEDS, SEEDS_MS] = [10, 1000];
-
-/** A seed that violates an invariant shows what lies beyond the bounds, or what a search cannot see. */
-async function failedSeed(
-  opened: OpenScenario,
-  { scenario, mutant }: ExploreRequest,
-  host: Host,
-): Promise<SearchReport['failedSeed']> {
-  const rerun = [
-    isSystemPath(scenario) ? '--system' : '--scenario',
-    scenario,
-    ...(mutant === null ? [] : ['--mutant', mutant]),
-  ];
-  const start = host.clock();
-  const yieldNow = limited(
-    () => host.clock(),
-    SEEDS_MS,
-    () => host.yieldNow(),
-  );
-  for (let seed = 1; seed <= SEEDS && host.clock() - start < SEEDS_MS; seed += 1) {
-    const violation =
-      (await inTime(() => opened.prepare(seed, true).run(yieldNow), null))?.result.violation ?? null;
-    if (violation !== null)
-      return {
-        seed,
-        property: violation.property,
-        rerun: host.gate === undefined ? runCommand(seed, rerun) : null,
-      };
-  }
-  return null;
 }
 
 /** Has the world run an order, and writes its scenario file, trace, report and page. */

@@ -32,7 +32,9 @@ const ALONE_MS = 1_000;
 export async function runSearch(
   { bounds, reduces, strategy, depth, forMs, memoryBytes, jobs }: SearchOptions,
   { searchable, searched, host, interrupt, onProgress }: SearchParts,
-): Promise<Pick<SearchReport, 'progress' | 'ending' | 'realMs' | 'threads' | 'lacksMemoryForThreads'>> {
+): Promise<
+  Pick<SearchReport, 'progress' | 'reached' | 'ending' | 'realMs' | 'threads' | 'lacksMemoryForThreads'>
+> {
   const start = host.clock();
   const wanted = host.startSearch === undefined ? 1 : (jobs ?? host.processors);
   const { threads, ...shares } = sharedOut(memoryBytes, wanted);
@@ -74,11 +76,12 @@ export async function runSearch(
   } finally {
     await pool?.close();
   }
-  const { progress } = search;
+  const { progress, reached } = search;
   const own = progress.found !== null ? 'violated' : progress.isComplete ? 'complete' : null;
   const realMs = host.clock() - start;
   return {
     progress,
+    reached,
     ending: own ?? ending ?? 'depth',
     realMs,
     threads: pool === undefined ? 1 : threads,

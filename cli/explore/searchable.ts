@@ -1,13 +1,23 @@
-import { SearchError, run, shortened, shrunkTitle } from '../../sim/index.ts';
-import type { EventOrder, PropertyInfo, SearchSubject, SystemInput, Violation } from '../../sim/index.ts';
+import { SearchError, createWorld, run, shortened, shrunkTitle } from '../../sim/index.ts';
+import type {
+  EventOrder,
+  ProcessTypes,
+  PropertyInfo,
+  SearchSubject,
+  SystemInput,
+  Violation,
+  Watch,
+} from '../../sim/index.ts';
 import type { Seed } from '../../reports/index.ts';
 import { CommandError } from '../command-error.ts';
 import type { Host } from '../host.ts';
 import { withImpureCalls } from '../impure-calls.ts';
+import { inSlices } from '../run/slices.ts';
+import type { YieldNow } from '../run/slices.ts';
 import type { PreparedRun } from '../simulation-backend.ts';
 import type { LoadedSystem } from '../system/load-system.ts';
 import { pathFrom } from '../system/system-path.ts';
-import { blame, specOf, systemRun } from '../system/system-run.ts';
+import { blame, blamed, specOf, systemRun } from '../system/system-run.ts';
 import { inputOf, printSystemScenario, scenarioOf } from '../system/system-scenario.ts';
 import type { SystemScenario } from '../system/system-scenario.ts';
 
@@ -22,6 +32,8 @@ export interface Searchable {
    * @throws {CommandError} for what is wrong with that code
    */
   guarded<R>(work: () => R): R;
+  /** Makes the ordinary run of the seed, without properties, for a watch. */
+  watchRun(watch: Watch<ProcessTypes>, yieldNow: YieldNow): Promise<void>;
   /** An order that violates the same property, and has no step to spare. */
   shortened(order: EventOrder): EventOrder;
   /** The run of an order that violates a property, and the text of its file in a folder, given as an absolute path. */
@@ -72,6 +84,11 @@ export function searchableOf(
     subject: { ...whole, invariants },
     unchecked: properties.filter(({ id }) => !ids.includes(id) && !EVERYWHERE.includes(id)),
     guarded: (work) => guarded(() => pure(work, loaded)),
+    watchRun: (watch, yieldNow) =>
+      blamed(loaded, async () => {
+        const spec = specOf(loaded, { input, selected: null });
+        await inSlices(createWorld({ ...spec, families: [], watch: [watch] }), yieldNow);
+      }),
     shortened: (order) => guarded(() => shortened(orderedInput(order), violationOf)),
     failure(order, folder) {
       const violation = guarded(() => violationOf(orderedInput(order)));

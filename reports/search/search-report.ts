@@ -1,4 +1,4 @@
-import type { SearchBounds, SearchProgress } from '../../sim/index.ts';
+import type { BoundName, Coverage, SearchBounds, SearchProgress } from '../../sim/index.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
 import { runDocument } from '../json/run-document.ts';
 import type { RunReport } from '../run/run-report.ts';
@@ -19,6 +19,10 @@ export interface SearchReport {
   readonly unchecked: readonly string[];
   readonly ending: SearchEnding;
   readonly progress: SearchProgress;
+  /** What has occurred in the search. `bounds`: those that have ruled out a step. */
+  readonly reached: Coverage & { readonly bounds: readonly BoundName[] };
+  /** Declared timers that never fired, and what only runs of seeds reach. Null after a violation or an interrupt. */
+  readonly neverReached: Coverage | null;
   readonly realMs: number;
   readonly threads: number;
   readonly memoryBytes: number;
@@ -46,6 +50,7 @@ export function readsClocks({ progress: { needs } }: SearchReport): boolean {
 export function searchDocument(report: SearchReport): object {
   const { scenario, seed, bounds, ending, checked, unchecked, threads, failure } = report;
   const { states, transitions, depth, walks, isFull, alike, neverExercised, found } = report.progress;
+  const { bounds: boundsReached, ...reached } = report.reached;
   return {
     schema: 1,
     verdict:
@@ -55,6 +60,9 @@ export function searchDocument(report: SearchReport): object {
           ? ending
           : 'incomplete',
     ...{ scenario, seed, ending, bounds, states, transitions, depth, walks, memoryFull: isFull, alike },
+    boundsReached,
+    reached,
+    neverReached: report.neverReached,
     readsClocks: readsClocks(report),
     ...(report.failedSeed !== null && { failedSeed: report.failedSeed }),
     properties: { checked, neverExercised, unchecked },

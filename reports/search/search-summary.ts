@@ -1,5 +1,5 @@
 import { count, counted, duration, rough } from '../../format/words/number-format.ts';
-import type { Bound, SearchBounds } from '../../sim/index.ts';
+import type { Bound, BoundName, SearchBounds } from '../../sim/index.ts';
 import { chainLines } from '../terminal/chain-lines.ts';
 import { headed, wrapped } from '../terminal/columns.ts';
 import { replayOf, some, violationLines } from '../terminal/failure-summary.ts';
@@ -10,6 +10,9 @@ import type { SearchReport } from './search-report.ts';
 
 const ONE_TIMING =
   'the system reads them, and they moved only when a timer fired, by its longest delay: seeds try other timings';
+
+/** Names per list in the terminal; `--json` has all. */
+const MAX_NAMES = 12;
 
 /** What a search has come to; the first line says it alone. */
 export function searchSummary(report: SearchReport, paint: Paint): string[] {
@@ -59,14 +62,21 @@ function seedLines({ failedSeed }: SearchReport, paint: Paint): string[] {
   );
 }
 
-function verdictOf({ ending, progress, scenario, failedSeed }: SearchReport, paint: Paint): string {
+function verdictOf(report: SearchReport, paint: Paint): string {
+  const { ending, progress, scenario, failedSeed } = report;
   const { states, depth, walks, neverExercised } = progress;
   if (failedSeed !== null)
     return `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(failedSeed.property)}  ${scenario}, by a seed and not by the search`;
-  const ink = neverExercised.length > 0 || ending !== 'complete' ? paint.yellow : paint.green;
+  const ink =
+    neverExercised.length > 0 || neverReachedOf(report).length > 0 || ending !== 'complete'
+      ? paint.yellow
+      : paint.green;
   const title = (text: string): string => paint.bold(ink(text));
-  if (ending === 'complete')
-    return `${title('COMPLETE')}  ${scenario}: ${counted(states, 'state')}, nothing found`;
+  if (ending === 'complete') {
+    const bounds = reachedBoundsOf(report);
+    const scope = bounds === '' ? ', and no bound reached' : ` with ${bounds}`;
+    return `${title('COMPLETE')}  ${scenario}: ${counted(states, 'state')}, nothing found${scope}`;
+  }
   const reach = states <= 1 && walks > 0 ? `in ${counted(walks, 'walk')}` : `up to depth ${depth}`;
   return `${title('INCOMPLETE')}  ${scenario}: nothing found ${reach}`;
 }
@@ -91,6 +101,8 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
       'bounds',
       boundsInWords(report.bounds) + (report.isNarrowed ? "; only states within the system's limits" : ''),
     ],
+    ['cut by', isComplete || report.failure !== null ? '' : reachedBoundsOf(report)],
+    ...neverReachedOf(report).map((text, at) => [at === 0 ? 'unreached' : '', text] as const),
     ['clocks', readsClocks(report) && report.failure === null ? ONE_TIMING : ''],
     ['searched', searched.join(', ')],
     ['symmetry', alike.map((nodes) => nodes.join(', ')).join('; ')],
@@ -111,6 +123,43 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
     ],
   ] as const;
   return facts.map(([name, text]) => [name, text === '' ? [] : wrapped(text, SUMMARY_WIDTH)]);
+}
+
+/** The bounds that have ruled out a step; empty if none has. */
+function reachedBoundsOf({ bounds, reached }: SearchReport): string {
+  const { requests, crashes, timers, duplicates } = bounds;
+  const limit = (name: BoundName, bound: Bound, one: string, many = `${one}s`): string[] =>
+    reached.bounds.includes(name) && bound !== 'any' ? [counted(bound, one, many)] : [];
+  const limits = [
+    ...limit('requests', requests, 'request'),
+    ...limit('crashes', crashes, 'crash', 'crashes'),
+    ...(typeof timers === 'object'
+      ? reached.bounds.flatMap((name) => {
+          const timer = /^timers\.(.*)$/s.exec(name)?.[1];
+          if (timer === undefined) return [];
+          return limit(name, Object.hasOwn(timers, timer) ? (timers[timer] ?? 0) : 0, `${timer} timer`);
+        })
+      : limit('timers', timers, 'timer')),
+    ...limit('duplicates', duplicates, 'duplicate'),
+  ];
+  return [
+    ...(limits.length === 0 ? [] : [`at most ${limits.join(', ')}`]),
+    ...(reached.bounds.includes('within') ? ['only the states that explore.within allows'] : []),
+  ].join(' and ');
+}
+
+/** One line for each kind of thing that the search has missed. */
+function neverReachedOf({ neverReached }: SearchReport): string[] {
+  if (neverReached === null) return [];
+  const line = (title: string, names: readonly string[]): string[] => {
+    const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
+    return names.length === 0 ? [] : [`${title}: ${names.slice(0, MAX_NAMES).join(', ')}${more}`];
+  };
+  return [
+    ...line('states that only seeds reach', neverReached.labels),
+    ...line('messages that only seeds send', neverReached.messages),
+    ...line('timers that never fired', neverReached.timers),
+  ];
 }
 
 function wayOf({ progress: { found, depth, transitions } }: SearchReport): string {

@@ -4,6 +4,7 @@ import { runDocumentSchema } from './document-schemas.ts';
 const count = z.int().nonnegative();
 const bound = z.union([count, z.literal('any')]);
 const ids = z.array(z.string());
+const coverage = z.strictObject({ labels: ids, messages: ids, timers: ids });
 
 /** `--json` of a search. */
 export const searchDocumentSchema = z.strictObject({
@@ -25,6 +26,9 @@ export const searchDocumentSchema = z.strictObject({
   memoryFull: z.boolean(),
   alike: z.array(ids),
   properties: z.strictObject({ checked: ids, neverExercised: ids, unchecked: ids }),
+  boundsReached: ids,
+  reached: coverage,
+  neverReached: coverage.nullable(),
   readsClocks: z.boolean(),
   failedSeed: z.strictObject({ seed: count, property: z.string(), rerun: z.string() }).optional(),
   realMs: count,

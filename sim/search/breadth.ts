@@ -63,6 +63,7 @@ export class Breadth {
       for (const move of space.moves(state)) {
         if (last !== null && isTriedFirst(move, last)) continue;
         count += 1;
+        space.reach.add(move.stimulus, move.outcome);
         space.fingerprint(state, move);
         const { low, high } = space;
         if (!move.outcome.hasThrown && (recent.has(low, high) || seen.has(low, high))) continue;

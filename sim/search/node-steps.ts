@@ -121,7 +121,7 @@ export class NodeSteps {
     const { kind, node, from: which, payload } = stimulus;
     const moment = kind === 'timer' ? this.momentAt(before.time + (local.timers[which] ?? 0)) : before;
     const silent = (after: Local, hasThrown: boolean): readonly Outcome[] => [
-      { local: after, moment, sent: NONE, exchanges: NONE, crashAtSave: 0, hasThrown },
+      { local: after, moment, sent: NONE, exchanges: NONE, crashAtSave: 0, hasThrown, isCovered: false },
     ];
     const { state, disk, timers, starts, asked } = local;
     const condition = {
@@ -198,6 +198,7 @@ export class NodeSteps {
       exchanges: hasHistory ? exchanges : NONE,
       crashAtSave,
       hasThrown: false,
+      isCovered: false,
     };
   }
 

@@ -1,6 +1,8 @@
 import type { EventOrder } from '../plan/event-order.ts';
 import type { Assumptions, Need } from './assumptions.ts';
-import type { SearchSubject } from './search-subject.ts';
+import { CoverageSet } from './coverage.ts';
+import type { Coverage } from './coverage.ts';
+import type { BoundName, SearchSubject } from './search-subject.ts';
 import type { SearchSetup, SearchTask, TaskAnswer, TaskResult } from './search-worker.ts';
 import { ENTRY, SeenStates } from './seen-states.ts';
 
@@ -54,6 +56,8 @@ export class OrderSearch {
   private readonly subject: SearchSubject;
   private readonly course: SearchCourse;
   private readonly seen: SeenStates;
+  private readonly covered: CoverageSet;
+  private readonly boundsReached = new Set<BoundName>();
   private assumptions: Assumptions;
   /** The states of `depth` end before `levelEnd`; those before `expanded` have been gone on from. */
   private depth = 0;
@@ -73,6 +77,7 @@ export class OrderSearch {
     this.subject = subject;
     this.course = course;
     this.seen = new SeenStates(memory);
+    this.covered = new CoverageSet(subject);
     this.assumptions = { needs: [], unlike: reduces && course.strategy !== 'walks' ? [] : null };
     this.seen.clear();
   }
@@ -87,6 +92,11 @@ export class OrderSearch {
       neverExercised: subject.invariants.filter((_, at) => this.exercised[at] !== true).map(({ id }) => id),
       found: found === null ? null : { ...found, isShortest },
     };
+  }
+
+  /** What the search has reached so far. `bounds`: those that have ruled out a step, sorted. */
+  get reached(): Coverage & { readonly bounds: readonly BoundName[] } {
+    return { ...this.covered.coverage, bounds: [...this.boundsReached].sort() };
   }
 
   /** The tasks that can be done side by side now; none when the search is over. */
@@ -123,10 +133,14 @@ export class OrderSearch {
     if ('corrected' in answer) {
       this.assumptions = answer.corrected;
       this.seen.clear();
+      this.covered.clear();
+      this.boundsReached.clear();
       [this.depth, this.levelEnd, this.expanded, this.transitions, this.isFull] = [0, 0, 0, 0, false];
       return false;
     }
     this.exercised = answer.exercised.map((is, at) => is || this.exercised[at] === true);
+    this.covered.addAll(answer.coverage);
+    for (const bound of answer.boundsReached) this.boundsReached.add(bound);
     if (task.kind === 'walks') {
       this.walks = task.to;
       this.walkMoves += answer.moves;

@@ -78,4 +78,6 @@ export interface Outcome {
   readonly crashAtSave: number;
   /** Whether the process has thrown an error. */
   readonly hasThrown: boolean;
+  /** Whether the coverage of the search includes it. */
+  isCovered: boolean;
 }

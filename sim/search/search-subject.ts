@@ -24,6 +24,9 @@ export interface SearchBounds {
   readonly duplicates?: Bound;
 }
 
+/** A key of {@link SearchBounds}, the bound of one timer, or {@link SearchDefaults.within}. */
+export type BoundName = keyof SearchBounds | `timers.${string}` | 'within';
+
 /** What a system says of its searches: the bounds that they have unless others are given. */
 export interface SearchDefaults extends SearchBounds {
   /** A step that would leave its node in a state for which this is false is not taken. Absent: all are. */
@@ -37,6 +40,8 @@ export interface SearchSubject {
   readonly invariants: readonly (Invariant & { readonly id: string })[];
   readonly faultModel: FaultModel;
   readonly defaults: SearchDefaults;
+  /** The system's `words.label`. */
+  readonly label?: (state: unknown) => string | undefined;
 }
 
 /** A node, with what may happen to it from outside. */

@@ -4,8 +4,9 @@ import { WrongAssumption } from './assumptions.ts';
 import type { Assumptions } from './assumptions.ts';
 import { Breadth } from './breadth.ts';
 import type { StateRange } from './breadth.ts';
+import type { Coverage } from './coverage.ts';
 import { orderOfWay } from './order-of-way.ts';
-import type { SearchBounds, SearchSubject } from './search-subject.ts';
+import type { BoundName, SearchBounds, SearchSubject } from './search-subject.ts';
 import { SeenStates } from './seen-states.ts';
 import type { SeenMemory } from './seen-states.ts';
 import { shorterWalk } from './shorter-walk.ts';
@@ -40,6 +41,10 @@ export interface TaskResult {
   readonly order: EventOrder | null;
   /** Whether each invariant has had something to check. */
   readonly exercised: readonly boolean[];
+  /** The bounds that have ruled out a step in this thread. */
+  readonly boundsReached: readonly BoundName[];
+  /** Of the steps that this thread has not taken before. */
+  readonly coverage: Coverage;
   /** The sets of nodes that were taken to be alike. */
   readonly alike: readonly (readonly number[])[];
 }
@@ -127,6 +132,14 @@ export class SearchWorker {
     way: readonly number[] | null,
   ): TaskResult {
     const order = way === null ? null : orderOfWay(this.subject, space, way);
-    return { found, moves, order, exercised: [...space.checks.exercised], alike: space.symmetry.classes };
+    return {
+      found,
+      moves,
+      order,
+      exercised: [...space.checks.exercised],
+      boundsReached: [...space.reach.bounds],
+      coverage: space.reach.takeCoverage(),
+      alike: space.symmetry.classes,
+    };
   }
 }

@@ -9,8 +9,9 @@ import { NodeSteps } from './node-steps.ts';
 import { NOT_SET } from './parts.ts';
 import type { Local, Moment, Outcome, Stimulus } from './parts.ts';
 import { SearchError } from './search-error.ts';
+import { SearchReach } from './search-reach.ts';
 import { timesOf } from './search-subject.ts';
-import type { SearchBounds, SearchSubject } from './search-subject.ts';
+import type { BoundName, SearchBounds, SearchSubject } from './search-subject.ts';
 import { Symmetry } from './symmetry.ts';
 
 /** A state of the whole system. */
@@ -53,6 +54,7 @@ interface Outside {
 export class StateSpace {
   readonly checks: InvariantChecks;
   readonly symmetry: Symmetry;
+  readonly reach: SearchReach;
   /** The first slots of every state, where moves come from. Its messages have the others. */
   readonly outside: readonly Outside[];
   /** The state when all nodes have started, and the steps that led to it. */
@@ -69,6 +71,8 @@ export class StateSpace {
   private readonly subject: SearchSubject;
   private readonly steps: NodeSteps;
   private readonly limits: readonly number[];
+  /** The name of each bound; null once it has ruled out a step, which makes later checks cheap. */
+  private readonly unreached: (BoundName | null)[];
   /** What one use of each bound adds to a fingerprint. */
   private readonly prices: readonly Digest[];
   private readonly sums: number[];
@@ -86,6 +90,9 @@ export class StateSpace {
     this.steps = new NodeSteps(subject, digests, needs, this.symmetry);
     this.checks = new InvariantChecks(subject, digests, needs, this.symmetry);
     this.limits = [bounds.requests, bounds.crashes, bounds.duplicates, ...ofTimers].map(timesOf);
+    const timerBounds = named?.map((name) => `timers.${name}` as const) ?? ['timers' as const];
+    this.unreached = ['requests', 'crashes', 'duplicates', ...timerBounds];
+    this.reach = new SearchReach(subject, bounds);
     this.prices = this.limits.map((limit, at) => (limit === Infinity ? { low: 0, high: 0 } : joined(-2, at)));
     this.keepsMessages = bounds.duplicates === 'any';
     this.sums = this.symmetry.permutations.flatMap(() => [0, 0]);
@@ -183,14 +190,16 @@ export class StateSpace {
 
   private addOutside(state: SystemState, slot: number, moves: Move[]): void {
     const { stimulus, bound } = this.outside[slot] as Outside;
-    if (bound !== FREE && !this.isLeft(state, bound)) return;
+    const isUsedUp = bound !== FREE && !this.isLeft(state, bound);
+    if (isUsedUp && this.unreached[bound] === null) return;
     if (this.isStarting(state) && (stimulus.kind !== 'start' || !this.isToStart(state, stimulus.node)))
       return;
     const local = state.locals[stimulus.node] as Local;
     if ((local.state === undefined) !== (stimulus.kind === 'start')) return;
     if (stimulus.kind === 'timer' && local.timers[stimulus.from] === NOT_SET) return;
     if (stimulus.kind === 'crash' && !this.mayCrash(state, local.node)) return;
-    this.addOutcomes(state, stimulus, slot << SLOT_SHIFT, bound, moves);
+    if (isUsedUp) this.markReached(bound);
+    else this.addOutcomes(state, stimulus, slot << SLOT_SHIFT, bound, moves);
   }
 
   private addDeliveries(state: SystemState, at: number, moves: Move[]): void {
@@ -201,9 +210,11 @@ export class StateSpace {
     const code = (this.outside.length + at) << SLOT_SHIFT;
     // Of equal messages, the first stands for all.
     if (!this.keepsMessages && at > 0 && network[at - 1] === message) return;
+    const before = moves.length;
     this.addOutcomes(state, message, code, FREE, moves);
-    if (!this.keepsMessages && this.isLeft(state, DUPLICATES))
-      this.addOutcomes(state, message, code | 1, DUPLICATES, moves);
+    if (this.keepsMessages || moves.length === before) return;
+    if (this.isLeft(state, DUPLICATES)) this.addOutcomes(state, message, code | 1, DUPLICATES, moves);
+    else this.markReached(DUPLICATES);
   }
 
   private addOutcomes(
@@ -220,7 +231,14 @@ export class StateSpace {
       if (variant > 0 && !this.mayCrash(state, local.node)) return;
       if (outcome.local === local ? !this.isIdle(state, outcome) : outcome.local.isWithin)
         moves.push({ code: code | (variant << 1), stimulus, outcome, bound });
+      else if (outcome.local !== local) this.reach.bounds.add('within');
     }
+  }
+
+  private markReached(bound: number): void {
+    const name = this.unreached[bound] ?? null;
+    if (name !== null) this.reach.bounds.add(name);
+    this.unreached[bound] = null;
   }
 
   private isStarting(state: SystemState): boolean {
@@ -302,9 +320,16 @@ export class StateSpace {
   }
 
   private mayCrash(state: SystemState, node: NodeIndex): boolean {
+    if (this.isLeft(state, CRASHES)) return this.faultModelAllowsCrash(state, node);
+    if (this.unreached[CRASHES] !== null && this.faultModelAllowsCrash(state, node))
+      this.markReached(CRASHES);
+    return false;
+  }
+
+  private faultModelAllowsCrash(state: SystemState, node: NodeIndex): boolean {
     const { nodes, faultModel } = this.subject;
     const own = nodes[node];
-    if (own?.mayCrash !== true || !this.isLeft(state, CRASHES)) return false;
+    if (own?.mayCrash !== true) return false;
     const most =
       own.group === 'member' ? faultModel.down : own.group === 'client' ? faultModel.clientsDown : undefined;
     if (most === undefined) return true;
@@ -336,6 +361,7 @@ export class StateSpace {
       const move = { code: 0, stimulus, outcome, bound: FREE };
       if (this.isViolated(state, move)) return { state, starts, isViolated: true };
       starts.push(outcome);
+      this.reach.add(stimulus, outcome);
       state = this.after(state, move);
     }
     const [low, high] = state.sums;

@@ -67,6 +67,7 @@ export class Walk {
       if (choices.length === 0) continue;
       const move = random.chance(0.8) ? (choices[0] as Move) : random.pick(choices);
       this.moves.push(move);
+      space.reach.add(move.stimulus, move.outcome);
       if (space.isViolated(this.state, move)) return true;
       this.state = space.after(this.state, move);
       this.underWay.push(...move.outcome.sent);

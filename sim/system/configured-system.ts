@@ -100,7 +100,7 @@ function searchSubjectOf(
   definition: SettledDefinition,
   nodes: readonly NodeSpec<ProcessTypes>[],
 ): SearchSubject {
-  const { requests = {}, properties, explore = {} } = definition;
+  const { requests = {}, properties, explore = {}, words } = definition;
   const faults = drawnFaults(definition.faults, definition.atMost);
   const crashes = faults.includes('crash') || faults.includes('kill');
   const ofClients =
@@ -117,6 +117,7 @@ function searchSubjectOf(
     ),
     faultModel: faultModelOf(definition),
     defaults: explore,
+    ...(words?.label !== undefined && { label: (state) => words.label?.(state) }),
   };
 }
 

@@ -31,7 +31,7 @@ export function searchHere(
   system: DefinedSystem,
   given: SearchBounds = {},
   options: HereOptions = {},
-): SearchProgress {
+): SearchProgress & Pick<OrderSearch, 'reached'> {
   const {
     reduces = true,
     bytes = 2 ** 23,
@@ -55,7 +55,7 @@ export function searchHere(
     const early = options.sideBySide === true ? round.map((task, at) => workers[at % 2]?.answer(task)) : [];
     round.every((task, at) => search.take(task, early[at] ?? workers[0].answer(task)) && goesOn());
   }
-  return search.progress;
+  return { ...search.progress, reached: search.reached };
 }
 
 /** A process of a test, which says only what it has. */
