@@ -67,8 +67,8 @@ export {
 export { mermaidDiagram } from './exports/mermaid-diagram.ts';
 export { perfettoTrace } from './exports/perfetto-trace.ts';
 export { shivizLog } from './exports/shiviz-log.ts';
-export type { SlowSeed } from './page/campaign-page.ts';
-export { campaignPage } from './page/campaign-page.ts';
+export type { SlowSeed } from './page/campaign/campaign-page.ts';
+export { campaignPage } from './page/campaign/campaign-page.ts';
 export type { DecodedRun } from './page/decoded-run.ts';
 export { decodeRecorded, pageFile, withRun, withWaits } from './page/page-file.ts';
 export type { PageRun } from './page/page-data.ts';

@@ -9,6 +9,7 @@ import type { AttentionSummary } from './attention-tally.ts';
 import type { Coverage, StatesSeen } from './campaign-coverage.ts';
 import type { Evidence } from './evidence.ts';
 import type { FailureKind } from './failure-list.ts';
+import type { Histogram } from './histogram.ts';
 
 /** A run of a campaign that violated a property. */
 export interface CampaignFailure {
@@ -80,6 +81,8 @@ export interface CampaignSummary {
   /** How they fall into kinds, in the order in which these were first seen. */
   readonly kinds: readonly FailureKind[];
   readonly measures: Readonly<Record<string, Measure>>;
+  /** By measure, for the rows of the checklist that have a measure and a limit. */
+  readonly histograms: ReadonlyMap<string, Histogram>;
   /** Faults and requests of the scenario that could not happen, and the runs that had such. */
   readonly skipped: { readonly items: number; readonly runs: number };
   /** What operators would have to look at, by kind. */

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { isShare, shareOf } from '../../sim/index.ts';
 import type { Finding, Measure, PropertyInfo, RunResult, Violation } from '../../sim/index.ts';
 import { checklistOf } from '../checklist/checklist.ts';
+import type { Checklist } from '../checklist/checklist.ts';
 import { addInjected } from '../checklist/injected.ts';
 import type { Injected } from '../checklist/injected.ts';
 import { runInjected } from '../checklist/run-checklist.ts';
@@ -264,6 +265,12 @@ export class CampaignTally {
     const measures = this.measures();
     const failures = this.failed.all();
     const violations = failures.map(({ violation }) => violation);
+    const checklist = checklistOf({
+      infos: this.frame.properties,
+      results: properties,
+      measures,
+      violations,
+    });
     return {
       scenario,
       seeds: { from, to: to ?? Math.max(from, from + this.done - 1), done: this.done },
@@ -279,13 +286,14 @@ export class CampaignTally {
       eventsPerSecond: this.events / seconds,
       virtualPerReal: this.virtualMicros / 1_000_000 / seconds,
       properties,
-      checklist: checklistOf({ infos: this.frame.properties, results: properties, measures, violations }),
+      checklist,
       injected: this.injected,
       sentences: new Map(this.frame.properties.map(({ id, sentence }) => [id, sentence])),
       failures,
       failed: this.failed.count,
       kinds: this.failed.kinds(),
       measures,
+      histograms: this.histograms(checklist),
       skipped: { items: this.skippedItems, runs: this.skippedRuns },
       attention: this.attention,
       isRoutine: this.routineRuns === this.done,
@@ -323,6 +331,17 @@ export class CampaignTally {
             ? (this.observations.get(name)?.summary() ?? null)
             : shareOf(counted.right, counted.n);
         return measure === null ? [] : [[name, measure] as const];
+      }),
+    );
+  }
+
+  private histograms({ rows }: Checklist): CampaignSummary['histograms'] {
+    return new Map(
+      rows.flatMap(({ measure = '', limit }) => {
+        const pooled = this.observations.get(measure);
+        return pooled === undefined || limit === undefined
+          ? []
+          : [[measure, pooled.histogram(limit)] as const];
       }),
     );
   }

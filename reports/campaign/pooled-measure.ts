@@ -1,4 +1,6 @@
 import type { Summary } from '../../sim/index.ts';
+import { histogramOf } from './histogram.ts';
+import type { Histogram } from './histogram.ts';
 
 /** Different values that are distinguished, which bounds the memory of a campaign. */
 const MOST_VALUES = 32_768;
@@ -79,6 +81,11 @@ export class PooledMeasure {
       max,
       mean: this.sum.value() / n,
     };
+  }
+
+  /** The distribution of the observations, over a range that includes `limit`. */
+  histogram(limit: number): Histogram {
+    return histogramOf([...this.counts], limit);
   }
 
   /** What has to be kept, to go on later. */

@@ -27,10 +27,10 @@ export function addInjected(a: Injected, b: Injected): Injected {
   return bounds.length === 0 ? { faults } : { latency: [Math.min(...bounds), Math.max(...bounds)], faults };
 }
 
-/** `latency 50–200 ms, 3 partitions, 2 isolations` */
-export function formatInjected({ latency, faults }: Injected): string {
+/** `latency 50–200 ms, 3 partitions, 2 isolations`. With more than `maxKinds` kinds, only the main ones are named. */
+export function formatInjected({ latency, faults }: Injected, maxKinds = MAX_KINDS): string {
   const all = Object.entries(faults).filter(([kind, times]) => times > 0 && !REPAIRS.includes(kind));
-  const named = all.filter(([kind]) => all.length <= MAX_KINDS || MAIN_KINDS.includes(kind));
+  const named = all.filter(([kind]) => all.length <= maxKinds || MAIN_KINDS.includes(kind));
   const others = all.reduce((sum, entry) => sum + (named.includes(entry) ? 0 : entry[1]), 0);
   return [
     ...(latency === undefined ? [] : [`latency ${formatRange(latency)}`]),

@@ -23,6 +23,8 @@ export interface PropertyInfo {
   readonly kind: PropertyKind;
   /** What it promises of measures: by name, the greatest value, in the measure's unit. Absent: nothing. */
   readonly bounds?: Readonly<Record<string, number>>;
+  /** Descriptions of measures that it records, by name, for the HTML report of a campaign. */
+  readonly measureDescriptions?: Readonly<Record<string, string>>;
   /** Its part in one of the system's headlines, set by `defineSystem`. Absent: it has none. */
   readonly headline?: HeadlineRole;
 }

@@ -30,6 +30,7 @@ const LEADERLESS_WARNING: readonly PropertyInfo[] = [
       'A controller warns, at each level, before 1 s of running time without a leader has accumulated past the threshold within the episode.',
     ),
     bounds: { leaderlessWarningDelayMs: 1_000 },
+    measureDescriptions: { leaderlessWarningDelayMs: 'Delay of the warning after its threshold' },
   },
   info(
     'rearms',

@@ -25,7 +25,12 @@ const STATUS_CONVERGENCE: readonly PropertyInfo[] = [
       "When everything that determines whether one controller is online for another has been constant for 3 s, the other's list shows the correct status. Cases in which delays beyond the profile still affect a deciding average are excused, and `statusPromised` is the share of the others.",
     requirements: ['C4', 'S1.5', 'S1.6', 'S1.7'],
     kind: 'eventually',
-    bounds: { statusConvergenceMs: 3_000, checkedConvergenceMs: 3_000 },
+    bounds: { checkedConvergenceMs: 3_000 },
+    measureDescriptions: {
+      checkedConvergenceMs: 'Time from a status change until a controller lists it',
+      statusConvergenceMs:
+        'Also counts changes under settings or delays for which no limit is promised. The limit applies to checkedConvergenceMs.',
+    },
   },
   {
     id: 'lists-are-right',

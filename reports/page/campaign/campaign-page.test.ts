@@ -1,0 +1,132 @@
+import { describe, expect, it } from 'vitest';
+import type { PropertyInfo, RunResult } from '../../../sim/index.ts';
+import { CampaignTally } from '../../campaign/campaign-tally.ts';
+import type { CampaignState } from '../../campaign/campaign-tally.ts';
+import { passedResult, sampleProperties, violatedResult } from '../../testing/sample.ts';
+import { campaignPage } from './campaign-page.ts';
+
+const HOSTILE = '</style><img src=x onerror="alert(1)">';
+
+it('shows the seeds, the failures with links to their pages, and measures with their bounds', () => {
+  const [first, ...others] = sampleProperties;
+  if (first === undefined || violatedResult.violation === null) throw new Error('the sample has changed');
+  const properties = [{ ...first, bounds: { failoverMs: 3_000 } }, ...others];
+  const tally = new CampaignTally({ scenario: HOSTILE, from: 1, to: 3, properties, required: [] });
+  const common = { faults: 2, skipped: 0, observations: new Map([['failoverMs', [1_000, 2_000]]]) };
+  tally.add({ ...common, seed: 1, result: passedResult, files: {} });
+  const violation = { ...violatedResult.violation, message: HOSTILE };
+  const page = 'reports/out/x-2/report.html';
+  tally.add({ ...common, seed: 2, result: { ...violatedResult, violation }, files: { page } });
+  tally.add({ ...common, seed: 3, result: { ...violatedResult, violation }, files: {} });
+  const text = campaignPage(tally.summary(1_000), {
+    properties,
+    slowest: [{ seed: 3, realMs: 500, events: 9 }],
+    rerun: ['--scenario', HOSTILE],
+    linkTo: (path) => `to ${path}`,
+  });
+  expect(text).not.toContain('<img');
+  expect(text.match(/<\/style>/g)).toHaveLength(1);
+  expect(text).not.toContain('<script');
+  expect(text).toContain('href="to reports&#47;out&#47;x-2&#47;report.html">seed 2</a>');
+  expect(text).toContain('<span>seed 3</span>');
+  expect(text.match(/<(?:i|a)(?: class="violated")? title="\d[^>]*>/g)).toHaveLength(3);
+  expect(text).toMatch(/failoverMs<\/td><td>6<\/td>.*<b class="held">3 s/);
+});
+
+describe('a campaign with a headline that limits a measure', () => {
+  const property: PropertyInfo = {
+    id: 'converges',
+    sentence: 'It converges.',
+    requirements: [],
+    kind: 'eventually',
+    bounds: { checkedMs: 3_000 },
+    measureDescriptions: { allMs: HOSTILE },
+    headline: {
+      title: 'convergence',
+      position: 0,
+      kind: 'main',
+      measure: 'checkedMs',
+      figure: 'max {checkedMs.max}',
+    },
+  };
+  const frame = { scenario: 'test', from: 1, to: 2, properties: [property], required: [] };
+
+  function tallied(values: readonly number[], violation: RunResult['violation'] = null): CampaignTally {
+    const tally = new CampaignTally(frame);
+    const status = violation === null ? 'held' : 'violated';
+    const properties = [
+      { id: 'converges', requirements: [], kind: 'eventually', status, exercised: 1 },
+    ] as const;
+    tally.add({
+      ...{ seed: 1, faults: 0, skipped: 0, files: {}, latency: [50_000, 200_000] },
+      result: { ...passedResult, properties, violation },
+      observations: new Map([
+        ['checkedMs', values],
+        ['allMs', [...values, 4_340]],
+      ]),
+    });
+    return tally;
+  }
+
+  const pageOf = (tally: CampaignTally): string =>
+    campaignPage(tally.summary(1), { properties: [property], slowest: [], rerun: [], linkTo: String });
+  const matches = (text: string, pattern: RegExp): unknown[] =>
+    [...text.matchAll(pattern)].map(([, first]) => first);
+  const failure = violatedResult.violation && { ...violatedResult.violation, property: 'converges' };
+
+  it('starts with what was injected, the checklist and the chart', () => {
+    expect(pageOf(tallied([550, 2_150]))).toMatch(
+      /<\/h1>\n<p>.*latency 50.*200 ms.*\n<ul.*\n<li>.*✓.*convergence.*max 2.15 s.*\n<\/ul>\n<section class="charts">/,
+    );
+  });
+
+  it('draws the samples and the limit on labelled axes', () => {
+    const text = pageOf(tallied([550, 560, 2_150]));
+    expect(matches(text, /<title>([^<]*samples?)</g)).toEqual([
+      '500 ms to 600 ms: 2 samples',
+      '2.1 s to 2.2 s: 1 sample',
+    ]);
+    expect(matches(text, /<text class="x"[^>]*>([^<]*)/g)).toEqual([
+      '0 ms',
+      '500 ms',
+      '1 s',
+      '1.5 s',
+      '2 s',
+      '2.5 s',
+      '3 s',
+    ]);
+    expect(matches(text, /<text class="y"[^>]*>([^<]*)/g)).toEqual(['0', '1', '2']);
+    expect(matches(text, /<line class="limit" x1="([^"]*)/g)).toEqual(
+      matches(text, /<text class="x" x="([^"]*)[^>]*>3 s/g),
+    );
+    expect(text).toContain('>limit 3 s<');
+  });
+
+  it('shows no limit beside a measure that has none, but its description, as text', () => {
+    const text = pageOf(tallied([550]));
+    expect(text).toMatch(/allMs<small>&#60;.*4\.34 s<\/td><td><span class="soft">none/);
+    expect(text).not.toContain('<img');
+    expect(text).not.toContain('class="violated"');
+  });
+
+  it('marks samples above the limit, and not those at the limit', () => {
+    const text = pageOf(tallied([3_000, 3_001], failure));
+    expect(matches(text, /<rect class="(bar|over)"/g)).toEqual(['bar', 'over']);
+    expect(text).toContain('<h3>convergence &#8250; converges');
+    expect(text).not.toContain('stop at the violation');
+  });
+
+  it('explains why a failed headline has no sample above its limit', () => {
+    expect(pageOf(tallied([550], failure))).toContain('stop at the violation');
+  });
+
+  it('has the same chart after resuming and merging', () => {
+    const stored = (values: number[]): CampaignState =>
+      JSON.parse(JSON.stringify(tallied(values).state())) as CampaignState;
+    const merged = CampaignTally.from(frame, stored([550]));
+    merged.append(stored([2_150, 560]), [], (each) => each);
+    const { histograms } = merged.summary(1);
+    expect([...histograms.keys()]).toEqual(['checkedMs']);
+    expect(histograms).toEqual(tallied([550, 560, 2_150]).summary(1).histograms);
+  });
+});

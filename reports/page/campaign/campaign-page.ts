@@ -1,0 +1,103 @@
+import type { PropertyInfo } from '../../../sim/index.ts';
+import { capital, count, counted, duration } from '../../../format/words/number-format.ts';
+import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
+import { STATUS_MARKS, checklistEntries } from '../../checklist/checklist-entries.ts';
+import { formatInjected } from '../../checklist/injected.ts';
+import { runCommand } from '../../rerun.ts';
+import type { Rerun } from '../../rerun.ts';
+import type { Seed } from '../../seed.ts';
+import { campaignVerdictLine } from '../../terminal/campaign-report.ts';
+import { plainPaint } from '../../terminal/paint.ts';
+import { escaped, pageOpening } from '../html.ts';
+import { CAMPAIGN_STYLE } from './campaign-style.ts';
+import { failureCards, seedGrid } from './failure-sections.ts';
+import { limitCharts } from './limit-charts.ts';
+import { coverageTable, measureTables, propertyTable, table } from './tables.ts';
+
+/** A seed and how long its run took. */
+export interface SlowSeed {
+  readonly seed: Seed;
+  readonly realMs: number;
+  readonly events: number;
+}
+
+/** What the page of a campaign shows beside its summary. */
+export interface CampaignPageParts {
+  readonly properties: readonly PropertyInfo[];
+  /** The longest runs first. */
+  readonly slowest: readonly SlowSeed[];
+  /** The options that, beside the seed, make one of the runs again. */
+  readonly rerun: Rerun;
+  /** The address of a file of a run, as seen from the page. */
+  readonly linkTo: (path: string) => string;
+}
+
+/** The HTML report of a campaign. It needs no script, no server and no other file. */
+export function campaignPage(summary: CampaignSummary, parts: CampaignPageParts): string {
+  const { scenario, verdict, seeds } = summary;
+  return [
+    ...pageOpening(`${verdict} · ${scenario}, ${counted(seeds.done, 'seed')}`),
+    `<style>${CAMPAIGN_STYLE}</style>`,
+    '<main>',
+    ...header(summary),
+    ...checklist(summary),
+    ...section('Failures', failureCards(summary, parts)),
+    ...limitCharts(summary, parts.properties),
+    ...section('Seeds', seedGrid(summary, parts.linkTo)),
+    ...section('Measures', measureTables(summary, parts.properties)),
+    ...section('Coverage', coverageTable(summary)),
+    ...section('All properties', propertyTable(summary, parts.properties)),
+    ...section('Slowest seeds', slowest(parts)),
+    '</main>',
+    '',
+  ].join('\n');
+}
+
+function section(title: string, lines: readonly string[]): string[] {
+  return lines.length === 0 ? [] : [`<section><h2>${escaped(title)}</h2>`, ...lines, '</section>'];
+}
+
+function header(summary: CampaignSummary): string[] {
+  const { verdict, end, hash, events, realMs, injected, seeds } = summary;
+  const [word = '', ...rest] = campaignVerdictLine(summary, plainPaint).split('  ');
+  const isPassed = verdict === 'passed' && end === 'ended';
+  const status = verdict === 'violated' ? 'violated' : isPassed ? 'held' : 'not-exercised';
+  const badge = `<strong class="${status}">${STATUS_MARKS[status]} ${escaped(capital(word.toLowerCase()))}</strong>`;
+  return [
+    `<p class="about">${badge} ${escaped(`${count(events)} events in ${duration(realMs)}, hash ${hash}`)}</p>`,
+    `<h1>${escaped(rest.join('  '))}</h1>`,
+    ...(injected === null || seeds.done === 0
+      ? []
+      : [`<p><span class="soft">Injected:</span> ${escaped(formatInjected(injected, Infinity))}</p>`]),
+    ...vacuousReasons(summary).map((reason) => `<p class="not-exercised">${escaped(reason)}</p>`),
+  ];
+}
+
+function vacuousReasons({ verdict, vacuous, properties }: CampaignSummary): string[] {
+  if (verdict !== 'vacuous') return [];
+  const idle = properties.filter(({ required, runs }) => required && runs === 0).map(({ id }) => id);
+  return [
+    ...vacuous.map((reason) => `Nothing was tested: ${reason}`),
+    ...(idle.length === 0 ? [] : [`Required, but never exercised: ${idle.join(', ')}`]),
+  ];
+}
+
+function checklist(summary: CampaignSummary): string[] {
+  const items = checklistEntries(summary.checklist, 'held').map(
+    ({ status, title, text }) =>
+      `<li><span class="${status}" role="img" aria-label="${status}">${STATUS_MARKS[status]}</span> <b>${escaped(title)}</b> <span${status === 'violated' ? ' class="violated"' : ''}>${escaped(text)}</span></li>`,
+  );
+  return items.length === 0 ? [] : ['<ul class="checklist" aria-label="Properties">', ...items, '</ul>'];
+}
+
+function slowest({ slowest: seeds, rerun }: CampaignPageParts): string[] {
+  return table(
+    ['seed', 'time', 'events', 'command'],
+    seeds.map(({ seed, realMs, events }) => [
+      escaped(String(seed)),
+      escaped(duration(realMs)),
+      count(events),
+      `<code>${escaped(runCommand(seed, rerun))}</code>`,
+    ]),
+  );
+}

@@ -1,0 +1,84 @@
+import { signatureOf } from '../../../sim/index.ts';
+import type { PropertyInfo } from '../../../sim/index.ts';
+import { count, counted } from '../../../format/words/number-format.ts';
+import type { CampaignFailure, CampaignSummary } from '../../campaign/campaign-summary.ts';
+import { headlineOf } from '../../checklist/checklist.ts';
+import { runCommand } from '../../rerun.ts';
+import type { Rerun } from '../../rerun.ts';
+import { shrunkLine } from '../../terminal/shrunk-tables.ts';
+import { violationTexts } from '../../words/violation-texts.ts';
+import { escaped } from '../html.ts';
+
+const MAX_SEED_CELLS = 5_000;
+const MAX_SEED_LINKS = 50;
+
+/** Turns the path of a run's file into a URL relative to the page. */
+type LinkTo = (path: string) => string;
+
+interface FailureParts {
+  readonly properties: readonly PropertyInfo[];
+  readonly rerun: Rerun;
+  readonly linkTo: LinkTo;
+}
+
+/** One card for each kind of failure, with links to the reports of its runs. */
+export function failureCards(
+  summary: CampaignSummary,
+  { properties, rerun, linkTo }: FailureParts,
+): string[] {
+  return summary.kinds.flatMap(({ signature, property, failures: times }) => {
+    const alike = summary.failures.filter(({ violation }) => signatureOf(violation) === signature);
+    const [first] = alike;
+    if (first === undefined) return [];
+    const { seed, shrunk } = alike.find((failure) => failure.shrunk !== undefined) ?? first;
+    const links = alike.slice(0, MAX_SEED_LINKS).map((failure) => seedLink(failure, linkTo));
+    const more = times > links.length ? [`and ${count(times - links.length)} more`] : [];
+    const headline = headlineOf(first.violation, properties);
+    const title = headline === undefined ? property : `${headline} › ${property}`;
+    return [
+      '<article>',
+      `<h3>${escaped(title)} <small>${counted(times, 'failure')}</small></h3>`,
+      `<p>${escaped(violationTexts(first.violation).message)}</p>`,
+      `<p class="soft">${escaped(summary.sentences.get(property) ?? '')}</p>`,
+      ...(shrunk === undefined
+        ? []
+        : [`<p class="soft">${escaped(`seed ${seed}, ${shrunkLine(shrunk)}`)}</p>`]),
+      `<p class="links">${[...links, ...more].join(' ')}</p>`,
+      `<code>${escaped(runCommand(first.seed, rerun))}</code>`,
+      '</article>',
+    ];
+  });
+}
+
+/** One cell for each seed, in order, with a legend. */
+export function seedGrid({ seeds, failures, failed }: CampaignSummary, linkTo: LinkTo): string[] {
+  const bySeed = new Map(failures.map((failure) => [Number(failure.seed), failure]));
+  const shown = Math.min(seeds.done, MAX_SEED_CELLS);
+  if (shown === 0) return [];
+  const cells = Array.from({ length: shown }, (_, i) => {
+    const seed = seeds.from + i;
+    const failure = bySeed.get(seed);
+    if (failure === undefined) return `<i title="${seed}"></i>`;
+    const page = pageOf(failure);
+    const title = escaped(`${seed}: ${failure.violation.property}`);
+    return page === undefined
+      ? `<i class="violated" title="${title}"></i>`
+      : `<a class="violated" title="${title}" href="${escaped(linkTo(page))}"></a>`;
+  });
+  const legend = [
+    `<span>${shown === seeds.done ? 'One cell per seed' : `One cell for each of the first ${count(shown)} seeds`}:</span>`,
+    `<span class="held">${count(seeds.done - failed)} without a violation</span>`,
+    ...(failed === 0 ? [] : [`<span class="violated">${count(failed)} failed</span>`]),
+  ];
+  return [`<p class="legend">${legend.join(' ')}</p>`, `<div class="seeds">${cells.join('')}</div>`];
+}
+
+function seedLink(failure: CampaignFailure, linkTo: LinkTo): string {
+  const page = pageOf(failure);
+  const seed = escaped(`seed ${failure.seed}`);
+  return page === undefined ? `<span>${seed}</span>` : `<a href="${escaped(linkTo(page))}">${seed}</a>`;
+}
+
+function pageOf({ shrunk, files }: CampaignFailure): string | undefined {
+  return shrunk?.page ?? files.page;
+}

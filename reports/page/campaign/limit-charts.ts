@@ -1,0 +1,107 @@
+import { isShare } from '../../../sim/index.ts';
+import type { PropertyInfo, Summary } from '../../../sim/index.ts';
+import { quantityNamed } from '../../../format/words/measure-name.ts';
+import { capital, count, counted, rough } from '../../../format/words/number-format.ts';
+import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
+import { roundStep } from '../../campaign/histogram.ts';
+import type { Histogram } from '../../campaign/histogram.ts';
+import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
+import { escaped } from '../html.ts';
+import { descriptionOf } from './tables.ts';
+
+/** Vertical layout in pixels. Horizontal positions are percentages, so text keeps its size at any width. */
+const TOP = 24;
+const BASELINE = 184;
+const HEIGHT = BASELINE + 22;
+
+/** A single outlier stays visible among thousands of samples. */
+const MIN_BAR_HEIGHT = 2;
+
+const MAX_X_INTERVALS = 7;
+const MAX_Y_INTERVALS = 4;
+
+const STATISTICS = ['p50', 'p99', 'max'] as const;
+
+interface Plot {
+  readonly histogram: Histogram;
+  readonly statistics: Summary;
+  readonly limit: number;
+  /** Formats a value with its unit. */
+  readonly show: (value: number) => string;
+}
+
+/** For each row of the checklist that limits a measure: the histogram of that measure against the limit. */
+export function limitCharts(
+  { checklist, histograms, measures }: CampaignSummary,
+  properties: readonly PropertyInfo[],
+): string[] {
+  const figures = checklist.rows.flatMap(({ title, status, measure = '', limit }) => {
+    const [histogram, statistics] = [histograms.get(measure), measures[measure]];
+    if (histogram === undefined || limit === undefined || statistics === undefined || isShare(statistics))
+      return [];
+    const { words, show } = quantityNamed(measure);
+    const keys = STATISTICS.map(
+      (name) => `<span><i class="${name}"></i> ${name} <b>${escaped(show(statistics[name]))}</b></span>`,
+    );
+    const isCutShort = status === 'violated' && statistics.max <= limit;
+    return [
+      '<figure>',
+      `<figcaption><h2><span class="${status}">${STATUS_MARKS[status]}</span> ${escaped(title)}</h2>`,
+      `<p class="legend"><span>${counted(statistics.n, 'sample')}</span> ${keys.join(' ')}</p></figcaption>`,
+      ...plot({ histogram, statistics, limit, show }),
+      `<p class="axis-title">${escaped(descriptionOf(measure, properties) ?? capital(words))}</p>`,
+      ...(isCutShort
+        ? ['<p class="violated">No sample exceeds the limit, but failed runs stop at the violation.</p>']
+        : []),
+      '</figure>',
+    ];
+  });
+  return figures.length === 0 ? [] : ['<section class="charts">', ...figures, '</section>'];
+}
+
+function plot({ histogram: { from, binWidth, counts }, statistics, limit, show }: Plot): string[] {
+  const range = binWidth * counts.length;
+  const percent = (length: number): string => `${((100 * length) / range).toFixed(2)}%`;
+  const x = (value: number): string => percent(value - from);
+  const yStep = Math.max(1, roundStep(Math.max(...counts) / MAX_Y_INTERVALS));
+  const yMax = yStep * Math.max(1, Math.ceil(Math.max(...counts) / yStep));
+  const y = (samples: number): number => Math.round(BASELINE - ((BASELINE - TOP) * samples) / yMax);
+  const vertical = (kind: string, value: number, top: number, bottom = BASELINE): string =>
+    `<line class="${kind}" x1="${x(value)}" x2="${x(value)}" y1="${top}" y2="${bottom}"/>`;
+  const bars = counts.flatMap((samples, bin) => {
+    if (samples === 0) return [];
+    const low = from + bin * binWidth;
+    const top = Math.min(y(samples), BASELINE - MIN_BAR_HEIGHT);
+    const title = escaped(`${show(low)} to ${show(low + binWidth)}: ${counted(samples, 'sample')}`);
+    const place = `x="${x(low + binWidth * 0.05)}" width="${percent(binWidth * 0.9)}" y="${top}" height="${BASELINE - top}"`;
+    return [
+      `<rect class="${low >= limit && bin > 0 ? 'over' : 'bar'}" ${place}><title>${title}</title></rect>`,
+    ];
+  });
+  const anchor = limit - from > range / 2 ? 'end' : 'start';
+  const label = escaped(`Histogram of ${count(statistics.n)} samples, limit ${show(limit)}`);
+  return [
+    `<div class="plot"><svg height="${HEIGHT}" role="img" aria-label="${label}">`,
+    `<rect class="beyond" x="${x(limit)}" width="${percent(from + range - limit)}" y="${TOP}" height="${BASELINE - TOP}"/>`,
+    `<text transform="translate(-48 ${(TOP + BASELINE) / 2}) rotate(-90)" text-anchor="middle">Samples</text>`,
+    ...ticks(0, yMax, yStep).flatMap((samples) => [
+      `<line class="grid" x2="100%" y1="${y(samples)}" y2="${y(samples)}"/>`,
+      `<text class="y" x="-8" y="${y(samples) + 4}" text-anchor="end">${samples < 10_000 ? count(samples) : rough(samples)}</text>`,
+    ]),
+    ...ticks(from, from + range, roundStep(range / MAX_X_INTERVALS)).flatMap((value) => [
+      vertical('tick', value, BASELINE, BASELINE + 4),
+      `<text class="x" x="${x(value)}" y="${BASELINE + 18}" text-anchor="middle">${escaped(show(value))}</text>`,
+    ]),
+    ...bars,
+    ...STATISTICS.map((name) => vertical(name, statistics[name], TOP)),
+    vertical('limit', limit, TOP - 18),
+    `<text class="limit" x="${x(limit)}" dx="${anchor === 'end' ? -6 : 6}" y="${TOP - 7}" text-anchor="${anchor}">limit ${escaped(show(limit))}</text>`,
+    '</svg></div>',
+  ];
+}
+
+/** The multiples of `step` from `min` to `max`. */
+function ticks(min: number, max: number, step: number): number[] {
+  const first = Math.ceil(min / step);
+  return Array.from({ length: Math.floor(max / step) - first + 1 }, (_, i) => (first + i) * step);
+}

@@ -1,0 +1,109 @@
+import { isShare } from '../../../sim/index.ts';
+import type { PropertyInfo } from '../../../sim/index.ts';
+import { ANSWERS_WITH, quantityNamed } from '../../../format/words/measure-name.ts';
+import { count, counted, exactPercentage } from '../../../format/words/number-format.ts';
+import { statesInWords, statesSeenIn } from '../../campaign/campaign-coverage.ts';
+import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
+import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
+import { escaped } from '../html.ts';
+
+const PERCENT_SCALE = '<div class="scale"><span>0 %</span><span>50 %</span><span>100 %</span></div>';
+
+/** A table whose titles and cells are markup; nothing if it has no rows. */
+export function table(titles: readonly string[], rows: readonly (readonly string[])[], kind = ''): string[] {
+  if (rows.length === 0) return [];
+  const head = titles.map((title) => `<th scope="col">${title}</th>`).join('');
+  return [
+    `<div class="scrolls"><table class="${kind}"><thead><tr>${head}</tr></thead><tbody>`,
+    ...rows.map((cells) => `<tr>${cells.map((cell) => `<td>${cell}</td>`).join('')}</tr>`),
+    '</tbody></table></div>',
+  ];
+}
+
+/** The description of a measure, if a property has one. */
+export function descriptionOf(measure: string, properties: readonly PropertyInfo[]): string | undefined {
+  return new Map(properties.flatMap((info) => Object.entries(info.measureDescriptions ?? {}))).get(measure);
+}
+
+/** All measures: those that an exercised property limits, then the others, the shares and the responses by status. */
+export function measureTables(summary: CampaignSummary, properties: readonly PropertyInfo[]): string[] {
+  const exercised = new Set(summary.properties.filter(({ runs }) => runs > 0).map(({ id }) => id));
+  const limits = new Map(
+    properties.flatMap(({ id, bounds }) => (exercised.has(id) ? Object.entries(bounds ?? {}) : [])),
+  );
+  const [limited, unlimited, shares]: [string[][], string[][], string[][]] = [[], [], []];
+  const responses: string[][] = [];
+  for (const [name, measure] of Object.entries(summary.measures)) {
+    if (isShare(measure) && name.startsWith(ANSWERS_WITH)) {
+      responses.push([escaped(name.slice(ANSWERS_WITH.length)), count(measure.n)]);
+      continue;
+    }
+    const description = descriptionOf(name, properties);
+    const title = escaped(name) + (description === undefined ? '' : `<small>${escaped(description)}</small>`);
+    if (isShare(measure)) {
+      const { n, right } = measure;
+      shares.push([title, count(n), count(n - right), exactPercentage(right, n)]);
+      continue;
+    }
+    const { show } = quantityNamed(name);
+    const { n, min, p50, p99, max } = measure;
+    const row = [title, count(n), ...[min, p50, p99, max].map((value) => escaped(show(value)))];
+    const limit = limits.get(name);
+    if (limit === undefined) unlimited.push([...row, '<span class="soft">none</span>']);
+    else
+      limited.push([...row, `<b class="${max > limit ? 'violated' : 'held'}">${escaped(show(limit))}</b>`]);
+  }
+  return [
+    ...(unlimited.length === 0
+      ? []
+      : ['<p class="soft">Only measures with a limit are compared with a fixed value.</p>']),
+    ...table(
+      ['measure', 'samples', 'min', 'p50', 'p99', 'max', 'limit'],
+      [...limited, ...unlimited],
+      'numbers',
+    ),
+    ...table(['share', 'samples', 'false', 'true'], shares, 'numbers'),
+    ...table(['response', 'requests'], responses, 'numbers'),
+  ];
+}
+
+/** The states that a campaign should reach, the rarest first, in a collapsed table. */
+export function coverageTable({ properties, sentences, seeds }: CampaignSummary): string[] {
+  const states = properties.filter(({ kind }) => kind === 'sometimes').toSorted((a, b) => a.runs - b.runs);
+  const rows = states.map(({ id, runs }) => [
+    `<span title="${escaped(sentences.get(id) ?? '')}">${escaped(id)}</span>`,
+    runs === 0 ? '<span class="not-exercised">none</span>' : `${count(runs)} of ${count(seeds.done)}`,
+    `<div class="share"><i style="width:${((100 * runs) / Math.max(1, seeds.done)).toFixed(1)}%"></i></div>`,
+  ]);
+  return collapsed(
+    statesInWords(statesSeenIn(properties)),
+    table(['state', 'runs', PERCENT_SCALE], rows, 'coverage'),
+  );
+}
+
+/** Every property with its description, in a collapsed table: violated ones first, then by headline. */
+export function propertyTable({ properties }: CampaignSummary, infos: readonly PropertyInfo[]): string[] {
+  const known = new Map(infos.map((info) => [info.id, info]));
+  const checked = properties
+    .filter(({ kind }) => kind !== 'sometimes')
+    .map((result) => ({ ...known.get(result.id), ...result }));
+  const rank = ({ status, headline }: (typeof checked)[number]): number =>
+    status === 'violated' ? -1 : (headline?.position ?? infos.length);
+  const rows = checked
+    .toSorted((a, b) => rank(a) - rank(b))
+    .map(({ id, status, headline, sentence = '', exercised, runs }) => [
+      `<span class="${status}" role="img" aria-label="${status}">${STATUS_MARKS[status]}</span> ${escaped(headline === undefined ? id : `${headline.title} › ${id}`)}<small>${escaped(sentence)}</small>`,
+      count(exercised),
+      count(runs),
+    ]);
+  return collapsed(
+    counted(rows.length, 'property', 'properties'),
+    table(['property', 'checks', 'runs'], rows, 'numbers'),
+  );
+}
+
+function collapsed(summary: string, lines: readonly string[]): string[] {
+  return lines.length === 0
+    ? []
+    : [`<details><summary>${escaped(summary)}</summary>`, ...lines, '</details>'];
+}
