@@ -31,7 +31,7 @@ export interface ShownRun {
   /** What repeating the run has told of its violation. Absent: it was not repeated. */
   readonly known?: KnownOfViolation;
   /** What was observed beside the verdict. Absent: it was not repeated. */
-  readonly observed?: Pick<PagedRun, 'findings' | 'account' | 'service' | 'attempts'>;
+  readonly observed?: Pick<PagedRun, 'findings' | 'account' | 'service' | 'attempts' | 'latency'>;
 }
 
 /** A page that was written. */
@@ -124,8 +124,8 @@ export async function writtenRun(
     virtualMicros = event.t;
     if (event.n % PIECE === 0) await yieldNow({ now: event.t, events: event.n });
   }
-  const { verdict, hash, violation } = trace.footer;
-  const result = { verdict, hash, violation, virtualMicros, properties: [], waitingFor: null };
+  const { verdict, hash, violation, measures } = trace.footer;
+  const result = { verdict, hash, violation, measures, virtualMicros, properties: [], waitingFor: null };
   return { result, recorded: recorder.finish(), timeline };
 }
 

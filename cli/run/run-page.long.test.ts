@@ -35,6 +35,17 @@ export default defineSystem({
 });
 `;
 
+const FAULTS = `
+name: faults
+summary: an isolation and a crash
+system: controllers
+cluster: { nodes: 3 }
+duration: 20s
+faults:
+  - { at: 4s, isolate: ctrl1, for: 3s }
+  - { at: 9s, crash: ctrl2, for: 2s }
+`;
+
 /** Presses a key as soon as the page has its headline, before it is painted. */
 const PRESS_HOME_AT_ONCE = `
 new MutationObserver((changes, observer) => {
@@ -126,10 +137,31 @@ describe('the page of a run', () => {
     expect(await event(page)).toBe(1);
   });
 
+  it('starts a passing run with its checklist and a timeline whose faults have labels', async () => {
+    writeFileSync(join(directory, 'faults.yaml'), FAULTS);
+    const { page, errors } = await opened(['--scenario', 'faults.yaml', '--seed', '1', '--report']);
+    expect(await page.locator('.checklist li').first().innerText()).toMatch(
+      /✓\s+single leader\s+\d+ election/,
+    );
+    expect(await page.locator('.facts').innerText()).toContain('1 isolation, 1 crash');
+    const top = async (selector: string): Promise<number> =>
+      (await page.locator(selector).boundingBox())?.y ?? NaN;
+    expect(await top('canvas')).toBeLessThan(400);
+    expect(await top('canvas')).toBeLessThan(await top('.details'));
+    const labels = page.locator('.fault-labels button');
+    expect(await labels.allInnerTexts()).toEqual(['isolation', 'crash']);
+    await labels.last().click();
+    expect(await page.locator('.details .what').innerText()).toContain('crash ctrl2');
+    await page.setViewportSize({ width: 390, height: 800 });
+    await expect.poll(() => page.evaluate<number>('document.documentElement.scrollWidth')).toBe(390);
+    expect(errors).toEqual([]);
+  });
+
   it('explains a known bug of the controller cluster by its smallest run', async () => {
     const argv = ['--mutant', 'vote-twice-same-term', '--seed', '1', '--shrink-for', '20s'];
     const { page, errors } = await opened(argv);
     expect(await page.locator('h1').innerText()).toMatch(/^ctrl\d votes twice in term \d+\.$/);
+    expect(await page.locator('.about').innerText()).toContain('single leader › vote-sound');
     const steps = page.locator('.diagram li');
     expect(await steps.count()).toBeLessThanOrEqual(14);
     expect(await steps.last().innerText()).toContain('sends vote granted');
@@ -140,7 +172,7 @@ describe('the page of a run', () => {
     const last = await event(page);
     await page.keyboard.press('ArrowUp');
     expect(await event(page)).toBeLessThan(last);
-    await page.getByRole('button', { name: 'Run as found' }).click();
+    await page.getByRole('button', { name: 'Original run' }).click();
     expect(page.url()).toContain('#run=found&event=');
     expect(errors).toEqual([]);
   });

@@ -1,10 +1,19 @@
+import type { RunResult } from '../../sim/index.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { checklistOf } from './checklist.ts';
 import type { Checklist } from './checklist.ts';
 import type { Injected } from './injected.ts';
 
+/** Some fields of a run's report, and some of its result. */
+type Part<Field extends keyof RunReport, Result extends keyof RunResult> = Pick<RunReport, Field> & {
+  readonly result: Pick<RunResult, Result>;
+};
+
 /** The checklist of a single run. */
-export function runChecklist({ properties, result }: Pick<RunReport, 'properties' | 'result'>): Checklist {
+export function runChecklist({
+  properties,
+  result,
+}: Part<'properties', 'violation' | 'properties' | 'measures'>): Checklist {
   const violations = result.violation === null ? [] : [result.violation];
   return checklistOf({
     infos: properties,
@@ -15,6 +24,6 @@ export function runChecklist({ properties, result }: Pick<RunReport, 'properties
 }
 
 /** What was injected into a single run. */
-export function runInjected({ latency, result }: Pick<RunReport, 'latency' | 'result'>): Injected {
+export function runInjected({ latency, result }: Part<'latency', 'counts'>): Injected {
   return { ...(latency !== undefined && { latency }), faults: result.counts.faults };
 }

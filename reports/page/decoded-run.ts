@@ -26,6 +26,7 @@ export interface PageEvent {
 export interface DecodedRun {
   readonly run: PageRun;
   readonly nodes: readonly PageNode[];
+  readonly faultSpans: PageHead['faultSpans'];
   readonly faults: readonly PageFault[];
   readonly eventCount: number;
   readonly statesUntil: number;
@@ -100,6 +101,7 @@ function decoded(head: PageHead, columns: Columns): DecodedRun {
     run: head.run,
     nodes,
     faults: head.faults,
+    faultSpans: head.faultSpans,
     eventCount,
     statesUntil: head.statesUntil ?? eventCount,
     times,

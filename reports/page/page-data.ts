@@ -1,4 +1,5 @@
 import type { FailureShare, Finding, Micros } from '../../sim/index.ts';
+import type { ChecklistEntry } from '../checklist/checklist-entries.ts';
 import type { NearestPass } from '../failure/nearest-pass.ts';
 
 /** What a page knows of a run, beside its events and states. */
@@ -16,8 +17,10 @@ export interface PageRun {
   readonly violation: PageViolation | null;
   /** Numbers of the events on the way from a fault to the violation. */
   readonly chain: readonly number[];
-  /** What a passing run has checked. */
-  readonly checked: readonly string[];
+  /** The properties, as the terminal summary lists them. Empty if the run could not be repeated. */
+  readonly checklist: readonly ChecklistEntry[];
+  /** The network's latency and the faults by kind. Absent: not known. */
+  readonly injected?: string;
   /** What clients got, in sentences. Absent: nothing is known. */
   readonly clients?: readonly string[];
   /** What needs attention, whatever the verdict is, with what to do about it. Absent: nothing is known. */
@@ -43,6 +46,8 @@ export interface PageWait {
 /** What is wrong, in words. */
 export interface PageViolation {
   readonly property: string;
+  /** Title of the headline that it fails. Absent: it fails none. */
+  readonly headline?: string;
   /** What the property says. */
   readonly sentence: string;
   readonly message: string;
@@ -73,11 +78,26 @@ export interface PageFault {
   readonly words: string;
 }
 
+/** The time in which a fault was in effect. */
+export interface FaultSpan {
+  /** The event that injected or armed the fault, and the one in which it took effect. */
+  readonly plannedIn: number;
+  readonly event: number;
+  readonly from: Micros;
+  readonly until: Micros;
+  /** The affected nodes, by position; empty: all. */
+  readonly nodes: readonly number[];
+  /** Its kind in one or two words. */
+  readonly label: string;
+  readonly description: string;
+}
+
 /** The part of a run's data that is JSON; columns of numbers follow it. */
 export interface PageHead {
   readonly run: PageRun;
   readonly nodes: readonly PageNode[];
   readonly faults: readonly PageFault[];
+  readonly faultSpans: readonly FaultSpan[];
   /** The texts that describe events, and those in states; each once. */
   readonly texts: readonly string[];
   readonly values: readonly string[];

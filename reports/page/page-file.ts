@@ -18,7 +18,7 @@ export function pageFile(viewer: string, run: PageRun, recorded: RecordedRun): s
   return [
     ...pageOpening(title),
     '<body>',
-    '<noscript>This page shows a run of Lockstep, and needs JavaScript for that.</noscript>',
+    '<noscript>This Lockstep report needs JavaScript.</noscript>',
     '<main id="page"></main>',
     `<script>${viewer.replaceAll('</', String.raw`<\/`)}</script>`,
     dataBlock(run, recorded),

@@ -12,6 +12,17 @@ it('has as many events as there is room for, also where one of them is two steps
   expect(page.chain).toEqual(events.slice(0, STEPS_MAX).reverse());
 });
 
+it('names the headline that a violation fails', () => {
+  const headline = { title: 'safety', position: 0, kind: 'main' } as const;
+  const properties = violatedReport.properties.map((info) =>
+    info.id === violatedReport.result.violation?.property ? { ...info, headline } : info,
+  );
+  const page = pageRunOf({ ...violatedReport, properties }, null, 'found');
+  expect(page.violation?.headline).toBe('safety');
+  expect(page.checklist[0]).toMatchObject({ title: 'safety', status: 'violated' });
+  expect(pageRunOf(violatedReport, null, 'found').violation).not.toHaveProperty('headline');
+});
+
 it('says what needs attention, and what to do about it', () => {
   const finding = {
     kind: 'slow-disk',

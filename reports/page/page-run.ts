@@ -4,10 +4,13 @@ import type { ChainStep } from '../failure/chain-steps.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { evidenceOf } from '../campaign/evidence.ts';
+import { checklistEntries } from '../checklist/checklist-entries.ts';
+import { headlineOf } from '../checklist/checklist.ts';
+import { formatInjected } from '../checklist/injected.ts';
+import { runChecklist, runInjected } from '../checklist/run-checklist.ts';
 import { clientLines } from '../terminal/client-lines.ts';
 import { mostUsefulFirst } from '../terminal/attention-summary.ts';
 import { replayOf } from '../terminal/failure-summary.ts';
-import { checkedLines } from '../terminal/summary-facts.ts';
 import { STEPS_MAX } from './story.ts';
 import { versionsInWords } from '../words/versions.ts';
 import { violationTexts } from '../words/violation-texts.ts';
@@ -28,11 +31,13 @@ export interface PagedRun extends Pick<
   | 'account'
   | 'service'
   | 'attempts'
+  | 'latency'
 > {
   readonly result: Pick<
     RunResult,
-    'verdict' | 'hash' | 'virtualMicros' | 'violation' | 'properties' | 'waitingFor'
-  >;
+    'verdict' | 'hash' | 'virtualMicros' | 'violation' | 'properties' | 'waitingFor' | 'measures'
+  > &
+    Partial<Pick<RunResult, 'counts'>>;
 }
 
 /** What a page says about a run, beside its events. `context`: what led to its violation, if there was one. */
@@ -42,6 +47,7 @@ export function pageRunOf(
   role: PageRun['role'],
 ): PageRun {
   const { scenario, seed, result, plan, files, rerun, mutant, replay } = report;
+  const { counts } = result;
   const clients = clientLines(report.service, evidenceOf(report)).map((parts) => parts.join('; '));
   const findings = report.account?.().summary ?? mostUsefulFirst(report.findings ?? []);
   return {
@@ -55,7 +61,10 @@ export function pageRunOf(
     requestCount: plan.requests.length,
     violation: violationOf(report),
     chain: mostTelling(context?.chain ?? [], result.violation?.event ?? 0),
-    checked: checkedLines(result.properties),
+    checklist: checklistEntries(runChecklist(report), 'held'),
+    ...(counts !== undefined && {
+      injected: formatInjected(runInjected({ ...report, result: { counts } }), Infinity),
+    }),
     ...(clients.length > 0 && { clients }),
     ...(findings.length > 0 && {
       findings: findings.map(({ text, remedy }) => ({ text, ...(remedy !== undefined && { remedy }) })),
@@ -80,8 +89,10 @@ function violationOf({ result, properties }: PagedRun): PageViolation | null {
   if (violation === null) return null;
   const { property, node, others, event } = violation;
   const versions = versionsInWords(violation);
+  const headline = headlineOf(violation, properties);
   return {
     property,
+    ...(headline !== undefined && { headline }),
     sentence: properties.find(({ id }) => id === property)?.sentence ?? '',
     ...violationTexts(violation),
     ...(versions !== null && { versions }),

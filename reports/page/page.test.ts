@@ -52,7 +52,7 @@ const RUN: PageRun = {
   requestCount: 3,
   violation: null,
   chain: [],
-  checked: [],
+  checklist: [],
   rerun: null,
   replay: null,
 };

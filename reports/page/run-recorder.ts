@@ -10,6 +10,7 @@ import { ByteWriter } from './encoding/byte-writer.ts';
 import { StringTable } from './encoding/string-table.ts';
 import { textCode } from './encoding/text-codes.ts';
 import { EventCauses } from './event-causes.ts';
+import { FaultSpans } from './fault-spans.ts';
 import { COLUMNS, EVENT_KINDS } from './page-data.ts';
 import type { Column, EventKind, PageFault, PageHead, PageNode } from './page-data.ts';
 import { StateHistory } from './state-history.ts';
@@ -41,6 +42,7 @@ export class RunRecorder<T extends ProcessTypes> {
   >;
   private readonly causes = new EventCauses();
   private readonly faults: PageFault[] = [];
+  private readonly faultSpans = new FaultSpans();
   private readonly histories: StateHistory[] = [];
   private readonly positions = new Map<string, number>();
   /** The nodes that have taken a step since the last event. */
@@ -94,6 +96,7 @@ export class RunRecorder<T extends ProcessTypes> {
     columns.lost.number(lost.length);
     for (const effect of lost) columns.lost.number(this.positionOf(effect['send']) + 1);
     this.addFault(event, effects);
+    this.faultSpans.add(event);
     this.recordStates(event.n);
   }
 
@@ -107,6 +110,7 @@ export class RunRecorder<T extends ProcessTypes> {
       head: {
         nodes,
         faults: this.faults,
+        faultSpans: this.faultSpans.finish((name) => this.positionOf(name)),
         texts: this.texts.texts,
         values: this.values.texts,
         ...(this.routine.size === 0 ? {} : { routine: [...this.routine] }),

@@ -1,10 +1,7 @@
-import type { PropertyKind, PropertyResult } from '../../sim/index.ts';
-import { statesInWords, statesSeenIn } from '../campaign/campaign-coverage.ts';
 import { formatInjected } from '../checklist/injected.ts';
 import type { Injected } from '../checklist/injected.ts';
 import type { Ink } from './paint.ts';
 import { TERMINAL_WIDTH, folded, hanging, wrappedInto } from './columns.ts';
-import { count, counted } from '../../format/words/number-format.ts';
 
 /** A name, and the lines beside it. */
 type SummaryFact = readonly [name: string, lines: readonly string[]];
@@ -23,26 +20,6 @@ export function summaryFacts(rows: readonly SummaryFact[], paintName: Ink): stri
       return `  ${paintName(title)}${' '.repeat(NAME - title.length)}  ${line}`;
     }),
   );
-}
-
-/** A property, as far as it matters for what a run or a campaign has checked. */
-interface CheckedProperty {
-  readonly kind: PropertyKind;
-  readonly status: PropertyResult['status'];
-}
-
-/** How many properties held, and how many states were seen. */
-export function checkedLines(properties: readonly CheckedProperty[]): string[] {
-  const judged = properties.filter(({ kind }) => kind !== 'sometimes');
-  const states = statesSeenIn(properties);
-  const held = judged.filter(({ status }) => status === 'held').length;
-  const idle = judged.filter(({ status }) => status === 'not-exercised').length;
-  const parts = [
-    `${count(held)} of ${counted(judged.length, 'property', 'properties')} held`,
-    ...(idle === 0 ? [] : [`${count(idle)} never exercised`]),
-    ...(states.states === 0 ? [] : [statesInWords(states)]),
-  ];
-  return folded(parts.join(', '), SUMMARY_WIDTH);
 }
 
 /** The network's latency and the faults by kind. */

@@ -73,11 +73,12 @@ export function App({
 
   if (run === undefined || timelineRun === undefined) return <p>There is no run in this page.</p>;
   const found = runs.get('found') ?? run;
+  const details = <EventDetails run={run} event={selection.event} select={select} />;
   return (
     <>
       <Headline found={found} shrunk={runs.get('shrunk') ?? null} />
-      <div class={story === null ? 'explanation single' : 'explanation'}>
-        {story !== null && (
+      {story !== null && (
+        <div class="explanation">
           <Sequence
             run={runs.get(main) ?? run}
             story={story}
@@ -86,9 +87,9 @@ export function App({
               select(event, main, false);
             }}
           />
-        )}
-        <EventDetails run={run} event={selection.event} select={select} />
-      </div>
+          {details}
+        </div>
+      )}
       <section class="run" aria-labelledby="timeline-title">
         <header>
           <h2 id="timeline-title">Timeline</h2>
@@ -103,15 +104,13 @@ export function App({
                     select(startOf(runs, role).event, role);
                   }}
                 >
-                  {role === 'found' ? 'Run as found' : 'Smallest run'}
+                  {role === 'found' ? 'Original run' : 'Shrunk run'}
                 </button>
               ))}
             </div>
           )}
           {shown === 'found' && runs.size > 1 && (
-            <p class="none">
-              The end of the run that the seed gave. Above is the smallest that fails in this way.
-            </p>
+            <p class="none">The end of the original run. The diagram above shows the shrunk run.</p>
           )}
           <SearchBox
             run={timelineRun}
@@ -131,7 +130,8 @@ export function App({
           }}
         />
       </section>
-      <div class="states">
+      <div class={story === null ? 'states with-details' : 'states'}>
+        {story === null && details}
         <NodeTable run={run} event={selection.event} inspected={inspected} inspect={setNode} />
         <StateTree
           run={run}

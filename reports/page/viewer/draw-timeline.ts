@@ -1,10 +1,11 @@
+import { rough } from '../../../format/words/number-format.ts';
 import { eventAt } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import { changeAt, valueAt } from '../decoded-state.ts';
 import type { ValueHistory } from '../decoded-state.ts';
 import { effectsOfEvent } from '../event-effects.ts';
 import { EVENT_KINDS } from '../page-data.ts';
-import type { PageWait } from '../page-data.ts';
+import type { FaultSpan, PageWait } from '../page-data.ts';
 import { colourOf } from '../story.ts';
 import { ticksIn } from './time-window.ts';
 import type { TimeWindow } from './time-window.ts';
@@ -12,6 +13,9 @@ import type { TimeWindow } from './time-window.ts';
 /** Height of the axis above the lanes, and of the lane of each node. */
 export const AXIS = 26;
 export const LANE = 44;
+
+/** Height of the line below the lanes that gives the scale of the event rate. */
+const FOOTER = 16;
 
 /** With more messages in view, lanes show how much happens instead: so many lines could not be told apart. */
 const ARROWS_MAX = 3_000;
@@ -43,18 +47,30 @@ export interface TimelineDrawing {
 /** Draws the part of a run that is in the window. */
 export function drawTimeline(context: CanvasRenderingContext2D, drawing: TimelineDrawing): void {
   const { run, width, window } = drawing;
-  context.clearRect(0, 0, width, AXIS + LANE * run.nodes.length);
+  context.clearRect(0, 0, width, heightOf(run));
   drawTicks(context, drawing);
   drawFaults(context, drawing);
   const first = Math.max(1, eventAt(run, window.from));
   const last = eventAt(run, window.to);
-  if (last - first > ARROWS_MAX) drawActivity(context, drawing, first, last);
+  const isDense = last - first > ARROWS_MAX;
+  if (isDense) drawActivity(context, drawing, first, last);
   else drawMessages(context, drawing, first, last);
   run.nodes.forEach((_, node) => {
     drawLane(context, drawing, node);
   });
+  if (!isDense) drawLosses(context, drawing, first, last);
   drawEnd(context, drawing);
   drawSelection(context, drawing);
+}
+
+/** Height of the whole drawing. */
+export function heightOf({ nodes }: DecodedRun): number {
+  return AXIS + LANE * nodes.length + FOOTER;
+}
+
+/** The lanes in which a fault is drawn. */
+export function lanesOf(run: DecodedRun, { nodes }: FaultSpan): readonly number[] {
+  return nodes.length === 0 ? [...run.nodes.keys()] : nodes;
 }
 
 /** The position of a moment. */
@@ -80,12 +96,26 @@ function drawTicks(context: CanvasRenderingContext2D, drawing: TimelineDrawing):
 function drawFaults(context: CanvasRenderingContext2D, drawing: TimelineDrawing): void {
   const { run, waits, width, ink } = drawing;
   const causes = new Set(waits.flatMap((wait) => wait.causes.map(({ at }) => at)));
-  for (const { from, until, nodes } of run.faults) {
-    context.fillStyle = ink(causes.has(from) ? 'cause-area' : 'fault-area');
-    const left = Math.max(0, xOf(drawing, from));
-    const right = Math.min(width, until === null ? left + 2 : Math.max(left + 2, xOf(drawing, until)));
-    if (right <= 0 || left >= width) continue;
-    for (const node of nodes) context.fillRect(left, yOf(node) - LANE / 2 + 4, right - left, LANE - 8);
+  // One path for each colour, so that overlapping faults are no darker than single ones.
+  const [areas, causeAreas, starts] = [new Path2D(), new Path2D(), new Path2D()];
+  for (const span of run.faultSpans) {
+    const start = xOf(drawing, span.from);
+    const [left, right] = [Math.max(0, start), Math.min(width, xOf(drawing, span.until))];
+    if (right < left) continue;
+    const path = causes.has(run.times[span.plannedIn] ?? -1) ? causeAreas : areas;
+    for (const lane of lanesOf(run, span)) {
+      const top = yOf(lane) - LANE / 2 + 2;
+      path.rect(left, top, right - left, LANE - 4);
+      if (start >= 0) starts.rect(Math.round(start), yOf(lane) - 7, 1, 14);
+    }
+  }
+  for (const [path, colour] of [
+    [areas, 'fault-area'],
+    [causeAreas, 'cause-area'],
+    [starts, 'fault'],
+  ] as const) {
+    context.fillStyle = ink(colour);
+    context.fill(path);
   }
 }
 
@@ -116,9 +146,14 @@ function drawActivity(
     const count = counts[at] ?? 0;
     if (count === 0) continue;
     // Edges between two pixels take several times as long to draw.
-    const height = Math.round(1 + 12 * Math.sqrt(count / most));
-    context.fillRect((at % columns) * BAR, yOf(Math.floor(at / columns)) + 5, BAR, height);
+    const height = Math.ceil((13 * count) / most);
+    context.fillRect((at % columns) * BAR, yOf(Math.floor(at / columns)) + 6, BAR, height);
   }
+  const perSecond = most * step * scale * 1e6;
+  context.fillRect(0, heightOf(run) - 13, BAR, 13);
+  context.fillStyle = ink('soft');
+  context.font = '12px system-ui, sans-serif';
+  context.fillText(`= ${rough(perSecond)} events/s. Zoom in to see messages.`, BAR + 4, heightOf(run) - 3);
 }
 
 function drawMessages(
@@ -136,6 +171,15 @@ function drawMessages(
       arrow(context, drawing, n);
   }
   context.stroke();
+}
+
+function drawLosses(
+  context: CanvasRenderingContext2D,
+  drawing: TimelineDrawing,
+  first: number,
+  last: number,
+): void {
+  const { run, ink } = drawing;
   context.strokeStyle = ink('lost');
   context.beginPath();
   for (let n = first; n <= last; n += 1) {
@@ -186,7 +230,7 @@ function drawLane(context: CanvasRenderingContext2D, drawing: TimelineDrawing, n
   if (state === undefined) return;
   const y = yOf(node);
   spans(drawing, valueAt(state, ['is']), (left, right, condition) => {
-    context.fillStyle = ink(condition === 'paused' ? 'paused' : condition === 'up' ? 'calm' : 'line');
+    context.fillStyle = ink(condition === 'paused' ? 'fault' : condition === 'up' ? 'calm' : 'line');
     const height = condition === 'up' ? 4 : 2;
     context.fillRect(left, y - height / 2, right - left, height);
   });

@@ -31,7 +31,7 @@ export function EventDetails({ run, event: n, select }: Details): JSX.Element {
         <span class="steps">
           <button
             type="button"
-            aria-label="Event before"
+            aria-label="Previous event"
             disabled={n === 1}
             onClick={() => {
               select(n - 1);
@@ -41,7 +41,7 @@ export function EventDetails({ run, event: n, select }: Details): JSX.Element {
           </button>
           <button
             type="button"
-            aria-label="Event after"
+            aria-label="Next event"
             disabled={n === run.eventCount}
             onClick={() => {
               select(n + 1);
@@ -55,7 +55,7 @@ export function EventDetails({ run, event: n, select }: Details): JSX.Element {
         {event.kind === 'fault' && <em>Fault</em>} <b>{run.nodes[event.node]?.name}</b> {event.text}
         {event.kind === 'durable' &&
           event.cause > 0 &&
-          `; it began when the node ${run.event(event.cause).text}`}
+          `; it started when the node ${run.event(event.cause).text}`}
       </p>
       {event.effects.length > 0 && (
         <ul class="did">
@@ -77,7 +77,7 @@ export function EventDetails({ run, event: n, select }: Details): JSX.Element {
           )}
           {effects.length > 0 && (
             <>
-              <dt>Led to</dt>
+              <dt>Effects</dt>
               <dd>
                 {[...effects.subarray(0, EFFECTS_SHOWN)].map((effect) => (
                   <EventLink key={effect} run={run} event={effect} select={select} from={event.at} />

@@ -40,8 +40,10 @@ export function FailureCurve({
   );
   return (
     <>
-      <b class="curve-name">fails again</b>
+      <b class="curve-name">failure rate</b>
       <div class="curve">
+        <small>100 %</small>
+        <small>0 %</small>
         <svg width={width} height={HEIGHT} aria-hidden="true">
           <path d={line.join('')} />
           {points.map((point) => (
@@ -50,7 +52,7 @@ export function FailureCurve({
         </svg>
       </div>
       <p class="curve-words">
-        If the run goes another way from a moment on, it fails again in {percent(before)} of all cases before{' '}
+        Reruns with new random choices fail in {percent(before)} of cases if they branch off before{' '}
         <button
           type="button"
           onClick={() => {
@@ -59,7 +61,7 @@ export function FailureCurve({
         >
           event {after.event}
         </button>
-        , and in {percent(after)} after it.
+        , and in {percent(after)} if they branch off after it.
       </p>
     </>
   );

@@ -1,9 +1,10 @@
 import type { JSX } from 'preact';
 import { count, counted, duration, moment } from '../../../format/words/number-format.ts';
+import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageRun } from '../page-data.ts';
 
-/** What went wrong, in one sentence; what should have been, and what was. */
+/** The verdict: the checklist of a passing run, or the violation with its expected and actual values. */
 export function Headline({
   found,
   shrunk,
@@ -16,26 +17,29 @@ export function Headline({
   const name = `${run.scenario}, seed ${run.seed}`;
   if (violation === null) {
     return (
-      <header class="headline">
-        <p class="about">
-          <strong class="passed">✓ Passed</strong> <span>{name}</span>
-        </p>
-        <h1>
-          {counted(eventCount, 'event')} in {duration(run.virtualMicros / 1000)} of virtual time, and no
-          property violated
-        </h1>
-        <p class="sentence">{run.checked.join(' ')}</p>
-        <Clients run={run} />
-        <Findings run={run} />
-        <Commands run={run} />
+      <header class="headline compact">
+        <div class="about">
+          <strong class="passed">✓ Passed</strong>
+          <h1>{name}</h1>
+          <span>
+            {counted(eventCount, 'event')} in {duration(run.virtualMicros / 1000)} of virtual time
+          </span>
+        </div>
+        <Checklist run={run} />
+        <div class="context">
+          <Facts run={run} />
+          <Findings run={run} />
+          <Commands run={run} />
+        </div>
       </header>
     );
   }
-  const { property, sentence, message, expected, seen, waitingFor, versions } = violation;
+  const { headline, property, sentence, message, expected, seen, waitingFor, versions } = violation;
   return (
     <header class="headline">
       <p class="about">
-        <strong class="violated">✗ Violated</strong> <strong>{property}</strong> <span>{name}</span>{' '}
+        <strong class="violated">✗ Violated</strong>{' '}
+        <strong>{headline === undefined ? property : `${headline} › ${property}`}</strong> <span>{name}</span>{' '}
         <span>
           found at {moment(found.times[eventCount] ?? 0)}, after {counted(eventCount, 'event')}
         </span>
@@ -62,27 +66,51 @@ export function Headline({
         )}
         {waitingFor !== null && (
           <div>
-            <dt>Waits for</dt>
+            <dt>Waiting for</dt>
             <dd>{waitingFor}</dd>
           </div>
         )}
       </dl>
-      <Clients run={run} />
+      <Facts run={run} />
       <Findings run={run} />
       <Commands run={(shrunk ?? found).run} />
     </header>
   );
 }
 
-function Clients({ run: { clients = [] } }: { readonly run: PageRun }): JSX.Element | null {
-  return clients.length === 0 ? null : <p class="sentence">{`Clients: ${clients.join('; ')}.`}</p>;
+function Checklist({ run: { checklist } }: { readonly run: PageRun }): JSX.Element | null {
+  return checklist.length === 0 ? null : (
+    <ul class="checklist" aria-label="Properties">
+      {checklist.map(({ status, title, text }) => (
+        <li key={`${status} ${title}`}>
+          <span class={status} role="img" aria-label={status}>
+            {STATUS_MARKS[status]}
+          </span>
+          <b>{title}</b>
+          <span>{text}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** The injected faults and the clients' results, of the run that the seed gave. */
+function Facts({ run: { injected, clients } }: { readonly run: PageRun }): JSX.Element {
+  const facts = Object.entries({ Injected: injected, Clients: clients?.join('; ') });
+  return (
+    <dl class="facts">
+      {facts.flatMap(([name, text]) =>
+        text === undefined ? [] : [<dt key={name}>{name}</dt>, <dd key={`${name} text`}>{text}</dd>],
+      )}
+    </dl>
+  );
 }
 
 /** What needs attention beside the verdict, each with what to do about it. */
 function Findings({ run: { findings = [] } }: { readonly run: PageRun }): JSX.Element | null {
   return findings.length === 0 ? null : (
     <details>
-      <summary>{counted(findings.length, 'remark')}</summary>
+      <summary>{counted(findings.length, 'finding')}</summary>
       <ul>
         {findings.map(({ text, remedy }) => (
           <li key={text}>

@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 
 const KEYS = [
-  ['← →', 'event before, after'],
-  ['↑ ↓', 'step of the explanation'],
+  ['← →', 'previous, next event'],
+  ['↑ ↓', 'step of the diagram'],
   ['[ ]', 'event at the same node'],
-  ['p n', 'change of the chosen field, or of the node'],
+  ['p n', 'change of the selected field or node'],
   ['c', 'cause of the event'],
   ['e', 'first effect of the event'],
   ['+ − 0', 'zoom in, out, whole run'],

@@ -39,7 +39,7 @@ export function NodeTable({
           <thead>
             <tr>
               <th scope="col">node</th>
-              <th scope="col">is</th>
+              <th scope="col">status</th>
               {columns.map((name) => (
                 <th key={name} scope="col">
                   {name}
@@ -89,7 +89,7 @@ function Messages({ run, event }: { readonly run: DecodedRun; readonly event: nu
   return (
     <>
       <h2>Messages in flight</h2>
-      {messages.length === 0 && <p class="none">None that arrives before the run ends.</p>}
+      {messages.length === 0 && <p class="none">None that is delivered before the run ends.</p>}
       <ul class="flight">
         {messages.slice(0, MESSAGES_SHOWN).map((n) => {
           const { from, node, text } = run.event(n);

@@ -18,8 +18,8 @@ export function OperatorAnswers({
   const told = isThere(answers, event) ? answers.parts.filter((answer) => isThere(answer, event)) : [];
   return (
     <>
-      <h2>What an operator sees of {run.nodes[node]?.name}</h2>
-      {told.length === 0 && <p class="none">Nothing: it does not answer.</p>}
+      <h2>Operator view of {run.nodes[node]?.name}</h2>
+      {told.length === 0 && <p class="none">The node does not respond.</p>}
       <dl class="operator">
         {told.map((answer) => (
           <div key={answer.key}>

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { DecodedRun } from '../decoded-run.ts';
-import { moved, wholeRun } from './time-window.ts';
+import { moved, tickWords, wholeRun } from './time-window.ts';
 import type { TimeWindow } from './time-window.ts';
 
 /** The whole run in one narrow strip, and the part of it that the timeline shows: zooming never loses the place. */
@@ -21,11 +21,11 @@ export function Overview({
   // The same elements each time: only the window moves.
   const faults = useMemo(
     () =>
-      run.faults.map(({ event, from, until }) => (
+      run.faultSpans.map(({ plannedIn, from, until }) => (
         <i
-          key={event}
+          key={plannedIn}
           class="fault"
-          style={{ left: share(from), width: `${(100 * ((until ?? from) - from)) / length}%` }}
+          style={{ left: share(from), width: `${(100 * (until - from)) / length}%` }}
         />
       )),
     [run],
@@ -40,6 +40,8 @@ export function Overview({
       }}
     >
       {faults}
+      <time>{tickWords(0, whole)}</time>
+      <time>{tickWords(run.times[run.eventCount] ?? 0, whole)}</time>
       {violation !== null && <i class="end" style={{ left: share(run.times[violation.event] ?? 0) }} />}
       <i
         class="window"

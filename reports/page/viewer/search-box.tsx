@@ -35,7 +35,7 @@ export function SearchBox({
       <input
         ref={input}
         type="search"
-        placeholder="Search events, such as ctrl3 vote"
+        placeholder="Search events"
         aria-label="Search events"
         value={query}
         onInput={({ currentTarget }) => {

@@ -42,7 +42,11 @@ export function Sequence({
   const palette = paletteOf(run);
   const { nearestPass } = run.run;
   return (
-    <section class="sequence" aria-label="How it happens" style={{ '--nodes': String(story.nodes.length) }}>
+    <section
+      class="sequence"
+      aria-label="Steps to the violation"
+      style={{ '--nodes': String(story.nodes.length) }}
+    >
       <div class="lanes" ref={names} aria-hidden="true">
         {story.nodes.map((node) => (
           <b key={node} title={run.nodes[node]?.name}>

@@ -45,7 +45,7 @@ export function StateTree({
           <span>{field === null ? 'any change' : field.slice(1).join(' › ')}</span>
           <button
             type="button"
-            aria-label="Change before"
+            aria-label="Previous change"
             disabled={before === 0}
             onClick={() => {
               select(before);

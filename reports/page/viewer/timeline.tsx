@@ -5,9 +5,11 @@ import { eventAt } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageWait } from '../page-data.ts';
 import { paletteOf } from './colours.ts';
-import { AXIS, LANE, drawTimeline, xOf, yOf } from './draw-timeline.ts';
+import { AXIS, LANE, drawTimeline, heightOf, xOf, yOf } from './draw-timeline.ts';
 import { FailureCurve } from './failure-curve.tsx';
+import { FaultLabels, FaultList } from './fault-labels.tsx';
 import { inksOf } from './inks.ts';
+import { Legend } from './legend.tsx';
 import { Overview } from './overview.tsx';
 import { Waits } from './waits.tsx';
 import { firstWindow, moved, showing, tickWords, ticksIn, wholeRun, zoomed } from './time-window.ts';
@@ -43,7 +45,7 @@ export function Timeline({
   const [window, setWindow] = useState(() => firstWindow(run));
   const [hovered, setHovered] = useState<number | null>(null);
   const palette = useMemo(() => paletteOf(run), [run]);
-  const height = AXIS + LANE * run.nodes.length;
+  const height = heightOf(run);
   const selectedAt = selected === null ? null : (run.times[selected] ?? 0);
   const middle = selectedAt ?? (window.from + window.to) / 2;
 
@@ -116,7 +118,7 @@ export function Timeline({
   return (
     <div class="timeline">
       <div class="tools">
-        <Legend palette={palette} />
+        <Legend palette={palette} hasViolation={run.run.violation !== null} />
         <span class="steps">
           <button
             type="button"
@@ -162,7 +164,7 @@ export function Timeline({
         <canvas
           ref={canvas}
           role="img"
-          aria-label="The run along time; the selected event is described above"
+          aria-label="Timeline of roles, messages and faults, one lane per node"
           style={{ height: `${height}px` }}
           onPointerMove={(pointer) => {
             if (pointer.buttons !== 1) {
@@ -188,17 +190,19 @@ export function Timeline({
             setWindow(zoomed(run, window, ZOOM, timeAt(offsetX)));
           }}
         />
+        <FaultLabels run={run} window={window} width={width} select={select} />
       </div>
       <Overview run={run} window={window} show={setWindow} />
       <p class="hovered">
         {described === null ? (
-          'Click an event to select it. Drag to move; Ctrl and the wheel zoom.'
+          'Click to select an event, drag to pan, Ctrl + scroll to zoom.'
         ) : (
           <>
             <time>{moment(described.at)}</time> <b>{run.nodes[described.node]?.name}</b> {described.text}
           </>
         )}
       </p>
+      <FaultList run={run} select={select} />
     </div>
   );
 }
@@ -248,25 +252,5 @@ function Axis({ window, width }: { readonly window: TimeWindow; readonly width: 
         );
       })}
     </div>
-  );
-}
-
-function Legend({ palette }: { readonly palette: ReadonlyMap<string, string> }): JSX.Element {
-  return (
-    <ul class="legend">
-      {[...palette].map(([word, colour]) => (
-        <li key={word}>
-          <i class={`dot ${colour}`} />
-          {word}
-        </li>
-      ))}
-      <li>
-        <i class="dot fault-area" />
-        fault
-      </li>
-      <li>
-        <i class="cross">×</i> lost message
-      </li>
-    </ul>
   );
 }
