@@ -61,7 +61,7 @@ describe('the default scenario', () => {
   it('runs the scenario that finds a known bug, or the mixture where the options do not fit that', () => {
     sandbox.mutant = 'join-not-reserved';
     expect(open('chaos').name).toBe('chaos');
-    expect(planOf('chaos')).toEqual(planOf('join-validation'));
+    expect(planOf('chaos')).toEqual(planOf('two-clusters-one-node'));
     sandbox.mutant = 'guard-one-microsecond-long';
     expect(open('chaos').notes).toEqual([expect.stringContaining('the-last-microsecond')]);
     expect(planOf('chaos', { properties: ['evicts'] })).toEqual(planOf('swarm'));

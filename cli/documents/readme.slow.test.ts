@@ -53,15 +53,17 @@ describe('the README and the manual', () => {
   it('show a run as it is', async () => {
     const sandbox = new Sandbox();
     expect(await sandbox.run(createBackend(sandbox.host()), '--seed', '42')).toBe(0);
-    expect(transcript('npx lockstep --seed 42')).toEqual(timeless(sandbox.stdout));
+    expect(transcript('npm run sim -- --seed 42')).toEqual(timeless(sandbox.stdout));
     sandbox.remove();
   });
 
   it('show why clients waited as it is told', async () => {
     const sandbox = new Sandbox();
     sandbox.tickMs = 0;
-    expect(await sandbox.run(createBackend(sandbox.host()), 'explain', '--seed', '1')).toBe(0);
-    expect(transcript('npx lockstep explain --seed 1')).toEqual(timeless(sandbox.stdout));
+    expect(
+      await sandbox.run(createBackend(sandbox.host()), 'explain', '--scenario', 'swarm', '--seed', '1'),
+    ).toBe(0);
+    expect(transcript('npx lockstep explain --scenario swarm --seed 1')).toEqual(timeless(sandbox.stdout));
     sandbox.remove();
   });
 
@@ -118,6 +120,7 @@ describe('the README and the manual', () => {
     // Threads need packages beside the bundle, and there are none.
     const argv = [
       bundle,
+      ...['--scenario', 'swarm'],
       '--seeds',
       '1..24',
       '--jobs',
@@ -135,10 +138,14 @@ describe('the README and the manual', () => {
     expect(status).toBe(1);
     const { failures } = campaignDocumentSchema.parse(JSON.parse(stdout));
     expect(failures.map(({ seed }) => String(seed))).toContain(shownSeed);
-    const report = spawnSync(process.execPath, [bundle, '--seed', shownSeed, '--no-shrink'], {
-      cwd: sandbox.directory,
-      encoding: 'utf8',
-    });
+    const report = spawnSync(
+      process.execPath,
+      [bundle, '--seed', shownSeed, '--scenario', 'swarm', '--no-shrink'],
+      {
+        cwd: sandbox.directory,
+        encoding: 'utf8',
+      },
+    );
     expect(transcript('failure')).toEqual(timeless(report.stdout));
     sandbox.remove();
   });
@@ -176,10 +183,10 @@ describe('the README and the manual', () => {
       writeFileSync(join(sandbox.directory, path), text);
     };
     const system = block('tickets.ts');
-    const campaign = ['--system', './tickets.ts', '--seeds', '1..100', '--jobs', '1'];
-    write('tickets.ts', system);
+    const campaign = ['--system', 'lockstep/tickets.ts', '--seeds', '1..100', '--jobs', '1'];
+    expect(await sandbox.run(bench, 'init')).toBe(0);
     expect(await sandbox.run(bench, ...campaign)).toBe(1);
-    const shown = transcript('npx lockstep --system ./tickets.ts --seeds 1..100');
+    const shown = transcript('npx lockstep --system lockstep/tickets.ts --seeds 1..100');
     expect(timeless(sandbox.stdout).join('\n')).toContain(shown.join('\n'));
     const shrunk = readFileSync(join(sandbox.directory, 'reports/out/tickets-43/scenario.yaml'), 'utf8');
     expect(parse(block('tickets-43.yaml'))).toEqual(parse(shrunk));
@@ -187,7 +194,7 @@ describe('the README and the manual', () => {
     const [, before = '', save = '', after = ''] =
       /<!-- change: tickets.ts -->\n\n```diff\n-(.*)\n (.*)\n\+(.*)\n```/.exec(gettingStarted) ?? [];
     expect(system.split(`${before}\n${save}\n`)).toHaveLength(2);
-    write('tickets.ts', system.replace(`${before}\n${save}`, `${save}\n${after}`));
+    write('lockstep/tickets.ts', system.replace(`${before}\n${save}`, `${save}\n${after}`));
     expect(await sandbox.run(bench, 'replay', 'reports/out/tickets-43/shrunk/trace.jsonl')).toBe(0);
     expect(await sandbox.run(bench, ...campaign)).toBe(0);
     sandbox.remove();

@@ -2,14 +2,16 @@ import { asCalled } from '../../reports/index.ts';
 
 /** Stands below the help of the command. */
 export const EXAMPLES = asCalled(`Examples:
-  npm run sim -- --seed 42                         one run of the scenario chaos: a verdict at once
+  npm run sim -- --seed 42                         one run of the controller cluster, with a verdict on
+                                                   each of its four documented properties
   npm run sim -- --seed 42 --scenario isolation    another scenario
   npm run sim -- --scenario ./mine.yaml --trace    your own, with a seed drawn for you and a trace
   npm run sim -- --seeds 1..2000                   a campaign over two thousand fault plans, on all
                                                    cores; the result is the same with --jobs 1
   npm run sim -- --seeds 1..2000 --resume          what Ctrl-C has stopped goes on
   npm run sim -- --for 10m --scenario membership   as many as ten minutes allow, from seed 1 on
-  npm run sim -- --until-covered --for 10m         only until every state was seen that a campaign
+  npm run sim -- --until-covered --for 10m --scenario swarm
+                                                   only until every state was seen that a campaign
                                                    should see (kind sometimes in list properties)
   npm run sim -- --system ./lock.ts --seeds 1..200 a system of your own (see docs/systems.md), or a
                                                    server as it is, such as one with express (see

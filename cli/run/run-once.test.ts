@@ -32,14 +32,16 @@ describe('one run (C5)', () => {
     bench.required = ['lease-sound', 'leader-fell'];
     await run('--seed', '42', '--nodes', '3');
     const summary = sandbox.stdout;
-    expect(summary).toContain('2 of 4 properties held, 2 never exercised, 1 of 2 states seen\n');
-    expect(summary).toMatch(/^ +a campaign must also exercise: lease-sound$/m);
+    expect(summary).toMatch(/^ {2}✓ one-leader-per-term +\d+ checks$/m);
+    expect(summary).toMatch(/^ {2}– lease-sound +not exercised$/m);
+    expect(summary).not.toContain('a campaign must also exercise');
     expect(summary).toMatch(/\n {2}next {7}npm run sim -- --seeds 1\.\.200 --nodes 3\n$/);
     const lines = summary.split('\n');
     expect(lines.length).toBeLessThanOrEqual(20);
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
     await run('--seed', '42', '--nodes', '3', '--verbose');
     expect(sandbox.stdout).toMatch(/^Invariants \(times checked\)/);
+    expect(sandbox.stdout).toMatch(/ a campaign must also exercise lease-sound$/m);
     expect(sandbox.stdout.endsWith(`\n\n${summary}`)).toBe(true);
   });
 

@@ -65,7 +65,7 @@ describe('a campaign adds up', () => {
     });
     const shown = campaignSummary(summary, [], plainPaint).join('\n');
     expect(shown).toMatch(
-      /attention {2}a run has tested nothing: .*\n.*\(seed 6; the like in 2 runs\)\n +something else/,
+      /attention {2}a run has tested nothing: .*\n.*\(2 runs, e\.g\. seed 6\)\n +something else/,
     );
   });
 

@@ -122,9 +122,7 @@ describe('what needs attention in a campaign', () => {
     expect(document.remarks).toEqual([
       { kind: 'single-voter', text: 'ctrl1 after 12 s', runs: 3, firstSeed: 1 },
     ]);
-    expect(campaignAttentionLines(summary.attention)).toEqual([
-      'ctrl1 after 12 s (seed 1; the like in 3 runs)',
-    ]);
+    expect(campaignAttentionLines(summary.attention)).toEqual(['ctrl1 after 12 s (3 runs, e.g. seed 1)']);
   });
 
   it('is nothing in a record that was written before it was counted', () => {

@@ -29,7 +29,7 @@ describe('what needs attention', () => {
     expect(campaignAttentionLines(attention)).toEqual([]);
     expect(campaignClientLines(attention)).toEqual([
       '33 of 900 requests not served in 4 runs (first: seed 3)',
-      'at worst, none served for 15.5 s (seed 1; the like in 2 runs)',
+      'outages in 2 runs, longest 15.5 s (seed 1)',
     ]);
   });
 

@@ -9,10 +9,10 @@ const level = { asked: 72_197, served: 70_683, p50: 9_720, p99: 462_000 };
 describe('what a report says of clients', () => {
   it('is how much was served, never rounded up to all, and how soon', () => {
     expect(clientLines(level, nothing)).toEqual([
-      ['97.9 % of 72,197 requests served', 'half in 9.72 ms, 99 % in 462 ms'],
+      ['97.9 % of 72,197 requests served', 'latency p50 9.72 ms, p99 462 ms'],
     ]);
     expect(clientLines({ ...level, asked: 50, served: 50 }, nothing)).toEqual([
-      ['all 50 requests served', 'half in 9.72 ms, all in 462 ms'],
+      ['all 50 requests served', 'latency p50 9.72 ms, max 462 ms'],
     ]);
     expect(clientLines({ asked: 100_000, served: 99_999 }, nothing)).toEqual([
       ['99.9 % of 100,000 requests served'],
@@ -29,34 +29,31 @@ describe('what a report says of clients', () => {
     const failures = [{ reason: 'TIMEOUT', first: 'TIMEOUT', times: 1 }];
     const attempts = [{ kind: 'operations', tried: 9, succeeded: 8, failures } as const];
     expect(clientLines({ asked: 9, served: 8, reads, writes }, { ...nothing, attempts })).toEqual([
-      [
-        '88.8 % of 9 requests served, 1 × TIMEOUT',
-        'reads: half in 4.01 ms, all in 6.12 ms; writes: 820 ms and 820 ms',
-      ],
+      ['88.8 % of 9 requests served, 1 × TIMEOUT', 'read latency p50 4.01 ms, max 6.12 ms; write 820 ms'],
     ]);
     expect(clientLines({ asked: 1, served: 1, p50: 4_010, p99: 4_010, reads }, nothing)).toEqual([
-      ['1 request served', 'in 4.01 ms'],
+      ['1 request served', 'latency 4.01 ms'],
     ]);
   });
 
-  it('has the longest outages in the order of time', () => {
+  it('has the number of outages, their total and the longest', () => {
     const outage = (minute: number, seconds: number) => ({
       from: minute * 60 * SECOND,
       length: seconds * SECOND,
     });
     const linesOf = (...all: ReturnType<typeof outage>[]) => {
-      const [longest = outage(0, 0)] = all;
+      const [longest = outage(0, 0)] = all.toSorted((a, b) => b.length - a.length);
       return clientLines(
         { asked: 1, served: 1, outages: { times: all.length, longest, all } },
         nothing,
       ).slice(1);
     };
-    expect(linesOf(outage(2, 9))).toEqual([['none served for 9 s from 2:00']]);
+    expect(linesOf(outage(2, 9))).toEqual([['1 outage, 9 s from 2:00']]);
     expect(linesOf(outage(1, 2), outage(2, 9))).toEqual([
-      ['none served for 11 s in 2 outages: 2 s from 1:00 and 9 s from 2:00'],
+      ['2 outages, 11 s in total, longest 9 s from 2:00'],
     ]);
     expect(linesOf(outage(1, 5), outage(2, 1), outage(3, 9), outage(4, 3))).toEqual([
-      ['none served for 18 s in 4 outages, the longest: 5 s from 1:00, 9 s from 3:00 and 3 s from 4:00'],
+      ['4 outages, 18 s in total, longest 9 s from 3:00'],
     ]);
   });
 });

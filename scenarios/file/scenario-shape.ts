@@ -199,7 +199,7 @@ export const chaosShape = record('chaos: { every, kinds, … }', [
   optional(
     'episodes',
     listOf(oneOf(EPISODES), 'episodes', { distinct: true }),
-    'What happens in every run, with `system: controllers`; the seed decides times and targets. `joinBlank`: the first spare starts and is joined. `joinInitialized`: a controller of another cluster, a member, and later a removed node are asked to join. `isolateLeader`: the leader is isolated until its warning is due. `loseQuorum`: at any later time, a partition into three groups lasts as long. The first three follow the first election in the order given, and other faults begin after them. A run is lengthened to hold them all, to at most 15 minutes, unless `--duration` is given. Default: none.',
+    'Sequences of faults and requests that every run has, with `system: controllers`; the seed decides their times and targets. A run is lengthened to hold them, to at most 15 minutes, unless `--duration` is given. Default: none.',
   ),
   optional('every', pace, 'Time from one fault to the next. Default 5s..40s.'),
   optional(
