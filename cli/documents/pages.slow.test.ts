@@ -48,7 +48,8 @@ function brokenLinks(path: string, page: string): readonly string[] {
  * minutes, that is a step of `.ci/run`.
  */
 const RUN_BY: Readonly<Record<string, readonly [file: string, text: string]>> = {
-  'npm init -y && npm pkg set type=module': ['.ci/package.mjs', "['pkg', 'set', 'type=module']"],
+  'npm init -y': ['.ci/package.mjs', "['init', "],
+  'npm pkg set type=module': ['.ci/package.mjs', "['pkg', 'set', 'type=module']"],
   'npm install --save-dev CHECKOUT/lockstep-0.1.0.tgz': ['.ci/package.mjs', "['install', "],
   'npm install --save-dev bullmq pg': [
     'cli/campaign/queue/queue-server.ts',

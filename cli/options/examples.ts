@@ -2,7 +2,7 @@ import { asCalled } from '../../reports/index.ts';
 
 /** Stands below the help of the command. */
 export const EXAMPLES = asCalled(`Examples:
-  npm run sim -- --seed 42                         one run of the controller cluster, with a verdict on
+  npm run sim -- --seed 42                         one run of the controller cluster: a verdict on
                                                    each of its four documented properties
   npm run sim -- --seed 42 --scenario isolation    another scenario
   npm run sim -- --scenario ./mine.yaml --trace    your own, with a seed drawn for you and a trace

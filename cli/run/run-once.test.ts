@@ -32,7 +32,7 @@ describe('one run (C5)', () => {
     bench.required = ['lease-sound', 'leader-fell'];
     await run('--seed', '42', '--nodes', '3');
     const summary = sandbox.stdout;
-    expect(summary).toMatch(/^ {2}✓ one-leader-per-term +\d+ checks$/m);
+    expect(summary).toMatch(/^ {2}✓ one-leader-per-term +1,128 checks$/m);
     expect(summary).toMatch(/^ {2}– lease-sound +not exercised$/m);
     expect(summary).not.toContain('a campaign must also exercise');
     expect(summary).toMatch(/\n {2}next {7}npm run sim -- --seeds 1\.\.200 --nodes 3\n$/);

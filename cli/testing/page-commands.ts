@@ -22,7 +22,9 @@ export function commandsOf(page: string): PageCommands {
   const inline = [...prose.matchAll(/`([^`\n]+)`/g), ...prose.matchAll(/^ {4}(.*)$/gm)]
     .map(([, text = '']) => text)
     .filter((text) => TYPED.test(text));
-  const all = [...blocks, ...inline].map((line) => line.split(/ {2,}| #/)[0]?.trim() ?? '');
+  const all = [...blocks, ...inline].flatMap((line) =>
+    (line.split(/ {2,}| #/)[0]?.trim() ?? '').split(' && '),
+  );
   return {
     // Without arguments it is only the name of the command.
     lockstep: all.flatMap((line) => LOCKSTEP.exec(line)?.[1] ?? []),

@@ -15,7 +15,8 @@ import { vocabularyOf } from '../reports/index.ts';
 import { faultPlans, gate, schedules, seeds } from './index.ts';
 
 // fast-check generates and shrinks the faults and the operator's requests. The default scenario gives only the settings, the
-// 50–200 ms network and the client. LOCKSTEP_GATE_RUNS and LOCKSTEP_GATE_SEED try more plans, and others.
+// 50–200 ms network and the client. LOCKSTEP_GATE_RUNS and LOCKSTEP_GATE_SEED try more plans, and others. It is not
+// quick, but the README promises it in `npm test`: do not give it the suffix of slow tests.
 
 const { chaos: _generatedFaults, ...documented } = openScenario('chaos');
 
