@@ -9,7 +9,7 @@ import { MEGABYTE } from './heap.ts';
 
 const CHROMIUM = '/usr/bin/chromium';
 
-/** Seed 42 for so long: about 50,000 and 200,000 events. */
+/** Durations of seed 42 of `swarm`: about 50,000 and 200,000 events. */
 const DURATIONS = ['397s', '29m'];
 
 /** Frames that the timeline is moved by, on each opened page. */
@@ -77,7 +77,18 @@ async function sampleOf(
 ): Promise<PageSample> {
   // The benchmark is bundled into a folder beside the command's.
   const launcher = fileURLToPath(new URL('../cli/launch.mjs', import.meta.url));
-  const options = ['--seed', '42', '--duration', duration, '--report', '--json', '--out', directory];
+  const options = [
+    '--scenario',
+    'swarm',
+    '--seed',
+    '42',
+    '--duration',
+    duration,
+    '--report',
+    '--json',
+    '--out',
+    directory,
+  ];
   const output = execFileSync(process.execPath, [launcher, 'sim', ...options], {
     encoding: 'utf8',
     maxBuffer: 2 ** 28,
