@@ -41,11 +41,11 @@ assert.equal(together, once.document.hash, 'a seed ran differently after others 
 process.stdout.write('seeds 1..5: the same alone\n');
 
 // Which properties are checked changes no hash: one is the quickest.
-const chaos = ['--scenario', 'chaos', '--seeds', '1..20', '--jobs', '1', '--properties', 'no-crash'];
-const here = sim(chaos);
+const swarm = ['--scenario', 'swarm', '--seeds', '1..20', '--jobs', '1', '--properties', 'no-crash'];
+const here = sim(swarm);
 process.stdout.write(`seeds 1..20: ${here.document.hash} with Node ${process.version}\n`);
 for (const version of versions) {
-  const there = sim(chaos, nodeOf(version));
+  const there = sim(swarm, nodeOf(version));
   assert.equal(there.document.hash, here.document.hash, `seeds 1..20 run differently with Node ${version}`);
   process.stdout.write(`seeds 1..20: the same with Node ${version}, in ${there.seconds.toFixed(1)} s\n`);
 }

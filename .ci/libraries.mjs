@@ -1,31 +1,27 @@
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
 import { sim } from './command.mjs';
 import { nodeOf } from './node-version.mjs';
+import { shardOf } from './shard.mjs';
 
 /**
- * `node .ci/libraries.mjs KIND NODE…` runs seeds of the programs in `programs/compatibility/libraries/` with each of these versions
+ * `node .ci/libraries.mjs KIND SHARD NODE…` runs seeds of the programs in `programs/compatibility/libraries/` with each of these versions
  * of Node: all must come to the same, and a library works in every run or in none. KIND: `databases`, for programs that use one, or
- * `others`.
+ * `others`. `programs/compatibility/install.mjs` must have installed them in `build/ci/libraries`.
  */
-const [kind, ...versions] = process.argv.slice(2);
-// The table of compatibility may be made at the same time.
-const INSTALLED = `build/ci/libraries-${kind}`;
+const [kind, shard = '', ...versions] = process.argv.slice(2);
+const INSTALLED = 'build/ci/libraries';
 const FOLDER = `${INSTALLED}/libraries`;
 const SEEDS = 50;
 const DATABASES = /_URL|better-sqlite3/;
 /** These have other runs from that version of Node on: see docs/determinism.md. */
 const OTHER_RUNS_FROM = new Map([['aws-s3.mjs', 24]]);
 
-execFileSync(process.execPath, ['programs/compatibility/install.mjs', INSTALLED], { stdio: 'inherit' });
-
 const programs = readdirSync(FOLDER).filter((file) => {
   if (!/\.m?[jt]s$/.test(file)) return false;
   const text = readFileSync(`${FOLDER}/${file}`, 'utf8');
   return text.includes('export { outcome }') && DATABASES.test(text) === (kind === 'databases');
 });
-assert.notEqual(programs.length, 0);
 
 const SYSTEM = 'programs/compatibility/testing/library-system.ts';
 const OPTIONS = [
@@ -37,10 +33,10 @@ const OPTIONS = [
   '1',
   '--no-shrink',
   '--out',
-  `${INSTALLED}/out`,
+  `${INSTALLED}/out-${kind}-${shard.replace('/', '-')}`,
 ];
 const wrong = [];
-for (const program of programs) {
+for (const program of shardOf(programs, shard)) {
   process.env['LIBRARY'] = `${FOLDER}/${program}`;
   const outcomes = versions.map((version) => sim(OPTIONS, nodeOf(version)));
   const told = outcomes.map(({ document }) => document.hash ?? document.error.message);

@@ -15,6 +15,8 @@ import { nodeOf } from './node-version.mjs';
 const [way = 'tarball', version] = process.argv.slice(2);
 const ROOT = resolve('.');
 const { devDependencies, exports } = JSON.parse(readFileSync('package.json', 'utf8'));
+/** Several installations are tested at the same time. */
+const PORT = 27_000 + (process.pid % 1000);
 /** A cluster of one member, which writes and reads. */
 const MEMBER = `
 import { createIdentities, keyValueMachine, startMember } from 'lockstep/raft';
@@ -23,7 +25,7 @@ const member = await startMember({
   machine: keyValueMachine,
   folder: 'data',
   identity: { cert: 'keys/solo.pem', key: 'keys/solo.key', ca: 'keys/ca.pem' },
-  members: { solo: 'localhost:27901' },
+  members: { solo: 'localhost:${PORT}' },
 });
 await member.propose({ kind: 'put', key: 1, value: 42 });
 const value = await member.read({ kind: 'get', key: 1 });

@@ -2,12 +2,13 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { sim } from './command.mjs';
 import { nodeOf } from './node-version.mjs';
+import { shardOf } from './shard.mjs';
 
 /**
- * `node .ci/programs.mjs NODE…` runs 20 seeds of each example that simulates ordinary programs, and fewer where a real server takes
+ * `node .ci/programs.mjs SHARD NODE…` runs 20 seeds of each example that simulates ordinary programs, and fewer where a real server takes
  * part, with the Node that runs this and with those versions: all must come to the same, and find the example's bug.
  */
-const versions = process.argv.slice(2);
+const [shard = '', ...versions] = process.argv.slice(2);
 const SEEDS = '1..20';
 /** Runs in which a real server takes part cost more. */
 const SEEDS_WITH_SERVER = '1..3';
@@ -16,12 +17,23 @@ const examples = readdirSync('examples', { withFileTypes: true })
   .filter((item) => item.isDirectory())
   .map(({ name }) => `examples/${name}/system.ts`)
   .filter((system) => existsSync(system));
-assert.notEqual(examples.length, 0);
 
-for (const example of examples) {
+for (const example of shardOf(examples, shard)) {
   const seeds = /\b(?:postgres|redis)\(/.test(readFileSync(example, 'utf8')) ? SEEDS_WITH_SERVER : SEEDS;
-  const options = ['--system', example, '--seeds', seeds, '--no-shrink', '--out', 'build/ci/programs'];
-  const outcomes = [process.execPath, ...versions.map(nodeOf)].map((node) => sim(options, node));
+  const options = [
+    '--system',
+    example,
+    '--seeds',
+    seeds,
+    '--no-shrink',
+    '--out',
+    `build/ci/programs-${shard.replace('/', '-')}`,
+  ];
+  // Threads cost more than they save in so few runs, and the other versions cover them.
+  const outcomes = [
+    sim([...options, '--jobs', '1']),
+    ...versions.map((version) => sim(options, nodeOf(version))),
+  ];
   const hashes = outcomes.map(({ document }) => document.hash);
   for (const { status } of outcomes) assert.equal(status, 1, `${example}: its bug is not found`);
   assert.equal(

@@ -13,6 +13,7 @@ import { STARTER_FILES } from '../init/starter-files.ts';
 const ROOT = new URL('../../', import.meta.url);
 const schema = readFileSync(new URL('cli/testing/github-workflow/schema.json', ROOT), 'utf8');
 const example = readFileSync(new URL('docs/examples/github-actions.yml', ROOT), 'utf8');
+const own = readFileSync(new URL('.github/workflows/ci.yml', ROOT), 'utf8');
 const shards = readFileSync(new URL('docs/examples/github-shards.yml', ROOT), 'utf8');
 
 /** Reads workflows with the parser of GitHub's own editors, and says what it has against each: keys, values, expressions. */
@@ -58,8 +59,9 @@ const workflow = z.object({
   ),
 });
 
-/** Every workflow that users get. */
+/** The project's own workflow, and every one that users get. */
 const WORKFLOWS = [
+  ['.github/workflows/ci.yml', own],
   ['docs/examples/github-actions.yml', example],
   ['docs/examples/github-shards.yml', shards],
   ...STARTER_FILES.filter(({ path }) => path.startsWith('.github/workflows/')).map(
@@ -92,6 +94,12 @@ describe.each(WORKFLOWS)('%s', (_name, text) => {
     expect([...current, ...others]).toEqual(expect.arrayContaining(used));
     expect(used).toEqual(expect.arrayContaining(current));
   });
+});
+
+it("GitHub's parser accepts the project's own workflow, and checks its expressions", async () => {
+  const [none, some] = await complaints(own, own.replace('fromJSON(', 'fromJSN('));
+  expect(none).toEqual([]);
+  expect(some).not.toEqual([]);
 });
 
 describe('docs/examples/github-actions.yml', () => {

@@ -1,0 +1,25 @@
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { spawnSync } from 'node:child_process';
+import { ROOT, bundled } from '../cli/bundle.mjs';
+
+/** `node .ci/campaigns.mjs SCENARIO:SEEDS…` bundles `run-campaigns.ts` as the command is bundled, and runs it. */
+const file = join(ROOT, 'build/campaigns.mjs');
+
+/** The same as those of `npm run sim`. */
+const V8_FLAGS = ['--max-semi-space-size=32', '--max-inlined-bytecode-size-cumulative=300'];
+
+mkdirSync(dirname(file), { recursive: true });
+for (const { path, contents } of await bundled('.ci/run-campaigns.ts', {
+  file,
+  mutant: null,
+  imported: 'few',
+})) {
+  // Another task may be loading the same bundle.
+  writeFileSync(`${path}.${process.pid}.tmp`, contents);
+  renameSync(`${path}.${process.pid}.tmp`, path);
+}
+const { status } = spawnSync(process.execPath, [...V8_FLAGS, file, ...process.argv.slice(2)], {
+  stdio: 'inherit',
+});
+process.exitCode = status ?? 5;

@@ -1,0 +1,338 @@
+import { execFileSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { shardOf } from './shard.mjs';
+
+/**
+ * `report`: the file of vitest's JSON reporter, whose tests are counted.
+ *
+ * @typedef {import('./queue.mjs').Task & { report?: string }} JobTask
+ */
+
+/**
+ * What `.ci/run NAME` runs.
+ *
+ * @typedef {object} Job
+ * @property {string} name
+ * @property {string} covers
+ * @property {readonly string[]} [debian] packages that it needs
+ * @property {() => readonly JobTask[]} tasks
+ */
+
+const NODE_VERSIONS = [20, 22, 24, 26];
+
+/** With these, a program has the same runs, whatever packages and databases it uses. */
+const LIBRARY_VERSIONS = [20, 22, 24];
+
+const DATABASES = ['postgresql', 'redis-server'];
+const ALL_DATABASES = [...DATABASES, 'mariadb-server-core'];
+
+/** `iproute2` makes the network namespaces in which tests cut controllers off. */
+const SERVERS = [...DATABASES, 'haproxy', 'iproute2'];
+
+/** What long test files need. */
+const LONG_TOOLS = [...SERVERS, ...ALL_DATABASES, 'chromium'];
+
+/** The long test files with a task of their own, by path prefix. `compatibility-rest` runs all others. */
+const LONG_TESTS = {
+  table: ['programs/compatibility/'],
+  found: ['found/', 'programs/sqlite/'],
+  benchmarks: ['cli/documents/scripts.'],
+  search: ['cli/explore/'],
+  scenarios: ['scenarios/'],
+  live: ['live/'],
+  clusters: ['cli/live/', 'examples/key-value/'],
+};
+
+/**
+ * The gate: at most 12 minutes on two cores.
+ *
+ * @type {readonly Job[]}
+ */
+export const GATE = [
+  single('types', 'the type checker, on all code but the tests', 'npm run types', 12),
+  single('lint', 'the lint rules, on source and tests', 'npm run lint', 25),
+  single('format', 'the formatting of code and documents', 'npm run format:check', 2),
+  { name: 'test', covers: 'the quick test files', tasks: () => [vitest('test', 'npm test --', 120)] },
+  {
+    name: 'slow-tests',
+    covers: 'the files *.slow.test.ts',
+    debian: SERVERS,
+    tasks: () =>
+      shards(3, (shard) => vitest(`slow tests ${shard}`, `npm run test:slow -- --shard=${shard}`, 250)),
+  },
+  single(
+    'package',
+    'the tarball, installed and used in an empty project',
+    'node .ci/package.mjs tarball',
+    45,
+  ),
+  single(
+    'determinism',
+    `one seed, one run: twice, after other seeds, in threads, and with Node ${NODE_VERSIONS.join(', ')}`,
+    `node .ci/determinism.mjs ${NODE_VERSIONS.join(' ')}`,
+    70,
+  ),
+  {
+    ...single(
+      'programs',
+      'each example finds its bug, with the same hash on Node 24',
+      'node .ci/programs.mjs 1/1 24',
+      80,
+    ),
+    debian: DATABASES,
+  },
+  single('mutants', 'a sample of the known bugs, each found with seed 1', 'node .ci/mutants.mjs', 60),
+  {
+    name: 'campaigns',
+    covers: 'seeds 1..15 of each scenario, 1..2 of the stress scenarios',
+    tasks: () => campaigns('campaigns', scenarios(), 1, { seeds: 15, stressSeeds: 2 }, 110),
+  },
+];
+
+/**
+ * The long jobs: at most 25 minutes each on two cores.
+ *
+ * @type {readonly Job[]}
+ */
+export const LONG = [
+  ...[0, 1, 2, 3, 4].map((part) => fresh(`fresh-swarm-${part + 1}`, 'swarm', 10_000, part * 10_000)),
+  fresh('fresh-chaos', 'chaos', 5_000, 0),
+  {
+    name: 'fresh-scenarios',
+    covers: '100 fresh seeds of each other scenario, 20 of the stress scenarios',
+    tasks() {
+      const others = scenarios().filter((name) => name !== 'swarm' && name !== 'chaos');
+      return campaigns('fresh-scenarios', others, firstFreshSeed(), { seeds: 100, stressSeeds: 20 }, 700);
+    },
+  },
+  {
+    name: 'versions',
+    covers: `each example has the same hash with Node ${NODE_VERSIONS.join(', ')}`,
+    debian: DATABASES,
+    tasks: () =>
+      shards(2, (shard) =>
+        task(`versions ${shard}`, `node .ci/programs.mjs ${shard} ${NODE_VERSIONS.join(' ')}`, 150),
+      ),
+  },
+  libraries('libraries-databases-1', 'half of the database packages', 'databases', ['1/4', '2/4']),
+  libraries('libraries-databases-2', 'the other database packages', 'databases', ['3/4', '4/4']),
+  libraries('libraries-others', 'the packages without a database', 'others', ['1/2', '2/2']),
+  {
+    ...single(
+      'libraries-servers',
+      "the database tests with conda-forge's newer servers; needs micromamba",
+      'node .ci/conda-servers.mjs',
+      200,
+    ),
+    debian: DATABASES,
+  },
+  {
+    name: 'live',
+    covers: 'the controller for real machines, as a simulated program: 100 seeds',
+    tasks: () =>
+      ['1..50', '51..100'].map((seeds) =>
+        task(
+          `live ${seeds}`,
+          `npm run -s sim -- --system live/simulated/testing/system.ts --jobs 1 --seeds ${seeds}`,
+          600,
+        ),
+      ),
+  },
+  {
+    name: 'packages',
+    covers: `the package installed from git, and from its tarball with Node ${NODE_VERSIONS.join(', ')}`,
+    tasks: () => [
+      task('package from git', `node .ci/package.mjs git ${NODE_VERSIONS[0]}`, 90),
+      ...NODE_VERSIONS.map((node) =>
+        task(`package on Node ${node}`, `node .ci/package.mjs tarball ${node}`, 45),
+      ),
+    ],
+  },
+  longTests('packages', 'the table of compatible packages, and the bugs found in published ones', [
+    'table',
+    'found',
+  ]),
+  longTests('benchmarks', 'a short round of each benchmark in the manual', ['benchmarks']),
+  longTests('search', 'exhaustive search, and the known bugs that it and the step rules find', [
+    'search',
+    'scenarios',
+  ]),
+  longTests('live', 'controllers and replicated services, real and simulated', ['live', 'clusters']),
+  {
+    name: 'compatibility-rest',
+    covers: 'all other files *.long.test.ts, and the arm64 builds of the C libraries',
+    debian: [...LONG_TOOLS, 'gcc-aarch64-linux-gnu', 'libc6-dev-arm64-cross'],
+    tasks: () => [
+      ...shards(2, (shard) => longTestTask(`long tests ${shard}`, shardOf(longTestFiles(undefined), shard))),
+      vitest('C libraries', 'npx vitest run --project slow programs/databases/clock/', 10),
+    ],
+  },
+];
+
+/**
+ * @param {string} name
+ * @param {string} command
+ * @param {number} seconds
+ * @returns {JobTask}
+ */
+function task(name, command, seconds) {
+  return { name, command, seconds };
+}
+
+/**
+ * A job of one task.
+ *
+ * @param {string} name
+ * @param {string} covers
+ * @param {string} command
+ * @param {number} seconds
+ * @returns {Job}
+ */
+function single(name, covers, command, seconds) {
+  return { name, covers, tasks: () => [task(name, command, seconds)] };
+}
+
+/**
+ * @param {number} count
+ * @param {(shard: string, index: number) => JobTask} taskOf gets `1/2` and 0, then `2/2` and 1
+ */
+function shards(count, taskOf) {
+  return Array.from({ length: count }, (_, index) => taskOf(`${index + 1}/${count}`, index));
+}
+
+/**
+ * @param {string} name
+ * @param {string} command one that takes vitest's options
+ * @param {number} seconds
+ * @returns {JobTask}
+ */
+function vitest(name, command, seconds) {
+  const report = `build/ci/${name.replace(/\W+/g, '-')}.json`;
+  const options = `--maxWorkers=1 --reporter=dot --reporter=json --outputFile.json=${report}`;
+  return { name, command: `${command} ${options}`, seconds, report };
+}
+
+/**
+ * @param {string} name
+ * @param {string} covers
+ * @param {readonly (keyof typeof LONG_TESTS)[]} groups
+ * @returns {Job}
+ */
+function longTests(name, covers, groups) {
+  const tasks = () => groups.map((group) => longTestTask(`long tests ${group}`, longTestFiles(group)));
+  return { name: `compatibility-${name}`, covers, debian: LONG_TOOLS, tasks };
+}
+
+/**
+ * @param {string} name
+ * @param {readonly string[]} files
+ */
+function longTestTask(name, files) {
+  // vitest would run them all.
+  if (files.length === 0) throw new Error(`${name}: no files`);
+  return vitest(name, `npx vitest run --project long ${files.join(' ')}`, 600);
+}
+
+/** @param {string | undefined} group a key of {@link LONG_TESTS}; undefined: the files in no group */
+function longTestFiles(group) {
+  const groupOf = (/** @type {string} */ file) =>
+    Object.entries(LONG_TESTS).find(([, paths]) => paths.some((path) => file.startsWith(path)))?.[0];
+  const files = git('ls-files', '--cached', '--others', '--exclude-standard', '*.long.test.ts').split('\n');
+  return files.filter((file) => groupOf(file) === group);
+}
+
+/**
+ * @param {string} name
+ * @param {string} which
+ * @param {'databases' | 'others'} kind
+ * @param {readonly string[]} parts shards of the programs of this kind
+ * @returns {Job}
+ */
+function libraries(name, which, kind, parts) {
+  const install = task(
+    'install libraries',
+    'node programs/compatibility/install.mjs build/ci/libraries',
+    2000,
+  );
+  const tasks = parts.map((shard) => ({
+    ...task(
+      `libraries ${kind} ${shard}`,
+      `node .ci/libraries.mjs ${kind} ${shard} ${LIBRARY_VERSIONS.join(' ')}`,
+      800,
+    ),
+    after: [install.name],
+  }));
+  return {
+    name,
+    covers: `${which}: 50 seeds each, the same with Node ${LIBRARY_VERSIONS.join(', ')}`,
+    ...(kind === 'databases' && { debian: ALL_DATABASES }),
+    tasks: () => [install, ...tasks],
+  };
+}
+
+/**
+ * @param {string} name
+ * @param {string} scenario
+ * @param {number} count of seeds
+ * @param {number} offset from the first fresh seed
+ * @returns {Job}
+ */
+function fresh(name, scenario, count, offset) {
+  return {
+    name,
+    covers: `${count.toLocaleString('en')} fresh seeds of ${scenario}`,
+    tasks: () =>
+      shards(2, (shard, index) => {
+        const first = firstFreshSeed() + offset + (index * count) / 2;
+        return task(
+          `${name} ${shard}`,
+          `node .ci/campaigns.mjs ${scenario}:${range(first, count / 2)}`,
+          1200,
+        );
+      }),
+  };
+}
+
+/**
+ * Two processes that share the scenarios: V8 needs seconds to optimise the simulator in each.
+ *
+ * @param {string} name
+ * @param {readonly string[]} names of scenarios
+ * @param {number} first seed
+ * @param {{ seeds: number, stressSeeds: number }} counts clusters of 11 and 25 take by far the longest
+ * @param {number} seconds of each process
+ */
+function campaigns(name, names, first, { seeds, stressSeeds }, seconds) {
+  const all = names.map((each) => `${each}:${range(first, each.startsWith('stress') ? stressSeeds : seeds)}`);
+  return shards(2, (shard, index) =>
+    task(
+      `${name} ${shard}`,
+      `node .ci/campaigns.mjs ${all.filter((_, at) => at % 2 === index).join(' ')}`,
+      seconds,
+    ),
+  );
+}
+
+/**
+ * @param {number} first
+ * @param {number} count
+ */
+function range(first, count) {
+  return `${first}..${first + count - 1}`;
+}
+
+function scenarios() {
+  return readdirSync('scenarios')
+    .flatMap((file) => /^(.+)\.yaml$/.exec(file)?.[1] ?? [])
+    .sort();
+}
+
+/** It follows from the commit's hash, so that each commit tries other seeds. */
+function firstFreshSeed() {
+  return Number.parseInt(git('rev-parse', 'HEAD').slice(0, 12), 16);
+}
+
+/** @param {string[]} args */
+function git(...args) {
+  return execFileSync('git', args, { encoding: 'utf8' }).trim();
+}

@@ -1,0 +1,67 @@
+name: CI
+
+on:
+  push:
+  schedule:
+    - cron: '41 1 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  # A push runs the gate. The nightly and manual runs add each long job of `.ci/run --list`.
+  plan:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    outputs:
+      jobs: ${{ steps.list.outputs.jobs }}
+    steps:
+      - uses: actions/checkout@v7
+      - id: list
+        run: |
+          jobs='["gate"]'
+          if [[ $GITHUB_EVENT_NAME != push ]]; then jobs=$(.ci/run --list --json | jq -c '["gate"] + .long'); fi
+          echo "jobs=$jobs" >>"$GITHUB_OUTPUT"
+        shell: bash
+
+  run:
+    name: ${{ matrix.job }}
+    needs: plan
+    runs-on: ubuntu-latest
+    timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        job: ${{ fromJSON(needs.plan.outputs.jobs) }}
+    steps:
+      - uses: actions/checkout@v7
+      # The oldest supported version. The jobs install the others themselves.
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20
+          cache: npm
+      - run: npm install --global npm@11
+
+      - name: Install micromamba
+        if: matrix.job == 'libraries-servers'
+        run: |
+          "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/mamba" --override-channels -c conda-forge micromamba
+          echo "$RUNNER_TEMP/mamba/bin" >>"$GITHUB_PATH"
+
+      - if: matrix.job == 'gate'
+        run: .ci/run
+      - if: matrix.job != 'gate'
+        run: .ci/run install "$JOB"
+        env:
+          JOB: ${{ matrix.job }}
+
+      - name: Keep logs, traces and reports
+        if: failure() || cancelled()
+        uses: actions/upload-artifact@v7
+        with:
+          name: ${{ matrix.job }}-${{ github.run_attempt }}
+          path: |
+            build/ci/logs
+            reports/out
+          retention-days: 14
