@@ -34,6 +34,8 @@ export interface Host {
   readonly version: string;
   /** Digest of the code that decides what a seed does, for the header of traces. */
   readonly codeDigest: string;
+  /** The same digest where {@link Host.codeDigest} is unknown, for shrunk scenarios. It takes time to compute. */
+  readonly computeCodeDigest?: () => string;
   /** Digest of all code of Lockstep, for machines that add up what others have made. */
   readonly programDigest: string;
   /** The known bug that the code has in it; null for none. */

@@ -2,6 +2,7 @@ import type {
   FinalNodeState,
   NearestPass,
   RecordedRun,
+  Robustness,
   RunEvidence,
   Seed,
   Vocabulary,
@@ -31,6 +32,7 @@ import type { ExternalInputs } from './campaign/external-inputs.ts';
 import type { Searchable } from './explore/searchable.ts';
 import type { Mutant } from './mutants/mutant-catalogue.ts';
 import type { YieldNow } from './run/slices.ts';
+import type { StaleScenario } from './shrink/recheck.ts';
 
 /** What the command needs of scenarios and simulator; a test can stand in for them. */
 export interface SimulationBackend {
@@ -113,6 +115,8 @@ export interface OpenScenario {
    * none.
    */
   readonly seeds?: readonly Seed[];
+  /** Present if another simulator has shrunk a failure to it. */
+  readonly stale?: StaleScenario;
   /**
    * Draws everything that the seed decides. `quick`: the run leaves out what only some runs need to check, such as whether the
    * processes of a user's system are pure.
@@ -139,6 +143,8 @@ export interface Shrinking {
   readonly best: ShrunkRun | null;
   /** Tries one more; false if there was nothing left to try. */
   step(yieldNow: YieldNow): Promise<boolean>;
+  /** After the last step: measures how reliably the smallest run fails, and moves its times so that it does more often. */
+  makeRobust?(yieldNow: YieldNow): Promise<void>;
   /** Of the runs tried that pass, the one that is the same as the smallest for the longest time; null: there is none. */
   nearestPass(yieldNow: YieldNow): Promise<NearestPass | null>;
 }
@@ -149,6 +155,8 @@ export interface ShrunkRun {
   readonly file: string;
   readonly violation: Violation;
   readonly prepared: PreparedRun;
+  /** Absent: it was not measured. */
+  readonly robustness?: Robustness;
 }
 
 /** A run that only has to be started; started again, it is the same run. */

@@ -10,7 +10,7 @@ import { generateRun } from './generate/generate-run.ts';
 import type { GeneratedRun } from './generate/generated-run.ts';
 import { VOCABULARY, complaintAbout, propertiesOf } from './known-properties.ts';
 import type { Candidate } from './shrink/candidate.ts';
-import { frozen } from './shrink/freeze.ts';
+import { frozen, withPlanOf } from './shrink/freeze.ts';
 import { fileOf, runShrinker, sameFailure } from './shrink/shrink-run.ts';
 import { strangeRequest } from './trace/plan-requests.ts';
 import { configurationOf, runInputOf } from './trace/run-input.ts';
@@ -61,8 +61,11 @@ export const scenarioForm: ScenarioForm<Scenario, GeneratedRun, Candidate> = {
       ...(nodes === null ? {} : { nodes }),
       ...(durationMicros === null ? {} : { duration: durationMicros }),
     }),
-  reduce(scenario, generated, violation) {
-    const title = shrunkTitle(scenario.name, generated.seed, violation);
+  reduce(scenario, generated, violation, _directory, simulator) {
+    const title = {
+      ...shrunkTitle(scenario.name, generated.seed, violation),
+      ...(simulator !== undefined && { shrunkWith: { simulator, property: violation.property } }),
+    };
     return {
       name: title.name,
       // Everything in it that was generated.
@@ -71,6 +74,7 @@ export const scenarioForm: ScenarioForm<Scenario, GeneratedRun, Candidate> = {
         seed: generated.seed,
       },
       inputOf: (candidate) => generateRun(candidate.scenario, candidate.seed),
+      withPlanOf,
       isSame: (other) => sameFailure(other, violation),
       search: ({ candidate, failure }) => runShrinker(candidate.scenario, candidate.seed, failure),
       fileOf: (candidate) => fileOf(candidate, VOCABULARY),

@@ -250,6 +250,7 @@ export { farFewerItems, fewerItems } from './shrink/shrink-list.ts';
 export type { ListOf } from './shrink/shrink-list.ts';
 export { Shrinker } from './shrink/shrinker.ts';
 export { kindOfFailure } from './shrink/kind-of-failure.ts';
+export { intervalsOf, prolonged, retimed, roundDuration, withIntervals } from './shrink/retime.ts';
 export { isShrunk, shrunkTitle } from './shrink/shrunk-title.ts';
 export { signatureOf, withCause } from './shrink/signature.ts';
 export { simplerFaults } from './shrink/simpler-fault.ts';

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { CampaignTally, MAX_SEED, campaignSuite, counted } from '../../reports/index.ts';
+import { STALE_CAMPAIGN_NOTE, CampaignTally, MAX_SEED, campaignSuite, counted } from '../../reports/index.ts';
 import type { CampaignFrame, CampaignSummary, SlowSeed } from '../../reports/index.ts';
 import { CommandError } from '../command-error.ts';
 import { concludeCampaign } from './conclude-campaign.ts';
@@ -86,6 +86,7 @@ async function carriedOut(
 ): Promise<ExitCode> {
   const scenario = backend.open(request.scenario, request);
   show.notes(scenario.notes);
+  if (scenario.stale !== undefined && request.gate === undefined) show.notes(STALE_CAMPAIGN_NOTE);
   expectWritable(resolve(host.directory, request.out));
   const { from, to, shard } = request;
   const frame: CampaignFrame = {

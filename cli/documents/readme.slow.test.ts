@@ -189,7 +189,8 @@ describe('the README and the manual', () => {
     const shown = transcript('npx lockstep --system lockstep/tickets.ts --seeds 1..100');
     expect(timeless(sandbox.stdout).join('\n')).toContain(shown.join('\n'));
     const shrunk = readFileSync(join(sandbox.directory, 'reports/out/tickets-43/scenario.yaml'), 'utf8');
-    expect(parse(block('tickets-43.yaml'))).toEqual(parse(shrunk));
+    const documented = block('tickets-43.yaml').replace(/(?<=simulator: )\w+/, sandbox.codeDigest);
+    expect(parse(documented)).toEqual(parse(shrunk));
 
     const [, before = '', save = '', after = ''] =
       /<!-- change: tickets.ts -->\n\n```diff\n-(.*)\n (.*)\n\+(.*)\n```/.exec(gettingStarted) ?? [];

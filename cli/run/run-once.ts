@@ -23,8 +23,9 @@ import {
 import { isShrunk } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
 import { waitsAfterRun } from '../explain/after-run.ts';
-import type { ExecutedRun } from './execute.ts';
-import { execute, rerunCommand } from './execute.ts';
+import type { ExecutedRun, Execution } from './execute.ts';
+import { rerunCommand } from './execute.ts';
+import { executeRechecked } from './execute-rechecked.ts';
 import type { ExitCode } from '../exit-code.ts';
 import { EXIT } from '../exit-code.ts';
 import { ProtectedFiles, inputsOfRun } from '../input/inputs.ts';
@@ -67,7 +68,7 @@ export async function runOnce(
   return interruptible(host, async (interrupt) => {
     const what = `${scenario.name}, seed ${seed}`;
     const progress = runProgressOf(what, interrupt.yieldNow, request, host);
-    const found = await execute(() => scenario.prepare(seed), {
+    const execution: Execution = {
       host,
       inputs: new ProtectedFiles(inputsOfRun(request), host.directory),
       out: request.out,
@@ -79,7 +80,8 @@ export async function runOnce(
       scenario: scenario.name,
       seed,
       rerun,
-    }).finally(progress.end);
+    };
+    const found = await executeRechecked(scenario, execution, show).finally(progress.end);
     const { violation } = found.report.result;
     show.suiteSoFar(() => runSuite(found.report, found.context));
     if (violation !== null && found.context === null) {
@@ -91,7 +93,9 @@ export async function runOnce(
     const waits = await waitsAfterRun(found, request, host, interrupt);
     const executed = { ...found, report: { ...found.report, ...waits } };
     show.suite(() => runSuite(executed.report, executed.context));
-    if (violation === null || !isToBeShrunk(request, scenario)) {
+    // A stale file is shrunk again, so that there is one to replace it.
+    const shrinksAgain = request.shrinksAgain === true || found.varied !== undefined;
+    if (violation === null || !isToBeShrunk({ ...request, shrinksAgain }, scenario)) {
       const next = nextAfterRun(executed.report, rerun);
       const alreadyShrunk = request.shrinkMs > 0 && isShrunk(scenario.name);
       const report = {
@@ -110,7 +114,7 @@ export async function runOnce(
     const isWhole = show.json || request.showsShrunkFirst === true;
     if (!isWhole) showRun(executed, show);
     const failed = { prepared: executed.prepared, violation };
-    const shrunk = await shrinkFailure(failed, scenario, request, host, interrupt);
+    const shrunk = await shrinkFailure(failed, found.varied ?? scenario, request, host, interrupt);
     const report = { ...executed.report, ...given(shrunk) };
     show.suite(() => runSuite(report, executed.context));
     if (show.json || (isWhole && shrunk === null)) showRun({ ...executed, report }, show);

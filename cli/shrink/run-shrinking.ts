@@ -1,10 +1,11 @@
 import { SpecError, createWorld } from '../../sim/index.ts';
-import type { Failing, ProcessTypes, RunSpec, Shrinker, Violation } from '../../sim/index.ts';
-import type { NearestPass } from '../../reports/index.ts';
+import type { Failing, ProcessTypes, RunSpec, Shrinker, SystemInput, Violation } from '../../sim/index.ts';
+import type { NearestPass, Robustness } from '../../reports/index.ts';
 import { inSlices } from '../run/slices.ts';
 import type { YieldNow } from '../run/slices.ts';
 import type { PreparedRun, Shrinking, ShrunkRun } from '../simulation-backend.ts';
 import { nearestPass } from './nearest-pass.ts';
+import { robustPlans } from './robust-plan.ts';
 
 /** What the search needs to know of its candidates, whatever system they are runs of. */
 interface Candidates<C, T extends ProcessTypes> {
@@ -16,6 +17,9 @@ interface Candidates<C, T extends ProcessTypes> {
   /** The text of the candidate's file; null if it would not be read back as the same run. */
   fileOf(candidate: C): string | null;
   runOf(candidate: C): PreparedRun;
+  inputOf(candidate: C): SystemInput;
+  /** The candidate with the seed, the plan and the span of an input. Absent: its times stay as they are. */
+  withPlanOf?(candidate: C, input: SystemInput): C;
 }
 
 /** How many of the candidates that passed are kept: the last ones are the nearest to the smallest run. */
@@ -28,6 +32,8 @@ export class RunShrinking<C, T extends ProcessTypes> implements Shrinking {
   /** Null until the run has been shown to fail although nothing but its file is left of it. */
   private shrinker: Shrinker<C, Violation> | null = null;
   private hopeless = false;
+  /** What has replaced the result of the shrinker; null until its robustness is known. */
+  private robust: (Failing<C, Violation> & { readonly robustness: Robustness }) | null = null;
   /** The smallest failure for which {@link RunShrinking.best} was made, and what it is as a run. */
   private bestRun: { readonly of: Failing<C, Violation>; readonly run: ShrunkRun } | null = null;
   /** The file's text of the smallest so far; null if it cannot be written to one. */
@@ -47,11 +53,14 @@ export class RunShrinking<C, T extends ProcessTypes> implements Shrinking {
   get best(): ShrunkRun | null {
     const { shrinker, written } = this;
     if (shrinker === null || written === null) return null;
-    const { best } = shrinker;
+    const best = this.robust ?? shrinker.best;
     // To draw and to print a plan takes as long as many a candidate's run, and it is asked for after each of them.
     if (this.bestRun?.of !== best) {
       const run = { file: written, violation: best.failure, prepared: this.candidates.runOf(best.candidate) };
-      this.bestRun = { of: best, run };
+      this.bestRun = {
+        of: best,
+        run: this.robust === null ? run : { ...run, robustness: this.robust.robustness },
+      };
     }
     return this.bestRun.run;
   }
@@ -70,11 +79,38 @@ export class RunShrinking<C, T extends ProcessTypes> implements Shrinking {
     return true;
   }
 
+  async makeRobust(yieldNow: YieldNow): Promise<void> {
+    const { candidates } = this;
+    const shrunk = this.shrinker?.best;
+    if (shrunk === undefined || this.written === null || candidates.withPlanOf === undefined) return;
+    const start = candidates.inputOf(shrunk.candidate);
+    if (start.order !== undefined) return;
+    const candidateOf = candidates.withPlanOf.bind(candidates, shrunk.candidate);
+    const fails = async (input: SystemInput): Promise<boolean> => {
+      await yieldNow({ now: 0, events: 0 });
+      const violation = await this.violationOf(candidateOf(input), yieldNow);
+      return violation !== undefined && violation !== null && candidates.isSame(violation);
+    };
+    for await (const { input, robustness } of robustPlans(start, fails)) {
+      const candidate = this.robust === null ? shrunk.candidate : candidateOf(input);
+      const failure = this.robust === null ? shrunk.failure : await this.tried(candidate, yieldNow);
+      if (failure === null) break;
+      this.robust = { candidate, failure, robustness };
+    }
+    if (this.robust === null || this.robust.candidate === shrunk.candidate) return;
+    // The runs that passed have the old times: they would differ from this one in that alone.
+    this.passed.length = 0;
+    for (const input of withoutOneItem(candidates.inputOf(this.robust.candidate))) {
+      const candidate = candidateOf(input);
+      if ((await this.violationOf(candidate, yieldNow)) === null) this.passed.push(candidate);
+    }
+  }
+
   async nearestPass(yieldNow: YieldNow): Promise<NearestPass | null> {
     const { best, candidates } = this;
     if (this.shrinker === null || best === null) return null;
     const passing = this.passed.map((candidate) => candidates.specOf(candidate));
-    const failing = candidates.specOf(this.shrinker.best.candidate);
+    const failing = candidates.specOf((this.robust ?? this.shrinker.best).candidate);
     return nearestPass(failing, passing, best.prepared.vocabulary, yieldNow);
   }
 
@@ -84,24 +120,33 @@ export class RunShrinking<C, T extends ProcessTypes> implements Shrinking {
    */
   private async tried(candidate: C, yieldNow: YieldNow): Promise<Violation | null> {
     const failure = await this.violationOf(candidate, yieldNow);
-    if (failure === null || !this.candidates.isSame(failure)) return null;
+    if (failure === null && this.passed.push(candidate) > PASSED_KEPT) this.passed.shift();
+    if (failure === null || failure === undefined || !this.candidates.isSame(failure)) return null;
     const text = this.candidates.fileOf(candidate);
     if (this.written !== null && text === null) return null;
     this.written = text;
     return failure;
   }
 
-  /** The violation of a candidate's run; null if there is none, or no such run. */
-  private async violationOf(candidate: C, yieldNow: YieldNow): Promise<Violation | null> {
+  /** The violation of a candidate's run; null if there is none, undefined if there is no such run. */
+  private async violationOf(candidate: C, yieldNow: YieldNow): Promise<Violation | null | undefined> {
     try {
       const world = createWorld(this.candidates.specOf(candidate));
       await inSlices(world, yieldNow);
-      const { violation } = world.result();
-      if (violation === null && this.passed.push(candidate) > PASSED_KEPT) this.passed.shift();
-      return violation;
+      return world.result().violation;
     } catch (error) {
-      if (error instanceof SpecError) return null;
+      if (error instanceof SpecError) return undefined;
       throw error;
     }
   }
+}
+
+/** The input without one of its last faults or requests. */
+function withoutOneItem(input: SystemInput): SystemInput[] {
+  const { plan } = input;
+  const last = (items: readonly unknown[]): number[] => [...items.keys()].slice(-PASSED_KEPT / 2);
+  return [
+    ...last(plan.faults).map((index) => ({ ...plan, faults: plan.faults.toSpliced(index, 1) })),
+    ...last(plan.requests).map((index) => ({ ...plan, requests: plan.requests.toSpliced(index, 1) })),
+  ].map((smaller) => ({ ...input, plan: smaller }));
 }

@@ -17,12 +17,25 @@ export interface FailedRun {
 /** The smallest run that was found to fail as another one did, as plain data: its scenario's text gives it again. */
 export type SmallestRun = Pick<
   ShrunkReport,
-  'seed' | 'violation' | 'text' | 'before' | 'after' | 'attempts' | 'realMs' | 'ending' | 'nearestPass'
+  | 'seed'
+  | 'violation'
+  | 'text'
+  | 'before'
+  | 'after'
+  | 'attempts'
+  | 'realMs'
+  | 'ending'
+  | 'nearestPass'
+  | 'robustness'
 >;
 
-/** The shares of the time after which the search ends, and the comparison with runs that pass. The rest is for the explanation. */
+/**
+ * The shares of the time after which the search ends, the search for robust timings, and the comparison with runs that pass. The
+ * rest is for the explanation.
+ */
 const SEARCHED = 0.75;
-const COMPARED = 0.85;
+const MADE_ROBUST = 0.85;
+const COMPARED = 0.9;
 
 /** Which failure is made smaller. */
 interface ShrunkFrom {
@@ -46,6 +59,11 @@ export async function smallestRun(
   const start = host.clock();
   const elapsed = (): number => host.clock() - start;
   const ending = await searched(shrinking, options, host, interrupt, elapsed);
+  const yieldNow: YieldNow = async () => {
+    await host.yieldNow();
+    if (interrupt.pressed() || elapsed() >= MADE_ROBUST * options.shrinkMs) throw new OutOfTime();
+  };
+  await inTime(async () => shrinking.makeRobust?.(yieldNow), undefined);
   const { best } = shrinking;
   if (best === null) return null;
   const comparing = limited(
@@ -65,6 +83,7 @@ export async function smallestRun(
     realMs,
     ending,
     ...(nearestPass === null ? {} : { nearestPass }),
+    ...(best.robustness === undefined ? {} : { robustness: best.robustness }),
   };
   return { smallest, prepared: best.prepared };
 }

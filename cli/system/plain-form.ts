@@ -94,12 +94,13 @@ export function plainForm(
       const lasting = chaos === undefined ? scenario : { ...scenario, duration: [chaos, chaos] as const };
       return ofUser(loaded, () => inputOf(lasting, seed, system));
     },
-    reduce(scenario, input, violation, folder) {
+    reduce(scenario, input, violation, folder, simulator) {
       const title = {
         ...shrunkTitle(scenario.name, input.seed, violation),
         system: pathFrom(folder, path, directory),
         ...upgraded,
         properties: [violation.property],
+        ...(simulator !== undefined && { shrunkWith: { simulator, property: violation.property } }),
       };
       const kindOf = (failure: Violation): string =>
         kindOfFailure(withCause(failure), system.build(input, true));
@@ -110,6 +111,7 @@ export function plainForm(
         name: title.name,
         start: missed === undefined ? others : { ...others, objectives: missed },
         inputOf: (candidate) => candidate,
+        withPlanOf: (_candidate, other) => other,
         isSame: (other) => kindOf(other) === kind,
         search: (failing) => inputShrinker(failing, (candidate) => simplerInputs(loaded, candidate)),
         fileOf(candidate) {

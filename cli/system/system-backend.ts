@@ -10,6 +10,7 @@ import { isScenarioPath } from '../input/inputs.ts';
 import { expectBundledWith } from '../mutants/expect-mutants.ts';
 import { expectUneditedHeader, replayed } from '../replay/replayed-run.ts';
 import { scenarioIn, textOf } from '../scenario-loader.ts';
+import { stalenessOf, variedInput } from '../shrink/recheck.ts';
 import { RunShrinking } from '../shrink/run-shrinking.ts';
 import type { OpenScenario, OpenTrace, ScenarioChanges, SimulationBackend } from '../simulation-backend.ts';
 import { loadSystem } from './load-system.ts';
@@ -101,13 +102,14 @@ export function openSystem(
   const selected = selectedOf(all, changes.properties ?? scenario.properties ?? 'all');
   const properties = checkedOf(all, selected);
   const checked = new Set(properties.map(({ id }) => id));
-  const inputOf = (seed: number | string, quick?: boolean): SystemInput =>
+  const statedInput = (seed: number | string, quick?: boolean): SystemInput =>
     form.inputOf(scenario, seed, changes, quick);
+  const simulator = host.computeCodeDigest ?? ((): string => host.codeDigest);
   const said =
     loaded.isShipped === true
       ? JSON.stringify(scenario, asFirstReleased('duration'))
       : JSON.stringify([loaded.digest, stated], asFirstReleased('duration', 'loss', 'duplicate', 'drift'));
-  return {
+  const opened = (inputOf: typeof statedInput): OpenScenario => ({
     name,
     digest: createHash('sha256').update(said).digest('hex').slice(0, 16),
     ...(loaded.inputs === undefined ? {} : { inputs: loaded.inputs }),
@@ -119,7 +121,7 @@ export function openSystem(
       systemRun(loaded, { scenario: name, input: inputOf(seed, quick), selected, properties }, host, quick),
     searchable: (seed) => searchableOf(loaded, { name, seed, input: inputOf(seed, true), properties }, host),
     shrink(seed, violation, directory) {
-      const reduction = form.reduce(scenario, inputOf(seed), violation, directory);
+      const reduction = form.reduce(scenario, inputOf(seed), violation, directory, simulator());
       // It is held to the one property that was violated: a smaller run need not keep all others.
       const only = [violation.property];
       const recipeOf = (candidate: unknown): RunRecipe => {
@@ -138,7 +140,13 @@ export function openSystem(
         runOf: (candidate) => systemRun(loaded, recipeOf(candidate), host),
       });
     },
-  };
+  });
+  // With other nodes, settings or times, it is not the stored run. Steps in a given order have no times to vary.
+  const isChanged = changes.nodes !== null || changes.durationMicros !== null || changes.config !== null;
+  const stale = isChanged || 'steps' in scenario ? null : stalenessOf(scenario, simulator);
+  if (stale === null || !checked.has(stale.property)) return opened(statedInput);
+  const varied = opened((seed, quick) => variedInput(statedInput(seed, quick)));
+  return { ...opened(statedInput), stale: { ...stale, varied } };
 }
 
 /** The ids to check; null for all. Whether requests arrive is always checked. */

@@ -15,6 +15,7 @@ import {
 } from '../../format/scenario/scenario-keys.ts';
 import { OBJECTIVES } from '../../format/scenario/objectives.ts';
 import { settingField, statedValue } from '../../format/scenario/setting-shape.ts';
+import { SHRUNK_WITH } from '../../format/scenario/shrunk-with.ts';
 import { stepShape } from '../../format/scenario/step-shapes.ts';
 import type { Seed } from '../../format/seed.ts';
 import { keyedUnion } from '../../format/yaml/keyed-union.ts';
@@ -126,6 +127,7 @@ const FIELDS = [
     listOf(oneOf(GENERATED), 'parts of a run', { distinct: true }),
     'What the seed generates, as it does without a file. Default: nothing but delays and timeouts.',
   ),
+  SHRUNK_WITH,
 ] as const;
 
 /** A scenario for a system of the user's own, as its file states it. */
@@ -282,15 +284,16 @@ function alone(value: number): Range {
 
 /** The scenario that gives an input, with its seed; defaults are left out. */
 export function scenarioOf(
-  title: Pick<SystemScenario, 'name' | 'summary' | 'system' | 'upgradeFrom' | 'properties'>,
+  title: Pick<SystemScenario, 'name' | 'summary' | 'system' | 'upgradeFrom' | 'properties' | 'shrunkWith'>,
   { seed, profile, plan, span, settings = {}, objectives, order }: SystemInput,
 ): SystemScenario {
   const { network, disk, clocks } = profile;
-  const { name, summary, system, upgradeFrom, properties } = title;
+  const { name, summary, system, upgradeFrom, properties, shrunkWith } = title;
   const common = {
     ...{ name, summary, system, seed },
     ...(upgradeFrom === undefined ? {} : { upgradeFrom }),
     ...(properties === undefined ? {} : { properties }),
+    ...(shrunkWith === undefined ? {} : { shrunkWith }),
     ...Object.fromEntries(Object.entries(settings).map(([key, value]) => [key, statedValue(value)])),
   };
   if (order !== undefined) return { ...common, steps: order };

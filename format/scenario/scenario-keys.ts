@@ -30,7 +30,7 @@ export const SUMMARY = required(
 export const SEED = optional(
   'seed',
   seedShape,
-  'The seed of a run that is given no other: `--seed`, `--seeds` and the `seed` of a gate come before it. Shrinking writes it, because the smallest run that fails does so with few other seeds. Default: one is drawn.',
+  'The seed of a run that is given no other: `--seed`, `--seeds` and the `seed` of a gate come before it. Shrinking writes it, because the smallest run may pass with other seeds. Default: one is drawn.',
 );
 
 /** The keys of `network:` */
@@ -76,7 +76,9 @@ export const MACHINE_FIELDS = [
 ] as const;
 
 const id = text('the id of a property', '[a-z][a-z0-9-]*', 100);
-const property: Shape<string> = {
+
+/** The id of a property. */
+export const propertyShape: Shape<string> = {
   ...id,
   read(node, place) {
     const read = id.read(node, place);
@@ -86,7 +88,7 @@ const property: Shape<string> = {
 };
 
 /** Ids of properties. */
-export const propertyList = listOf(property, 'ids of properties', { distinct: true });
+export const propertyList = listOf(propertyShape, 'ids of properties', { distinct: true });
 
 /** Reads a file, and finds all that is wrong with it, in the order of the file. `check`: what no single value can tell. */
 export function readScenario<S extends Checks>(

@@ -1,4 +1,9 @@
-import { describe, expect, it } from 'vitest';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { RACE_SCENARIO, raceSystem } from '../../cli/shrink/testing/race.ts';
+import { Sandbox } from '../../cli/testing/sandbox.ts';
+import { codeDigest } from './code-digest.ts';
 import { complaintAbout } from './system-gate.ts';
 import type { SystemGate } from './system-gate.ts';
 
@@ -24,5 +29,38 @@ describe('a gate over a scenario', () => {
   it('finds it beside the test', async () => {
     expect(await said('./calm.yaml', { runs: 1 })).toBeNull();
     expect(await said('./clam.yaml', { runs: 1 })).toContain('there is no such file');
+  });
+});
+
+describe('a gate over a scenario that another simulator has shrunk', () => {
+  /** Writes the scenario beside a system, and returns its path. */
+  function stored(system: string, scenario = RACE_SCENARIO): string {
+    const sandbox = new Sandbox();
+    onTestFinished(() => {
+      sandbox.remove();
+      vi.restoreAllMocks();
+    });
+    writeFileSync(join(sandbox.directory, 'race.ts'), system);
+    writeFileSync(join(sandbox.directory, 'stored.yaml'), scenario);
+    return join(sandbox.directory, 'stored.yaml');
+  }
+
+  it('fails while the bug is there at other times, also in the first shard', async () => {
+    const file = stored(raceSystem(1020, 1400));
+    expect(await said(file, { runs: 1 })).toMatch(/another version of the simulator[^]*VIOLATED {2}no-race/);
+    vi.spyOn(console, 'log').mockReturnValue();
+    const overrides = { replay: null, seed: null, runs: null, shard: { number: 1, of: 2 } };
+    const location = { file: 'scenarios/calm.test.ts', test: 'a shard' };
+    expect(await complaintAbout(file, { runs: 1 }, overrides, location)).toContain('VIOLATED  no-race');
+  });
+
+  it('passes with a note once it is fixed, and without one once the file says so', async () => {
+    const log = vi.spyOn(console, 'log').mockReturnValue();
+    const line = `shrunkWith: { simulator: '${codeDigest()}', property: no-race }`;
+    expect(await said(stored(raceSystem(1, 0)), { runs: 1 })).toBeNull();
+    expect(log.mock.calls.join('\n')).toContain(line);
+    log.mockClear();
+    expect(await said(stored(raceSystem(1, 0), RACE_SCENARIO + line), { runs: 1 })).toBeNull();
+    expect(log.mock.calls.join('\n')).not.toContain('simulator');
   });
 });

@@ -2,7 +2,9 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createBackend } from '../../cli/create-backend.ts';
 import { isScenarioPath } from '../../cli/input/inputs.ts';
+import { recheck } from '../../cli/shrink/recheck.ts';
 import { backendFor } from '../../cli/simulation-backend.ts';
+import { recheckLines } from '../../reports/index.ts';
 import type { TestLocation } from '../test-location.ts';
 import { replayInTest, runInTest } from './command-in-test.ts';
 import { yieldNow } from './subject.ts';
@@ -33,6 +35,14 @@ export async function scenarioSubject(named: string, location: TestLocation): Pr
       );
     },
     report: (seed) => runInTest(nameOrPath, seed, location, backend),
+    async recheck() {
+      if (opened.stale === undefined) return null;
+      const report = await recheck(opened.stale, yieldNow);
+      // The command finds the same variation, writes its files and shrinks it.
+      if (report.reproduced) return runInTest(nameOrPath, opened.seeds?.[0] ?? 1, location, backend);
+      console.log([`${named}:`, ...recheckLines(report)].join('\n').trimEnd());
+      return null;
+    },
     campaign: () =>
       Promise.resolve({ scenario: nameOrPath, open: (path, changes) => backend.open(path, changes) }),
     replay: (trace) => replayInTest(trace, backend),

@@ -20,6 +20,11 @@ export interface Subject {
   report(seed: Seed, failed: RunResult): Promise<string>;
   /** The same for the command's campaigns. `seed`: the first one. */
   campaign(seed: number): Promise<CampaignSubject>;
+  /**
+   * Tries other timings of a scenario that another simulator has shrunk. Returns the report if one fails; otherwise it logs a
+   * note. Null if none fails, or the scenario is no such one.
+   */
+  recheck?(): Promise<string | null>;
   /** Has the command replay a trace. */
   replay(trace: string): Promise<{ readonly violated: boolean; readonly text: string }>;
 }

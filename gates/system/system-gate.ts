@@ -96,7 +96,13 @@ async function complaintAboutRuns(
   const bounds = boundsOf({ ...options, runs: overrides.runs ?? options.runs }, 100);
   if (overrides.shard !== null) {
     const { complaintAboutPart } = await import('./part-of-gate.ts');
-    return complaintAboutPart(subject, options, { ...overrides.shard, own, from, bounds }, location);
+    const complaint = await complaintAboutPart(
+      subject,
+      options,
+      { ...overrides.shard, own, from, bounds },
+      location,
+    );
+    return complaint ?? (overrides.shard.number === 1 ? ((await subject.recheck?.()) ?? null) : null);
   }
   const runBudget = new RunBudget(bounds);
   const exercised = new Set<string>();
@@ -122,6 +128,8 @@ async function complaintAboutRuns(
     const news = done < own.length ? null : runBudget.news(done + 1 - own.length);
     if (news !== null) console.log(news);
   }
+  const stillFailing = await subject.recheck?.();
+  if (typeof stillFailing === 'string') return stillFailing;
   const { required } = subject;
   const expected = options.exercise ?? (isRegression ? [] : required.map(({ id }) => id));
   const idle = expected.filter((id) => !exercised.has(id));

@@ -1,6 +1,7 @@
 import { UNKNOWN_CODE } from '../../cli/host.ts';
 import type { Host } from '../../cli/host.ts';
 import type { GateCommand } from '../../reports/index.ts';
+import { codeDigest } from './code-digest.ts';
 
 /** What the command says within a test. */
 export interface Said {
@@ -23,6 +24,7 @@ export function testHost(said: Said, gate?: GateCommand): Host {
     directory: process.cwd(),
     version: UNKNOWN_CODE,
     codeDigest: UNKNOWN_CODE,
+    computeCodeDigest: codeDigest,
     programDigest: UNKNOWN_CODE,
     mutant: null,
     ...(gate === undefined ? {} : { gate }),

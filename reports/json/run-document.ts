@@ -48,6 +48,8 @@ export interface RunDocument {
   readonly programs?: readonly ProgramEvidence[];
   /** What shrinking has made of it. */
   readonly shrunk?: ShrunkDocument;
+  /** Present if the scenario was shrunk with another simulator, and its own run passed. */
+  readonly recheck?: NonNullable<RunReport['recheck']>;
   /** Why its clients waited. */
   readonly explanation?: object;
   readonly files: RunFiles;
@@ -70,6 +72,7 @@ export interface ShrunkDocument {
   readonly realMs: number;
   /** Whether nothing more can be spared, time was up, or Ctrl-C was pressed. */
   readonly ending: ShrunkReport['ending'];
+  readonly robustness?: NonNullable<ShrunkReport['robustness']>;
 }
 
 /** How one property fared in one run. */
@@ -126,6 +129,7 @@ export function runDocument(report: RunReport): RunDocument {
     ...own?.facts,
     ...(report.shrunk === undefined ? {} : { shrunk: shrunkDocument(report.shrunk) }),
     ...(report.explanation !== undefined && { explanation: explanationDocument(report.explanation) }),
+    ...(report.recheck && { recheck: report.recheck }),
     files: report.files,
   };
 }
@@ -166,6 +170,7 @@ export function shrunkDocument(shrunk: ShrunkReport): ShrunkDocument {
     runs: attempts,
     realMs: Math.round(realMs),
     ending,
+    ...(shrunk.robustness && { robustness: shrunk.robustness }),
   };
 }
 

@@ -3,6 +3,7 @@ import type { RunEvidence } from '../campaign/evidence.ts';
 import type { ChainStep } from '../failure/chain-steps.ts';
 import type { Seed } from '../seed.ts';
 import type { Explanation } from './explanation.ts';
+import type { RecheckReport } from './recheck-report.ts';
 import type { ShrunkReport } from './shrunk-report.ts';
 
 /** Everything that is reported of one run, in whatever form. */
@@ -47,6 +48,8 @@ export interface RunReport extends RunEvidence {
   readonly alreadyShrunk?: boolean;
   /** What shrinking has made of it; absent: it was not asked for, or has led to nothing. */
   readonly shrunk?: ShrunkReport;
+  /** Present if its scenario was shrunk with another simulator, and the requested run passed. */
+  readonly recheck?: RecheckReport;
 }
 
 /** The files of a run that violated a property, with the causal chain. */

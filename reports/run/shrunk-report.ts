@@ -21,6 +21,8 @@ export interface ShrunkReport {
   readonly chain: readonly ChainStep[];
   /** Where a run that passes departs from it. Absent: none is known. */
   readonly nearestPass?: NearestPass;
+  /** Absent: time was up before it was measured. */
+  readonly robustness?: Robustness;
   /** The command that makes it. */
   readonly rerun: string;
   /** The command that replays its trace, where that is not the simulator's own. */
@@ -31,6 +33,17 @@ export interface ShrunkReport {
   readonly report: string;
   /** The page that shows it, beside the run that it was made from. */
   readonly page?: string;
+}
+
+/** How reliably a shrunk scenario fails in the same way. */
+export interface Robustness {
+  /** Runs behind each of the two counts. */
+  readonly runs: number;
+  /** Failures with the seeds 1 to `runs`. */
+  readonly seeds: number;
+  /** Failures when each seed also scales each interval of the plan by up to ± `percent`. */
+  readonly timings: number;
+  readonly percent: number;
 }
 
 /** How large a run is. */

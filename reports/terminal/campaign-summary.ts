@@ -20,7 +20,7 @@ import { clipped, folded, hanging, headed, wrapped } from './columns.ts';
 import { some, violationLines } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
 import { count, counted, duration } from '../../format/words/number-format.ts';
-import { shrunkLine } from './shrunk-tables.ts';
+import { robustnessLines, shrunkLine } from './shrunk-tables.ts';
 import { SUMMARY_WIDTH, injectedLines, missedLines, summaryFacts, vacuousLines } from './summary-facts.ts';
 import { violationTexts } from '../words/violation-texts.ts';
 
@@ -161,6 +161,7 @@ function failureLines(
     ),
     ...summaryFacts(
       [
+        ['fails', shrunk === undefined ? [] : robustnessLines(shrunk)],
         ['report', some(smallest.report)],
         // A test can only replay what shrinking has left.
         ['run', shrunk?.replay === undefined ? [smallest.rerun] : []],

@@ -4,7 +4,7 @@ import { decisionCommand, replayCommand, seedText } from '../seed.ts';
 import { folded, headed } from './columns.ts';
 import { failedHeadline, replayOf, some, violationLines } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
-import { effort, nearestPassLines, shrunkLine } from './shrunk-tables.ts';
+import { effort, nearestPassLines, robustnessLines, shrunkLine } from './shrunk-tables.ts';
 import { summaryFacts } from './summary-facts.ts';
 
 /**
@@ -25,6 +25,7 @@ export function shrunkFirstSummary(report: RunReport, shrunk: ShrunkReport, pain
     ...summaryFacts(
       [
         ['passes', nearestPassLines(shrunk.nearestPass)],
+        ['fails', robustnessLines(shrunk)],
         ['page', some(shrunk.page)],
         ['replay', [shrunk.replay ?? replayCommand(shrunk.trace, mutant)]],
         ['why', shrunk.replay === undefined ? [decisionCommand(shrunk.trace, mutant)] : []],

@@ -23,6 +23,7 @@ export function shrunkSummary(shrunk: ShrunkReport, mutant: string | undefined, 
     ...summaryFacts(
       [
         ['passes', nearestPassLines(nearestPass)],
+        ['fails', robustnessLines(shrunk)],
         ['scenario', [scenario]],
         // Where the command cannot run the system, it cannot run a scenario of it either.
         ['run', replay === undefined ? [rerun] : []],
@@ -55,6 +56,13 @@ export function nearestPassLines(nearest: NearestPass | undefined): string[] {
   };
   const lines = [`with ${words(nearest.instead)}`, `instead of ${words(nearest.event)}`];
   return lines.flatMap((line) => wrappedInto(1, line, SUMMARY_WIDTH));
+}
+
+/** How reliably the shrunk scenario fails. */
+export function robustnessLines({ robustness }: ShrunkReport): string[] {
+  if (robustness === undefined) return [];
+  const { runs, seeds, timings, percent } = robustness;
+  return [`with ${seeds} of ${runs} seeds, and ${timings} of ${runs} if its times vary by ${percent} %`];
 }
 
 /** In one line, for --quiet. Nodes are named if there are fewer of them. */

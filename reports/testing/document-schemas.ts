@@ -47,6 +47,7 @@ const shrunk = z.strictObject({
   runs: count,
   realMs: count,
   ending: z.enum(['nothing-left', 'out-of-time', 'interrupted']),
+  robustness: z.strictObject({ runs: count, seeds: count, timings: count, percent: count }).optional(),
 });
 const property = z.strictObject({
   id: z.string(),
@@ -149,6 +150,15 @@ export const runDocumentSchema = z.strictObject({
   measures,
   violation: violation.optional(),
   plan,
+  recheck: z
+    .strictObject({
+      property: z.string(),
+      recordedSimulator: z.string().nullable(),
+      simulator: z.string(),
+      runs: count,
+      reproduced: z.boolean(),
+    })
+    .optional(),
   refusedRequests: z
     .array(
       z.strictObject({

@@ -20,6 +20,7 @@ import {
   SUMMARY,
   propertyList,
 } from '../../format/scenario/scenario-keys.ts';
+import { SHRUNK_WITH } from '../../format/scenario/shrunk-with.ts';
 import { OBJECTIVES } from '../../format/scenario/objectives.ts';
 import { optional, record, required } from '../../format/yaml/record.ts';
 import type { Field } from '../../format/yaml/record.ts';
@@ -320,6 +321,7 @@ export const scenarioShape: Shape<Scenario> = record(SCENARIO_DOCUMENT.expected,
     propertyList,
     'The ids of properties that a campaign must have checked; otherwise it ends with exit code 4.',
   ),
+  SHRUNK_WITH,
 ]);
 
 function weights<const W extends string>(

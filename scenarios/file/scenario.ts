@@ -42,6 +42,7 @@ export interface Scenario {
   readonly objectives?: Objectives;
   readonly properties?: 'all' | readonly string[];
   readonly exercise?: readonly string[];
+  readonly shrunkWith?: { readonly simulator: string; readonly property: string };
 }
 
 /** What is simulated: plain Raft members, controllers, or one or the other, as the seed decides. */

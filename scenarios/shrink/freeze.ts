@@ -4,6 +4,7 @@ import type { ScenarioAction, Scenario, ScenarioRequest } from '../file/scenario
 import { DEFAULTS } from '../file/defaults.ts';
 import { BALANCER, memberName } from '../raft-cluster/system.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
+import type { Candidate } from './candidate.ts';
 import { frozenConfiguration, frozenPerNode } from './frozen-settings.ts';
 import { aloneIfAny, stated, unless } from './settings.ts';
 import { alone } from '../configuration/defaults.ts';
@@ -68,6 +69,13 @@ export function frozen(scenario: Scenario, generated: GeneratedRun, property: st
     objectives: objectivesOf(generated.objectives, {}, [property]),
     properties: [property],
   });
+}
+
+/** A frozen scenario with the seed, the plan and the span of another run. */
+export function withPlanOf({ scenario }: Candidate, generated: GeneratedRun): Candidate {
+  const { seed, span } = generated;
+  const plan = { faults: frozenActions(scenario, generated), requests: frozenRequests(generated) };
+  return { scenario: { ...scenario, ...plan, duration: alone(span.chaos), recovery: span.recovery }, seed };
 }
 
 function frozenWorkload(

@@ -76,7 +76,7 @@ const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
 /** The keys that the scenario files of every system have. */
 const SCENARIO_KEYS = [
   ...['name', 'summary', 'system', 'seed', 'network', 'disk', 'clocks', 'duration', 'recovery', 'generate'],
-  ...['faults', 'requests', 'properties', 'objectives', 'upgradeFrom', 'steps'],
+  ...['faults', 'requests', 'properties', 'objectives', 'upgradeFrom', 'steps', 'shrunkWith'],
 ];
 
 /**

@@ -20,6 +20,8 @@ export interface CommonScenario {
   readonly seed?: number | string;
   /** Ids of the properties to check; absent: all. */
   readonly properties?: 'all' | readonly string[];
+  /** The digest of the simulator that shrank a failure to this scenario, and the violated property. */
+  readonly shrunkWith?: { readonly simulator: string; readonly property: string };
 }
 
 /** An input, and the ids of the properties that were chosen for it; null: all. */
@@ -49,8 +51,17 @@ export interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C
     choices: Pick<ScenarioChoices, 'nodes' | 'durationMicros'>,
     quick?: boolean,
   ): I;
-  /** How the run of an input is made smaller that has failed. `directory`: where the file of the smallest will be. */
-  reduce(scenario: S, input: I, violation: Violation, directory: string): InputReduction<I, C>;
+  /**
+   * How the run of an input is made smaller that has failed. `directory`: where the file of the smallest will be. `simulator`: the
+   * digest that the file records.
+   */
+  reduce(
+    scenario: S,
+    input: I,
+    violation: Violation,
+    directory: string,
+    simulator?: string,
+  ): InputReduction<I, C>;
   /** What the header of a trace holds beside scenario, seed and plan, as JSON. */
   configurationOf(chosen: ChosenInput<I>): unknown;
   /** The input of such a header; a sentence if no run can follow from it. */
@@ -69,6 +80,8 @@ export interface InputReduction<I extends SystemInput, C> {
   /** The run itself, as a candidate. */
   readonly start: C;
   inputOf(candidate: C): I;
+  /** The candidate with the seed, the plan and the span of an input. Absent: shrinking does not look for robust timings. */
+  withPlanOf?(candidate: C, input: I): C;
   /** Whether a violation is of the same kind as the one that the search began with. */
   isSame(violation: Violation): boolean;
   search(failing: Failing<C, Violation>): Shrinker<C, Violation>;

@@ -68,7 +68,9 @@ export function scenarioReference(schema: JsonSchema): string {
       ['key', 'takes', 'meaning', 'default'],
       [
         ...keys.map(([key, part]) =>
-          isSection(part) ? [`[\`${key}\`](#${key})`, '', firstSentence(part), ''] : row(key, part),
+          isSection(part)
+            ? [`[\`${key}\`](#${key.toLowerCase()})`, '', firstSentence(part), '']
+            : row(key, part),
         ),
       ],
     ),

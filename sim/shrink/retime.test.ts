@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import type { SystemInput } from '../system/system-input.ts';
+import { intervalsOf, prolonged, retimed, roundDuration, withIntervals } from './retime.ts';
+
+const input: SystemInput = {
+  seed: 1,
+  profile: {
+    network: { latency: [1, 1], loss: 0, duplicate: 0, order: 'fifo' },
+    disk: { latency: [0, 0] },
+    clocks: { driftPpm: 0 },
+  },
+  plan: {
+    faults: [
+      { at: 1000, fault: { kind: 'crash', node: 'a', for: 2000 } },
+      { at: 3001, fault: { kind: 'isolate', node: 'b' } },
+    ],
+    requests: [1000, 2500, 6000].map((at) => ({ at, node: 'c', body: null })),
+  },
+  span: { chaos: 5000, recovery: 2000 },
+};
+
+it('has an interval from each start, end and request to the next', () => {
+  expect(intervalsOf(input)).toEqual([1000, 1500, 500, 1, 1999]);
+  expect(withIntervals(input, intervalsOf(input))).toEqual(input);
+});
+
+it('moves starts, ends and requests together, and the recovery with the end of the chaos', () => {
+  const { plan, span } = withIntervals(input, [100, 200, 300, 0, 399]);
+  expect(plan.faults).toEqual([
+    { at: 100, fault: { kind: 'crash', node: 'a', for: 500 } },
+    { at: 601, fault: { kind: 'isolate', node: 'b' } },
+  ]);
+  expect(plan.requests.map(({ at }) => at)).toEqual([100, 300, 2000]);
+  expect(span).toEqual({ chaos: 1000, recovery: 2000 });
+});
+
+it('scales intervals within the given share, as the seed decides', () => {
+  const firsts = Array.from({ length: 100 }, (_, seed) => intervalsOf(retimed(input, seed, 20))[0] ?? 0);
+  expect(Math.min(...firsts)).toSatisfy((least: number) => least >= 800 && least < 850);
+  expect(Math.max(...firsts)).toSatisfy((most: number) => most > 1150 && most <= 1200);
+  expect(retimed(input, 7, 20)).toEqual({ ...retimed(input, 7, 20), seed: 7 });
+});
+
+it('prolongs the recovery, or the chaos of a run without one', () => {
+  expect(prolonged(input, 1.5).span).toEqual({ chaos: 5000, recovery: 3000 });
+  const short = { ...input, span: { chaos: 5000, recovery: 0 } };
+  expect(prolonged(short, 1.5).span).toEqual({ chaos: 7500, recovery: 0 });
+});
+
+it('rounds to two significant digits', () => {
+  expect([1, 99, 1049, 2_698_750].map(roundDuration)).toEqual([1, 99, 1000, 2_700_000]);
+});

@@ -1,0 +1,70 @@
+import type { Micros } from '../clock/micros.ts';
+import type { Fault } from '../plan/fault-plan.ts';
+import { streams } from '../random/streams.ts';
+import type { SystemInput } from '../system/system-input.ts';
+
+/** Start of the run, start and end of each fault, each request, and end of the chaos: distinct and ascending. */
+function momentsOf({ plan, span }: SystemInput): Micros[] {
+  const times = [
+    ...plan.faults.flatMap(({ at, fault }) => [at, at + (durationOf(fault) ?? 0)]),
+    ...plan.requests.map(({ at }) => at),
+  ];
+  return [...new Set([0, ...times.filter((time) => time < span.chaos), span.chaos])].toSorted(
+    (a, b) => a - b,
+  );
+}
+
+function durationOf(fault: Fault): Micros | undefined {
+  return 'for' in fault ? fault.for : undefined;
+}
+
+/** The time from each moment of a plan to the next. Each is at least 1 µs. */
+export function intervalsOf(input: SystemInput): Micros[] {
+  const moments = momentsOf(input);
+  return moments.slice(1).map((moment, index) => moment - (moments[index] ?? 0));
+}
+
+/**
+ * The input with other {@link intervalsOf}. The order of all moments stays the same, so faults overlap exactly where they did
+ * before. What comes after the chaos keeps its distance from the end of the chaos.
+ */
+export function withIntervals<I extends SystemInput>(input: I, intervals: readonly Micros[]): I {
+  const { plan, span } = input;
+  const movedTo = new Map<Micros, Micros>();
+  let chaos = 0;
+  for (const [index, moment] of momentsOf(input).entries()) {
+    if (index > 0) chaos += Math.max(1, Math.round(intervals[index - 1] ?? 0));
+    movedTo.set(moment, chaos);
+  }
+  const moved = (time: Micros): Micros => movedTo.get(time) ?? time - span.chaos + chaos;
+  const faults = plan.faults.map(({ at, fault }) => {
+    const duration = durationOf(fault);
+    const ending = duration === undefined ? {} : { for: moved(at + duration) - moved(at) };
+    return { at: moved(at), fault: { ...fault, ...ending } };
+  });
+  const requests = plan.requests.map((request) => ({ ...request, at: moved(request.at) }));
+  return { ...input, plan: { ...plan, faults, requests }, span: { ...span, chaos } };
+}
+
+/** The input with another seed, which scales each of its intervals by up to ± `percent`. */
+export function retimed<I extends SystemInput>(input: I, seed: number | string, percent: number): I {
+  const random = streams(seed).stream(`retime/${percent}`);
+  const intervals = intervalsOf(input).map(
+    (interval) => interval + (interval * percent * random.int(-1000, 1000)) / 100_000,
+  );
+  return { ...withIntervals(input, intervals), seed };
+}
+
+/** The input whose last phase lasts `factor` times as long, so that a failure may come later than it did. */
+export function prolonged<I extends SystemInput>(input: I, factor: number): I {
+  const { span } = input;
+  const phase = span.recovery === 0 ? 'chaos' : 'recovery';
+  return { ...input, span: { ...span, [phase]: roundDuration(factor * span[phase]) } };
+}
+
+/** A duration rounded to two significant digits. */
+export function roundDuration(micros: number): Micros {
+  let unit = 1;
+  while (micros >= 100 * unit) unit *= 10;
+  return Math.round(micros / unit) * unit;
+}
