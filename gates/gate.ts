@@ -1,4 +1,4 @@
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import { leaveRegion } from '../programs/region/independent.ts';
 import type { Vocabulary } from '../reports/index.ts';
 import { isDefinedSystem } from '../sim/index.ts';

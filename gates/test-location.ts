@@ -1,6 +1,7 @@
 import { relative } from 'node:path';
 import * as vitest from 'vitest';
 import type { RunnerTestCase } from 'vitest';
+import { PEERS, checkPeer } from '../cli/peer-packages.ts';
 import { shellWord } from '../reports/index.ts';
 
 /** The test that a gate is in. */
@@ -15,6 +16,7 @@ export interface TestLocation {
 
 /** The test that is being run just now. */
 export function thisTest(): TestLocation {
+  checkPeer(PEERS.gates);
   const { currentTestName, testPath } = vitest.expect.getState();
   if (currentTestName === undefined || testPath === undefined) {
     throw new Error('a gate must be called within a test of vitest');
@@ -24,7 +26,7 @@ export function thisTest(): TestLocation {
 
 /** Milliseconds until the test that is being run fails, whatever it does; null if it may take as long as it likes. */
 export function timeLeft(): number | null {
-  // Vitest 4.0 does not have it.
+  // Vitest has it since 4.1.
   const runner = vitest.TestRunner as Partial<typeof vitest.TestRunner> | undefined;
   const test = runner?.getCurrentTest?.<RunnerTestCase | undefined>();
   const start = test?.result?.startTime;

@@ -1,4 +1,5 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { PEERS, checkPeer } from '../../cli/peer-packages.ts';
 import { SECOND } from '../../sim/index.ts';
 import type { FaultPlan, TimedFault, TimedRequest } from '../../sim/index.ts';
 import { faultOf } from './faults.ts';
@@ -18,6 +19,7 @@ export function faultPlans(
   options: FaultPlanOptions,
   requests: fc.Arbitrary<readonly TimedRequest[]> = fc.constant([]),
 ): fc.Arbitrary<FaultPlan> {
+  checkPeer(PEERS.arbitraries);
   const settings = faultSettingsOf(options);
   const plans = fc
     .record({ faults: swarm(settings), requests })

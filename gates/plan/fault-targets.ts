@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { LinkRef, NodeRef } from '../../sim/index.ts';
 import type { FaultSettings } from './fault-plan-options.ts';
 

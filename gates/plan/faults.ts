@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Fault, Micros, StrikePoint } from '../../sim/index.ts';
 import type { FaultKind } from './fault-kinds.ts';
 import type { FaultSettings } from './fault-plan-options.ts';

@@ -1,4 +1,5 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { PEERS, checkPeer } from '../../cli/peer-packages.ts';
 import type { Micros, NodeRef, TimedRequest } from '../../sim/index.ts';
 
 /** Who asks for what, and until when. */
@@ -23,6 +24,7 @@ export function schedules({
   span,
   atMost = 30,
 }: ScheduleOptions): fc.Arbitrary<readonly TimedRequest[]> {
+  checkPeer(PEERS.arbitraries);
   const time = fc.integer({ min: 0, max: span - 1 });
   const moments = fc.noShrink(fc.array(time, { maxLength: 4, size: 'max' }));
   return moments.chain((bursts) => {

@@ -1,4 +1,5 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { PEERS, checkPeer } from '../../cli/peer-packages.ts';
 import { calmerProfiles } from '../shrink/shrink-profile.ts';
 import { shrunkBy } from '../shrink/shrunk-by.ts';
 import { MILLISECOND } from '../../sim/index.ts';
@@ -34,6 +35,7 @@ export function networkProfiles({
   duplicate = 0.05,
   reorder = true,
 }: WorldOptions = {}): fc.Arbitrary<NetworkProfile> {
+  checkPeer(PEERS.arbitraries);
   return fc.record({
     latency: delays(latency),
     loss: rates(loss),
@@ -46,6 +48,7 @@ export function networkProfiles({
 export function diskProfiles({
   diskLatency = 10 * MILLISECOND,
 }: WorldOptions = {}): fc.Arbitrary<DiskProfile> {
+  checkPeer(PEERS.arbitraries);
   return fc.record({
     latency: fc.oneof({ withCrossShrink: true }, fc.constant<MicrosRange>([0, 0]), delays(diskLatency)),
   });
@@ -53,6 +56,7 @@ export function diskProfiles({
 
 /** Clocks: right, or wrong by as much as they may be. */
 export function clockProfiles({ driftPpm = 200 }: WorldOptions = {}): fc.Arbitrary<ClockProfile> {
+  checkPeer(PEERS.arbitraries);
   return fc.record({ driftPpm: fc.constantFrom(0, driftPpm) });
 }
 
@@ -60,6 +64,7 @@ export function clockProfiles({ driftPpm = 200 }: WorldOptions = {}): fc.Arbitra
  * The network, disks and clocks of a run. Shrinks to calmer ones: nothing lost, duplicated or late, constant delays.
  */
 export function worldProfiles(options: WorldOptions = {}): fc.Arbitrary<WorldProfile> {
+  checkPeer(PEERS.arbitraries);
   const profiles = fc.record({
     network: networkProfiles(options),
     disk: diskProfiles(options),
@@ -70,6 +75,7 @@ export function worldProfiles(options: WorldOptions = {}): fc.Arbitrary<WorldPro
 
 /** Seeds of the world's own draws. Never shrunk: another seed is no smaller, only another. */
 export function seeds(): fc.Arbitrary<number> {
+  checkPeer(PEERS.arbitraries);
   return fc.noShrink(fc.noBias(fc.nat(0x7fffffff)));
 }
 

@@ -1,5 +1,6 @@
 import { writeSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { PEERS, checkPeer } from '../../cli/peer-packages.ts';
 import { counted } from '../../reports/index.ts';
 import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
@@ -26,6 +27,7 @@ export function arbitraryGate<D, T extends ProcessTypes>(
   given: Gate<D, T>,
   from: (...values: never[]) => unknown,
 ): GateSummary {
+  checkPeer(PEERS.arbitraries);
   const location = thisTest();
   const overrides = readOverrides(process.env, () => Math.floor(Math.random() * 2 ** 31));
   const spec = (input: D): RunSpec<T> => given.spec(input);

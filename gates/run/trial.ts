@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { kindOfFailure, run, traceLine, withCause } from '../../sim/index.ts';
 import type { ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
 import { expectRepeatable } from './same-run.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** A simpler value to try instead, and what the search for still simpler ones is to know should it fail. */
 export interface Simpler<A> {

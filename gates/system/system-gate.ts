@@ -1,5 +1,6 @@
 import { test } from 'vitest';
 import { CommandError } from '../../cli/command-error.ts';
+import { PEERS, checkPeer } from '../../cli/peer-packages.ts';
 import { differenceOf, isSameRun } from '../../cli/run/nondeterminism.ts';
 import { independently } from '../../programs/region/independent.ts';
 import { EvidenceTally, counted, neverRuns, nothingTested } from '../../reports/index.ts';
@@ -43,14 +44,18 @@ export function systemGate(
   options: SystemGate,
   from: (...values: never[]) => unknown,
 ): void {
+  checkPeer(PEERS.gates);
   const declared = new Counterexample([], from);
-  test(name, { timeout: 0 }, async ({ annotate, task }) => {
+  test(name, { timeout: 0 }, async (context) => {
     const overrides = readOverrides(process.env, () => Math.floor(Math.random() * 2 ** 31));
-    const complaint = await complaintAbout(system, options, overrides, { ...thisTest(), id: task.id });
+    const complaint = await complaintAbout(system, options, overrides, {
+      ...thisTest(),
+      id: context.task.id,
+    });
     if (complaint === null) return;
-    // Reporters show annotations beside the test, such as GitHub's beside the line.
+    // Reporters show annotations beside the test, such as GitHub's beside the line. Vitest has them since 3.2.
     const page = /^ {2}page +(\S.*)$/m.exec(complaint)?.[1];
-    if (page !== undefined) await annotate(`The run as a page: ${page}`);
+    if (page !== undefined && 'annotate' in context) await context.annotate(`The run as a page: ${page}`);
     throw declared.saying(complaint.split('\n'));
   });
 }

@@ -1,4 +1,4 @@
-/** The part of BullMQ 6 that Lockstep uses. It is an optional package: without it, all but queues works, and compiles. */
+/** The part of BullMQ 5 and 6 that Lockstep uses. It is an optional package: without it, all but queues works, and compiles. */
 declare module 'bullmq' {
   /** The end of a queue that jobs are put into. */
   export class Queue {
@@ -49,7 +49,7 @@ declare module 'bullmq' {
   /** Thrown by a job that has put itself back into the queue. */
   export class WaitingError extends Error {}
 
-  /** Has PostgreSQL keep a queue, instead of Redis. */
+  /** Has PostgreSQL keep a queue, instead of Redis. Only in BullMQ 6. */
   export const createPostgresBackend: BackendFactory;
 
   type JobState = 'waiting' | 'prioritized' | 'active' | 'completed' | 'failed';

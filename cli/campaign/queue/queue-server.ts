@@ -1,6 +1,7 @@
 import type * as BullMq from 'bullmq';
 import type { Job, Queue, Worker } from 'bullmq';
 import { CommandError, messageOf } from '../../command-error.ts';
+import { PEERS, checkPeer } from '../../peer-packages.ts';
 import type { QueueAddress } from './queue-address.ts';
 import { withoutPasswords } from './queue-address.ts';
 
@@ -41,9 +42,10 @@ export class QueueServer {
   /**
    * Connects to it. `say`: tells the user when the connection is lost, and when it is back.
    *
-   * @throws {CommandError} of kind `usage` if a package is missing, or nothing answers there
+   * @throws {CommandError} of kind `usage` if a package is missing or has an unsupported version, or nothing answers there
    */
   static async connect(address: QueueAddress, say: (line: string) => void): Promise<QueueServer> {
+    checkPeer(PEERS[address.engine]);
     const bullmq = await import('bullmq').catch(() => {
       throw missing(address);
     });
