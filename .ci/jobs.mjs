@@ -139,6 +139,15 @@ export const LONG = [
       ),
   },
   {
+    ...single(
+      'peer-versions',
+      'the tarball beside other versions of vitest, fast-check and BullMQ, with npm and pnpm',
+      'node .ci/peer-versions.mjs',
+      140,
+    ),
+    debian: ['redis-server'],
+  },
+  {
     name: 'packages',
     covers: `the package installed from git, and from its tarball with Node ${NODE_VERSIONS.join(', ')}`,
     tasks: () => [
