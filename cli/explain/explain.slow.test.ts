@@ -157,7 +157,7 @@ faults: [{ at: 90s, crash: ctrl1, for: 20s }, { at: 90s, crash: ctrl2, for: 20s 
 
   it('keeps what is known when time is up, and on Ctrl-C', async () => {
     sandbox.tickMs = 10;
-    expect(await run('explain', '--seed', '1', '--for', '2s')).toBe(0);
+    expect(await run('explain', 'swarm', '--seed', '1', '--for', '2s')).toBe(0);
     expect(sandbox.stdout).toMatch(/client1 not served for [^]*: the search has not come[^]*time was up/);
     sandbox.tickMs = 0;
     let turns = 0;
@@ -165,10 +165,10 @@ faults: [{ at: 90s, crash: ctrl1, for: 20s }, { at: 90s, crash: ctrl2, for: 20s 
       turns += 1;
       if (turns === 120) sandbox.pressCtrlC();
     };
-    expect(await run('explain', '--seed', '1')).toBe(130);
+    expect(await run('explain', 'swarm', '--seed', '1')).toBe(130);
     expect(sandbox.stdout).toMatch(/not served for [^]*; interrupted\n$/);
     turns = 0;
-    expect(await run('--seed', '1', '--explain')).toBe(130);
+    expect(await run('--scenario', 'swarm', '--seed', '1', '--explain')).toBe(130);
     expect(sandbox.stdout).toMatch(/^PASSED[^]*; interrupted\n$/);
   });
 
@@ -189,12 +189,12 @@ faults: [{ at: 90s, crash: ctrl1, for: 20s }, { at: 90s, crash: ctrl2, for: 20s 
   });
 
   it('is a part of the report of a run that asks for it', async () => {
-    expect(await run('--seed', '13', '--explain', '--report')).toBe(0);
+    expect(await run('--scenario', 'swarm', '--seed', '13', '--explain', '--report')).toBe(0);
     expect(sandbox.stdout).toMatch(/^PASSED[^]*\n\nEXPLAINED {2}1 of 1 wait[^]*isolate ctrl3 for 12.2 s/);
-    expect(readFileSync(join(sandbox.directory, 'reports/out/chaos-13/report.html'), 'utf8')).toContain(
+    expect(readFileSync(join(sandbox.directory, 'reports/out/swarm-13/report.html'), 'utf8')).toContain(
       'data-waits',
     );
-    expect(await run('--seed', '13', '--explain', '--json')).toBe(0);
+    expect(await run('--scenario', 'swarm', '--seed', '13', '--explain', '--json')).toBe(0);
     expect(JSON.parse(sandbox.stdout)).toMatchObject({
       verdict: 'passed',
       explanation: { ending: 'complete' },
