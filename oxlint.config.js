@@ -86,7 +86,7 @@ function moduleRules(allowed) {
 }
 
 export default defineConfig({
-  plugins: ['typescript'],
+  plugins: ['typescript', 'import'],
   jsPlugins: [
     { name: 'lockstep', specifier: './rules/index.js' },
     // For `no-restricted-syntax`, which oxlint does not have natively.
@@ -136,6 +136,12 @@ export default defineConfig({
         packages: ['bullmq', 'express', 'lockstep', 'pg', 'ws'],
         node: true,
       }),
+    },
+    // A type that two files need goes below both.
+    {
+      files: ['cli/**/*.ts'],
+      excludeFiles: TESTS,
+      rules: { 'import/no-cycle': ['error', { ignoreTypes: false }] },
     },
     { files: DETERMINISTIC, excludeFiles: TESTS, rules: determinismRules(SYNTAX) },
     {

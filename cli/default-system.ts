@@ -2,7 +2,7 @@ import { DEFAULT_SCENARIO, FALLBACK_SCENARIO, obstacleToDefault } from '../scena
 import controllerCluster from '../scenarios/index.ts';
 import { SEARCHED } from '../scenarios/search/raft-systems.ts';
 import { scenarioFolder } from './scenario-folder.ts';
-import type { LoadedSystem } from './system/load-system.ts';
+import type { LoadedSystem } from './system/loaded-system.ts';
 
 const { form, scenarios = '' } = controllerCluster;
 if (form === undefined) throw new Error('the system that comes with Lockstep has no scenarios');

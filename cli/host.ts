@@ -1,8 +1,7 @@
 import type { GateCommand, Seed } from '../reports/index.ts';
 import type { CampaignSetup, ThreadPool } from './campaign/workers/worker-pool.ts';
-import type { SearchThreadSetup, SearchThreads } from './explore/search-threads.ts';
-import type { Interrupt } from './interrupt.ts';
-import type { Progress } from './output/progress.ts';
+import type { SearchThreadSetup, SearchThreads } from './explore/search-pool.ts';
+import type { Progress } from './output/work-progress.ts';
 
 /** A stream that the command writes to. */
 export interface Output {
@@ -45,7 +44,7 @@ export interface Host {
   /** Shows how far long work has come, in place of a bar on `stderr`. */
   readonly progress?: Progress;
   /** Runs the command with these arguments in a process of its own; `interrupt`: what ends it before. */
-  launch(argv: readonly string[], interrupt?: Pick<Interrupt, 'onPress'>): Promise<Launched>;
+  launch(argv: readonly string[], interrupt?: { onPress(action: () => void): void }): Promise<Launched>;
   /** Starts this many threads of this program, which execute the runs of a campaign. */
   startPool(threads: number, setup: CampaignSetup): Promise<ThreadPool>;
   /** Starts this many threads of this program for a search. Absent: a search has only this one. */

@@ -4,7 +4,7 @@ import { command } from './command.ts';
 import type { ThreadSetup } from './campaign/workers/thread-worker.ts';
 import { threadWorker } from './campaign/workers/thread-worker.ts';
 import { searchThread } from './explore/search-threads.ts';
-import type { SearchThreadSetup } from './explore/search-threads.ts';
+import type { SearchThreadSetup } from './explore/search-pool.ts';
 import { processHost } from './process-host.ts';
 import { endWithoutLeftovers } from './leftovers.ts';
 import { createBackend } from './create-backend.ts';

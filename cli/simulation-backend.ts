@@ -1,6 +1,7 @@
 import type {
   FinalNodeState,
   NearestPass,
+  RecheckReport,
   RecordedRun,
   Robustness,
   RunEvidence,
@@ -12,27 +13,29 @@ import type {
   CatalogueEntry,
   ClientTerms,
   ClientWait,
+  EventOrder,
   FaultPlan,
   FileMistake,
   NodeSettings,
+  ProcessTypes,
   PropertyInfo,
   ReportText,
   RunAccount,
   RunResult,
   ScenarioChoices,
+  SearchSubject,
   SystemInput,
   TraceEvent,
   Trial,
   TrialOutcome,
   Variation,
   Violation,
+  Watch,
 } from '../sim/index.ts';
 import type { Explained } from './run/explained.ts';
 import type { ExternalInputs } from './campaign/external-inputs.ts';
-import type { Searchable } from './explore/searchable.ts';
 import type { Mutant } from './mutants/mutant-catalogue.ts';
 import type { YieldNow } from './run/slices.ts';
-import type { StaleScenario } from './shrink/recheck.ts';
 
 /** What the command needs of scenarios and simulator; a test can stand in for them. */
 export interface SimulationBackend {
@@ -277,4 +280,29 @@ export interface Divergence {
   readonly expected: string;
   /** What happened. */
   readonly seen: string;
+}
+
+/** A system with the settings of a search, and what the world makes of the orders that are found. */
+export interface Searchable {
+  readonly subject: SearchSubject;
+  /** The properties that only seeds can check. */
+  readonly unchecked: readonly PropertyInfo[];
+  /**
+   * Does work that runs the system's code.
+   *
+   * @throws {CommandError} for what is wrong with that code
+   */
+  guarded<R>(work: () => R): R;
+  /** Makes the ordinary run of the seed, without properties, for a watch. */
+  watchRun(watch: Watch<ProcessTypes>, yieldNow: YieldNow): Promise<void>;
+  /** An order that violates the same property, and has no step to spare. */
+  shortened(order: EventOrder): EventOrder;
+  /** The run of an order that violates a property, and the text of its file in a folder, given as an absolute path. */
+  failure(order: EventOrder, folder: string): { readonly prepared: PreparedRun; readonly file: string };
+}
+
+/** A shrunk scenario that another simulator wrote. It can pass only because timings have changed since. */
+export interface StaleScenario extends Omit<RecheckReport, 'runs' | 'reproduced'> {
+  /** The same scenario, in which each seed also varies the times of the plan. */
+  readonly varied: OpenScenario;
 }

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { STALE_CAMPAIGN_NOTE, CampaignTally, MAX_SEED, campaignSuite, counted } from '../../reports/index.ts';
-import type { CampaignFrame, CampaignSummary, SlowSeed } from '../../reports/index.ts';
+import type { CampaignFrame } from '../../reports/index.ts';
 import { CommandError } from '../command-error.ts';
 import { concludeCampaign } from './conclude-campaign.ts';
 import type { ExitCode } from '../exit-code.ts';
@@ -12,54 +12,16 @@ import { interruptible } from '../interrupt.ts';
 import type { CampaignRequest } from '../options/command-request.ts';
 import { expectWritable } from '../output/output-file.ts';
 import { progressOf } from '../output/progress.ts';
-import type { Progress } from '../output/progress.ts';
 import { CampaignRecord } from './record/campaign-record.ts';
 import type { CampaignProgressFile } from './record/progress-file.ts';
 import { rerunOptions } from '../run/rerun-options.ts';
 import { identityOf, writeShard } from './shards/shard-file.ts';
 import { campaignExitCode, showCampaign } from './show-campaign.ts';
 import type { Show } from '../output/show.ts';
-import type { OpenScenario, ScenarioChanges, SimulationBackend } from '../simulation-backend.ts';
+import type { ScenarioChanges, SimulationBackend } from '../simulation-backend.ts';
 import { runsByThreads } from './workers/runs-by-threads.ts';
-import type { CampaignSetup, SeedRange } from './workers/worker-pool.ts';
-
-/** A campaign under way: what its runs follow from, and where that is counted which they show. */
-export interface CampaignCourse {
-  readonly request: CampaignRequest;
-  readonly scenario: OpenScenario;
-  readonly setup: CampaignSetup;
-  /** The seeds that were not counted yet. */
-  readonly seeds: SeedRange;
-  readonly tally: CampaignTally;
-  readonly inputs: GatheredInputs;
-  /** Those of the runs, if the parts of the campaign are added up later. */
-  readonly hashes?: string[];
-  readonly progress: Progress;
-  readonly host: Host;
-  readonly interrupt: Interrupt;
-  /** Real time since it began, that before it was stopped included. */
-  readonly elapsed: () => number;
-  /** Whether what was counted is all that is wanted. */
-  readonly enough: () => boolean;
-  /** Writes down how far it has come, if that is due. Returns whether it was. */
-  readonly keep: () => boolean;
-  /** Writes down how far it has come; what is counted from now on is not to be kept. */
-  readonly close: () => void;
-}
-
-/** Who makes the runs of a campaign: threads of this machine, or workers on others. What comes of them is the same. */
-export interface RunSource {
-  /**
-   * Has runs made, and counts them in the order of their seeds, until there are enough or Ctrl-C is pressed. Returns the slowest.
-   *
-   * @throws {CommandError} why a run came to no verdict
-   */
-  count(): Promise<readonly SlowSeed[]>;
-  /** The campaign with what is found out about its failures; that may take long. */
-  explained(made: CampaignSummary): Promise<CampaignSummary>;
-  /** To be called at the end. */
-  close(): Promise<void>;
-}
+import type { CampaignSetup } from './workers/worker-pool.ts';
+import type { CampaignCourse, RunSource } from './run-source.ts';
 
 /**
  * One run for each seed of a range, or as many as the time allows. Ctrl-C ends it with what is known by then. Whatever makes the runs,

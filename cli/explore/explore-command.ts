@@ -1,7 +1,7 @@
 import { asCalled } from '../../reports/index.ts';
 import type { Bound, SearchBounds } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
-import { scenarioBesideSystem } from '../options/option-errors.ts';
+import { scenarioBesideSystem } from '../options/values.ts';
 import { DEFAULT_SYSTEM } from '../default-system.ts';
 import { inputsOfRun, isScenarioPath } from '../input/inputs.ts';
 import { jobsOf, outOf } from '../options/raw-options.ts';

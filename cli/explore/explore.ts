@@ -18,7 +18,7 @@ import { runSearch } from './run-search.ts';
 import type { SearchOptions } from './run-search.ts';
 import { withTightHeaps } from './search-memory.ts';
 import { searchProgressOf } from './search-progress.ts';
-import type { Searchable } from './searchable.ts';
+import type { Searchable } from '../simulation-backend.ts';
 import { coverageOfSeeds, failedSeed } from './seed-checks.ts';
 
 /** A search of every order of events. */

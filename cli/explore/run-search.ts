@@ -4,8 +4,8 @@ import type { SearchCourse, SearchProgress, SearchSetup, SearchTask, TaskAnswer 
 import type { Host } from '../host.ts';
 import type { Interrupt } from '../interrupt.ts';
 import { sharedOut } from './search-memory.ts';
-import type { SearchThreads, SearchedScenario } from './search-threads.ts';
-import type { Searchable } from './searchable.ts';
+import type { SearchThreads, SearchedScenario } from './search-pool.ts';
+import type { Searchable } from '../simulation-backend.ts';
 
 /** How a search is made. */
 export interface SearchOptions

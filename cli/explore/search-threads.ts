@@ -1,37 +1,13 @@
-import type { Seed } from '../../reports/index.ts';
 import { SearchWorker } from '../../sim/index.ts';
-import type { SearchSetup, SearchTask, TaskAnswer } from '../../sim/index.ts';
+import type { SearchTask, TaskAnswer } from '../../sim/index.ts';
 import { deserializeError, serializeError } from '../campaign/workers/serialized-error.ts';
 import type { SerializedError } from '../campaign/workers/serialized-error.ts';
 import { asCommandError } from '../campaign/workers/worker-tasks.ts';
 import { CommandError, messageOf } from '../command-error.ts';
 import { allReceived, takeOver } from '../input/input-pipe.ts';
 import { backendFor } from '../simulation-backend.ts';
-import type { ScenarioChanges, SimulationBackend } from '../simulation-backend.ts';
-
-/** What is searched: plain data, which a thread can be given. */
-export interface SearchedScenario {
-  readonly scenario: string;
-  readonly changes: ScenarioChanges;
-  readonly mutant: string | null;
-  readonly seed: Seed;
-  /** Of what the scenario said when the search began. */
-  readonly digest: string;
-}
-
-/** What a thread of a search is started with. */
-export interface SearchThreadSetup {
-  readonly searched: SearchedScenario;
-  readonly search: SearchSetup;
-  readonly received: ReadonlyMap<string, Uint8Array>;
-}
-
-/** Threads that do the tasks of a search. */
-export interface SearchThreads {
-  /** @throws {CommandError} */
-  answer(task: SearchTask): Promise<TaskAnswer>;
-  close(): Promise<void>;
-}
+import type { SimulationBackend } from '../simulation-backend.ts';
+import type { SearchThreadSetup, SearchThreads } from './search-pool.ts';
 
 type ThreadAnswer = TaskAnswer | { readonly fault: SerializedError };
 

@@ -1,44 +1,17 @@
 import { SearchError, createWorld, run, shortened, shrunkTitle } from '../../sim/index.ts';
-import type {
-  EventOrder,
-  ProcessTypes,
-  PropertyInfo,
-  SearchSubject,
-  SystemInput,
-  Violation,
-  Watch,
-} from '../../sim/index.ts';
+import type { EventOrder, PropertyInfo, SystemInput, Violation } from '../../sim/index.ts';
 import type { Seed } from '../../reports/index.ts';
 import { CommandError } from '../command-error.ts';
 import type { Host } from '../host.ts';
 import { withImpureCalls } from '../impure-calls.ts';
 import { inSlices } from '../run/slices.ts';
-import type { YieldNow } from '../run/slices.ts';
-import type { PreparedRun } from '../simulation-backend.ts';
-import type { LoadedSystem } from '../system/load-system.ts';
+import type { LoadedSystem } from '../system/loaded-system.ts';
 import { pathFrom } from '../system/system-path.ts';
-import { blame, blamed, specOf, systemRun } from '../system/system-run.ts';
+import { specOf, systemRun } from '../system/system-run.ts';
+import { blame, blamed } from '../system/blame.ts';
 import { inputOf, printSystemScenario, scenarioOf } from '../system/system-scenario.ts';
 import type { SystemScenario } from '../system/system-scenario.ts';
-
-/** A system with the settings of a search, and what the world makes of the orders that are found. */
-export interface Searchable {
-  readonly subject: SearchSubject;
-  /** The properties that only seeds can check. */
-  readonly unchecked: readonly PropertyInfo[];
-  /**
-   * Does work that runs the system's code.
-   *
-   * @throws {CommandError} for what is wrong with that code
-   */
-  guarded<R>(work: () => R): R;
-  /** Makes the ordinary run of the seed, without properties, for a watch. */
-  watchRun(watch: Watch<ProcessTypes>, yieldNow: YieldNow): Promise<void>;
-  /** An order that violates the same property, and has no step to spare. */
-  shortened(order: EventOrder): EventOrder;
-  /** The run of an order that violates a property, and the text of its file in a folder, given as an absolute path. */
-  failure(order: EventOrder, folder: string): { readonly prepared: PreparedRun; readonly file: string };
-}
+import type { Searchable } from '../simulation-backend.ts';
 
 /** What a scenario has settled. */
 interface Searched {

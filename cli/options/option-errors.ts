@@ -55,10 +55,3 @@ export function sentence(message: string, argv: readonly string[]): string {
     })
     .replace(/^too many arguments for '(.*?)'\. (.*)\.$/, 'too many arguments for $1: $2');
 }
-
-/** Why `--scenario` and `--system` are not given together, and what to give instead. */
-export function scenarioBesideSystem(): CommandError {
-  return new CommandError('usage', '--scenario does not go with --system', {
-    notes: ['A scenario file names its system itself (system:), so --scenario FILE is enough.'],
-  });
-}

@@ -2,7 +2,7 @@ import { Option } from 'commander';
 import { seedsToConfirm } from '../../reports/index.ts';
 import { DEFAULT_SYSTEM } from '../default-system.ts';
 import { CommandError } from '../command-error.ts';
-import { scenarioBesideSystem } from './option-errors.ts';
+import { scenarioBesideSystem } from './values.ts';
 import { queueAddress } from '../campaign/queue/queue-address.ts';
 import { seedsOf, shardValue } from '../campaign/shards/seed-share.ts';
 import { DEFAULT_OUT, explainTimeOf, jobsOf, junitOf, outOf, showOf, shrinkTimeOf } from './raw-options.ts';

@@ -1,9 +1,9 @@
 import { nearestWord } from '../../format/yaml/nearest-word.ts';
 import type { Micros } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
-import { EXPORT_FORMATS } from '../replay/export-trace.ts';
-import type { ExportFormat } from '../replay/export-trace.ts';
-import type { ShowTraceRequest } from '../replay/show-trace.ts';
+import { EXPORT_FORMATS } from '../replay/show-request.ts';
+import type { ExportFormat } from '../replay/show-request.ts';
+import type { ShowTraceRequest } from '../replay/show-request.ts';
 import { wordListValue } from './values.ts';
 
 /** The part of a run that `show` prints, as the options have it. */

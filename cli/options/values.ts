@@ -127,3 +127,10 @@ export function oneOf<T extends string>(
   const hint = nearest === null ? '' : `; did you mean ${nearest}?`;
   throw new CommandError('usage', `${command} takes ${words.join(', ')} or nothing, not '${word}'${hint}`);
 }
+
+/** Why `--scenario` and `--system` are not given together, and what to give instead. */
+export function scenarioBesideSystem(): CommandError {
+  return new CommandError('usage', '--scenario does not go with --system', {
+    notes: ['A scenario file names its system itself (system:), so --scenario FILE is enough.'],
+  });
+}

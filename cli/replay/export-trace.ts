@@ -6,12 +6,7 @@ import type { Host } from '../host.ts';
 import { writeFileWhole } from '../output/output-file.ts';
 import type { OpenTrace } from '../simulation-backend.ts';
 import type { ShownRun } from './trace-page.ts';
-
-/** The formats of other tools that a run can be written in. */
-export const EXPORT_FORMATS = ['shiviz', 'perfetto', 'mermaid'] as const;
-
-/** One of {@link EXPORT_FORMATS}. */
-export type ExportFormat = (typeof EXPORT_FORMATS)[number];
+import type { ExportFormat } from './show-request.ts';
 
 /** What each format is written with, and how the names of its files end. */
 const WRITERS: Readonly<Record<ExportFormat, readonly [write: (run: DecodedRun) => string, ending: string]>> =

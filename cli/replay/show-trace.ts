@@ -1,4 +1,3 @@
-import type { Micros } from '../../sim/index.ts';
 import { windowLines } from '../../reports/index.ts';
 import { exported, writeExport } from './export-trace.ts';
 import type { ExitCode } from '../exit-code.ts';
@@ -11,29 +10,14 @@ import type { Show } from '../output/show.ts';
 import type { SimulationBackend } from '../simulation-backend.ts';
 import { readTrace } from './trace-file.ts';
 import { eventsOf, repeatedRun, writeTracePage, writtenRun } from './trace-page.ts';
-import type { Request, Subcommand } from '../subcommand.ts';
+import type { Subcommand } from '../subcommand.ts';
 import { SHOWING } from '../subcommand.ts';
-import { EXPORT_FORMATS } from './export-trace.ts';
+import { EXPORT_FORMATS } from './show-request.ts';
 import { asCalled } from '../../reports/index.ts';
 import { MOST_LINES_BYTES } from '../input/input-file.ts';
-import type { ExportFormat } from './export-trace.ts';
 import { windowOf } from '../options/shown-window.ts';
 import { pathValue } from '../options/values.ts';
-
-/** A trace as a page, or a part of it as text. */
-export interface ShowTraceRequest extends Request {
-  readonly file: string;
-  readonly mutant: string | null;
-  /** Whether what is shown is printed, instead of a file written. */
-  readonly text: boolean;
-  /** The format of another tool that the run is written in; absent: a page is written. */
-  readonly format?: ExportFormat;
-  /** The part of the run that is printed, both ends included. */
-  readonly from: Micros;
-  readonly to: Micros;
-  /** Names of the nodes whose events are printed; empty: all. */
-  readonly nodes: readonly string[];
-}
+import type { ShowTraceRequest } from './show-request.ts';
 
 const CHANGED = 'The code has changed since the trace was written: the page has its messages, but no states.';
 

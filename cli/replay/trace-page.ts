@@ -14,7 +14,7 @@ import { SpecError, isShrunk } from '../../sim/index.ts';
 import { besideTrace } from './beside-trace.ts';
 import { CommandError } from '../command-error.ts';
 import type { Host } from '../host.ts';
-import type { ShowTraceRequest } from './show-trace.ts';
+import type { ShowTraceRequest } from './show-request.ts';
 import { writeFileWhole } from '../output/output-file.ts';
 import type { OpenTrace } from '../simulation-backend.ts';
 import type { YieldNow } from '../run/slices.ts';

@@ -4,6 +4,7 @@ import { SpecError, prolonged, retimed } from '../../sim/index.ts';
 import type { CommonScenario, RunResult, SystemInput } from '../../sim/index.ts';
 import type { YieldNow } from '../run/slices.ts';
 import type { OpenScenario } from '../simulation-backend.ts';
+import type { StaleScenario } from '../simulation-backend.ts';
 
 /** Max runs of a recheck. Their seeds are 1 to this number. */
 const MAX_RUNS = 60;
@@ -16,12 +17,6 @@ const SPREADS = [5, 20, 50];
 
 /** Factor by which the runs last longer: a shrunk scenario ends right after its failure. */
 const PROLONGED = 1.5;
-
-/** A shrunk scenario that another simulator wrote. It can pass only because timings have changed since. */
-export interface StaleScenario extends Omit<RecheckReport, 'runs' | 'reproduced'> {
-  /** The same scenario, in which each seed also varies the times of the plan. */
-  readonly varied: OpenScenario;
-}
 
 /** What is stale about a scenario; null if it stores no failure, or this simulator wrote it. */
 export function stalenessOf(

@@ -12,7 +12,8 @@ import type { Host } from '../host.ts';
 import type { OpenScenario, PreparedRun } from '../simulation-backend.ts';
 import { explainProgressOf } from './shrink-progress.ts';
 import { smallestRun } from './smallest-run.ts';
-import type { FailedRun, SmallestRun } from './smallest-run.ts';
+import type { FailedRun } from './smallest-run.ts';
+import type { SmallestRun } from './shrink-result.ts';
 
 /**
  * Whether a failure of a scenario is to be made smaller. What shrinking has left is run to see the failure, so that is only done

@@ -7,27 +7,13 @@ import type { OpenScenario, PreparedRun, Shrinking } from '../simulation-backend
 import type { YieldNow } from '../run/slices.ts';
 import { OutOfTime, inTime, limited } from '../run/time-limit.ts';
 import { shrinkProgressOf } from './shrink-progress.ts';
+import type { SmallestRun } from './shrink-result.ts';
 
 /** A run that failed, to be made smaller. */
 export interface FailedRun {
   readonly prepared: PreparedRun;
   readonly violation: Violation;
 }
-
-/** The smallest run that was found to fail as another one did, as plain data: its scenario's text gives it again. */
-export type SmallestRun = Pick<
-  ShrunkReport,
-  | 'seed'
-  | 'violation'
-  | 'text'
-  | 'before'
-  | 'after'
-  | 'attempts'
-  | 'realMs'
-  | 'ending'
-  | 'nearestPass'
-  | 'robustness'
->;
 
 /**
  * The shares of the time after which the search ends, the search for robust timings, and the comparison with runs that pass. The

@@ -3,7 +3,7 @@ import { relative, resolve, sep } from 'node:path';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
 import { loadSystem } from './load-system.ts';
-import type { LoadedSystem } from './load-system.ts';
+import type { LoadedSystem } from './loaded-system.ts';
 import { placesInFiles } from './stack-places.ts';
 
 /**

@@ -4,7 +4,7 @@ import type { AnyForm, CatalogueEntry } from '../../sim/index.ts';
 import { CommandError, reasonOf } from '../command-error.ts';
 import type { Mutant } from '../mutants/mutant-catalogue.ts';
 import { scenarioIn, textOf } from '../scenario-loader.ts';
-import type { LoadedSystem } from './load-system.ts';
+import type { LoadedSystem } from './loaded-system.ts';
 import { isSystemPath } from './system-path.ts';
 import { moduleNamedIn } from './system-scenario.ts';
 

@@ -1,8 +1,8 @@
 import type { ImpureCall, Micros, SystemInput } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../command-error.ts';
 import { withImpureCalls } from '../impure-calls.ts';
-import type { LoadedSystem } from './load-system.ts';
-import { blame } from './system-run.ts';
+import type { LoadedSystem } from './loaded-system.ts';
+import { blame } from './blame.ts';
 
 /**
  * What a seed generates for a user's system. `quick`: without looking for clocks and random numbers in its own generator.

@@ -22,7 +22,7 @@ import type {
   SystemInput,
   Violation,
 } from '../../sim/index.ts';
-import type { LoadedSystem } from './load-system.ts';
+import type { LoadedSystem } from './loaded-system.ts';
 import { generatedInput, ofUser, simplerInputs } from './own-inputs.ts';
 import { pathFrom } from './system-path.ts';
 import {

@@ -14,10 +14,11 @@ import { stalenessOf, variedInput } from '../shrink/recheck.ts';
 import { RunShrinking } from '../shrink/run-shrinking.ts';
 import type { OpenScenario, OpenTrace, ScenarioChanges, SimulationBackend } from '../simulation-backend.ts';
 import { loadSystem } from './load-system.ts';
-import type { LoadedSystem } from './load-system.ts';
+import type { LoadedSystem } from './loaded-system.ts';
 import { mutantsOf, scenariosOf } from './own-files.ts';
 import { isSystemPath, pathFromScenario } from './system-path.ts';
-import { blamed, formOf, observerOf, specOf, systemRun } from './system-run.ts';
+import { formOf, observerOf, specOf, systemRun } from './system-run.ts';
+import { blamed } from './blame.ts';
 import type { RunRecipe } from './system-run.ts';
 import { moduleNamedIn, releaseNamedIn } from './system-scenario.ts';
 

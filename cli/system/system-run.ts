@@ -2,12 +2,9 @@ import {
   ANY_CLIENT,
   BUILT_IN,
   BranchedRun,
-  ImpureProcessError,
-  SpecError,
   TrialWatch,
   clientObserver,
   createWorld,
-  isFrozenWrite,
   run as runOf,
 } from '../../sim/index.ts';
 import type {
@@ -26,15 +23,15 @@ import type {
   SystemRun,
 } from '../../sim/index.ts';
 import { programObserver } from '../../programs/properties/program-observer.ts';
-import { CommandError, messageOf } from '../command-error.ts';
 import { preparedRun } from '../run/prepared-run.ts';
 import type { Host } from '../host.ts';
 import { inSlices } from '../run/slices.ts';
 import type { Experiments, PreparedRun } from '../simulation-backend.ts';
-import type { LoadedSystem } from './load-system.ts';
+import type { LoadedSystem } from './loaded-system.ts';
 import { located } from './located.ts';
 import { plainForm } from './plain-form.ts';
-import { LEFT_BY_PROPERTY, faultOf, repeatLater, strictRun } from './repeat-later.ts';
+import { LEFT_BY_PROPERTY, repeatLater, strictRun } from './repeat-later.ts';
+import { blamed, blame } from './blame.ts';
 
 /** What a run of a system is made from, beside the system. */
 export interface RunRecipe extends ChosenInput<SystemInput> {
@@ -173,25 +170,4 @@ export function specOf(
     [BUILT_IN, ...spec.families.map(({ properties }) => properties)].flat().map(({ id }) => id),
   );
   return { ...own, properties: selected.filter((id) => known.has(id)) };
-}
-
-/** Separates errors of the user's own code, such as a property's, from faults in Lockstep. */
-export async function blamed<R>(loaded: LoadedSystem, action: () => Promise<R>): Promise<R> {
-  try {
-    return await action();
-  } catch (error) {
-    throw blame(loaded, error);
-  }
-}
-
-/** The error as one of the user's system, if it comes from there. */
-export function blame(loaded: LoadedSystem, error: unknown): unknown {
-  if (error instanceof CommandError || error instanceof SpecError) return error;
-  if (error instanceof ImpureProcessError) return faultOf(error, loaded.stackOf);
-  const [place] = loaded.stackOf(error);
-  if (place === undefined) return error;
-  // A property that sorts a list of a state, for instance.
-  const hint = isFrozenWrite(error) ? ' (states are never changed in place: change a copy)' : '';
-  const message = `it throws an error during a run: ${messageOf(error)}${hint}`;
-  return new CommandError('system', message, { position: place.position, cause: error });
 }

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { CommandError } from '../../cli/command-error.ts';
 import { UNKNOWN_CODE } from '../../cli/host.ts';
 import { definingModule } from '../../cli/system/defining-module.ts';
-import type { LoadedSystem } from '../../cli/system/load-system.ts';
+import type { LoadedSystem } from '../../cli/system/loaded-system.ts';
 import { digestOfModule } from '../../cli/system/module-digest.ts';
 import { stackInFiles } from '../../cli/system/stack-places.ts';
 import type { StackOf } from '../../cli/system/stack-places.ts';

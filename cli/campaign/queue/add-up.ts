@@ -1,6 +1,6 @@
 import type { SlowSeed } from '../../../reports/index.ts';
 import { COMMAND } from '../../../reports/index.ts';
-import type { CampaignCourse } from '../campaign.ts';
+import type { CampaignCourse } from '../run-source.ts';
 import { deserializeError } from '../workers/serialized-error.ts';
 import type { QueueServer } from './queue-server.ts';
 import type { SharedSeeds } from './shared-seeds.ts';

@@ -1,5 +1,5 @@
 import { printable } from '../../../reports/index.ts';
-import type { CampaignCourse, RunSource } from '../campaign.ts';
+import type { CampaignCourse, RunSource } from '../run-source.ts';
 import type { SimulationBackend } from '../../simulation-backend.ts';
 import { addUp } from './add-up.ts';
 import { withFailureFiles } from './failure-files-here.ts';

@@ -8,7 +8,7 @@ import type { Interrupt } from '../../interrupt.ts';
 import type { CampaignRequest } from '../../options/command-request.ts';
 import { SoonestFailures } from '../../shrink/shrink-kinds.ts';
 import { isToBeShrunk, shrinkFailure, shrunkDirectory, writeShrunk } from '../../shrink/shrink-failure.ts';
-import type { SmallestRun } from '../../shrink/smallest-run.ts';
+import type { SmallestRun } from '../../shrink/shrink-result.ts';
 import type { OpenScenario, SimulationBackend } from '../../simulation-backend.ts';
 import { backendFor } from '../../simulation-backend.ts';
 import type { ShrinkTask } from '../workers/worker-pool.ts';

@@ -1,6 +1,6 @@
 import type { FailureFiles, SlowSeed } from '../../../reports/index.ts';
 import { SlowestSeeds } from '../campaign-page-file.ts';
-import type { CampaignCourse, RunSource } from '../campaign.ts';
+import type { CampaignCourse, RunSource } from '../run-source.ts';
 import { CommandError } from '../../command-error.ts';
 import { deservesFiles } from '../../run/failure-files.ts';
 import { RepeatCheck } from '../../run/repeat-check.ts';

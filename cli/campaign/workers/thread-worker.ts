@@ -7,7 +7,7 @@ import type { Host } from '../../host.ts';
 import { RangeRuns } from '../queue/range-runs.ts';
 import { backendFor } from '../../simulation-backend.ts';
 import type { SimulationBackend } from '../../simulation-backend.ts';
-import type { SmallestRun } from '../../shrink/smallest-run.ts';
+import type { SmallestRun } from '../../shrink/shrink-result.ts';
 import type { CompletedRun, CampaignSetup, MadePart, SeedRange, ShrinkTask } from './worker-pool.ts';
 import { WorkerTasks, asCommandError } from './worker-tasks.ts';
 import type { SerializedError } from './serialized-error.ts';

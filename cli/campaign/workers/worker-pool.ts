@@ -2,7 +2,7 @@ import type { FailureFiles, Rerun, RunEvidence, Seed } from '../../../reports/in
 import type { RunResult, Violation } from '../../../sim/index.ts';
 import type { CommandError } from '../../command-error.ts';
 import type { ExternalInputs } from '../external-inputs.ts';
-import type { SmallestRun } from '../../shrink/smallest-run.ts';
+import type { SmallestRun } from '../../shrink/shrink-result.ts';
 import type { Outcome, ScenarioChanges } from '../../simulation-backend.ts';
 
 /** Seeds one after the other, both ends included. */

@@ -9,7 +9,7 @@ import type { YieldNow } from '../../run/slices.ts';
 import type { Host } from '../../host.ts';
 import type { OpenScenario, SimulationBackend } from '../../simulation-backend.ts';
 import { smallestRun } from '../../shrink/smallest-run.ts';
-import type { SmallestRun } from '../../shrink/smallest-run.ts';
+import type { SmallestRun } from '../../shrink/shrink-result.ts';
 import type { CompletedRun, CampaignSetup, CompletedRange, SeedRange, ShrinkTask } from './worker-pool.ts';
 
 /** Executes the tasks of a campaign one after the other; the scenario is opened once. */
