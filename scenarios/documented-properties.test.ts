@@ -2,23 +2,23 @@ import fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { MILLISECOND, SECOND, propertiesUnder } from '../sim/index.ts';
 import type { FaultPlan } from '../sim/index.ts';
-import type { ScenarioAction } from '../scenarios/file/scenario.ts';
-import { generateRun } from '../scenarios/generate/generate-run.ts';
-import { openScenario } from '../scenarios/generate/testing/open-scenario.ts';
-import { prepare } from '../scenarios/prepare.ts';
-import { HEADLINES } from '../scenarios/properties/headlines.ts';
-import { FOREIGN } from '../scenarios/raft-cluster/foreign-controller.ts';
-import type { OperatorAction } from '../scenarios/raft-cluster/operator-action.ts';
-import { OPERATOR, memberName } from '../scenarios/raft-cluster/system.ts';
-import { clusterWords } from '../scenarios/words/cluster-words.ts';
+import type { ScenarioAction } from './file/scenario.ts';
+import { generateRun } from './generate/generate-run.ts';
+import { openScenario } from './generate/testing/open-scenario.ts';
+import { prepare } from './prepare.ts';
+import { HEADLINES } from './properties/headlines.ts';
+import { FOREIGN } from './raft-cluster/foreign-controller.ts';
+import type { OperatorAction } from './raft-cluster/operator-action.ts';
+import { OPERATOR, memberName } from './raft-cluster/system.ts';
+import { clusterWords } from './words/cluster-words.ts';
 import { vocabularyOf } from '../reports/index.ts';
-import { faultPlans, gate, schedules, seeds } from './index.ts';
+import { faultPlans, gate, schedules, seeds } from '../gates/index.ts';
 
 // fast-check generates and shrinks the faults and the operator's requests. The default scenario gives only the settings, the
 // 50–200 ms network and the client. LOCKSTEP_GATE_RUNS and LOCKSTEP_GATE_SEED try more plans, and others. It is not
 // quick, but the README promises it in `npm test`: do not give it the suffix of slow tests.
 
-const { chaos: _generatedFaults, ...documented } = openScenario('chaos');
+const documented = { ...openScenario('chaos'), chaos: undefined };
 
 const SPAN = 80 * SECOND;
 const SPARES = 2;
