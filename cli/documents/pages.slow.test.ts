@@ -56,7 +56,7 @@ const RUN_BY: Readonly<Record<string, readonly [file: string, text: string]>> = 
     'npm install --save-dev ${names',
   ],
   'npm install --save-dev bullmq ioredis': ['.ci/package.mjs', 'npm install --save-dev bullmq ioredis'],
-  'npm install --save-dev vitest fast-check': ['.ci/package.mjs', "'fast-check', "],
+  'npm install --save-dev vitest fast-check@4': ['.ci/package.mjs', "'fast-check', "],
   'npm ci': ['.ci/gate.mjs', "'npm ci'"],
   'npm pack': ['.ci/package.mjs', "['pack', "],
   'npm test': ['.ci/jobs.mjs', 'npm test'],

@@ -59,7 +59,12 @@ export class JoinChecks {
     const progress = this.joins[leader];
     if (progress?.join !== message.join || progress.target !== target) return;
     const job = asController(this.view.state(leader))?.membership.joining.leading.job;
-    if (job?.join === message.join) progress.asked = job.question.suffrage;
+    if (job?.join === message.join) {
+      const { suffrage, address } = job.question;
+      const own = asController(this.view.state(target))?.fixed.settings.address ?? address;
+      progress.asked = suffrage;
+      if (own !== address) progress.wrongAddress = address;
+    }
     if (message.kind === 'join-reserved') {
       progress.hear('reservation');
       if (progress.ticket < 0) progress.ticket = message.ticket;
@@ -172,7 +177,7 @@ export class JoinChecks {
           seen: told(current),
         });
       }
-      this.repeats(leader, node, current.asked);
+      this.repeats(leader, node, current);
     } else if (outcome === 'joined' && current?.passed !== STEPS.length) {
       this.violate('join-order', leader, node, `calls ${this.name(node)} joined`, {
         expected: `passed: ${STEPS.join(', ')}`,
@@ -183,13 +188,21 @@ export class JoinChecks {
   }
 
   /** A leader says that nothing need be done: the node is what it was to become, or staging, on the way to a voter. */
-  private repeats(leader: number, node: number, asked: JoinProgress['asked']): void {
+  private repeats(leader: number, node: number, { asked, wrongAddress }: JoinProgress): void {
     const state = asController(this.view.state(leader));
     if (state === undefined || asked === null) return;
+    const what = `calls ${this.name(node)} joined already`;
+    if (wrongAddress !== null) {
+      const wrong = {
+        expected: 'ALREADY_INITIALIZED',
+        seen: `success for ${wrongAddress}, which is not its address`,
+      };
+      this.violate('join-rejects-initialised', leader, node, what, wrong);
+    }
     const suffrage = memberOf(committedConfiguration(state.raft), node)?.suffrage;
     if ((suffrage === 'staging' ? 'voter' : suffrage) === asked) return;
     const wrong = { expected: `a ${asked} already, as requested`, seen: suffrage ?? 'no member' };
-    this.violate('join-rejects-initialised', leader, node, `calls ${this.name(node)} joined already`, wrong);
+    this.violate('join-rejects-initialised', leader, node, what, wrong);
   }
 
   /** A leader has put a member into its configuration. */

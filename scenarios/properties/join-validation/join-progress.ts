@@ -24,6 +24,8 @@ export class JoinProgress {
   repeated = false;
   /** The suffrage that the node is to have, as its leader conducts the join; null until an answer has arrived. */
   asked: 'voter' | 'learner' | null = null;
+  /** The address in the request, if it is not the node's own; null if it is, or until an answer has arrived. */
+  wrongAddress: string | null = null;
   /** Bit by bit of {@link STEPS}: the node's answer has arrived. */
   heard = 0;
   /** The node has given its state, and at least once it was not initialised then. */

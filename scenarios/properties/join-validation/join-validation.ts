@@ -35,7 +35,7 @@ const JOIN_VALIDATION: readonly PropertyInfo[] = [
   {
     id: 'join-rejects-initialised',
     sentence:
-      'A node that is initialised whenever it is asked for its state fails this check and does not enter by that join, unless it already is this very member, with the requested suffrage.',
+      'A node that is initialised whenever it is asked for its state fails this check and does not enter by that join, unless it already is this very member, with the requested suffrage and address.',
     requirements: ['C4', 'S2.2', 'S2.8'],
     kind: 'always',
   },
