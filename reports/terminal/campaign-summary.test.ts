@@ -51,6 +51,10 @@ describe('the last lines of a campaign', () => {
     expect(text).toMatch(/^VACUOUS .* required, but never exercised: leader-returns: Once a majority works/);
   });
 
+  it('that failed do not list what their violations kept them from exercising', () => {
+    expect(linesOf(summaryOf(() => true, ['leader-returns'])).join('\n')).not.toContain('required, but');
+  });
+
   it('that failed end with the first failure, its causal chain and its replay', async () => {
     const lines = linesOf(summaryOf((seed) => seed % 3 === 0));
     await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('../golden/campaign-summary-violated.txt');

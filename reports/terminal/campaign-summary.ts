@@ -78,6 +78,8 @@ function missed(summary: CampaignSummary): string[] {
   const { end, untilCovered, coverage, properties, sentences } = summary;
   if (end !== 'ended') return [];
   if (untilCovered) return missedLines('not seen', coverage.missing);
+  // A violation ends its run before much else can be exercised.
+  if (summary.failed > 0) return [];
   const idle = properties.filter(({ required, runs }) => required && runs === 0);
   if (idle.length === 0) return hardlyExercised(summary);
   const more = idle.length - REQUIRED_NAMED;
