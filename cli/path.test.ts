@@ -49,7 +49,15 @@ describe('the documented way from a seed to a message handler', () => {
       Reflect.apply(add, this, effect);
     });
     const sandbox = new Sandbox();
-    await sandbox.run(createBackend(sandbox.host()), '--seed', '42', '--duration', '5s');
+    await sandbox.run(
+      createBackend(sandbox.host()),
+      '--seed',
+      '42',
+      '--scenario',
+      'swarm',
+      '--duration',
+      '5s',
+    );
     sandbox.remove();
     const calls = [...stack.matchAll(/\/((?:cli|sim|scenarios|core)\/[\w/-]+\.ts):/g)]
       .map(([, file = '']) => file)

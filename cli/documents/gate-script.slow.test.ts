@@ -122,14 +122,14 @@ describe('the recipe of a gate, docs/examples/gate.sh (C5),', () => {
   it('ends with 4 if a campaign was vacuous: green would say too much', { timeout: 120_000 }, () => {
     const settings = {
       COMMIT: '0000000000010000',
-      SCENARIOS: 'chaos',
+      SCENARIOS: 'swarm',
       SEEDS: '1',
       REGRESSIONS: regressions(),
     };
     const { code, stdout } = gate('commit', settings);
     expect(code, stdout).toBe(4);
-    expect(stdout).toMatch(/^4 +fresh-chaos +vacuous/m);
-    const document = readFileSync(join(directory, 'results/junit/fresh-chaos.xml'), 'utf8');
+    expect(stdout).toMatch(/^4 +fresh-swarm +vacuous/m);
+    const document = readFileSync(join(directory, 'results/junit/fresh-swarm.xml'), 'utf8');
     expect(Object.values(outcomes(document))).toContain('error');
   });
 

@@ -9,7 +9,7 @@
 set -euo pipefail
 
 # Which runs; each can be set from outside.
-scenarios=${SCENARIOS:-chaos membership dynamic-membership status-convergence}
+scenarios=${SCENARIOS:-chaos swarm membership dynamic-membership status-convergence}
 seeds=${SEEDS:-50}                                 # fresh seeds for each scenario
 night_time=${NIGHT_TIME:-30m}                      # for each scenario
 shrink_time=${SHRINK_TIME:-60s}                    # for each kind of failure
