@@ -37,6 +37,13 @@ describe('replay (C5)', () => {
     });
   });
 
+  it('keeps the known bug in the command that it prints', async () => {
+    bench.outcome = (seed) => resultOf(seed, true);
+    sandbox.mutant = 'vote-twice';
+    expect(await run('replay', 'a/trace.jsonl', '--mutant', 'vote-twice')).toBe(1);
+    expect(sandbox.stdout).toContain('npm run sim -- replay a/trace.jsonl --mutant vote-twice\n');
+  });
+
   it('names the first divergence: exit code 3 with line, event, expected and seen', async () => {
     bench.divergence = { line: 17, event: 16, expected: '{"n":16,"e":"timer"}', seen: '{"n":16,"e":"drop"}' };
     expect(await run('replay', 'a/trace.jsonl')).toBe(3);

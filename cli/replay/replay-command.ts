@@ -85,6 +85,7 @@ async function carriedOut(
     rerun: null,
     ...(host.gate === undefined ? {} : { replay: replayRunCommand(file, host.gate) }),
     files: { trace: file },
+    ...(request.mutant !== null && { mutant: request.mutant }),
     ...evidenceIn(replayed),
     ...(replayed.operator === undefined ? {} : { operator: replayed.operator }),
     ...(replayed.account === undefined ? {} : { account: replayed.account }),
