@@ -53,9 +53,15 @@ describe('the default scenario', () => {
   ])('runs the mixture under its own name, and says so, with %j', (changes) => {
     expect(open('chaos', changes)).toMatchObject({
       name: 'chaos',
-      notes: [expect.stringContaining('swarm')],
+      notes: [expect.stringContaining('the default'), expect.stringContaining('scenario swarm')],
     });
     expect(planOf('chaos', changes)).toEqual(planOf('swarm', changes));
+  });
+
+  it('shows a selected property as not exercised where the seed has no controllers', async () => {
+    const argv = ['--seed', '1', '--nodes', '1', '--properties', 'converges-in-3s'];
+    expect(await sandbox.run(createBackend(sandbox.host()), ...argv)).toBe(0);
+    expect(sandbox.stdout).toMatch(/– status convergence +not exercised/);
   });
 
   it('runs the scenario that finds a known bug, or the mixture where the options do not fit that', () => {
@@ -63,7 +69,7 @@ describe('the default scenario', () => {
     expect(open('chaos').name).toBe('chaos');
     expect(planOf('chaos')).toEqual(planOf('two-clusters-one-node'));
     sandbox.mutant = 'guard-one-microsecond-long';
-    expect(open('chaos').notes).toEqual([expect.stringContaining('the-last-microsecond')]);
+    expect(open('chaos').notes?.[1]).toContain('the-last-microsecond');
     expect(planOf('chaos', { properties: ['evicts'] })).toEqual(planOf('swarm'));
   });
 

@@ -25,12 +25,15 @@ export function defaultScenario(
   const read = (nameOrPath: string): CommonScenario => scenarioNamed(nameOrPath, form, catalogue, root);
   const instead = (other: CommonScenario, reason: string): ChosenScenario => ({
     scenario: { ...other, name },
-    notes: [`note: ${name} runs the scenario ${other.name} here: ${reason}`],
+    notes: [
+      `note: ${reason}.`,
+      `      The nodes, network and faults are those of the scenario ${other.name} instead.`,
+    ],
   });
   if (mutant !== undefined && mutant.scenario !== name) {
     const own = read(mutant.scenario);
     return form.complaintAbout(own, choices) === null
-      ? instead(own, `that finds ${mutant.id}`)
+      ? instead(own, `${mutant.id} is a known bug of another scenario than the default`)
       : instead(read(fallback), `the options do not fit ${own.name}, which finds ${mutant.id}`);
   }
   const scenario = read(name);

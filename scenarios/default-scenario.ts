@@ -22,9 +22,9 @@ export function obstacleToDefault(
   exercised: readonly string[],
 ): string | null {
   if (nodes !== null && (nodes < NODES.min || nodes > NODES.max))
-    return `it needs ${NODES.min} to ${NODES.max} nodes`;
+    return `the default needs --nodes from ${NODES.min} to ${NODES.max}`;
   if (durationMicros !== null && durationMicros < MIN_DURATION)
-    return `it needs a duration of at least ${formatDuration(MIN_DURATION)}`;
+    return `the default needs a --duration of at least ${formatDuration(MIN_DURATION)}`;
   const other = properties?.find((id) => !exercised.includes(id) && !BUILT_IN.some((info) => info.id === id));
-  return other === undefined ? null : `its runs need not exercise ${other}`;
+  return other === undefined ? null : `the default does not always exercise ${other}`;
 }

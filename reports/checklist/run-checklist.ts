@@ -15,9 +15,14 @@ export function runChecklist({
   result,
 }: Part<'properties', 'violation' | 'properties' | 'measures'>): Checklist {
   const violations = result.violation === null ? [] : [result.violation];
+  // A seed can generate nodes that some of the selected properties do not apply to.
+  const checked = new Set(result.properties.map(({ id }) => id));
+  const inapplicable = properties
+    .filter(({ id }) => !checked.has(id))
+    .map(({ id, kind }) => ({ id, kind, status: 'not-exercised', exercised: 0 }) as const);
   return checklistOf({
     infos: properties,
-    results: result.properties,
+    results: [...result.properties, ...inapplicable],
     measures: result.measures,
     violations,
   });
