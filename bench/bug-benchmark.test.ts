@@ -16,7 +16,7 @@ it('the mean of several bugs is that of their ratios, and leaves out the code as
     { bug: 'apply-twice', seconds: [8, 8], seeds: [100, 9], found: 1 },
   ];
   expect(meanSeconds(samples)).toBeCloseTo(4, 10);
-  expect(bugTable(samples)).toBe(`CPU time until chaos finds a known bug, mean of the searches
+  expect(bugTable(samples)).toBe(`CPU time until swarm finds a known bug, mean of the searches
   no-noop         2.00 s    3.0 seeds  found 2 of 2 times
   apply-twice     8.00 s   54.5 seeds  found 1 of 2 times
   geometric mean     4.00 s

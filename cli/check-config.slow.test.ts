@@ -193,7 +193,7 @@ describe("--config runs a scenario with a controller's file", () => {
 
   it('names what is ignored before the run', () => {
     writeFileSync(join(sandbox.directory, 'ctrl1.yaml'), 'raft: {}\nmgmt: {}\n');
-    const opened = createBackend(sandbox.host()).open('chaos', { ...changes, config: 'ctrl1.yaml' });
+    const opened = createBackend(sandbox.host()).open('swarm', { ...changes, config: 'ctrl1.yaml' });
     expect(opened.notes).toEqual(['ctrl1.yaml:2:1: the unknown key mgmt is ignored']);
   });
 

@@ -38,7 +38,7 @@ describe('a campaign until all is covered', () => {
     expect(await run('--seeds', '3..50')).toBe(0);
     expect(bench.runs.map(({ seed }) => seed)).toEqual([3, 3, 4, 5, 6, 7]);
     expect(sandbox.stdout).toMatch(/^PASSED {2}chaos: 5 runs \(seeds 3\.\.7\), .*,\s+all of 2 seen\n/);
-    expect(sandbox.stdout).toContain('2 of 2 states seen\n');
+    expect(sandbox.stdout).toMatch(/✓ leader-fell +seen .*\n +✓ log-truncated +seen /);
   });
 
   it('tells in its document how far it went, in the form of any other', async () => {
@@ -57,7 +57,7 @@ describe('a campaign until all is covered', () => {
   it('goes no further than its last seed, and names what it has not seen', async () => {
     expect(await run('--seeds', '1..6')).toBe(0);
     expect(sandbox.stdout).toMatch(/^PASSED {2}chaos: 6 runs \(seeds 1\.\.6\), .*,\s+1 of 2 seen\n/);
-    expect(sandbox.stdout).toMatch(/1 of 2 states seen\n +not seen: log-truncated$/m);
+    expect(sandbox.stdout).toMatch(/^ +coverage +not seen: log-truncated$/m);
     await run('--seeds', '1..6', '--verbose');
     expect(sandbox.stdout).toContain('\nUp to seed 6, of 2 that are wanted 1 was seen.\n');
   });
@@ -66,14 +66,14 @@ describe('a campaign until all is covered', () => {
     bench.required = ['log-truncated'];
     expect(await run('--seeds', '1..6')).toBe(4);
     expect(sandbox.stdout).toMatch(/^VACUOUS/);
-    expect(sandbox.stdout).toMatch(/^ +not seen: log-truncated$/m);
+    expect(sandbox.stdout).toMatch(/^ +coverage +not seen: log-truncated$/m);
     expect(await run('--seeds', '1..6', '--json')).toBe(4);
   });
 
   it('names what is required first', async () => {
     bench.required = ['lease-sound'];
     expect(await run('--seeds', '1..6')).toBe(4);
-    expect(sandbox.stdout).toMatch(/^ +not seen: lease-sound, log-truncated$/m);
+    expect(sandbox.stdout).toMatch(/^ +coverage +not seen: lease-sound, log-truncated$/m);
   });
 
   it('goes from seed 1 to seed 1000 where nothing else is said', async () => {

@@ -31,8 +31,8 @@ async function linesOfRuns(): Promise<string[]> {
   const changes = { nodes: null, durationMicros: 60_000_000, config: null, properties: null };
   for (const [scenario, seed] of [
     ['membership', 1],
-    ['chaos', 2],
-    ['chaos', 5],
+    ['swarm', 2],
+    ['swarm', 5],
     ['one-way', 3],
   ] as const) {
     await bench
