@@ -47,7 +47,9 @@ export async function waitsAfterRun(
   const { violation, events, virtualMicros: end } = report.result;
   const isOtherFailure =
     violation !== null && !objectiveProperties().some(({ id }) => id === violation.property);
-  if (isOtherFailure || events > MOST_EVENTS || json || quiet) return {};
+  // Waits under generated faults are expected, and the runs to compare with cost as much as the run itself.
+  const isExpected = report.isRoutine === true && violation === null && request.verbose !== true;
+  if (isOtherFailure || isExpected || events > MOST_EVENTS || json || quiet) return {};
   const known = waits === undefined ? null : { waits, end, strikes: new Map() };
   const isBad = await isDisturbed(prepared, known, { host, interrupt, yieldNow: () => host.yieldNow() });
   return isBad
