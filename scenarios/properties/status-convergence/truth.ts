@@ -115,12 +115,15 @@ export class StatusTruth {
     return this.leaseEnds[node] ?? 0;
   }
 
-  /** The same as {@link lease} after a change of the node's role; the monitor is woken when a new lease ends. */
+  /** The same as {@link lease} after a change of the node's role; the monitor is woken when a new or shortened lease ends. */
   roleChanged(node: number): boolean {
-    if (!this.lease(node)) return false;
+    const before = this.leaseEnd(node);
+    const hasChanged = this.lease(node);
     const end = this.leaseEnd(node);
-    if (end > this.view.now && !this.alarms.isSet(node)) this.alarms.set(node, end);
-    return true;
+    // A lease becomes shorter when a voter that supported it is removed.
+    const needsAlarm = end < before || (hasChanged && !this.alarms.isSet(node));
+    if (end > this.view.now && needsAlarm) this.alarms.set(node, end);
+    return hasChanged;
   }
 
   /** The monitor was woken. Returns whether a lease has ended. */
