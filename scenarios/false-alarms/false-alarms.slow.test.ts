@@ -9,7 +9,7 @@ const files = readdirSync(FOLDER).filter((name) => name.endsWith('.yaml'));
 describe('what the cluster does right, although it looks wrong at first', () => {
   it.each(files)('%s violates nothing, and exercises the property that it names', (name) => {
     const text = readFileSync(new URL(name, FOLDER), 'utf8');
-    const [, property] = /^properties: \[([a-z-]+)\]$/m.exec(text) ?? [];
+    const [, property] = /^properties: \[([a-z0-9-]+)\]$/m.exec(text) ?? [];
     const [, command, seed] = /^# npm run sim -- --scenario (\S+) --seed (\d+)$/m.exec(text) ?? [];
     expect(command).toBe(`./scenarios/false-alarms/${name}`);
     const result = play(name, text.replace(/^properties: .*$/m, 'properties: all'), Number(seed));
