@@ -105,6 +105,8 @@ export interface PlanDocument {
 export function runDocument(report: RunReport): RunDocument {
   const { result, findings = [], service } = report;
   const own = report.account?.().documents;
+  // Like `properties`, only what applies to this run: a replay knows no others, and gives the same document.
+  const applicable = report.properties.filter(({ id }) => result.properties.some((each) => each.id === id));
   return {
     schema: 1,
     scenario: report.scenario,
@@ -114,7 +116,7 @@ export function runDocument(report: RunReport): RunDocument {
     events: result.events,
     hash: result.hash,
     nodes: report.nodes,
-    checklist: runChecklist(report).rows,
+    checklist: runChecklist({ result, properties: applicable }).rows,
     properties: result.properties.map(({ id, requirements, kind, status, exercised }) => {
       return { id, requirements, kind, status, exercised };
     }),
