@@ -1,6 +1,6 @@
 import { defineConfig } from 'oxlint';
-import { determinismRules } from './rules/determinism.js';
-import { SYNTACTIC_RULES, TYPE_AWARE_RULES } from './rules/typescript.js';
+import { determinismRules } from './dev/lint/determinism.js';
+import { SYNTACTIC_RULES, TYPE_AWARE_RULES } from './dev/lint/typescript.js';
 
 const TESTS = ['**/*.test.ts', '**/testing/**/*.ts'];
 
@@ -8,32 +8,36 @@ const TESTS = ['**/*.test.ts', '**/testing/**/*.ts'];
 const ALLOWED_IMPORTS = {
   core: { modules: [], packages: [], node: false },
   sim: { modules: [], packages: ['seedrandom'], node: false },
-  format: { modules: ['sim'], packages: ['yaml'], node: false },
-  programs: { modules: ['sim', 'format', 'reports'], packages: ['esbuild', 'http-parser-js'], node: true },
-  scenarios: { modules: ['core', 'sim', 'format'], packages: ['yaml'], node: false },
-  reports: { modules: ['sim', 'format'], packages: ['fast-xml-builder', 'preact'], node: true },
+  'sim/format': { modules: ['sim'], packages: ['yaml'], node: false },
+  programs: {
+    modules: ['sim', 'sim/format', 'reports'],
+    packages: ['esbuild', 'http-parser-js'],
+    node: true,
+  },
+  scenarios: { modules: ['core', 'sim', 'sim/format'], packages: ['yaml'], node: false },
+  reports: { modules: ['sim', 'sim/format'], packages: ['fast-xml-builder', 'preact'], node: true },
   live: { modules: ['core', 'sim'], packages: ['prom-client'], node: true },
   cli: {
-    // `exports`, so that a system of the user's own gets this very code as `lockstep`.
-    modules: ['sim', 'format', 'programs', 'reports', 'exports', 'live'],
+    // `cli/exports`, so that a system of the user's own gets this very code as `lockstep`.
+    modules: ['sim', 'sim/format', 'programs', 'reports', 'cli/exports', 'live'],
     packages: ['bullmq', 'cli-progress', 'commander', 'edn-data', 'esbuild', 'piscina', 'yaml'],
     node: true,
   },
-  bench: {
-    modules: ['core', 'sim', 'format', 'scenarios', 'exports', 'live'],
+  'dev/bench': {
+    modules: ['core', 'sim', 'sim/format', 'scenarios', 'cli/exports', 'live'],
     packages: ['commander', 'playwright-core', 'seedrandom'],
     node: true,
   },
   gates: {
-    modules: ['sim', 'format', 'programs', 'reports', 'cli'],
+    modules: ['sim', 'sim/format', 'programs', 'reports', 'cli'],
     packages: ['fast-check', 'vitest'],
     node: true,
   },
-  exports: { modules: ['core', 'sim', 'programs', 'live'], packages: [], node: false },
+  'cli/exports': { modules: ['core', 'sim', 'programs', 'live'], packages: [], node: false },
   examples: { modules: [], packages: ['lockstep'], node: false },
 };
 
-/** The only file outside `scenarios` and `bench` that imports a system: it names the one that runs by default. */
+/** The only file outside `scenarios` and `dev/bench` that imports a system: it names the one that runs by default. */
 const DEFAULT_SYSTEM = 'cli/default-system.ts';
 
 /** Tests can import what they need, but reach that system as the command does, or through what it has for tests. */
@@ -44,7 +48,7 @@ const SYSTEM_IN_TESTS = {
 
 /** Where every run must follow from its seed alone. */
 const DETERMINISTIC = [
-  ...['core', 'sim', 'format', 'scenarios'].map((folder) => `${folder}/**/*.ts`),
+  ...['core', 'sim', 'scenarios'].map((folder) => `${folder}/**/*.ts`),
   // In folders of their own there are ordinary programs.
   'examples/*.ts',
 ];
@@ -78,7 +82,7 @@ const NAMES_SYSTEM = [
 ].map((file) => `cli/${file}`);
 
 /**
- * @param {import('./rules/allowed-imports.js').AllowedImports} allowed
+ * @param {import('./dev/lint/allowed-imports.js').AllowedImports} allowed
  * @returns {import('oxlint').DummyRuleMap}
  */
 function moduleRules(allowed) {
@@ -88,15 +92,15 @@ function moduleRules(allowed) {
 export default defineConfig({
   plugins: ['typescript', 'import'],
   jsPlugins: [
-    { name: 'lockstep', specifier: './rules/index.js' },
+    { name: 'lockstep', specifier: './dev/lint/index.js' },
     // For `no-restricted-syntax`, which oxlint does not have natively.
     { name: 'eslint-js', specifier: 'oxlint-plugin-eslint' },
   ],
   categories: { correctness: 'off' },
   options: { typeAware: true, respectEslintDisableDirectives: false },
   ignorePatterns: [
-    'released/**/declarations.d.ts',
-    'released/ac490a1c/project/',
+    'dev/released/**/declarations.d.ts',
+    'dev/released/ac490a1c/project/',
     // They use packages that the project does not have.
     'programs/compatibility/libraries/*.ts',
   ],
@@ -110,8 +114,8 @@ export default defineConfig({
   overrides: [
     { files: ['**/*.ts', '**/*.tsx'], rules: SYNTACTIC_RULES },
     // The packages of `found` are installed only by a long job, so their types are unknown here.
-    { files: ['**/*.ts', '**/*.tsx'], excludeFiles: ['found/*/*.ts'], rules: TYPE_AWARE_RULES },
-    { files: TESTS.map((tests) => `found/${tests}`), rules: TYPE_AWARE_RULES },
+    { files: ['**/*.ts', '**/*.tsx'], excludeFiles: ['dev/found/*/*.ts'], rules: TYPE_AWARE_RULES },
+    { files: TESTS.map((tests) => `dev/found/${tests}`), rules: TYPE_AWARE_RULES },
     { files: ['**/*.generated.ts'], rules: { 'max-lines': 'off' } },
     ...Object.entries(ALLOWED_IMPORTS).map(([module, allowed]) => ({
       files: [`${module}/**/*.ts`, `${module}/**/*.tsx`],
@@ -123,7 +127,7 @@ export default defineConfig({
       rules: moduleRules({ ...ALLOWED_IMPORTS.cli, modules: ['scenarios'] }),
     },
     {
-      files: ['sim', 'format', 'reports', 'cli', 'gates'].flatMap((module) =>
+      files: ['sim', 'reports', 'cli', 'gates'].flatMap((module) =>
         TESTS.map((tests) => `${module}/${tests}`),
       ),
       rules: { 'no-restricted-imports': ['error', { patterns: [SYSTEM_IN_TESTS] }] },
@@ -145,7 +149,7 @@ export default defineConfig({
     },
     { files: DETERMINISTIC, excludeFiles: TESTS, rules: determinismRules(SYNTAX) },
     {
-      files: ['sim/**/*.ts', 'format/**/*.ts'],
+      files: ['sim/**/*.ts'],
       excludeFiles: TESTS,
       rules: determinismRules([...SYNTAX, ...NO_SYSTEM]),
     },

@@ -4,7 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** Runs the tests of databases with the servers of conda-forge, which are newer than Debian's. */
-const TESTS = ['programs/databases/postgres.slow.test.ts', 'programs/databases/redis/redis.slow.test.ts'];
+const TESTS = [
+  'programs/databases/postgres/postgres.slow.test.ts',
+  'programs/databases/redis/redis.slow.test.ts',
+];
 
 if (spawnSync('micromamba', ['--version']).error) {
   process.stdout.write('left out: micromamba, which installs them, is not on this machine\n');

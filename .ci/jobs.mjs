@@ -35,7 +35,7 @@ const LONG_TOOLS = [...SERVERS, ...ALL_DATABASES, 'chromium'];
 /** The long test files with a task of their own, by path prefix. `compatibility-rest` runs all others. */
 const LONG_TESTS = {
   table: ['programs/compatibility/'],
-  found: ['found/', 'programs/sqlite/'],
+  found: ['dev/found/', 'programs/databases/sqlite/'],
   benchmarks: ['cli/documents/scripts.'],
   search: ['cli/explore/'],
   scenarios: ['scenarios/'],
@@ -173,7 +173,7 @@ export const LONG = [
     debian: [...LONG_TOOLS, 'gcc-aarch64-linux-gnu', 'libc6-dev-arm64-cross'],
     tasks: () => [
       ...shards(2, (shard) => longTestTask(`long tests ${shard}`, shardOf(longTestFiles(undefined), shard))),
-      vitest('C libraries', 'npx vitest run --project slow programs/databases/clock/', 10),
+      vitest('C libraries', 'npx vitest run --project slow programs/databases/shared/clock/', 10),
     ],
   },
 ];

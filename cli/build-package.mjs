@@ -15,7 +15,7 @@ const DIST = join(ROOT, 'dist');
 const compiler = compilerOrNone();
 if (compiler !== undefined) {
   rmSync(DIST, { recursive: true, force: true });
-  const { status } = spawnSync(process.execPath, [compiler, '-p', 'tsconfig.package.json'], {
+  const { status } = spawnSync(process.execPath, [compiler, '-p', 'dev/tsconfig/dist.json'], {
     cwd: ROOT,
     stdio: 'inherit',
   });

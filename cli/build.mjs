@@ -25,7 +25,7 @@ import { descriptionOf, mutatedSources } from './mutate.mjs';
 /** The commands that are bundled, by the name of their entry. */
 const ENTRIES = new Map([
   ['sim', 'cli/main.ts'],
-  ['bench', 'bench/run-benchmark.ts'],
+  ['bench', 'dev/bench/run-benchmark.ts'],
   ['compare', 'cli/compare/compare-status.ts'],
 ]);
 

@@ -8,10 +8,10 @@ import { descriptionOf } from './mutate.mjs';
 export const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
 
 /** What a run is made of: a change here may change what a seed does. */
-const CODE_MODULES = ['core', 'sim', 'format', 'programs', 'scenarios'];
+const CODE_MODULES = ['core', 'sim', 'programs', 'scenarios'];
 
 /** What a bundle may hold besides. */
-const OTHER_MODULES = ['live', 'reports', 'cli', 'bench', 'exports'];
+const OTHER_MODULES = ['live', 'reports', 'cli', 'dev/bench'];
 
 /** What no bundle holds: helpers of tests, but for those that the benchmark uses as well, and what runs have written. */
 const isLeftOut = (/** @type {string} */ folder) =>

@@ -1,8 +1,8 @@
 import { chmodSync, readFileSync, readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { createSmallRepository } from '../rules/testing/small-repository.ts';
-import type { Outcome, SmallRepository } from '../rules/testing/small-repository.ts';
+import { createSmallRepository } from '../dev/lint/testing/small-repository.ts';
+import type { Outcome, SmallRepository } from '../dev/lint/testing/small-repository.ts';
 
 /** Prints one thing that says which source it was made from. */
 const says = (what: string): string => `const what: string = '${what}';\nprocess.stdout.write(what);\n`;
@@ -187,7 +187,7 @@ describe('the launcher', () => {
     repository.write('core/other.test.ts', 'export {};\n');
     expect((await sim()).stdout).toBe(first);
     const digests = new Set([first]);
-    for (const folder of ['core', 'sim', 'format', 'programs', 'scenarios']) {
+    for (const folder of ['core', 'sim', 'sim/format', 'programs', 'scenarios']) {
       repository.write(`${folder}/other.ts`, 'export {};\n');
       const { stdout } = await sim();
       expect(digests, folder).not.toContain(stdout);
@@ -264,7 +264,7 @@ describe('the launcher', () => {
   });
 
   test('knows its entries', async () => {
-    repository.write('bench/run-benchmark.ts', says('bench'));
+    repository.write('dev/bench/run-benchmark.ts', says('bench'));
     expect((await repository.run('node', 'cli/launch.mjs', 'bench')).stdout).toBe('bench');
     const { status, stderr } = await repository.run('node', 'cli/launch.mjs', 'cake');
     expect(stderr).toContain("no entry 'cake': sim or bench");

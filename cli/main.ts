@@ -1,5 +1,5 @@
 import { isMainThread, workerData } from 'node:worker_threads';
-import { leaveRegion } from '../programs/region/independent.ts';
+import { leaveRegion } from '../programs/os/locale/neutral-locale.ts';
 import { command } from './command.ts';
 import type { ThreadSetup } from './campaign/workers/thread-worker.ts';
 import { threadWorker } from './campaign/workers/thread-worker.ts';

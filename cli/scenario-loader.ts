@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { nearestWord } from '../format/yaml/nearest-word.ts';
+import { nearestWord } from '../sim/format/yaml/nearest-word.ts';
 import type {
   AnyForm,
   CommonScenario,

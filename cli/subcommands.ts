@@ -6,7 +6,7 @@ import { CHECK_HISTORY } from './history/check-history.ts';
 import { INIT } from './init/write-starter-files.ts';
 import { inputsOfRun } from './input/inputs.ts';
 import { LIST } from './list.ts';
-import { CTL } from './live/ask-controller.ts';
+import { CTL } from './live/controller-request.ts';
 import { REPLAY_RECORDING } from './live/replay-recordings.ts';
 import { CLUSTER } from './live/run-cluster.ts';
 import { CONTROLLER } from './live/run-controller.ts';

@@ -1,5 +1,5 @@
 import type * as fc from 'fast-check';
-import { leaveRegion } from '../programs/region/independent.ts';
+import { leaveRegion } from '../programs/os/locale/neutral-locale.ts';
 import type { Vocabulary } from '../reports/index.ts';
 import { isDefinedSystem } from '../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, RunSpec } from '../sim/index.ts';

@@ -1,9 +1,9 @@
-import type { Seed } from '../format/seed.ts';
+import type { Seed } from '../sim/format/seed.ts';
 import { COMMAND } from './command-name.ts';
 import { printable } from './terminal/printable.ts';
 
-export { MAX_SEED, parseSeed } from '../format/seed.ts';
-export type { Seed } from '../format/seed.ts';
+export { MAX_SEED, parseSeed } from '../sim/format/seed.ts';
+export type { Seed } from '../sim/format/seed.ts';
 
 /** The seed in one line, with its control characters shown by their numbers. */
 export function seedText(seed: Seed): string {

@@ -5,7 +5,7 @@ import { variationsOf } from './raft-cluster/variations.ts';
 import { clusterObserver } from './findings/cluster-observer.ts';
 import { clusterOf, familiesOf } from './prepare.ts';
 import { scenarioForm } from './scenario-form.ts';
-import { clusterWords } from './words/cluster-words.ts';
+import { clusterWords } from './labels/cluster-labels.ts';
 
 /** The system that comes with Lockstep: a cluster of controllers, or of plain Raft members, with its clients. */
 export default defineSystem({

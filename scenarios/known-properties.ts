@@ -1,4 +1,4 @@
-import { nearestWord } from '../format/yaml/nearest-word.ts';
+import { nearestWord } from '../sim/format/yaml/nearest-word.ts';
 import { BUILT_IN, objectiveProperties, withHeadlines, worldFidelity } from '../sim/index.ts';
 import type { Objectives, PropertyInfo, WorldProfile } from '../sim/index.ts';
 import { DEFAULTS } from './file/defaults.ts';

@@ -1,4 +1,4 @@
-import { mistakesOf } from '../format/yaml/problem.ts';
+import { mistakesOf } from '../sim/format/yaml/problem.ts';
 import { objectiveProperties, shrunkTitle } from '../sim/index.ts';
 import type { NodeConfiguration, ScenarioForm } from '../sim/index.ts';
 import { settingsOf } from './configuration/node-settings.ts';

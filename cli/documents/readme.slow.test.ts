@@ -6,7 +6,7 @@ import ts from 'typescript6';
 import { parse } from 'yaml';
 import { describe, expect, it } from 'vitest';
 import { campaignDocumentSchema } from '../../reports/testing/document-schemas.ts';
-import { brokenTypedRules } from '../../rules/testing/lint.ts';
+import { brokenTypedRules } from '../../dev/lint/testing/lint.ts';
 import { createBackend } from '../create-backend.ts';
 import { ROOT, block, manual, pages, timeless, transcript } from '../testing/readme.ts';
 import { Sandbox } from '../testing/sandbox.ts';

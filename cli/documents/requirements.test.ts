@@ -14,7 +14,7 @@ const IDS = [
   ...numbered('S4', 5),
 ];
 
-const TESTS = ['cli', 'core', 'format', 'reports', 'rules', 'scenarios', 'sim'].flatMap((module) =>
+const TESTS = ['cli', 'core', 'dev/ci', 'dev/lint', 'reports', 'scenarios', 'sim'].flatMap((module) =>
   readdirSync(module, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.test.ts'))
     .map((file) => `${module}/${file}`),

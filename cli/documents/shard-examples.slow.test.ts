@@ -6,7 +6,7 @@ import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { z } from 'zod';
-import { compilerErrors } from '../../rules/testing/compile.ts';
+import { compilerErrors } from '../../dev/lint/testing/compile.ts';
 import { readRequest } from '../options/read-request.ts';
 
 const example = (name: string): string =>

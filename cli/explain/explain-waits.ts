@@ -1,4 +1,4 @@
-import { faultInWords } from '../../format/words/fault.ts';
+import { faultInWords } from '../../sim/format/text/fault.ts';
 import type { ExplainedPart, ExplainedWait, Explanation, OpenWait } from '../../reports/index.ts';
 import { Explainer } from '../../sim/index.ts';
 import type { Cause, Disturbance, Part, TrialOutcome } from '../../sim/index.ts';

@@ -15,7 +15,7 @@ import { windowDocument, windowReport } from './window-report.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 import { SHOWING } from '../subcommand.ts';
 import { asCalled } from '../../reports/index.ts';
-import { nearestWord } from '../../format/yaml/nearest-word.ts';
+import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
 import { MOST_LINES_BYTES } from '../input/input-file.ts';
 import { integerValue, pathValue } from '../options/values.ts';
 import { HISTORY_MODELS } from './history-models.ts';

@@ -1,4 +1,4 @@
-import { nearestWord } from '../../format/yaml/nearest-word.ts';
+import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
 import { lookAlikeIn } from '../../sim/index.ts';
 import type { Excerpt, Place } from './history-fault.ts';
 import { HistoryFault, placeIn, placeOfContent } from './history-fault.ts';

@@ -7,7 +7,7 @@ import { EXIT } from '../exit-code.ts';
 import type { ExitCode } from '../exit-code.ts';
 import type { Host } from '../host.ts';
 import type { Show } from '../output/show.ts';
-import { readPlace } from './read-place.ts';
+import { readPlace } from './read-location.ts';
 import { startFailure } from './run-controller.ts';
 
 /** A recovery or a restore of a stopped controller. */

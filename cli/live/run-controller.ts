@@ -5,7 +5,7 @@ import { EXIT } from '../exit-code.ts';
 import type { ExitCode } from '../exit-code.ts';
 import type { Host } from '../host.ts';
 import { interruptible } from '../interrupt.ts';
-import { readPlace } from './read-place.ts';
+import { readPlace } from './read-location.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 import { asCalled } from '../../reports/index.ts';
 import { pathValue } from '../options/values.ts';

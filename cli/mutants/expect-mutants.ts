@@ -1,5 +1,5 @@
 import { COMMAND } from '../../reports/index.ts';
-import { nearestWord } from '../../format/yaml/nearest-word.ts';
+import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
 import { CommandError } from '../command-error.ts';
 import type { Host } from '../host.ts';
 import type { OpenTrace, SimulationBackend } from '../simulation-backend.ts';

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { nearestWord } from '../../format/yaml/nearest-word.ts';
+import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
 import { CommandError } from '../command-error.ts';
 import { SUBCOMMANDS } from '../subcommands.ts';
 import { withoutPasswords } from '../campaign/queue/queue-address.ts';

@@ -1,4 +1,4 @@
-import { nearestWord } from '../../format/yaml/nearest-word.ts';
+import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
 import type { Micros } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
 import { EXPORT_FORMATS } from '../replay/show-request.ts';

@@ -1,4 +1,4 @@
-import { nearestWord } from '../../format/yaml/nearest-word.ts';
+import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
 import type { Micros } from '../../sim/index.ts';
 import type { Seed } from '../../reports/index.ts';
 import { MAX_SEED, parseSeed } from '../../reports/index.ts';

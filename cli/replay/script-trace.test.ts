@@ -1,7 +1,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { program } from '../../programs/program.ts';
+import { program } from '../../programs/runtime/program.ts';
 import { simulate } from '../../programs/script/simulate.ts';
 import { command } from '../command.ts';
 import { createBackend } from '../create-backend.ts';

@@ -1,4 +1,4 @@
-import { programWords } from '../../programs/words.ts';
+import { programWords } from '../../programs/runtime/labels/labels.ts';
 import { shellWord, vocabularyOf } from '../../reports/index.ts';
 import type { Trace } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';

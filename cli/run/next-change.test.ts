@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { loadPrograms } from '../../programs/load-programs.ts';
-import { program } from '../../programs/program.ts';
+import { loadPrograms } from '../../programs/runtime/load-programs.ts';
+import { program } from '../../programs/runtime/program.ts';
 import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import { nextChange } from './next-change.ts';
 

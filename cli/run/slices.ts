@@ -1,5 +1,5 @@
-import { Settling } from '../../programs/settle.ts';
-import type { UnsettledRun } from '../../programs/settle.ts';
+import { Settling } from '../../programs/runtime/settle.ts';
+import type { UnsettledRun } from '../../programs/runtime/settle.ts';
 import type { Micros, Sliced } from '../../sim/index.ts';
 
 /** How far a run has come. */

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { releasedText } from '../../released/testing/released-project.ts';
+import { releasedText } from '../../dev/released/testing/released-project.ts';
 import { createBackend } from '../create-backend.ts';
 import { Sandbox } from '../testing/sandbox.ts';
 

@@ -1,4 +1,4 @@
-import { storedFailure } from '../../format/scenario/shrunk-with.ts';
+import { storedFailure } from '../../sim/format/scenario/shrunk-with.ts';
 import type { RecheckReport, Seed } from '../../reports/index.ts';
 import { SpecError, prolonged, retimed } from '../../sim/index.ts';
 import type { CommonScenario, RunResult, SystemInput } from '../../sim/index.ts';

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { mistakesOf } from '../../format/yaml/problem.ts';
-import { nearestWord } from '../../format/yaml/nearest-word.ts';
+import { mistakesOf } from '../../sim/format/yaml/problem.ts';
+import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
 import { ASSERTIONS_HOLD } from '../../programs/properties/assertions.ts';
 import {
   BUILT_IN,

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
-import { seedsOfScenario } from '../../format/seed.ts';
+import { seedsOfScenario } from '../../sim/format/seed.ts';
 import { BUILT_IN, REQUESTS_DELIVERED } from '../../sim/index.ts';
 import type { CommonScenario, PropertyInfo, SystemInput, Trace } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';

@@ -1,8 +1,8 @@
 import { isMap, isScalar } from 'yaml';
-import { groupsOf, nodeShape } from '../../format/faults/node-name-shapes.ts';
-import { faultVariants } from '../../format/faults/fault-shapes.ts';
-import { versionVariants } from '../../format/faults/version-shapes.ts';
-import { LONGEST_RUN, SCENARIO_DEFAULTS } from '../../format/scenario-defaults.ts';
+import { groupsOf, nodeShape } from '../../sim/format/faults/node-name-shapes.ts';
+import { faultVariants } from '../../sim/format/faults/fault-shapes.ts';
+import { versionVariants } from '../../sim/format/faults/version-shapes.ts';
+import { LONGEST_RUN, SCENARIO_DEFAULTS } from '../../sim/format/scenario-defaults.ts';
 import {
   MACHINE_FIELDS,
   NETWORK_DOC,
@@ -12,23 +12,23 @@ import {
   expectKnown,
   propertyList,
   readScenario,
-} from '../../format/scenario/scenario-keys.ts';
-import { OBJECTIVES } from '../../format/scenario/objectives.ts';
-import { settingField, statedValue } from '../../format/scenario/setting-shape.ts';
-import { SHRUNK_WITH } from '../../format/scenario/shrunk-with.ts';
-import { stepShape } from '../../format/scenario/step-shapes.ts';
-import type { Seed } from '../../format/seed.ts';
-import { keyedUnion } from '../../format/yaml/keyed-union.ts';
-import { listOf } from '../../format/yaml/list-shape.ts';
-import { writtenText } from '../../format/yaml/place.ts';
-import { printInLines } from '../../format/yaml/print-in-lines.ts';
-import type { Problem } from '../../format/yaml/problem.ts';
-import { durationRange, durations, single } from '../../format/yaml/quantity.ts';
-import type { Range } from '../../format/yaml/quantity.ts';
-import { optional, record, required } from '../../format/yaml/record.ts';
-import { oneOf, text } from '../../format/yaml/scalars.ts';
-import type { Plain, Shape, ValueOf } from '../../format/yaml/shape.ts';
-import { readYaml } from '../../format/yaml/yaml-source.ts';
+} from '../../sim/format/scenario/scenario-keys.ts';
+import { OBJECTIVES } from '../../sim/format/scenario/objectives.ts';
+import { settingField, statedValue } from '../../sim/format/scenario/setting-shape.ts';
+import { SHRUNK_WITH } from '../../sim/format/scenario/shrunk-with.ts';
+import { stepShape } from '../../sim/format/scenario/step-shapes.ts';
+import type { Seed } from '../../sim/format/seed.ts';
+import { keyedUnion } from '../../sim/format/yaml/keyed-union.ts';
+import { listOf } from '../../sim/format/yaml/list-shape.ts';
+import { writtenText } from '../../sim/format/yaml/place.ts';
+import { printInLines } from '../../sim/format/yaml/print-in-lines.ts';
+import type { Problem } from '../../sim/format/yaml/problem.ts';
+import { durationRange, durations, single } from '../../sim/format/yaml/quantity.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
+import { optional, record, required } from '../../sim/format/yaml/record.ts';
+import { oneOf, text } from '../../sim/format/yaml/scalars.ts';
+import type { Plain, Shape, ValueOf } from '../../sim/format/yaml/shape.ts';
+import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
 import {
   SECOND,
   drawnFrom,

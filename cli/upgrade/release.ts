@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync } 
 import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, posix, relative, sep } from 'node:path';
-import type { EarlierRelease } from '../../programs/load-programs.ts';
+import type { EarlierRelease } from '../../programs/runtime/load-programs.ts';
 import { printable } from '../../reports/terminal/printable.ts';
 import { reasonOf } from '../command-error.ts';
 import type { Host } from '../host.ts';

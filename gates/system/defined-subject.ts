@@ -1,7 +1,7 @@
 import { inSlices } from '../../cli/run/slices.ts';
 import { LEFT_BY_PROPERTY, faultOf, repeatLater, strictRun } from '../../cli/system/repeat-later.ts';
 import { stackInFiles } from '../../cli/system/stack-places.ts';
-import { loadPrograms } from '../../programs/load-programs.ts';
+import { loadPrograms } from '../../programs/runtime/load-programs.ts';
 import { programObserver } from '../../programs/properties/program-observer.ts';
 import { ASSERTIONS_HOLD } from '../../programs/properties/assertions.ts';
 import type { Seed } from '../../reports/index.ts';

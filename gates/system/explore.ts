@@ -1,6 +1,6 @@
 import { CommandError } from '../../cli/command-error.ts';
 import { EXIT } from '../../cli/exit-code.ts';
-import { independently } from '../../programs/region/independent.ts';
+import { independently } from '../../programs/os/locale/neutral-locale.ts';
 import type { DefinedSystem, SearchBounds } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
 import { readOverrides } from '../environment-overrides.ts';

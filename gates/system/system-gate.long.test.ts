@@ -8,7 +8,7 @@ import { Sandbox } from '../../cli/testing/sandbox.ts';
 import { lockSystem } from '../../examples/lock.ts';
 import { always, defineSystem } from '../../sim/index.ts';
 import type { DefinedSystem, Process, ProcessTypes } from '../../sim/index.ts';
-import { program } from '../../programs/program.ts';
+import { program } from '../../programs/runtime/program.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
 import { Project, failureOf } from '../testing/project.ts';
 import type { EnvironmentOverrides } from '../environment-overrides.ts';

@@ -2,7 +2,7 @@ import { test } from 'vitest';
 import { CommandError } from '../../cli/command-error.ts';
 import { PEERS, checkPeer } from '../../cli/peer-packages.ts';
 import { differenceOf, isSameRun } from '../../cli/run/nondeterminism.ts';
-import { independently } from '../../programs/region/independent.ts';
+import { independently } from '../../programs/os/locale/neutral-locale.ts';
 import { EvidenceTally, counted, neverRuns, nothingTested } from '../../reports/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';

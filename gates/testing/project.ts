@@ -14,7 +14,7 @@ import { ROOT } from '../../cli/testing/readme.ts';
 
 /** What the files of a project need beside themselves. */
 const HOUSE = [
-  ...['core', 'sim', 'format', 'scenarios', 'cli', 'gates', 'exports', 'node_modules', 'package.json'],
+  ...['core', 'sim', 'scenarios', 'cli', 'gates', 'node_modules', 'package.json'],
   'vitest.config.ts',
 ];
 

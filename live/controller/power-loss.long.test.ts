@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Image } from '../../programs/disk/journal.ts';
-import { afterPowerLoss } from '../../programs/disk/power-loss.ts';
-import type { Volume } from '../../programs/disk/volume.ts';
-import { loadPrograms } from '../../programs/load-programs.ts';
-import { program } from '../../programs/program.ts';
-import { Settling } from '../../programs/settle.ts';
+import type { Image } from '../../programs/os/disk/journal.ts';
+import { afterPowerLoss } from '../../programs/os/disk/power-loss.ts';
+import type { Volume } from '../../programs/os/disk/volume.ts';
+import { loadPrograms } from '../../programs/runtime/load-programs.ts';
+import { program } from '../../programs/runtime/program.ts';
+import { Settling } from '../../programs/runtime/settle.ts';
 import { SECOND, always, createWorld, defineSystem, streams } from '../../sim/index.ts';
 import type { TimedFault } from '../../sim/index.ts';
 import { readState } from '../storage/state-format.ts';

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { paymentService, program, simulate } from 'lockstep';
-import { formatted } from '../../rules/testing/format.ts';
+import { formatted } from '../../dev/lint/testing/format.ts';
 import { simulatedModules } from '../node/modules.ts';
-import { remedies } from '../unsupported/modules.ts';
+import { remedies } from '../node/unsupported/modules.ts';
 import { asCode, libraryFiles, rowOf } from './testing/compatibility-table.ts';
 
 const DOCUMENT = resolve('docs/compatibility.md');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { mariadb } from '../databases/mariadb/mariadb.ts';
-import { program } from '../program.ts';
+import { program } from '../runtime/program.ts';
 import type { ScriptWorld } from '../script/script-world.ts';
 import { simulate } from '../script/simulate.ts';
 import { migration } from './migration.ts';

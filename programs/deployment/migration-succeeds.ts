@@ -1,7 +1,7 @@
 import type { NodeIndex, ProcessTypes, PropertyFamily } from '../../sim/index.ts';
-import { readableLine } from '../log-lines.ts';
-import type { LogNote } from '../node/console.ts';
-import type { EndNote } from '../termination.ts';
+import { readableLine } from '../runtime/labels/log-lines.ts';
+import type { LogNote } from '../node/process/console.ts';
+import type { EndNote } from '../runtime/termination.ts';
 
 const ID = 'migration-succeeds';
 const SENTENCE = 'A migration succeeds once the faults are over, also if it was interrupted before.';

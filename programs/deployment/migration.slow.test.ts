@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { postgres } from '../databases/postgres.ts';
-import { program } from '../program.ts';
+import { postgres } from '../databases/postgres/postgres.ts';
+import { program } from '../runtime/program.ts';
 import { simulate } from '../script/simulate.ts';
 import { migration } from './migration.ts';
 

@@ -1,13 +1,13 @@
 import { basename } from 'node:path';
-import { codeOf, withNext } from '../code.ts';
-import type { Code } from '../code.ts';
-import { program as current } from '../current.ts';
-import { schemaFiles } from '../databases/schema-files.ts';
-import type { SchemaFile } from '../databases/schema-files.ts';
-import type { EarlierRelease, FolderOf, ProgramProcess } from '../load-programs.ts';
-import { processOf } from '../program-process.ts';
-import { expectKnown, folderInStack, pathOf } from '../program.ts';
-import type { ProgramOptions } from '../program.ts';
+import { codeOf, withNext } from '../runtime/modules/code.ts';
+import type { Code } from '../runtime/modules/code.ts';
+import { program as current } from '../runtime/current.ts';
+import { schemaFiles } from '../databases/shared/schema-files.ts';
+import type { SchemaFile } from '../databases/shared/schema-files.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess } from '../runtime/load-programs.ts';
+import { processOf } from '../runtime/program-process.ts';
+import { expectKnown, folderInStack, pathOf } from '../runtime/program.ts';
+import type { ProgramOptions } from '../runtime/program.ts';
 import { migrationSucceeds } from './migration-succeeds.ts';
 import { databaseAt, sqlMigrator } from './sql-migrator.ts';
 

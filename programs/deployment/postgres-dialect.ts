@@ -1,5 +1,5 @@
-import { MessageReader, bytesOf, startMessage } from '../databases/messages.ts';
-import { fieldOf } from '../databases/statements.ts';
+import { MessageReader, bytesOf, startMessage } from '../databases/postgres/messages.ts';
+import { fieldOf } from '../databases/postgres/statements.ts';
 import type { Dialect } from './dialect.ts';
 
 /** The files that have been carried out, as migration tools keep them. */

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND, always, createWorld, defineSystem } from '../../sim/index.ts';
 import type { DefinedSystem, RunResult, TimedFault } from '../../sim/index.ts';
-import { loadPrograms } from '../load-programs.ts';
-import { httpClient, program } from '../program.ts';
-import type { ProgramOptions } from '../program.ts';
-import { runSystem } from '../run-system.ts';
+import { loadPrograms } from '../runtime/load-programs.ts';
+import { httpClient, program } from '../runtime/program.ts';
+import type { ProgramOptions } from '../runtime/program.ts';
+import { runSystem } from '../runtime/run-system.ts';
 import { simulate } from '../script/simulate.ts';
-import { runToEnd } from '../settle.ts';
+import { runToEnd } from '../runtime/settle.ts';
 import { migration } from './migration.ts';
 
 const counter = (options: ProgramOptions = {}): ReturnType<typeof program> =>

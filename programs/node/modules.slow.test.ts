@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { always, createWorld, defineSystem } from '../../sim/index.ts';
-import { loadPrograms } from '../load-programs.ts';
-import { program } from '../program.ts';
-import { runToEnd } from '../settle.ts';
+import { loadPrograms } from '../runtime/load-programs.ts';
+import { program } from '../runtime/program.ts';
+import { runToEnd } from '../runtime/settle.ts';
 
 it("Node's modules do in a program what they do elsewhere", async () => {
   const args = ['--port', '80'];

@@ -1,11 +1,11 @@
 import { AttemptCounter } from '../../sim/index.ts';
 import type { ProcessTypes, RunObserver } from '../../sim/index.ts';
-import { isFetch, targetInWords } from '../requests.ts';
-import type { CallRequest, HttpResponse } from '../requests.ts';
-import { short } from '../short-text.ts';
-import { isSegment } from '../tcp/segment.ts';
-import type { UnreachedNote } from '../tcp/failures.ts';
-import { answerKind } from './answers.ts';
+import { isFetch, targetInWords } from '../runtime/requests/requests.ts';
+import type { CallRequest, HttpResponse } from '../runtime/requests/requests.ts';
+import { short } from '../runtime/labels/short-text.ts';
+import { isSegment } from '../os/tcp/segment.ts';
+import type { UnreachedNote } from '../os/tcp/failures.ts';
+import { answerKind } from './responses.ts';
 
 /** From here on, a status says that the server has not done what it was asked for. */
 const FIRST_REFUSAL = 400;

@@ -1,7 +1,7 @@
 import type { NodeIndex, ProcessTypes, ProgramRecord, RunObserver } from '../../sim/index.ts';
-import { readableLine } from '../log-lines.ts';
-import type { LogNote } from '../node/console.ts';
-import type { EndNote, StartNote } from '../termination.ts';
+import { readableLine } from '../runtime/labels/log-lines.ts';
+import type { LogNote } from '../node/process/console.ts';
+import type { EndNote, StartNote } from '../runtime/termination.ts';
 
 type Changeable<T> = { -readonly [K in keyof T]: T[K] };
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { always, createWorld, defineSystem } from '../../sim/index.ts';
-import { loadPrograms } from '../load-programs.ts';
-import { httpClient, program } from '../program.ts';
-import { runToEnd } from '../settle.ts';
+import { loadPrograms } from '../runtime/load-programs.ts';
+import { httpClient, program } from '../runtime/program.ts';
+import { runToEnd } from '../runtime/settle.ts';
 import { serverErrors } from './server-errors.ts';
 
 it('responses with a status from 500 on are reported under what needs attention', async () => {

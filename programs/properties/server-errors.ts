@@ -1,9 +1,9 @@
 import type { ProcessTypes, RunObserver } from '../../sim/index.ts';
-import { readableLine } from '../log-lines.ts';
-import type { LogNote } from '../node/console.ts';
-import { remedyFor } from '../remedies.ts';
-import type { HttpResponse } from '../requests.ts';
-import { short } from '../short-text.ts';
+import { readableLine } from '../runtime/labels/log-lines.ts';
+import type { LogNote } from '../node/process/console.ts';
+import { remedyFor } from '../runtime/hints.ts';
+import type { HttpResponse } from '../runtime/requests/requests.ts';
+import { short } from '../runtime/labels/short-text.ts';
 
 /** Status codes from here on say that a server has failed, and not the one who asked. */
 const FIRST_SERVER_ERROR = 500;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { SECOND, always, createWorld, defineSystem } from '../../sim/index.ts';
 import type { TimedFault } from '../../sim/index.ts';
-import { loadPrograms } from '../load-programs.ts';
-import { httpClient, program } from '../program.ts';
-import { runToEnd } from '../settle.ts';
+import { loadPrograms } from '../runtime/load-programs.ts';
+import { httpClient, program } from '../runtime/program.ts';
+import { runToEnd } from '../runtime/settle.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 
 it('requests without an answer are reported, unless a fault can have hindered them', async () => {

@@ -1,8 +1,8 @@
 import type { Micros, ProcessTypes, RunObserver } from '../../sim/index.ts';
-import { answerKind } from './answers.ts';
-import { NOT_MADE } from '../../format/words/measure-name.ts';
-import { isFetch, targetInWords } from '../requests.ts';
-import { isMishap } from '../services/mishaps.ts';
+import { answerKind } from './responses.ts';
+import { NOT_MADE } from '../../sim/format/text/measure-name.ts';
+import { isFetch, targetInWords } from '../runtime/requests/requests.ts';
+import { isMishap } from '../services/service-faults.ts';
 
 /**
  * Counts the requests of the plan that no fault can have hindered and that had no answer all the same: those before the first fault, and

@@ -1,6 +1,6 @@
 import { isAbsolute, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { duration } from '../../format/words/number-format.ts';
+import { duration } from '../../sim/format/text/number-format.ts';
 import type { RunResult, SystemWords } from '../../sim/index.ts';
 import { lastEvents } from './last-events.ts';
 import type { RecordedEvents } from './recorded-events.ts';

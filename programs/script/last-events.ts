@@ -2,8 +2,8 @@ import { chainSteps } from '../../reports/failure/chain-steps.ts';
 import { effectsOf, isNote } from '../../reports/failure/trace-fields.ts';
 import { chainLines } from '../../reports/terminal/chain-lines.ts';
 import { plainPaint } from '../../reports/terminal/paint.ts';
-import { vocabularyOf } from '../../reports/words/vocabulary.ts';
-import type { Vocabulary } from '../../reports/words/vocabulary.ts';
+import { vocabularyOf } from '../../reports/text/vocabulary.ts';
+import type { Vocabulary } from '../../reports/text/vocabulary.ts';
 import type { SystemWords, TraceEvent } from '../../sim/index.ts';
 import { SCRIPT } from './script-run.ts';
 

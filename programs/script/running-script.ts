@@ -1,12 +1,12 @@
 import { HiddenState, MILLISECOND, UnseenState } from '../../sim/index.ts';
 import type { Fault, Micros, Version, VersionState } from '../../sim/index.ts';
-import { isStepOf, program } from '../current.ts';
-import { microsOf } from '../duration.ts';
-import type { Duration } from '../duration.ts';
-import type { ProgramProcess } from '../load-programs.ts';
-import { fetch, timeoutSignal } from '../node/fetch.ts';
-import type { RunningProgram } from '../running-program.ts';
-import type { Signal } from '../signals.ts';
+import { isStepOf, program } from '../runtime/current.ts';
+import { microsOf } from '../runtime/duration.ts';
+import type { Duration } from '../runtime/duration.ts';
+import type { ProgramProcess } from '../runtime/load-programs.ts';
+import { fetch, timeoutSignal } from '../node/http/fetch.ts';
+import type { RunningProgram } from '../runtime/running-program.ts';
+import type { Signal } from '../runtime/signals.ts';
 import type { ScriptRun } from './script-run.ts';
 import type { FetchOptions, Group, HttpAnswer, ScriptWorld } from './script-world.ts';
 

@@ -9,11 +9,11 @@ import type {
   TraceSink,
   World,
 } from '../../sim/index.ts';
-import { loadCode } from '../load-programs.ts';
-import type { ProgramProcess } from '../load-programs.ts';
-import { ProgramError } from '../program-error.ts';
-import { processOf } from '../program-process.ts';
-import type { UnsettledRun } from '../settle.ts';
+import { loadCode } from '../runtime/load-programs.ts';
+import type { ProgramProcess } from '../runtime/load-programs.ts';
+import { ProgramError } from '../runtime/program-error.ts';
+import { processOf } from '../runtime/program-process.ts';
+import type { UnsettledRun } from '../runtime/settle.ts';
 import { Calls } from './calls.ts';
 import type { Outcome } from './calls.ts';
 import { Logs } from './logs.ts';

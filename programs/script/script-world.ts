@@ -1,7 +1,7 @@
 import type { Fault, Micros } from '../../sim/index.ts';
-import type { Duration } from '../duration.ts';
-import type { ProgramProcess } from '../load-programs.ts';
-import type { Signal } from '../signals.ts';
+import type { Duration } from '../runtime/duration.ts';
+import type { ProgramProcess } from '../runtime/load-programs.ts';
+import type { Signal } from '../runtime/signals.ts';
 
 /** An answer over HTTP, as `fetch` gives it. */
 export interface HttpAnswer {

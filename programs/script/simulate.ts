@@ -1,9 +1,9 @@
 import type { ProcessTypes, PropertyFamily, RunResult } from '../../sim/index.ts';
-import { isRunning } from '../current.ts';
-import { microsOf } from '../duration.ts';
-import type { Duration } from '../duration.ts';
-import { independently } from '../region/independent.ts';
-import { Settling } from '../settle.ts';
+import { isRunning } from '../runtime/current.ts';
+import { microsOf } from '../runtime/duration.ts';
+import type { Duration } from '../runtime/duration.ts';
+import { independently } from '../os/locale/neutral-locale.ts';
+import { Settling } from '../runtime/settle.ts';
 import { errorOf } from './failure.ts';
 import type { Failure } from './failure.ts';
 import { RecordedEvents } from './recorded-events.ts';

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND, always, createWorld, defineSystem } from '../../sim/index.ts';
-import { loadPrograms } from '../load-programs.ts';
+import { loadPrograms } from '../runtime/load-programs.ts';
 import type { ScriptWorld } from '../script/script-world.ts';
-import { runToEnd } from '../settle.ts';
+import { runToEnd } from '../runtime/settle.ts';
 import { httpService } from './http-service.ts';
 import type { HttpServiceOptions } from './http-service.ts';
-import { MISHAPS } from './mishaps.ts';
-import type { Mishap, ServiceNote } from './mishaps.ts';
+import { MISHAPS } from './service-faults.ts';
+import type { Mishap, ServiceNote } from './service-faults.ts';
 import { caller, post, withService } from './testing/with-service.ts';
 
 const URL = 'https://api.mail.example/messages';

@@ -1,9 +1,9 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { program } from '../current.ts';
-import { Server } from '../node/http.ts';
-import { Server as Listener } from '../node/net.ts';
-import type { Socket } from '../node/socket.ts';
-import { whenItSpeaks } from '../tls/provided-server.ts';
+import { program } from '../runtime/current.ts';
+import { Server } from '../node/http/http.ts';
+import { Server as Listener } from '../node/net/net.ts';
+import type { Socket } from '../node/net/socket.ts';
+import { whenItSpeaks } from '../node/tls/provided-server.ts';
 import type { Arrived, Outcome } from './service.ts';
 
 /** Speaks HTTP on these ports of the program's machine, with TLS for the clients that begin with it. */

@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto';
-import { durationOfMicros } from '../../format/words/number-format.ts';
+import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros, Stream } from '../../sim/index.ts';
-import { program } from '../current.ts';
-import { short } from '../short-text.ts';
+import { program } from '../runtime/current.ts';
+import { short } from '../runtime/labels/short-text.ts';
 import { asSent, contentOf } from './content.ts';
 import type { SentAnswer } from './content.ts';
-import { Mishaps, OF_REQUESTS, areOver, tell } from './mishaps.ts';
-import type { Mishap } from './mishaps.ts';
+import { Mishaps, OF_REQUESTS, areOver, tell } from './service-faults.ts';
+import type { Mishap } from './service-faults.ts';
 import type { Router, ServiceAnswer } from './routes.ts';
 import { Webhooks } from './webhooks.ts';
 import type { WebhookHeaders } from './webhooks.ts';

@@ -1,11 +1,11 @@
-import { durationOfMicros } from '../../format/words/number-format.ts';
+import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros } from '../../sim/index.ts';
-import { program } from '../current.ts';
-import { fetch } from '../node/fetch.ts';
-import { short } from '../short-text.ts';
-import { OF_WEBHOOKS, areOver, tell } from './mishaps.ts';
-import type { Mishaps } from './mishaps.ts';
+import { program } from '../runtime/current.ts';
+import { fetch } from '../node/http/fetch.ts';
+import { short } from '../runtime/labels/short-text.ts';
+import { OF_WEBHOOKS, areOver, tell } from './service-faults.ts';
+import type { Mishaps } from './service-faults.ts';
 
 /** The headers of a webhook, such as its signature. `now`: milliseconds since 1970. */
 export type WebhookHeaders = (body: string, now: number) => Readonly<Record<string, string>>;

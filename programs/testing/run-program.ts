@@ -1,7 +1,7 @@
 import { SECOND, createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, RunResult, TimedFault, WorldView } from '../../sim/index.ts';
-import { loadPrograms } from '../load-programs.ts';
-import { runToEnd } from '../settle.ts';
+import { loadPrograms } from '../runtime/load-programs.ts';
+import { runToEnd } from '../runtime/settle.ts';
 
 /** Runs a system with these faults alone. */
 export async function runProgram(

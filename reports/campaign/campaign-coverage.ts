@@ -1,4 +1,4 @@
-import { count, counted } from '../../format/words/number-format.ts';
+import { count, counted } from '../../sim/format/text/number-format.ts';
 import type { CampaignProperty } from './campaign-summary.ts';
 
 /** How much of what a campaign should see it has seen. */

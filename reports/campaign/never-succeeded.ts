@@ -1,5 +1,5 @@
 import type { AlikeAttempts } from '../../sim/index.ts';
-import { count, counted } from '../../format/words/number-format.ts';
+import { count, counted } from '../../sim/format/text/number-format.ts';
 import type { Evidence } from './evidence.ts';
 
 /** Fewer attempts than these fail by bad luck, as in a partition. */

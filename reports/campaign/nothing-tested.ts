@@ -1,5 +1,5 @@
 import type { AttemptKind, Attempts, Finding } from '../../sim/index.ts';
-import { count, counted } from '../../format/words/number-format.ts';
+import { count, counted } from '../../sim/format/text/number-format.ts';
 import type { Evidence, ProgramEvidence } from './evidence.ts';
 
 /** Fewer attempts than these can fail by bad luck, as in a partition. */

@@ -1,4 +1,4 @@
-import { counted } from '../../format/words/number-format.ts';
+import { counted } from '../../sim/format/text/number-format.ts';
 import type { Checklist, ChecklistRow } from './checklist.ts';
 
 /** A line of a checklist, as the terminal and the HTML reports show it. */

@@ -1,6 +1,6 @@
 import { BUILT_IN } from '../../sim/index.ts';
 import type { Measure, PropertyInfo, PropertyResult, Violation } from '../../sim/index.ts';
-import { counted } from '../../format/words/number-format.ts';
+import { counted } from '../../sim/format/text/number-format.ts';
 import { formatFigure } from './format-figure.ts';
 
 /** The properties of a run or a campaign as a test runner lists tests: the important ones by name, the others as a count. */

@@ -1,7 +1,7 @@
 import { isShare, parseFigure } from '../../sim/index.ts';
 import type { Measure, Summary } from '../../sim/index.ts';
-import { quantityNamed } from '../../format/words/measure-name.ts';
-import { count } from '../../format/words/number-format.ts';
+import { quantityNamed } from '../../sim/format/text/measure-name.ts';
+import { count } from '../../sim/format/text/number-format.ts';
 
 /** The values of a figure's placeholders. */
 interface FigureValues {

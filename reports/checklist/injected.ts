@@ -1,6 +1,6 @@
 import type { MicrosRange } from '../../sim/index.ts';
-import { counted, durationOfMicros } from '../../format/words/number-format.ts';
-import { faultsCounted } from '../words/fault-count.ts';
+import { counted, durationOfMicros } from '../../sim/format/text/number-format.ts';
+import { faultsCounted } from '../text/fault-count.ts';
 
 /** What the simulator did to a run, or to all runs of a campaign. */
 export interface Injected {

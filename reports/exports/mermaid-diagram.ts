@@ -1,4 +1,4 @@
-import { counted, moment } from '../../format/words/number-format.ts';
+import { counted, moment } from '../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../page/decoded-run.ts';
 
 /** GitHub and GitLab draw no longer diagram. */

@@ -2,7 +2,7 @@ import type { TraceEvent, Violation } from '../../sim/index.ts';
 import { Causes } from './causes.ts';
 import { conflictsOver } from './conflicts.ts';
 import { endedBetween } from './ended-between.ts';
-import { struckFaults } from './struck-faults.ts';
+import { struckFaults } from './injected-faults.ts';
 import { effectsOf, isNoted, isOfPlan, nodeOf, shapeOf } from './trace-fields.ts';
 
 /** A fault that is further away than this explains nothing. */

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Micros, TraceEvent } from '../../sim/index.ts';
-import type { StruckFault } from './struck-faults.ts';
-import { delays, silences, stops, struckFaults } from './struck-faults.ts';
+import type { StruckFault } from './injected-faults.ts';
+import { delays, silences, stops, struckFaults } from './injected-faults.ts';
 import { isSame } from './same-thing.ts';
 import type { Effect } from './trace-fields.ts';
 import { effectsOf, isLost, isNoted, lostBy, nodeOf, senderOf, sinceOf, usesOf } from './trace-fields.ts';

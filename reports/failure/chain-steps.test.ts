@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../sim/index.ts';
-import { plainVocabulary } from '../words/vocabulary.ts';
+import { plainVocabulary } from '../text/vocabulary.ts';
 import { chainSteps } from './chain-steps.ts';
 
 const wordsOf = (...chain: TraceEvent[]): string[] =>

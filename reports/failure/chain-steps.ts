@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Micros, TraceEvent } from '../../sim/index.ts';
-import { durationOfMicros } from '../../format/words/number-format.ts';
-import type { Vocabulary } from '../words/vocabulary.ts';
+import { durationOfMicros } from '../../sim/format/text/number-format.ts';
+import type { Vocabulary } from '../text/vocabulary.ts';
 import { cause, consequences } from './described-event.ts';
 import { endedBetween } from './ended-between.ts';
 import { canBeSame } from './same-thing.ts';

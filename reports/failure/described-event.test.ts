@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../sim/index.ts';
-import { plainVocabulary } from '../words/vocabulary.ts';
+import { plainVocabulary } from '../text/vocabulary.ts';
 import { describeEvent } from './described-event.ts';
 
 const message = { kind: 'append', term: 7, entries: [1, 2, 3], leader: null, inner: { a: 1 } };

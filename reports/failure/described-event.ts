@@ -1,7 +1,7 @@
 import { nodesOfFault } from '../../sim/index.ts';
 import type { Fault, Micros, TraceEvent } from '../../sim/index.ts';
-import { faultInWords } from '../../format/words/fault.ts';
-import type { Vocabulary } from '../words/vocabulary.ts';
+import { faultInWords } from '../../sim/format/text/fault.ts';
+import type { Vocabulary } from '../text/vocabulary.ts';
 import type { Effect } from './trace-fields.ts';
 import { effectsOf, isNote, sinceOf } from './trace-fields.ts';
 

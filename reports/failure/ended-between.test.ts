@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../sim/index.ts';
 import { sampleViolation } from '../testing/sample.ts';
-import { plainVocabulary } from '../words/vocabulary.ts';
+import { plainVocabulary } from '../text/vocabulary.ts';
 import { causalChain } from './causal-chain.ts';
 import { chainSteps } from './chain-steps.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Violation } from '../../sim/index.ts';
 import { sampleViolation } from '../testing/sample.ts';
-import { plainVocabulary } from '../words/vocabulary.ts';
+import { plainVocabulary } from '../text/vocabulary.ts';
 import { FailureTimeline } from './failure-timeline.ts';
 
 /** An event whose time does not matter: it happens at its number. */

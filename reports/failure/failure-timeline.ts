@@ -1,6 +1,6 @@
 import type { TraceEvent, Violation } from '../../sim/index.ts';
 import type { FinalNodeState } from '../run/final-node-state.ts';
-import type { Vocabulary } from '../words/vocabulary.ts';
+import type { Vocabulary } from '../text/vocabulary.ts';
 import { causalChain } from './causal-chain.ts';
 import { Causes } from './causes.ts';
 import { chainSteps } from './chain-steps.ts';

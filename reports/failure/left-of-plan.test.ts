@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../sim/index.ts';
 import { sampleViolation } from '../testing/sample.ts';
-import { plainVocabulary } from '../words/vocabulary.ts';
+import { plainVocabulary } from '../text/vocabulary.ts';
 import { FailureTimeline } from './failure-timeline.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -1,12 +1,12 @@
 import { nodesOfFault } from '../../sim/index.ts';
 import type { Fault, TraceEvent } from '../../sim/index.ts';
-import { counted, durationOfMicros } from '../../format/words/number-format.ts';
-import type { Vocabulary } from '../words/vocabulary.ts';
+import { counted, durationOfMicros } from '../../sim/format/text/number-format.ts';
+import type { Vocabulary } from '../text/vocabulary.ts';
 import { Causes } from './causes.ts';
 import type { ChainStep } from './chain-steps.ts';
 import { chainSteps } from './chain-steps.ts';
 import { cause } from './described-event.ts';
-import { struckFaults } from './struck-faults.ts';
+import { struckFaults } from './injected-faults.ts';
 import type { Effect } from './trace-fields.ts';
 import { effectsOf, isOfPlan, nodeOf, senderOf } from './trace-fields.ts';
 

@@ -1,7 +1,7 @@
 import type { NodeIndex, ProcessTypes, SystemWords, TraceEvent, Violation, Watch } from '../../sim/index.ts';
 import { effectsOf } from './trace-fields.ts';
 import type { Effect } from './trace-fields.ts';
-import { withRunTimes } from '../../format/words/run-times.ts';
+import { withRunTimes } from '../../sim/format/text/run-times.ts';
 
 interface Step {
   readonly node: string;

@@ -6,11 +6,11 @@ import type { Rerun } from '../rerun.ts';
 import { campaignReport, campaignVerdictLine } from '../terminal/campaign-report.ts';
 import { facts } from '../terminal/columns.ts';
 import { plainPaint } from '../terminal/paint.ts';
-import { count, counted } from '../../format/words/number-format.ts';
+import { count, counted } from '../../sim/format/text/number-format.ts';
 import { shrunkFacts, violationFacts } from './failure-facts.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
-import { violationTexts } from '../words/violation-texts.ts';
+import { violationTexts } from '../text/violation-texts.ts';
 
 /** For each property, this many kinds of failures are described; the first seed of each. */
 const KINDS_SHOWN = 5;

@@ -2,7 +2,7 @@ import type { Violation } from '../../sim/index.ts';
 import type { ShrunkReport } from '../run/shrunk-report.ts';
 import { facts } from '../terminal/columns.ts';
 import { plainPaint } from '../terminal/paint.ts';
-import { count, moment } from '../../format/words/number-format.ts';
+import { count, moment } from '../../sim/format/text/number-format.ts';
 import { shrunkLine } from '../terminal/shrunk-tables.ts';
 
 /** A scenario's file that is longer is named only. */

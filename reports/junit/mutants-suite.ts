@@ -3,7 +3,7 @@ import { missInWords } from '../mutants/mutants-summary.ts';
 import type { MutantFinding, MutantsSummary } from '../mutants/mutants-summary.ts';
 import { mutantsReport } from '../terminal/mutants-report.ts';
 import { plainPaint } from '../terminal/paint.ts';
-import { count, percentage } from '../../format/words/number-format.ts';
+import { count, percentage } from '../../sim/format/text/number-format.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
 

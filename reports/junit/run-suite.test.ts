@@ -11,7 +11,7 @@ import {
   sampleViolation,
   violatedReport,
 } from '../testing/sample.ts';
-import { plainVocabulary } from '../words/vocabulary.ts';
+import { plainVocabulary } from '../text/vocabulary.ts';
 import { junitDocument } from './junit-document.ts';
 import { runSuite } from './run-suite.ts';
 

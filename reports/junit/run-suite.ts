@@ -9,7 +9,7 @@ import { runReport, verdictLine } from '../terminal/run-tables.ts';
 import { shrunkFacts, violationFacts } from './failure-facts.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
-import { violationTexts } from '../words/violation-texts.ts';
+import { violationTexts } from '../text/violation-texts.ts';
 
 /** What a run's suite is called: with its seed, because servers keep one of two cases that are called the same. */
 export function runSuiteName(scenario: string, seed: Seed): string {

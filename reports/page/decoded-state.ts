@@ -1,4 +1,4 @@
-import { withRunTimes } from '../../format/words/run-times.ts';
+import { withRunTimes } from '../../sim/format/text/run-times.ts';
 import { signed } from './encoding/byte-reader.ts';
 import type { ByteReader } from './encoding/byte-reader.ts';
 import { FIRST_TEXT, GONE, LIST, OBJECT } from './page-data.ts';

@@ -1,6 +1,6 @@
 import { faultWord, nodesOfFault } from '../../sim/index.ts';
 import type { Fault, LinkRef, Micros, NodeRef, TraceEvent } from '../../sim/index.ts';
-import { faultInWords } from '../../format/words/fault.ts';
+import { faultInWords } from '../../sim/format/text/fault.ts';
 import { effectsOf } from '../failure/trace-fields.ts';
 import type { FaultSpan } from './page-data.ts';
 

@@ -12,8 +12,8 @@ import { clientLines } from '../terminal/client-lines.ts';
 import { mostUsefulFirst } from '../terminal/attention-summary.ts';
 import { replayOf } from '../terminal/failure-summary.ts';
 import { STEPS_MAX } from './story.ts';
-import { versionsInWords } from '../words/versions.ts';
-import { violationTexts } from '../words/violation-texts.ts';
+import { versionsInWords } from '../text/versions.ts';
+import { violationTexts } from '../text/violation-texts.ts';
 import type { PageRun, PageViolation } from './page-data.ts';
 
 /** A run as far as its page tells of it: a replay knows less than the report of a run. */

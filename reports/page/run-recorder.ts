@@ -1,11 +1,11 @@
 import { nodesOfFault } from '../../sim/index.ts';
 import type { Fault, ProcessTypes, SystemWords, TraceEvent, Watch, WorldView } from '../../sim/index.ts';
-import { faultInWords } from '../../format/words/fault.ts';
+import { faultInWords } from '../../sim/format/text/fault.ts';
 import { consequences, toldInOrder } from '../failure/described-event.ts';
 import { effectsOf, isLost } from '../failure/trace-fields.ts';
 import type { Effect } from '../failure/trace-fields.ts';
-import { vocabularyOf } from '../words/vocabulary.ts';
-import type { Vocabulary } from '../words/vocabulary.ts';
+import { vocabularyOf } from '../text/vocabulary.ts';
+import type { Vocabulary } from '../text/vocabulary.ts';
 import { ByteWriter } from './encoding/byte-writer.ts';
 import { StringTable } from './encoding/string-table.ts';
 import { textCode } from './encoding/text-codes.ts';

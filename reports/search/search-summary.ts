@@ -1,4 +1,4 @@
-import { count, counted, duration, rough } from '../../format/words/number-format.ts';
+import { count, counted, duration, rough } from '../../sim/format/text/number-format.ts';
 import type { Bound, BoundName, SearchBounds } from '../../sim/index.ts';
 import { chainLines } from '../terminal/chain-lines.ts';
 import { headed, wrapped } from '../terminal/columns.ts';

@@ -4,7 +4,7 @@ import type { RunReport } from '../run/run-report.ts';
 import { columns, wrapped } from './columns.ts';
 import type { Cell, Column } from './columns.ts';
 import type { Paint } from './paint.ts';
-import { count, counted, duration } from '../../format/words/number-format.ts';
+import { count, counted, duration } from '../../sim/format/text/number-format.ts';
 
 /** Most entries of a list that are shown: some runs have many requests refused on purpose. */
 const SHOWN = 6;

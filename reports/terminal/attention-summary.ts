@@ -1,8 +1,8 @@
 import type { AttentionSummary } from '../campaign/attention-tally.ts';
 import type { Finding } from '../../sim/index.ts';
 import { hanging } from './columns.ts';
-import { count, counted, duration } from '../../format/words/number-format.ts';
-import { outcomeOf } from '../../format/words/outcome.ts';
+import { count, counted, duration } from '../../sim/format/text/number-format.ts';
+import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import { SUMMARY_WIDTH } from './summary-facts.ts';
 
 /** Most lines. `--verbose` has all. */

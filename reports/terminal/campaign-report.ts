@@ -13,12 +13,12 @@ import { columns, facts } from './columns.ts';
 import type { Cell } from './columns.ts';
 import { measureTable } from './measure-table.ts';
 import type { Paint } from './paint.ts';
-import { count, counted, duration } from '../../format/words/number-format.ts';
+import { count, counted, duration } from '../../sim/format/text/number-format.ts';
 import { requestTable } from './request-table.ts';
 import { untestedLines } from './summary-facts.ts';
 import { shrunkLine } from './shrunk-tables.ts';
 import { pace } from './speed.ts';
-import { violationTexts } from '../words/violation-texts.ts';
+import { violationTexts } from '../text/violation-texts.ts';
 
 /** Failures listed for each property. */
 const FAILURES_LISTED = 5;

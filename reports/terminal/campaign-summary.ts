@@ -12,17 +12,17 @@ import {
   runCommand,
 } from '../rerun.ts';
 import type { Rerun } from '../rerun.ts';
-import { answerLines } from './answer-lines.ts';
+import { answerLines } from './response-lines.ts';
 import { campaignAttentionLines, campaignClientLines } from './attention-summary.ts';
 import { campaignVerdictLine } from './campaign-report.ts';
 import { checklistLines } from './checklist-lines.ts';
 import { clipped, folded, hanging, headed, wrapped } from './columns.ts';
 import { some, violationLines } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
-import { count, counted, duration } from '../../format/words/number-format.ts';
+import { count, counted, duration } from '../../sim/format/text/number-format.ts';
 import { robustnessLines, shrunkLine } from './shrunk-tables.ts';
 import { SUMMARY_WIDTH, injectedLines, missedLines, summaryFacts, vacuousLines } from './summary-facts.ts';
-import { violationTexts } from '../words/violation-texts.ts';
+import { violationTexts } from '../text/violation-texts.ts';
 
 /** Most kinds of failures that are named, and seeds of each; `--verbose` has more. */
 const KINDS = 4;

@@ -3,7 +3,7 @@ import type { ChainStep } from '../failure/chain-steps.ts';
 import type { Cell } from './columns.ts';
 import { TERMINAL_WIDTH, clipped, columns, wrapped, wrappedInto } from './columns.ts';
 import type { Paint } from './paint.ts';
-import { counted, moment } from '../../format/words/number-format.ts';
+import { counted, moment } from '../../sim/format/text/number-format.ts';
 
 /** Most lines of a chain in a summary. */
 export const CHAIN_LINES = 16;

@@ -4,7 +4,7 @@ import {
   durationOfMicros,
   minuteAndSecond,
   percentage,
-} from '../../format/words/number-format.ts';
+} from '../../sim/format/text/number-format.ts';
 import type { Micros, ServedOperations, ServiceLevel } from '../../sim/index.ts';
 import type { Evidence } from '../campaign/evidence.ts';
 import type { Cell } from './columns.ts';

@@ -1,4 +1,4 @@
-import { count, counted, duration, moment } from '../../format/words/number-format.ts';
+import { count, counted, duration, moment } from '../../sim/format/text/number-format.ts';
 import type { FailureShare } from '../../sim/index.ts';
 import type { DescribedEvent } from '../failure/described-event.ts';
 import { seedText } from '../seed.ts';

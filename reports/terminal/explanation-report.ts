@@ -1,6 +1,6 @@
-import { enumerated } from '../../format/words/enumeration.ts';
+import { enumerated } from '../../sim/format/text/enumeration.ts';
 import { MOST_PARTS, lengthOf } from '../../sim/index.ts';
-import { counted, duration, durationOfMicros, minuteAndSecond } from '../../format/words/number-format.ts';
+import { counted, duration, durationOfMicros, minuteAndSecond } from '../../sim/format/text/number-format.ts';
 import type { PageWait } from '../page/page-data.ts';
 import type { ExplainedPart, ExplainedWait, Explanation, OpenWait } from '../run/explanation.ts';
 import { seedText } from '../seed.ts';

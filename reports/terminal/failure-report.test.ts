@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { FailureTimeline } from '../failure/failure-timeline.ts';
 import { sampleEvents, sampleNodeStates, sampleViolation, violatedReport } from '../testing/sample.ts';
-import { plainVocabulary } from '../words/vocabulary.ts';
+import { plainVocabulary } from '../text/vocabulary.ts';
 import { failureReport } from './failure-report.ts';
 import { plainPaint } from './paint.ts';
 

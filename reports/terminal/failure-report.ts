@@ -4,17 +4,17 @@ import type { DescribedEvent } from '../failure/described-event.ts';
 import type { FinalNodeState } from '../run/final-node-state.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { replayCommand, seedText } from '../seed.ts';
-import { skippedInWords } from '../words/skipped.ts';
+import { skippedInWords } from '../text/skipped.ts';
 import { attentionReport } from './attention-report.ts';
 import { chainLines } from './chain-lines.ts';
 import type { Cell } from './columns.ts';
 import { columns, facts } from './columns.ts';
 import { operatorReport } from './operator-section.ts';
 import type { Ink, Paint } from './paint.ts';
-import { capital, count, counted, moment } from '../../format/words/number-format.ts';
+import { capital, count, counted, moment } from '../../sim/format/text/number-format.ts';
 import { speed } from './speed.ts';
-import { versionsInWords } from '../words/versions.ts';
-import { violationTexts } from '../words/violation-texts.ts';
+import { versionsInWords } from '../text/versions.ts';
+import { violationTexts } from '../text/violation-texts.ts';
 
 /** The report of a run that violated a property: what, where, what led there, and how to see it again. */
 export function failureReport(report: RunReport, context: FailureContext, paint: Paint): string[] {

@@ -3,7 +3,7 @@ import type { ChainStep } from '../failure/chain-steps.ts';
 import { FailureTimeline } from '../failure/failure-timeline.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
 import { sampleEvents, sampleNodeStates, sampleViolation, violatedReport } from '../testing/sample.ts';
-import { plainVocabulary } from '../words/vocabulary.ts';
+import { plainVocabulary } from '../text/vocabulary.ts';
 import { failureSummary } from './failure-summary.ts';
 import { plainPaint } from './paint.ts';
 

@@ -8,8 +8,8 @@ import { CHAIN_LINES, chainLines } from './chain-lines.ts';
 import { headed, wrappedInto } from './columns.ts';
 import type { Paint } from './paint.ts';
 import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
-import { versionsInWords } from '../words/versions.ts';
-import { violationTexts } from '../words/violation-texts.ts';
+import { versionsInWords } from '../text/versions.ts';
+import { violationTexts } from '../text/violation-texts.ts';
 
 /** Most lines of one text; the report has it whole. */
 const LINES = 3;

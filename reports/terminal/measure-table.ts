@@ -1,10 +1,10 @@
 import { isShare } from '../../sim/index.ts';
 import type { Measure, Share, Summary } from '../../sim/index.ts';
-import { ANSWERS_WITH, quantityNamed } from '../../format/words/measure-name.ts';
+import { ANSWERS_WITH, quantityNamed } from '../../sim/format/text/measure-name.ts';
 import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
 import type { Paint } from './paint.ts';
-import { count, exactPercentage } from '../../format/words/number-format.ts';
+import { count, exactPercentage } from '../../sim/format/text/number-format.ts';
 
 /** The measures of a run or a campaign under headings of their own, shares last; nothing where there are none. */
 export function measureTable(measures: Readonly<Record<string, Measure>>, paint: Paint): string[] {

@@ -2,7 +2,7 @@ import { missInWords } from '../mutants/mutants-summary.ts';
 import type { MutantFinding, MutantsSummary } from '../mutants/mutants-summary.ts';
 import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
-import { count, counted, duration } from '../../format/words/number-format.ts';
+import { count, counted, duration } from '../../sim/format/text/number-format.ts';
 import type { Paint } from './paint.ts';
 
 const LAYOUT = [

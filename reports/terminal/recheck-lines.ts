@@ -1,4 +1,4 @@
-import { counted } from '../../format/words/number-format.ts';
+import { counted } from '../../sim/format/text/number-format.ts';
 import type { RecheckReport } from '../run/recheck-report.ts';
 import { wrapped } from './columns.ts';
 

@@ -1,5 +1,5 @@
 import type { Evidence } from '../campaign/evidence.ts';
-import { count } from '../../format/words/number-format.ts';
+import { count } from '../../sim/format/text/number-format.ts';
 import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
 import type { Paint } from './paint.ts';

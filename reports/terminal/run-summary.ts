@@ -2,14 +2,14 @@ import { evidenceOf } from '../campaign/evidence.ts';
 import { notToldBefore, nothingTested } from '../campaign/nothing-tested.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { runChecklist, runInjected } from '../checklist/run-checklist.ts';
-import { answerLines } from './answer-lines.ts';
+import { answerLines } from './response-lines.ts';
 import { findingLines, mostUsefulFirst } from './attention-summary.ts';
 import { checklistLines } from './checklist-lines.ts';
 import { clientLines } from './client-lines.ts';
 import { folded, hanging } from './columns.ts';
 import { replayOf, some } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
-import { count, duration } from '../../format/words/number-format.ts';
+import { count, duration } from '../../sim/format/text/number-format.ts';
 import { passedLine } from './run-tables.ts';
 import { SUMMARY_WIDTH, injectedLines, summaryFacts, vacuousLines } from './summary-facts.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { FailureTimeline } from '../failure/failure-timeline.ts';
-import { plainVocabulary } from '../words/vocabulary.ts';
+import { plainVocabulary } from '../text/vocabulary.ts';
 import { passedReport, sampleViolation, violatedReport } from '../testing/sample.ts';
 import { failureReport } from './failure-report.ts';
 import { runDocument } from '../json/run-document.ts';

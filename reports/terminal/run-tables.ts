@@ -10,13 +10,13 @@ import type { Cell, Column } from './columns.ts';
 import { measureTable } from './measure-table.ts';
 import { operatorReport } from './operator-section.ts';
 import type { Paint } from './paint.ts';
-import { count, counted, duration } from '../../format/words/number-format.ts';
+import { count, counted, duration } from '../../sim/format/text/number-format.ts';
 import { requestTable } from './request-table.ts';
 import { untestedLines } from './summary-facts.ts';
 import { speed } from './speed.ts';
-import { violationTexts } from '../words/violation-texts.ts';
-import { faultsCounted } from '../words/fault-count.ts';
-import { skippedInWords } from '../words/skipped.ts';
+import { violationTexts } from '../text/violation-texts.ts';
+import { faultsCounted } from '../text/fault-count.ts';
+import { skippedInWords } from '../text/skipped.ts';
 
 /** The report of a run that violated nothing, as lines of at most about 100 columns. */
 export function runReport(report: RunReport, paint: Paint): string[] {

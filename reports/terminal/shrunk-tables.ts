@@ -7,7 +7,7 @@ import { columns, facts, folded, wrappedInto } from './columns.ts';
 import type { Cell } from './columns.ts';
 import { some } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
-import { capital, count, counted, duration, moment } from '../../format/words/number-format.ts';
+import { capital, count, counted, duration, moment } from '../../sim/format/text/number-format.ts';
 import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
 
 /** A longer file is opened rather than read here. */

@@ -1,5 +1,5 @@
 import type { RunReport } from '../run/run-report.ts';
-import { count, duration, rough } from '../../format/words/number-format.ts';
+import { count, duration, rough } from '../../sim/format/text/number-format.ts';
 
 /** How fast a run was: events a second, and virtual against real time. */
 export function speed({ result, realMs }: Pick<RunReport, 'result' | 'realMs'>): string {

@@ -1,7 +1,7 @@
 import type { Micros, TraceEvent } from '../../sim/index.ts';
-import { moment } from '../../format/words/number-format.ts';
+import { moment } from '../../sim/format/text/number-format.ts';
 import { describeEvent } from '../failure/described-event.ts';
-import type { Vocabulary } from '../words/vocabulary.ts';
+import type { Vocabulary } from '../text/vocabulary.ts';
 import { columns } from './columns.ts';
 import type { Cell } from './columns.ts';
 import type { Paint } from './paint.ts';

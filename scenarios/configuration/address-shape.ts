@@ -1,6 +1,6 @@
-import { writtenText } from '../../format/yaml/place.ts';
-import { UNREADABLE } from '../../format/yaml/shape.ts';
-import type { Shape } from '../../format/yaml/shape.ts';
+import { writtenText } from '../../sim/format/yaml/place.ts';
+import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
+import type { Shape } from '../../sim/format/yaml/shape.ts';
 
 /** OpenZiti's transports. */
 export const SCHEMES = ['tls', 'tcp', 'dtls', 'udp', 'quic', 'ws', 'wss', 'transwarp', 'transwarptls'];

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Problem } from '../../format/yaml/problem.ts';
-import { describeProblem } from '../../format/yaml/problem.ts';
+import type { Problem } from '../../sim/format/yaml/problem.ts';
+import { describeProblem } from '../../sim/format/yaml/problem.ts';
 import { parseConfiguration } from './parse-configuration.ts';
 import { IGNORED } from './testing/ignored.ts';
 import { DOCUMENT_MISTAKES, SETTING_MISTAKES } from './testing/mistakes.ts';

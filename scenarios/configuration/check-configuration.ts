@@ -1,8 +1,8 @@
 import { isNode, isSeq } from 'yaml';
 import type { Node } from 'yaml';
 import { MILLISECOND, formatDuration } from '../../sim/index.ts';
-import type { Place } from '../../format/yaml/place.ts';
-import type { Range } from '../../format/yaml/quantity.ts';
+import type { Place } from '../../sim/format/yaml/place.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { completed } from './defaults.ts';
 import type { CompleteConfiguration } from './defaults.ts';
 import { keyIn, valueIn } from './key-in.ts';

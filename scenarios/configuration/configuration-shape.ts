@@ -1,17 +1,17 @@
-import { optional, record } from '../../format/yaml/record.ts';
-import { UNREADABLE } from '../../format/yaml/shape.ts';
-import type { Shape, ValueOf } from '../../format/yaml/shape.ts';
+import { optional, record } from '../../sim/format/yaml/record.ts';
+import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
+import type { Shape, ValueOf } from '../../sim/format/yaml/shape.ts';
 import { HOUR, SECOND, MILLISECOND } from '../../sim/index.ts';
-import { listOf } from '../../format/yaml/list-shape.ts';
-import { partsPerMillion, single } from '../../format/yaml/quantity.ts';
-import { oneOf } from '../../format/yaml/scalars.ts';
+import { listOf } from '../../sim/format/yaml/list-shape.ts';
+import { partsPerMillion, single } from '../../sim/format/yaml/quantity.ts';
+import { oneOf } from '../../sim/format/yaml/scalars.ts';
 import { address } from './address-shape.ts';
 import { DRAWN, PLAIN } from './form.ts';
 import type { Form } from './form.ts';
 import { IDLE_CTRL_KEYS, IDLE_CTRL_OPTIONS, IDLE_SECTIONS, IDLE_RAFT_KEYS } from './idle-keys.ts';
 import { keyIn } from './key-in.ts';
 import type { ControllerConfiguration, ControllerConfig } from './settings.ts';
-import { given } from '../../format/faults/fault-variant.ts';
+import { given } from '../../sim/format/faults/fault-variant.ts';
 
 /** `raft:` */
 function raftShape(form: Form) {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { describeProblem } from '../../format/yaml/problem.ts';
+import { describeProblem } from '../../sim/format/yaml/problem.ts';
 import { completed } from './defaults.ts';
 import { parseConfiguration } from './parse-configuration.ts';
 import type { ControllerConfiguration } from './settings.ts';

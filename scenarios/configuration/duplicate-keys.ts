@@ -1,6 +1,6 @@
 import { isMap, isScalar } from 'yaml';
 import type { YAMLMap, Pair, Scalar } from 'yaml';
-import type { Place } from '../../format/yaml/place.ts';
+import type { Place } from '../../sim/format/yaml/place.ts';
 import { partsOf } from './key-in.ts';
 
 /** Leaves the last of the keys that a mapping has several times, as yaml.v2 does, and notes the others. */

@@ -1,7 +1,7 @@
 import { isMap, isScalar, isSeq } from 'yaml';
 import type { Scalar } from 'yaml';
 import type { Variables } from '../../sim/index.ts';
-import type { Place } from '../../format/yaml/place.ts';
+import type { Place } from '../../sim/format/yaml/place.ts';
 import { partsOf } from './key-in.ts';
 
 /** What Go's `os.ExpandEnv` takes for a variable: `$NAME`, `${NAME}`, or one special sign. It drops `${}` and a lone `${`. */

@@ -1,10 +1,10 @@
 import type { Micros } from '../../sim/index.ts';
-import { durationRange, durations, single } from '../../format/yaml/quantity.ts';
-import type { Range } from '../../format/yaml/quantity.ts';
-import type { AnyField } from '../../format/yaml/record.ts';
-import { count, countRange, truth } from '../../format/yaml/scalars.ts';
-import { mapped } from '../../format/yaml/shape.ts';
-import type { Shape } from '../../format/yaml/shape.ts';
+import { durationRange, durations, single } from '../../sim/format/yaml/quantity.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
+import type { AnyField } from '../../sim/format/yaml/record.ts';
+import { count, countRange, truth } from '../../sim/format/yaml/scalars.ts';
+import { mapped } from '../../sim/format/yaml/shape.ts';
+import type { Shape } from '../../sim/format/yaml/shape.ts';
 import { goValueOf } from './go-value.ts';
 
 /** Not looked into. */

@@ -1,9 +1,9 @@
 import { HOUR, MILLISECOND } from '../../sim/index.ts';
-import { durations, single } from '../../format/yaml/quantity.ts';
+import { durations, single } from '../../sim/format/yaml/quantity.ts';
 import { address } from './address-shape.ts';
-import { optional, record } from '../../format/yaml/record.ts';
-import type { AnyField } from '../../format/yaml/record.ts';
-import { count, text, truth } from '../../format/yaml/scalars.ts';
+import { optional, record } from '../../sim/format/yaml/record.ts';
+import type { AnyField } from '../../sim/format/yaml/record.ts';
+import { count, text, truth } from '../../sim/format/yaml/scalars.ts';
 import { anything } from './form.ts';
 
 /*

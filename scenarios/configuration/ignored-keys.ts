@@ -1,5 +1,5 @@
 import type { Node } from 'yaml';
-import type { Place } from '../../format/yaml/place.ts';
+import type { Place } from '../../sim/format/yaml/place.ts';
 import { keyIn } from './key-in.ts';
 
 /** Keys of `cluster:` that OpenZiti does not have, and what was meant, if that is known. */

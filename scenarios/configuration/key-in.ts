@@ -1,6 +1,6 @@
 import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import type { Node, Scalar } from 'yaml';
-import type { Place } from '../../format/yaml/place.ts';
+import type { Place } from '../../sim/format/yaml/place.ts';
 
 /** A key of a mapping with its value; undefined if the node is no mapping or has no such key. */
 export function keyIn(

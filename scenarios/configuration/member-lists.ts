@@ -1,5 +1,5 @@
 import { isMap, isScalar, isSeq } from 'yaml';
-import type { Place } from '../../format/yaml/place.ts';
+import type { Place } from '../../sim/format/yaml/place.ts';
 
 const INSTEAD =
   'no list of members: who belongs to the cluster is agreed on at run time. Write where this controller is and where to ' +

@@ -1,10 +1,10 @@
 import { isMap, isScalar } from 'yaml';
-import type { Place } from '../../format/yaml/place.ts';
-import { optional, record } from '../../format/yaml/record.ts';
-import { truth } from '../../format/yaml/scalars.ts';
-import { UNREADABLE } from '../../format/yaml/shape.ts';
-import type { JsonSchema, Plain, Shape } from '../../format/yaml/shape.ts';
-import type { Found } from '../../format/yaml/yaml-source.ts';
+import type { Place } from '../../sim/format/yaml/place.ts';
+import { optional, record } from '../../sim/format/yaml/record.ts';
+import { truth } from '../../sim/format/yaml/scalars.ts';
+import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
+import type { JsonSchema, Plain, Shape } from '../../sim/format/yaml/shape.ts';
+import type { Found } from '../../sim/format/yaml/yaml-source.ts';
 import { drawnConfiguration } from './configuration-shape.ts';
 import { DRAWN } from './form.ts';
 import { IDLE_RAFT_KEYS } from './idle-keys.ts';

@@ -1,7 +1,7 @@
 import { plainConfiguration } from './configuration-shape.ts';
 import { completed } from './defaults.ts';
 import type { ControllerConfiguration } from './settings.ts';
-import type { Plain } from '../../format/yaml/shape.ts';
+import type { Plain } from '../../sim/format/yaml/shape.ts';
 import type { NodeSettings, SettingLine } from '../../sim/index.ts';
 
 /** What a controller runs with that has this configuration. */

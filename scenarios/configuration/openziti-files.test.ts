@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { describeProblem } from '../../format/yaml/problem.ts';
+import { describeProblem } from '../../sim/format/yaml/problem.ts';
 import type { Variables } from '../../sim/index.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import { parseConfiguration } from './parse-configuration.ts';

@@ -1,7 +1,7 @@
 import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import type { Node } from 'yaml';
-import { nearestWord } from '../../format/yaml/nearest-word.ts';
-import type { Place } from '../../format/yaml/place.ts';
+import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import type { Place } from '../../sim/format/yaml/place.ts';
 import { nearestAddress, SCHEMES } from './address-shape.ts';
 import { goDuration, goValueOf } from './go-value.ts';
 import type { GoValue } from './go-value.ts';

@@ -1,9 +1,9 @@
 import { isMap } from 'yaml';
-import { Place } from '../../format/yaml/place.ts';
-import type { Problem } from '../../format/yaml/problem.ts';
-import { UNREADABLE } from '../../format/yaml/shape.ts';
-import { readYaml } from '../../format/yaml/yaml-source.ts';
-import type { YamlSource } from '../../format/yaml/yaml-source.ts';
+import { Place } from '../../sim/format/yaml/place.ts';
+import type { Problem } from '../../sim/format/yaml/problem.ts';
+import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
+import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
+import type { YamlSource } from '../../sim/format/yaml/yaml-source.ts';
 import type { FileMistake, ServerStart, Variables } from '../../sim/index.ts';
 import { checkConfiguration } from './check-configuration.ts';
 import { A_CONFIGURATION, plainConfiguration } from './configuration-shape.ts';

@@ -1,4 +1,4 @@
-import { mistakesOf } from '../../format/yaml/problem.ts';
+import { mistakesOf } from '../../sim/format/yaml/problem.ts';
 import type { Reading, ServerStart, Variables } from '../../sim/index.ts';
 import { controllerSettings } from './controller-settings.ts';
 import type { StatedSettings } from './controller-settings.ts';

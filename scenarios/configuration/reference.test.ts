@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { describeProblem } from '../../format/yaml/problem.ts';
-import type { JsonSchema, Plain } from '../../format/yaml/shape.ts';
+import { describeProblem } from '../../sim/format/yaml/problem.ts';
+import type { JsonSchema, Plain } from '../../sim/format/yaml/shape.ts';
 import { plainConfiguration } from './configuration-shape.ts';
 import { parseConfiguration } from './parse-configuration.ts';
 

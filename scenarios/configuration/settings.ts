@@ -1,4 +1,4 @@
-import type { Range } from '../../format/yaml/quantity.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { RaftSettings, DiscoveryConfig, EvictionConfig } from './configuration-shape.ts';
 
 /**

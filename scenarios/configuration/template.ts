@@ -1,4 +1,4 @@
-import type { Problem } from '../../format/yaml/problem.ts';
+import type { Problem } from '../../sim/format/yaml/problem.ts';
 
 /** A language of templates. */
 interface Language {

@@ -1,5 +1,5 @@
 import type { Finding, NodeIndex } from '../../sim/index.ts';
-import { enumerated } from '../../format/words/enumeration.ts';
+import { enumerated } from '../../sim/format/text/enumeration.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { contextOf } from '../prepare.ts';
 import type { ClusterMonitor, View, ClusterContext } from '../properties/cluster.ts';

@@ -1,8 +1,8 @@
 import { BALANCER_MODES } from '../balancer/balancer-settings.ts';
-import { optional, record } from '../../format/yaml/record.ts';
-import { countRange, oneOf, truth } from '../../format/yaml/scalars.ts';
+import { optional, record } from '../../sim/format/yaml/record.ts';
+import { countRange, oneOf, truth } from '../../sim/format/yaml/scalars.ts';
 import { BALANCER_PROFILE_WORDS } from './scenario.ts';
-import type { ValueOf } from '../../format/yaml/shape.ts';
+import type { ValueOf } from '../../sim/format/yaml/shape.ts';
 import { balanceWord, checkWord, haproxyTime } from './haproxy-shapes.ts';
 
 /** `balancer:` */

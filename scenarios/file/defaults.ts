@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import { CONTROLLER_DEFAULTS, RAFT_DEFAULTS } from '../configuration/defaults.ts';
-import { SCENARIO_DEFAULTS } from '../../format/scenario-defaults.ts';
-import type { Range } from '../../format/yaml/quantity.ts';
+import { SCENARIO_DEFAULTS } from '../../sim/format/scenario-defaults.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
 
 const every: Range = [5 * SECOND, 40 * SECOND];
 const lasts: Range = [1 * SECOND, 20 * SECOND];

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Problem } from '../../format/yaml/problem.ts';
+import type { Problem } from '../../sim/format/yaml/problem.ts';
 import { parseConfiguration } from '../configuration/parse-configuration.ts';
 import { parseScenario } from './parse-scenario.ts';
 

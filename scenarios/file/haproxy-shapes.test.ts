@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sentenceOf } from '../../format/yaml/problem.ts';
+import { sentenceOf } from '../../sim/format/yaml/problem.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { parseScenario } from './parse-scenario.ts';
 

@@ -1,11 +1,11 @@
 import { HOUR, MILLISECOND } from '../../sim/index.ts';
-import { nearestWord } from '../../format/yaml/nearest-word.ts';
-import { writtenText } from '../../format/yaml/place.ts';
-import { durationRange } from '../../format/yaml/quantity.ts';
-import type { Range } from '../../format/yaml/quantity.ts';
-import { mapped, UNREADABLE } from '../../format/yaml/shape.ts';
-import type { Shape } from '../../format/yaml/shape.ts';
-import { oneOf } from '../../format/yaml/scalars.ts';
+import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
+import { writtenText } from '../../sim/format/yaml/place.ts';
+import { durationRange } from '../../sim/format/yaml/quantity.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
+import { mapped, UNREADABLE } from '../../sim/format/yaml/shape.ts';
+import type { Shape } from '../../sim/format/yaml/shape.ts';
+import { oneOf } from '../../sim/format/yaml/scalars.ts';
 import { BALANCE_WORDS, BALANCER_CHECKS, drawsOf } from '../balancer/balancer-settings.ts';
 import type { BalanceWord } from '../balancer/balancer-settings.ts';
 

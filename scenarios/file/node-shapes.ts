@@ -1,9 +1,9 @@
 import type { NodeRef } from '../../sim/index.ts';
-import { groupsOf, nodeShape } from '../../format/faults/node-name-shapes.ts';
-import type { FaultNames } from '../../format/faults/node-name-shapes.ts';
-import { writtenText } from '../../format/yaml/place.ts';
-import { oneOf } from '../../format/yaml/scalars.ts';
-import type { Shape } from '../../format/yaml/shape.ts';
+import { groupsOf, nodeShape } from '../../sim/format/faults/node-name-shapes.ts';
+import type { FaultNames } from '../../sim/format/faults/node-name-shapes.ts';
+import { writtenText } from '../../sim/format/yaml/place.ts';
+import { oneOf } from '../../sim/format/yaml/scalars.ts';
+import type { Shape } from '../../sim/format/yaml/shape.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
 
 /** What a plan's symbols may be; the cluster resolves them when a fault strikes. */

@@ -1,12 +1,12 @@
 import type { Micros, NodeRef } from '../../sim/index.ts';
 import type { OperatorActionOf, OperatorKind, ScenarioAction } from './scenario.ts';
-import type { Variant } from '../../format/yaml/keyed-union.ts';
-import { given, at } from '../../format/faults/fault-variant.ts';
+import type { Variant } from '../../sim/format/yaml/keyed-union.ts';
+import { given, at } from '../../sim/format/faults/fault-variant.ts';
 import { asker, joiner, member } from './node-shapes.ts';
-import { optional, record, required } from '../../format/yaml/record.ts';
-import { oneOf, text } from '../../format/yaml/scalars.ts';
-import { mapped } from '../../format/yaml/shape.ts';
-import type { Shape } from '../../format/yaml/shape.ts';
+import { optional, record, required } from '../../sim/format/yaml/record.ts';
+import { oneOf, text } from '../../sim/format/yaml/scalars.ts';
+import { mapped } from '../../sim/format/yaml/shape.ts';
+import type { Shape } from '../../sim/format/yaml/shape.ts';
 import { isActionOf } from './scenario.ts';
 
 const by = optional('by', asker, 'Who asks; without it, that is drawn, and mostly it is the operator.');

@@ -1,9 +1,9 @@
 import { refuseMemberLists } from '../configuration/member-lists.ts';
 import { checkScenario } from './check-scenario.ts';
-import type { Problem } from '../../format/yaml/problem.ts';
+import type { Problem } from '../../sim/format/yaml/problem.ts';
 import type { Scenario } from './scenario.ts';
 import { SCENARIO_DOCUMENT, scenarioShape } from './scenario-shape.ts';
-import { readScenario } from '../../format/scenario/scenario-keys.ts';
+import { readScenario } from '../../sim/format/scenario/scenario-keys.ts';
 
 /** A scenario, or everything that is wrong with its file. */
 export type Parsed =

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { HOUR, MINUTE, SECOND } from '../../sim/index.ts';
 import { scenarioText } from '../testing/scenario-files.ts';
 import { generateRun } from '../generate/generate-run.ts';
-import { LONGEST_RUN } from '../../format/scenario-defaults.ts';
+import { LONGEST_RUN } from '../../sim/format/scenario-defaults.ts';
 import { tooLarge } from './plan-size.ts';
 import type { Scenario } from './scenario.ts';
 

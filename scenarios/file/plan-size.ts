@@ -1,7 +1,7 @@
 import { MINUTE, SECOND, formatDuration } from '../../sim/index.ts';
 import type { Micros } from '../../sim/index.ts';
 import { DEFAULTS } from './defaults.ts';
-import type { Range } from '../../format/yaml/quantity.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { Scenario } from './scenario.ts';
 
 /** What a plan may hold. It is drawn before the run and kept in memory, so a slip of the finger must not fill that. */

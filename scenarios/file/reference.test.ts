@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { VOCABULARY } from '../known-properties.ts';
 import { parseScenario } from './parse-scenario.ts';
-import { describeProblem } from '../../format/yaml/problem.ts';
+import { describeProblem } from '../../sim/format/yaml/problem.ts';
 import { actionShape, scenarioShape } from './scenario-shape.ts';
 import { CHAOS_KINDS, PARTITION_SHAPES } from './scenario.ts';
-import type { JsonSchema, Plain } from '../../format/yaml/shape.ts';
+import type { JsonSchema, Plain } from '../../sim/format/yaml/shape.ts';
 
 const page = (name: string): string =>
   readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8');

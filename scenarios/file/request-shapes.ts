@@ -1,12 +1,12 @@
-import { keyedUnion } from '../../format/yaml/keyed-union.ts';
+import { keyedUnion } from '../../sim/format/yaml/keyed-union.ts';
 import { anyNode } from './node-shapes.ts';
-import { optional, record, required } from '../../format/yaml/record.ts';
-import { count } from '../../format/yaml/scalars.ts';
+import { optional, record, required } from '../../sim/format/yaml/record.ts';
+import { count } from '../../sim/format/yaml/scalars.ts';
 import type { ScenarioRequest } from './scenario.ts';
-import { mapped } from '../../format/yaml/shape.ts';
-import type { Shape } from '../../format/yaml/shape.ts';
-import { at, given } from '../../format/faults/fault-variant.ts';
-import type { Variant } from '../../format/yaml/keyed-union.ts';
+import { mapped } from '../../sim/format/yaml/shape.ts';
+import type { Shape } from '../../sim/format/yaml/shape.ts';
+import { at, given } from '../../sim/format/faults/fault-variant.ts';
+import type { Variant } from '../../sim/format/yaml/keyed-union.ts';
 
 const client = required('client', anyNode, 'The client that is asked, such as `client1`.');
 const key = required('key', count(0, 1000), 'The key, a small number.');

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULTS } from './defaults.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { printScenario, scenarioShape } from './scenario-shape.ts';
-import { describeProblem } from '../../format/yaml/problem.ts';
+import { describeProblem } from '../../sim/format/yaml/problem.ts';
 import { ARBITRARY_PROPERTIES, scenarioArbitrary } from './testing/scenario-arbitrary.ts';
 
 const VOCABULARY = { properties: ARBITRARY_PROPERTIES };

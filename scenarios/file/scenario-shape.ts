@@ -1,8 +1,8 @@
 import { HOUR, MILLISECOND } from '../../sim/index.ts';
-import { faultVariants } from '../../format/faults/fault-shapes.ts';
-import { keyedUnion } from '../../format/yaml/keyed-union.ts';
-import { listOf } from '../../format/yaml/list-shape.ts';
-import { LONGEST_RUN } from '../../format/scenario-defaults.ts';
+import { faultVariants } from '../../sim/format/faults/fault-shapes.ts';
+import { keyedUnion } from '../../sim/format/yaml/keyed-union.ts';
+import { listOf } from '../../sim/format/yaml/list-shape.ts';
+import { LONGEST_RUN } from '../../sim/format/scenario-defaults.ts';
 import {
   bandwidths,
   durationRange,
@@ -11,7 +11,7 @@ import {
   range,
   rates,
   single,
-} from '../../format/yaml/quantity.ts';
+} from '../../sim/format/yaml/quantity.ts';
 import {
   MACHINE_FIELDS,
   NETWORK_DOC,
@@ -19,16 +19,16 @@ import {
   SEED,
   SUMMARY,
   propertyList,
-} from '../../format/scenario/scenario-keys.ts';
-import { SHRUNK_WITH } from '../../format/scenario/shrunk-with.ts';
-import { OBJECTIVES } from '../../format/scenario/objectives.ts';
-import { optional, record, required } from '../../format/yaml/record.ts';
-import type { Field } from '../../format/yaml/record.ts';
-import { count, countRange, oneOf, text, truth } from '../../format/yaml/scalars.ts';
-import { UNREADABLE } from '../../format/yaml/shape.ts';
-import type { Shape, ValueOf } from '../../format/yaml/shape.ts';
-import type { DocumentKind } from '../../format/yaml/yaml-source.ts';
-import { printInLines } from '../../format/yaml/print-in-lines.ts';
+} from '../../sim/format/scenario/scenario-keys.ts';
+import { SHRUNK_WITH } from '../../sim/format/scenario/shrunk-with.ts';
+import { OBJECTIVES } from '../../sim/format/scenario/objectives.ts';
+import { optional, record, required } from '../../sim/format/yaml/record.ts';
+import type { Field } from '../../sim/format/yaml/record.ts';
+import { count, countRange, oneOf, text, truth } from '../../sim/format/yaml/scalars.ts';
+import { UNREADABLE } from '../../sim/format/yaml/shape.ts';
+import type { Shape, ValueOf } from '../../sim/format/yaml/shape.ts';
+import type { DocumentKind } from '../../sim/format/yaml/yaml-source.ts';
+import { printInLines } from '../../sim/format/yaml/print-in-lines.ts';
 import { drawnConfiguration } from '../configuration/configuration-shape.ts';
 import { perNodeShape } from '../configuration/node-configuration-shape.ts';
 import {

@@ -1,6 +1,6 @@
 import { faultName } from '../../sim/index.ts';
 import type { Micros, Objectives, NodeRef, TimedFault } from '../../sim/index.ts';
-import type { Range } from '../../format/yaml/quantity.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { BALANCER_PROFILES } from '../balancer/balancer-settings.ts';
 import type { ClientOperation } from '../raft-cluster/client-state.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';

@@ -1,5 +1,5 @@
-import { count, counted, durationOfMicros, moment } from '../../format/words/number-format.ts';
-import { outcomeOf } from '../../format/words/outcome.ts';
+import { count, counted, durationOfMicros, moment } from '../../sim/format/text/number-format.ts';
+import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import type {
   Absence,
   Finding,
@@ -11,7 +11,7 @@ import type {
   RunFacts,
   UnservedOperations,
 } from '../../sim/index.ts';
-import { enumerated } from '../../format/words/enumeration.ts';
+import { enumerated } from '../../sim/format/text/enumeration.ts';
 import { namesInWords } from './names-in-words.ts';
 
 /** What an operator has to look at after a run, whatever its verdict is. */

@@ -1,4 +1,4 @@
-import { counted, durationOfMicros, minuteAndSecond } from '../../format/words/number-format.ts';
+import { counted, durationOfMicros, minuteAndSecond } from '../../sim/format/text/number-format.ts';
 import { SECOND, lengthOf } from '../../sim/index.ts';
 import type { Finding, Micros, NodeIndex, Reporter, Span } from '../../sim/index.ts';
 import { CHECK_TARGET, SHUTDOWN_SESSIONS } from '../balancer/balancer-settings.ts';

@@ -1,5 +1,5 @@
-import { enumerated } from '../../format/words/enumeration.ts';
-import { capital, count, durationOfMicros } from '../../format/words/number-format.ts';
+import { enumerated } from '../../sim/format/text/enumeration.ts';
+import { capital, count, durationOfMicros } from '../../sim/format/text/number-format.ts';
 import type { Micros, NodeIndex } from '../../sim/index.ts';
 import type { Facts, Watcher } from '../facts/facts.ts';
 

@@ -1,4 +1,4 @@
-import { faultInWords } from '../../format/words/fault.ts';
+import { faultInWords } from '../../sim/format/text/fault.ts';
 import type { Fault } from '../../sim/index.ts';
 import type { Facts, Watcher } from '../facts/facts.ts';
 

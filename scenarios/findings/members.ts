@@ -1,4 +1,4 @@
-import { duration, moment, often } from '../../format/words/number-format.ts';
+import { duration, moment, often } from '../../sim/format/text/number-format.ts';
 import type { Finding, Micros, NodeIndex } from '../../sim/index.ts';
 import type { Facts, Watcher } from '../facts/facts.ts';
 import { clusterConfigurations } from '../facts/members.ts';

@@ -1,5 +1,5 @@
-import { enumerated } from '../../format/words/enumeration.ts';
-import { count } from '../../format/words/number-format.ts';
+import { enumerated } from '../../sim/format/text/enumeration.ts';
+import { count } from '../../sim/format/text/number-format.ts';
 
 /** So many are named one by one. */
 const NAMED = 3;

@@ -1,6 +1,6 @@
 import type { ControllerNote, ControllerState } from '../../core/controller/index.ts';
 import type { NodeIndex, NonMember } from '../../sim/index.ts';
-import { duration, moment } from '../../format/words/number-format.ts';
+import { duration, moment } from '../../sim/format/text/number-format.ts';
 import type { Facts } from '../facts/facts.ts';
 import { clusterConfigurations, votersOf, memberNodes } from '../facts/members.ts';
 import type { ClusterMonitor, Configuration, MemberState } from '../properties/cluster.ts';

@@ -5,7 +5,7 @@ import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 import { asMember } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
-import { actionInWords, joining } from '../words/cluster-words.ts';
+import { actionInWords, joining } from '../labels/cluster-labels.ts';
 import type { MembershipChange } from '../../core/raft/index.ts';
 import { namedBy, actionOf } from '../file/scenario.ts';
 

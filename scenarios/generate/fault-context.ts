@@ -1,6 +1,6 @@
 import type { Micros, NodeRef, Stream, Streams } from '../../sim/index.ts';
 import type { PartitionShape } from '../file/scenario.ts';
-import type { Range } from '../../format/yaml/quantity.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { wordFrom } from './random-values.ts';
 import type { Timing } from './raft-timing.ts';
 import type { ChaosSettings } from '../file/scenario-shape.ts';

@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros, Stream, Streams } from '../../sim/index.ts';
 import { HEARTBEATS_PER_TIMEOUT } from '../configuration/defaults.ts';
 import { DEFAULTS } from '../file/defaults.ts';
-import type { Range } from '../../format/yaml/quantity.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { valueOf, intIn, times, wordFrom } from './random-values.ts';
 

@@ -1,7 +1,7 @@
 import { MILLISECOND } from '../../sim/index.ts';
 import type { Stream, Streams, WorldProfile } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
-import type { Range } from '../../format/yaml/quantity.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { valueOf, intIn, shareIn, wordFrom, rangeFrom } from './random-values.ts';
 import type { Timing } from './raft-timing.ts';

@@ -4,7 +4,7 @@ import { lateMeasures, sampleMeasures, sampleOperator } from './testing/sample-o
 import type { ListMoment } from './operator-view.ts';
 import { runDocument } from '../../reports/json/run-document.ts';
 import { FailureTimeline } from '../../reports/failure/failure-timeline.ts';
-import { plainVocabulary } from '../../reports/words/vocabulary.ts';
+import { plainVocabulary } from '../../reports/text/vocabulary.ts';
 import { failureReport } from '../../reports/terminal/failure-report.ts';
 import { operatorReport } from './operator-report.ts';
 import { columns, wrapped } from '../../reports/terminal/columns.ts';

@@ -11,7 +11,7 @@ import type {
   OperatorView,
   SeenEpisode,
 } from './operator-view.ts';
-import { measureInWords } from '../../format/words/measure-name.ts';
+import { measureInWords } from '../../sim/format/text/measure-name.ts';
 import {
   count,
   counted,
@@ -20,7 +20,7 @@ import {
   exactPercentage,
   moment,
   percentage,
-} from '../../format/words/number-format.ts';
+} from '../../sim/format/text/number-format.ts';
 
 /** What operators would have seen: lists, warnings, audit, episodes, and the measures against their bounds. */
 export function operatorReport(

@@ -1,6 +1,6 @@
 import { leaderlessLine, printLogLine } from '../../core/controller/index.ts';
 import type { ControllerNote, ControllerState, StatusAudit } from '../../core/controller/index.ts';
-import { faultInWords } from '../../format/words/fault.ts';
+import { faultInWords } from '../../sim/format/text/fault.ts';
 import type { Fault, Reporter, PropertyResult, RunResult, Watch } from '../../sim/index.ts';
 import type { ClusterMonitor, View, ClusterContext } from '../properties/cluster.ts';
 import { asController } from '../raft-cluster/types.ts';

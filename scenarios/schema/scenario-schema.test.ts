@@ -1,7 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import { Ajv } from 'ajv';
 import fc from 'fast-check';
-import { formatted } from '../../rules/testing/format.ts';
+import { formatted } from '../../dev/lint/testing/format.ts';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { SCENARIO_NAMES, scenarioText } from '../testing/scenario-files.ts';

@@ -1,6 +1,6 @@
 import { rounderTimes } from '../../sim/index.ts';
 import type { Scenario } from '../file/scenario.ts';
-import type { Range } from '../../format/yaml/quantity.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { scenariosTried } from './candidate.ts';
 import type { RunPass } from './candidate.ts';
 import { keysAt, settingAt, withSetting } from './settings.ts';

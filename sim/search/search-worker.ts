@@ -5,7 +5,7 @@ import type { Assumptions } from './assumptions.ts';
 import { Breadth } from './breadth.ts';
 import type { StateRange } from './breadth.ts';
 import type { Coverage } from './coverage.ts';
-import { orderOfWay } from './order-of-way.ts';
+import { orderOfWay } from './order-of-path.ts';
 import type { BoundName, SearchBounds, SearchSubject } from './search-subject.ts';
 import { SeenStates } from './seen-states.ts';
 import type { SeenMemory } from './seen-states.ts';

@@ -3,7 +3,7 @@ import { hostname } from 'node:os';
 import { controllerSettings } from '../../../scenarios/configuration/controller-settings.ts';
 import type { NodeStatus } from '../../metrics/controller-monitor.ts';
 import { OwnClock } from '../../process/own-clock.ts';
-import { askOwnController } from '../../web/ask-own-controller.ts';
+import { askOwnController } from '../../web/local-request.ts';
 import { RunningController } from '../running-controller.ts';
 
 /* One of three controllers with the default timeouts, which does what a script of the simulation asks for. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { program } from '../../../programs/program.ts';
-import { runSystem } from '../../../programs/run-system.ts';
+import { program } from '../../../programs/runtime/program.ts';
+import { runSystem } from '../../../programs/runtime/run-system.ts';
 import { SECOND, always, defineSystem } from '../../../sim/index.ts';
 import { issueCertificate } from '../../certificates/issue-certificate.ts';
 import type { seen } from '../testing/simulated-member.ts';

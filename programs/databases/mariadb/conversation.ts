@@ -1,8 +1,8 @@
 import type { ToldAction } from '../../../sim/index.ts';
-import { toldStatement, toldWait } from '../statement-action.ts';
+import { toldStatement, toldWait } from '../shared/statement-action.ts';
 import { CAN, COMMAND, answerIn, encoded, packetsIn } from './protocol.ts';
 import type { Packet } from './protocol.ts';
-import { resultInWords, unquoted } from './words.ts';
+import { resultInWords, unquoted } from './format-packets.ts';
 
 /** What a client says to have its connection encrypted has this length. */
 const TLS_REQUEST_BYTES = 32;

@@ -1,6 +1,6 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
-import { ProgramError } from '../../program-error.ts';
+import { ProgramError } from '../../runtime/program-error.ts';
 
 /** Where an installation has the SQL that makes the server's own tables, from the folder above that of the server. */
 const SYSTEM_TABLES = ['mariadb', 'mysql', '.'].flatMap((folder) =>

@@ -1,11 +1,11 @@
-import { START_OF_RUN } from '../../../format/words/run-times.ts';
-import type { Socket } from '../../node/socket.ts';
-import type { RunningProgram } from '../../running-program.ts';
-import type { Timer } from '../../timer-queue.ts';
-import { whenItSpeaks } from '../../tls/provided-server.ts';
-import { RealTasks } from '../real-tasks.ts';
+import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
+import type { Socket } from '../../node/net/socket.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+import { whenItSpeaks } from '../../node/tls/provided-server.ts';
+import { RealTasks } from '../shared/real-tasks.ts';
 import { Conversation } from './conversation.ts';
-import type { OwnSession } from './own-session.ts';
+import type { OwnSession } from './admin-session.ts';
 import { COMMAND, encoded } from './protocol.ts';
 import type { MariaServer, Moment } from './server.ts';
 import type { Connection } from './server-threads.ts';

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { MACHINE_CLOCK } from '../clock/machine-clock.generated.ts';
-import { SERVER_THREADS } from '../clock/server-threads.generated.ts';
-import { Keeper } from '../keeper.ts';
-import { MachineFile } from '../machine-file.ts';
-import { OwnSession } from './own-session.ts';
+import { MACHINE_CLOCK } from '../shared/clock/machine-clock.generated.ts';
+import { SERVER_THREADS } from '../shared/clock/server-threads.generated.ts';
+import { Keeper } from '../shared/server-supervisor.ts';
+import { MachineFile } from '../shared/machine-file.ts';
+import { OwnSession } from './admin-session.ts';
 import { ServerThreads } from './server-threads.ts';
 
 /** Small files, which each run copies; and no work that Linux does beside the server's threads. */

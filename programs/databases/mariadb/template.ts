@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
-import { START_OF_RUN } from '../../../format/words/run-times.ts';
-import { ProgramError } from '../../program-error.ts';
-import type { Keeper } from '../keeper.ts';
-import type { SchemaFile } from '../schema-files.ts';
+import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
+import { ProgramError } from '../../runtime/program-error.ts';
+import type { Keeper } from '../shared/server-supervisor.ts';
+import type { SchemaFile } from '../shared/schema-files.ts';
 import { installedServer } from './installation.ts';
-import { OwnSession } from './own-session.ts';
+import { OwnSession } from './admin-session.ts';
 import { MariaServer, keeperOf } from './server.ts';
 import { statementsIn } from './statements-in.ts';
 

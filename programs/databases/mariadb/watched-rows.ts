@@ -1,8 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import { ProgramError } from '../../program-error.ts';
-import type { InvariantNote, Row } from '../invariants.ts';
-import type { Watched } from '../watched-state.ts';
-import type { OwnSession } from './own-session.ts';
+import { ProgramError } from '../../runtime/program-error.ts';
+import type { InvariantNote, Row, Watched } from '../shared/invariants.ts';
+import type { OwnSession } from './admin-session.ts';
 import { rowsOf } from './protocol.ts';
 
 /** Errors: a table is not there yet, or a client has locked it. */

@@ -1,7 +1,7 @@
 import { closeSync, constants, existsSync, openSync, readSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { SyncNote } from '../../disk/files.ts';
-import type { RunningProgram } from '../../running-program.ts';
+import type { SyncNote } from '../../os/disk/files.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
 
 /** When the server makes durable what it has written: before it answers, or once a second. */
 export type AppendFsync = 'always' | 'everysec';

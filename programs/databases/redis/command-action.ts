@@ -1,5 +1,5 @@
 import type { ToldAction } from '../../../sim/index.ts';
-import type { StatementAction } from '../statement-action.ts';
+import type { StatementAction } from '../shared/statement-action.ts';
 import type { Commands } from './commands.ts';
 import type { Done } from './conversation.ts';
 import { CommandReader, Failure, ValueReader, textIn } from './protocol.ts';

@@ -1,9 +1,9 @@
-import { START_OF_RUN } from '../../../format/words/run-times.ts';
-import type { Socket } from '../../node/socket.ts';
-import type { RunningProgram } from '../../running-program.ts';
-import type { Timer } from '../../timer-queue.ts';
-import { whenItSpeaks } from '../../tls/provided-server.ts';
-import { RealTasks } from '../real-tasks.ts';
+import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
+import type { Socket } from '../../node/net/socket.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+import { whenItSpeaks } from '../../node/tls/provided-server.ts';
+import { RealTasks } from '../shared/real-tasks.ts';
 import type { AppendOnlyFile } from './append-only-file.ts';
 import { toldCommand } from './command-action.ts';
 import type { Commands } from './commands.ts';

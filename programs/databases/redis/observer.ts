@@ -1,4 +1,4 @@
-import { ProgramError } from '../../program-error.ts';
+import { ProgramError } from '../../runtime/program-error.ts';
 import type { Commands } from './commands.ts';
 import type { Connection } from './event-loop.ts';
 import { Failure, ValueReader, textIn } from './protocol.ts';

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { program } from '../../program.ts';
+import { program } from '../../runtime/program.ts';
 import { simulate } from '../../script/simulate.ts';
 import { redis } from './redis.ts';
 

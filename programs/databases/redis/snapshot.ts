@@ -1,5 +1,5 @@
 import { constants } from 'node:fs';
-import type { RunningProgram } from '../../running-program.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
 
 const NAME = 'dump.rdb';
 const { O_CREAT, O_TRUNC, O_WRONLY } = constants;

@@ -1,6 +1,6 @@
 import { constants } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { program } from '../../current.ts';
+import { program } from '../../runtime/current.ts';
 import {
   coded,
   expectBoolean,
@@ -9,7 +9,7 @@ import {
   invalidType,
   invalidValue,
   outOfRange,
-} from '../argument-errors.ts';
+} from '../internal/argument-errors.ts';
 
 /** What many functions of `fs` take at last: an encoding, or an object with one and more. */
 export interface FileOptions {

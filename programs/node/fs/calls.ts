@@ -1,14 +1,20 @@
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
 import { inspect } from 'node:util';
-import { program } from '../../current.ts';
-import type { Files } from '../../disk/files.ts';
-import { systemError } from '../../disk/system-error.ts';
-import type { ErrorCode } from '../../disk/system-error.ts';
-import type { Node } from '../../disk/volume.ts';
-import { coded, expectBoolean, expectInteger, invalidType, invalidValue } from '../argument-errors.ts';
-import { RMDIR, TRUNCATE, warnOnce } from '../deprecation.ts';
-import { NODE_VERSION } from '../version.ts';
+import { program } from '../../runtime/current.ts';
+import type { Files } from '../../os/disk/files.ts';
+import { systemError } from '../../os/disk/system-error.ts';
+import type { ErrorCode } from '../../os/disk/system-error.ts';
+import type { Node } from '../../os/disk/volume.ts';
+import {
+  coded,
+  expectBoolean,
+  expectInteger,
+  invalidType,
+  invalidValue,
+} from '../internal/argument-errors.ts';
+import { RMDIR, TRUNCATE, warnOnce } from '../internal/deprecation.ts';
+import { NODE_VERSION } from '../process/version.ts';
 import {
   accessOf,
   bitsOf,

@@ -1,13 +1,13 @@
 import { constants } from 'node:os';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path/posix';
-import { program } from '../../current.ts';
-import type { Node } from '../../disk/volume.ts';
-import { coded, expectBoolean, expectFunction, expectObject } from '../argument-errors.ts';
+import { program } from '../../runtime/current.ts';
+import type { Node } from '../../os/disk/volume.ts';
+import { coded, expectBoolean, expectFunction, expectObject } from '../internal/argument-errors.ts';
 import { accessOf, pathOf } from './arguments.ts';
 import { calls, changeMode, changeTimes, foundAt } from './calls.ts';
 import { compoundError } from './compound-error.ts';
 import { changing } from './disk-uses.ts';
-import { later } from './later.ts';
+import { later } from './async-calls.ts';
 import { callNow } from './system-call.ts';
 
 const USUAL = {

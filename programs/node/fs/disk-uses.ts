@@ -1,5 +1,5 @@
 import { constants } from 'node:fs';
-import type { DiskUse } from '../../disk/call-time.ts';
+import type { DiskUse } from '../../os/disk/call-time.ts';
 import { flagsOf } from './arguments.ts';
 import type { SystemCall } from './system-call.ts';
 

@@ -1,11 +1,11 @@
 import { constants } from 'node:fs';
-import { coded } from '../argument-errors.ts';
+import { coded } from '../internal/argument-errors.ts';
 import { optionsOf, pathOf } from './arguments.ts';
 import { calls } from './calls.ts';
 import { copy } from './copy.ts';
 import { FileHandle } from './file-handle.ts';
-import { openFolder } from './folder-reader.ts';
-import { later, promised } from './later.ts';
+import { openFolder } from './dir.ts';
+import { later, promised } from './async-calls.ts';
 import { watched } from './watch.ts';
 import { appending, readWhole, writeWhole } from './whole-files.ts';
 

@@ -1,4 +1,4 @@
-import { log } from '../console.ts';
+import { log } from '../process/console.ts';
 
 /** Whether a descriptor is that of the output or of the errors. Fast loggers write there with `node:fs`. */
 export const isStandard = (descriptor: number): boolean => descriptor === 1 || descriptor === 2;

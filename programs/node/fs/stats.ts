@@ -1,5 +1,5 @@
 import { constants } from 'node:fs';
-import type { Node } from '../../disk/volume.ts';
+import type { Node } from '../../os/disk/volume.ts';
 
 const BLOCK = 512;
 const BLOCK_SIZE = 4096;

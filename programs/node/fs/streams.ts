@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import type { PathLike, ReadStream, WriteStream } from 'node:fs';
-import { callable } from '../old-class.ts';
+import { callable } from '../internal/callable-class.ts';
 import { optionsOf } from './arguments.ts';
 import { FileHandle, callsOn } from './file-handle.ts';
 

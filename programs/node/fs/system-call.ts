@@ -1,12 +1,12 @@
 import type { Micros } from '../../../sim/index.ts';
-import { ExitError, program } from '../../current.ts';
-import { callMicros, transferMicros } from '../../disk/call-time.ts';
-import type { DiskUse } from '../../disk/call-time.ts';
-import type { FileStore } from '../../disk/file-store.ts';
-import { RETRY_MICROS } from '../../kernel.ts';
-import type { Kernel } from '../../kernel.ts';
-import type { TimerOwner } from '../../timer-queue.ts';
-import { unsupported } from '../../unsupported/unsupported.ts';
+import { ExitError, program } from '../../runtime/current.ts';
+import { callMicros, transferMicros } from '../../os/disk/call-time.ts';
+import type { DiskUse } from '../../os/disk/call-time.ts';
+import type { FileStore } from '../../os/disk/file-store.ts';
+import { RETRY_MICROS } from '../../runtime/kernel.ts';
+import type { Kernel } from '../../runtime/kernel.ts';
+import type { TimerOwner } from '../../runtime/timer-queue.ts';
+import { unsupported } from '../unsupported/unsupported.ts';
 import { pathOf } from './arguments.ts';
 
 /** What is to be done by the system. */

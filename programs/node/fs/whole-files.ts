@@ -1,9 +1,9 @@
-import { program } from '../../current.ts';
-import { abortError } from '../abort-error.ts';
+import { program } from '../../runtime/current.ts';
+import { abortError } from '../internal/abort-error.ts';
 import { bytesOf, isDescriptor, optionsOf } from './arguments.ts';
 import type { FileOptions } from './arguments.ts';
 import { calls } from './calls.ts';
-import { later, synced } from './later.ts';
+import { later, synced } from './async-calls.ts';
 import { pieceOf } from './system-call.ts';
 
 /** @throws if the signal says that the result is not wanted any more */

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { unescape } from 'node:querystring';
-import { placeOfPath, readPlainData } from '../../../format/yaml/plain-data.ts';
-import { ProgramError } from '../../program-error.ts';
+import { placeOfPath, readPlainData } from '../../../sim/format/yaml/plain-data.ts';
+import { ProgramError } from '../../runtime/program-error.ts';
 
 interface Source {
   readonly file: string;

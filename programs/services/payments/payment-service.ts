@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
-import type { ProgramProcess } from '../../load-programs.ts';
-import { expectKnown } from '../../program.ts';
+import type { ProgramProcess } from '../../runtime/load-programs.ts';
+import { expectKnown } from '../../runtime/program.ts';
 import { COMMON_OPTIONS, serviceNode } from '../http-service.ts';
 import type { CommonServiceOptions } from '../http-service.ts';
 import type { ServiceAnswer } from '../routes.ts';

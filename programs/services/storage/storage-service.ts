@@ -1,5 +1,5 @@
-import type { ProgramProcess } from '../../load-programs.ts';
-import { expectKnown } from '../../program.ts';
+import type { ProgramProcess } from '../../runtime/load-programs.ts';
+import { expectKnown } from '../../runtime/program.ts';
 import { COMMON_OPTIONS, serviceNode } from '../http-service.ts';
 import type { CommonServiceOptions } from '../http-service.ts';
 import type { StorageState } from './storage-state.ts';

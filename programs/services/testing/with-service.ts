@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
-import type { ProgramProcess } from '../../load-programs.ts';
-import { program } from '../../program.ts';
+import type { ProgramProcess } from '../../runtime/load-programs.ts';
+import { program } from '../../runtime/program.ts';
 import type { ScriptWorld } from '../../script/script-world.ts';
 import { simulate } from '../../script/simulate.ts';
 

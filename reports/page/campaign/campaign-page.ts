@@ -1,5 +1,5 @@
 import type { PropertyInfo } from '../../../sim/index.ts';
-import { capital, count, counted, duration } from '../../../format/words/number-format.ts';
+import { capital, count, counted, duration } from '../../../sim/format/text/number-format.ts';
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { STATUS_MARKS, checklistEntries } from '../../checklist/checklist-entries.ts';
 import { formatInjected } from '../../checklist/injected.ts';

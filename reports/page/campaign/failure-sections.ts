@@ -1,12 +1,12 @@
 import { signatureOf } from '../../../sim/index.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
-import { count, counted } from '../../../format/words/number-format.ts';
+import { count, counted } from '../../../sim/format/text/number-format.ts';
 import type { CampaignFailure, CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { headlineOf } from '../../checklist/checklist.ts';
 import { runCommand } from '../../rerun.ts';
 import type { Rerun } from '../../rerun.ts';
 import { shrunkLine } from '../../terminal/shrunk-tables.ts';
-import { violationTexts } from '../../words/violation-texts.ts';
+import { violationTexts } from '../../text/violation-texts.ts';
 import { escaped } from '../html.ts';
 
 const MAX_SEED_CELLS = 5_000;

@@ -1,7 +1,7 @@
 import { isShare } from '../../../sim/index.ts';
 import type { PropertyInfo, Summary } from '../../../sim/index.ts';
-import { quantityNamed } from '../../../format/words/measure-name.ts';
-import { capital, count, counted, rough } from '../../../format/words/number-format.ts';
+import { quantityNamed } from '../../../sim/format/text/measure-name.ts';
+import { capital, count, counted, rough } from '../../../sim/format/text/number-format.ts';
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { roundStep } from '../../campaign/histogram.ts';
 import type { Histogram } from '../../campaign/histogram.ts';

@@ -1,7 +1,7 @@
 import { isShare } from '../../../sim/index.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
-import { ANSWERS_WITH, quantityNamed } from '../../../format/words/measure-name.ts';
-import { count, counted, exactPercentage } from '../../../format/words/number-format.ts';
+import { ANSWERS_WITH, quantityNamed } from '../../../sim/format/text/measure-name.ts';
+import { count, counted, exactPercentage } from '../../../sim/format/text/number-format.ts';
 import { statesInWords, statesSeenIn } from '../../campaign/campaign-coverage.ts';
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';

@@ -1,4 +1,4 @@
-import { rough } from '../../../format/words/number-format.ts';
+import { rough } from '../../../sim/format/text/number-format.ts';
 import { eventAt } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import { changeAt, valueAt } from '../decoded-state.ts';

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { count, counted, durationOfMicros, moment } from '../../../format/words/number-format.ts';
+import { count, counted, durationOfMicros, moment } from '../../../sim/format/text/number-format.ts';
 import type { DecodedRun, PageEvent } from '../decoded-run.ts';
 import { factsAt } from '../decoded-state.ts';
 import { effectsOfEvent } from '../event-effects.ts';

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { counted, durationOfMicros, moment } from '../../../format/words/number-format.ts';
+import { counted, durationOfMicros, moment } from '../../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { FaultSpan } from '../page-data.ts';
 import { LANE, lanesOf, xOf, yOf } from './draw-timeline.ts';

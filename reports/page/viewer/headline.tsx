@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { count, counted, duration, moment } from '../../../format/words/number-format.ts';
+import { count, counted, duration, moment } from '../../../sim/format/text/number-format.ts';
 import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageRun } from '../page-data.ts';

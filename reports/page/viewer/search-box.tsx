@@ -1,6 +1,6 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { count } from '../../../format/words/number-format.ts';
+import { count } from '../../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import { eventsWith } from '../event-search.ts';
 

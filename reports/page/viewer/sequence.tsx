@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { moment } from '../../../format/words/number-format.ts';
+import { moment } from '../../../sim/format/text/number-format.ts';
 import type { NearestPass } from '../../failure/nearest-pass.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { Story, StoryStep } from '../story.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { count } from '../../../format/words/number-format.ts';
+import { count } from '../../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import { changeAt, isThere, plainAt, valueAt } from '../decoded-state.ts';
 import type { ValueHistory } from '../decoded-state.ts';

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { JSX } from 'preact';
-import { moment } from '../../../format/words/number-format.ts';
+import { moment } from '../../../sim/format/text/number-format.ts';
 import { eventAt } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageWait } from '../page-data.ts';

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { minuteAndSecond } from '../../../format/words/number-format.ts';
+import { minuteAndSecond } from '../../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageWait } from '../page-data.ts';
 

@@ -3,9 +3,9 @@ import type { Fault, LinkRef } from '../../../sim/index.ts';
 import type { OperatorAction } from '../../raft-cluster/operator-action.ts';
 import { CHAOS_KINDS, PARTITION_SHAPES } from '../scenario.ts';
 import type { ScenarioAction, Scenario, ScenarioRequest } from '../scenario.ts';
-import { withObjectives } from '../../../format/scenario/objectives.ts';
-import { parseSeed } from '../../../format/seed.ts';
-import type { Range } from '../../../format/yaml/quantity.ts';
+import { withObjectives } from '../../../sim/format/scenario/objectives.ts';
+import { parseSeed } from '../../../sim/format/seed.ts';
+import type { Range } from '../../../sim/format/yaml/quantity.ts';
 import fc from 'fast-check';
 
 /** Ids that {@link scenarioArbitrary} uses as properties. */

@@ -5,7 +5,7 @@ import { VOCABULARY } from '../../known-properties.ts';
 import { generateRun } from '../../generate/generate-run.ts';
 import { parseScenario } from '../../file/parse-scenario.ts';
 import { prepare } from '../../prepare.ts';
-import { describeProblem } from '../../../format/yaml/problem.ts';
+import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 import { operatorWatch } from '../../operator/operator-watch.ts';
 import { findingsWatch } from '../cluster-observer.ts';
 import type { Found } from '../account.ts';

@@ -1,7 +1,7 @@
 import { scenarioText } from '../../testing/scenario-files.ts';
 import { VOCABULARY } from '../../known-properties.ts';
 import { parseScenario } from '../../file/parse-scenario.ts';
-import { describeProblem } from '../../../format/yaml/problem.ts';
+import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 import type { Scenario } from '../../file/scenario.ts';
 
 /** A scenario that comes with Lockstep. */

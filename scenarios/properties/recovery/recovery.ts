@@ -15,7 +15,7 @@ import { majorityWorks } from '../single-leader/working-majority.ts';
 import { Connectivity } from '../connectivity.ts';
 import { ClientDebts } from './client-debts.ts';
 import { LogGrowth, missingFrom } from './settled.ts';
-import { durationOfMicros } from '../../../format/words/number-format.ts';
+import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
 import { isUp } from '../../balancer/server-health.ts';
 import { BALANCER } from '../../raft-cluster/system.ts';
 import { balancerOf } from '../balancer-of.ts';

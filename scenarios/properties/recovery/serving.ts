@@ -1,6 +1,6 @@
 import { SECOND } from '../../../sim/index.ts';
 import type { Fault, Micros, PropertyInfo, WorldProfile } from '../../../sim/index.ts';
-import { duration } from '../../../format/words/number-format.ts';
+import { duration } from '../../../sim/format/text/number-format.ts';
 import type { ClientOutcome } from '../../raft-cluster/client-state.ts';
 import { asClient, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';

@@ -7,7 +7,7 @@ import { VOCABULARY } from '../../known-properties.ts';
 import { generateRun } from '../../generate/generate-run.ts';
 import { parseScenario } from '../../file/parse-scenario.ts';
 import type { Scenario } from '../../file/scenario.ts';
-import { describeProblem } from '../../../format/yaml/problem.ts';
+import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 import { prepare } from '../../prepare.ts';
 import { memberName } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';

@@ -4,7 +4,7 @@ import { VOCABULARY } from '../../known-properties.ts';
 import { generateRun } from '../../generate/generate-run.ts';
 import { parseScenario } from '../../file/parse-scenario.ts';
 import { prepare } from '../../prepare.ts';
-import { describeProblem } from '../../../format/yaml/problem.ts';
+import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 
 /** The run that a scenario's text and a seed make. */
 export function play(file: string, text: string, seed: number): RunResult {

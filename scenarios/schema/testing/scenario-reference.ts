@@ -6,9 +6,9 @@ import {
   range,
   rates,
   single,
-} from '../../../format/yaml/quantity.ts';
+} from '../../../sim/format/yaml/quantity.ts';
 import { SHARE_PATTERN } from '../../../sim/index.ts';
-import type { JsonSchema } from '../../../format/yaml/shape.ts';
+import type { JsonSchema } from '../../../sim/format/yaml/shape.ts';
 import { anyNode, asker, member } from '../../file/node-shapes.ts';
 
 /** What the page uses of a JSON schema. */

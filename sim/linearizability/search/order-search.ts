@@ -8,7 +8,7 @@ import type { Frame } from './frame.ts';
 import { Occupants } from './occupants.ts';
 import { OPEN } from './timeline.ts';
 import type { Span, Timeline } from './timeline.ts';
-import { Way } from './way.ts';
+import { Way } from './path.ts';
 
 /** Looking ahead pays only after this many dead configurations. */
 const LOOKAHEAD_FROM = 32;

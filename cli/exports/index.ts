@@ -1,0 +1,158 @@
+/**
+ * `import … from 'lockstep'`: what a system of your own needs. A process is a pure state machine; {@link run} carries a
+ * whole cluster of them out in a simulated world, where one seed decides everything.
+ */
+
+// Time.
+export type { Micros } from '../../sim/index.ts';
+export { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
+
+// Processes: what a node does.
+export type {
+  Disk,
+  Input,
+  NamedOutbox as Outbox,
+  NamedProcess as Process,
+  NodeIndex,
+  ProcessTypes,
+} from '../../sim/index.ts';
+
+// Systems and the world that they run in.
+export type {
+  ClockProfile,
+  DiskProfile,
+  NetworkProfile,
+  NodeSpec,
+  RunSpan,
+  System,
+  WorldProfile,
+} from '../../sim/index.ts';
+
+// A system of your own in one go, for `lockstep --system FILE` and for tests.
+export { always, defineSystem } from '../../sim/index.ts';
+export type {
+  AnsweredRequest,
+  DefinedSystem,
+  InputParts,
+  InvariantDetails,
+  InvariantView,
+  InvariantWithMemory,
+  FaultLimits,
+  FaultSelection,
+  SearchBounds,
+  SearchDefaults,
+  NodeDefinition,
+  Objectives,
+  Finding,
+  RunFinder,
+  Setting,
+  SettingValues,
+  Settings,
+  StatedObjectives,
+  StateView,
+  SystemDefinition,
+  SystemParts,
+  Stream as RandomSource,
+  SystemInput,
+  SystemWords,
+} from '../../sim/index.ts';
+
+// Ordinary Node programs as nodes.
+export { httpClient, program } from '../../programs/runtime/program.ts';
+export { migration } from '../../programs/deployment/migration.ts';
+export type { MigrationOptions } from '../../programs/deployment/migration.ts';
+export type { DeploymentSteps } from '../../sim/index.ts';
+export { sharedDisk } from '../../programs/os/machines/shared-disk.ts';
+export type { SharedDiskOptions } from '../../programs/os/machines/shared-disk.ts';
+export { postgres } from '../../programs/databases/postgres/postgres.ts';
+export type { PostgresOptions } from '../../programs/databases/postgres/postgres.ts';
+export { mariadb } from '../../programs/databases/mariadb/mariadb.ts';
+export type { MariadbOptions } from '../../programs/databases/mariadb/mariadb.ts';
+export { redis } from '../../programs/databases/redis/redis.ts';
+export type { RedisOptions } from '../../programs/databases/redis/redis.ts';
+export { httpService } from '../../programs/services/http-service.ts';
+export type { HttpServiceOptions } from '../../programs/services/http-service.ts';
+export type { Mishap } from '../../programs/services/service-faults.ts';
+export type { ServiceAnswer, ServiceRequest } from '../../programs/services/routes.ts';
+export type { OpenApiState } from '../../programs/services/openapi/operations.ts';
+export { paymentService } from '../../programs/services/payments/payment-service.ts';
+export type { PaymentServiceOptions } from '../../programs/services/payments/payment-service.ts';
+export type { PaymentState } from '../../programs/services/payments/payment-objects.ts';
+export { storageService } from '../../programs/services/storage/storage-service.ts';
+export type { StorageServiceOptions } from '../../programs/services/storage/storage-service.ts';
+export type { StorageState } from '../../programs/services/storage/storage-state.ts';
+export type { HttpResponse, ProgramRequest } from '../../programs/runtime/requests/requests.ts';
+export { sometimes } from '../../programs/properties/assertions.ts';
+export { linearizable } from '../../programs/properties/linearizable.ts';
+export { runSystem } from '../../programs/runtime/run-system.ts';
+
+// Ready-made properties, which bring their own requests.
+export { answersInTheEnd } from '../../programs/properties/ready-made/answers-in-the-end.ts';
+export type { AnswersOptions } from '../../programs/properties/ready-made/answers-in-the-end.ts';
+export { confirmedIsKept } from '../../programs/properties/ready-made/confirmed-is-kept.ts';
+export type { ConfirmedIsKeptOptions } from '../../programs/properties/ready-made/confirmed-is-kept.ts';
+export { converges } from '../../programs/properties/ready-made/converges.ts';
+export type { ConvergesOptions } from '../../programs/properties/ready-made/converges.ts';
+export { doneAtLeastOnce, doneAtMostOnce } from '../../programs/properties/ready-made/jobs.ts';
+export type { JobOptions } from '../../programs/properties/ready-made/jobs.ts';
+export { oneOwner } from '../../programs/properties/ready-made/one-owner.ts';
+export type { OneOwnerOptions } from '../../programs/properties/ready-made/one-owner.ts';
+export type { Ask } from '../../programs/properties/ready-made/request-template.ts';
+
+// Tests as scripts.
+export { simulate } from '../../programs/script/simulate.ts';
+export type { SimulateOptions } from '../../programs/script/simulate.ts';
+export type { FetchOptions, HttpAnswer, ScriptWorld } from '../../programs/script/script-world.ts';
+
+export { timeOfDay } from '../../programs/runtime/time-of-day.ts';
+export type { ProgramProcess as ProgramNode } from '../../programs/runtime/load-programs.ts';
+export type { ProgramOptions } from '../../programs/runtime/program.ts';
+
+// Plans: faults and requests, as data.
+export type {
+  EventOrder,
+  OrderedStep,
+  Fault,
+  FaultName,
+  FaultPlan,
+  LinkRef,
+  MicrosRange,
+  NodeRef,
+  TimedFault,
+  TimedRequest,
+} from '../../sim/index.ts';
+
+// Runs.
+export { SpecError, run } from '../../sim/index.ts';
+export type { PropertyResult, RunResult, RunSpec, Violation } from '../../sim/index.ts';
+
+// Properties: what must hold.
+export type {
+  Headline,
+  Monitor,
+  PropertyFamily,
+  PropertyInfo,
+  PropertyKind,
+  Reporter,
+  ViolationDetail,
+  WorldView,
+} from '../../sim/index.ts';
+
+// Histories of operations, and whether they are linearizable.
+export {
+  HistoryError,
+  LinearizabilityWatch,
+  checkLinearizability,
+  compareAndSetRegister,
+  keyValueStore,
+  register,
+} from '../../sim/index.ts';
+export type {
+  History,
+  HistoryEvent,
+  LinearizabilityOptions,
+  LinearizabilityResult,
+  LinearizabilityVerdict,
+  Operation,
+  SequentialModel,
+} from '../../sim/index.ts';

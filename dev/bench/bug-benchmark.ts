@@ -1,0 +1,125 @@
+import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import controllerCluster from '../../scenarios/index.ts';
+import { scenarioForm } from '../../scenarios/scenario-form.ts';
+import { createWorld } from '../../sim/index.ts';
+import { MEASURED_BUGS } from './known-bugs.ts';
+
+/** The scenario that a campaign runs if none is named. */
+const SCENARIO = 'swarm';
+
+/** The searches begin at different thousands, and each gives up after so many seeds: it then counts with the time of all. */
+const APART = 1_000;
+const SEEDS = 100;
+
+/** Seeds that run first, so that the engine has compiled most of the code, as in a campaign. */
+const WARM_UP = 3;
+
+/** Searches in code with a bug in it, or the time of whole runs of the code as it is. */
+export interface BugSample {
+  /** Null: the code as it is. */
+  readonly bug: string | null;
+  /** CPU time of each search, in seconds. */
+  readonly seconds: readonly number[];
+  /** How many seeds each took. */
+  readonly seeds: readonly number[];
+  /** How many searches found it. */
+  readonly found: number;
+}
+
+/** Searches, in this very process, for the bug that its code has, from as many starting seeds as there are rounds. */
+export function searched(bug: string | null, rounds: number, cpuMs: () => number): BugSample {
+  const text = readFileSync(new URL(`../scenarios/${SCENARIO}.yaml`, import.meta.url), 'utf8');
+  const reading = scenarioForm.read(SCENARIO, text);
+  if (!('value' in reading)) throw new Error(`${SCENARIO} cannot be read`);
+  const fails = (seed: number): boolean => {
+    const input = scenarioForm.inputOf(reading.value, seed, { nodes: null, durationMicros: null });
+    const observer = controllerCluster.observe?.(input, false);
+    const world = createWorld({
+      ...controllerCluster.build(input, true),
+      ...(observer === undefined ? {} : { watch: observer.watches }),
+    });
+    while (world.step());
+    const result = world.result();
+    observer?.findings(result);
+    return result.violation !== null;
+  };
+  for (let seed = 1; seed <= WARM_UP; seed += 1) fails(seed);
+  const samples = Array.from({ length: rounds }, (_, round) => {
+    const start = cpuMs();
+    const first = (round + 1) * APART;
+    let seed = first;
+    let isFound = fails(seed);
+    while (!isFound && seed + 1 < first + SEEDS) {
+      seed += 1;
+      isFound = fails(seed);
+    }
+    return { seconds: (cpuMs() - start) / 1000, seeds: seed - first + 1, isFound };
+  });
+  return {
+    bug,
+    seconds: samples.map(({ seconds }) => seconds),
+    seeds: samples.map(({ seeds }) => seeds),
+    found: samples.filter(({ isFound }) => isFound).length,
+  };
+}
+
+const LAUNCHER = fileURLToPath(new URL('../cli/launch.mjs', import.meta.url));
+
+/** The value of `--mutant` for a process that runs the code without a bug. */
+export const NO_BUG = 'none';
+
+/** All of them, each in a process of its own, because the bug is in its code; and the code as it is. */
+export async function allSearched(
+  rounds: number,
+  told: (bug: string) => void,
+): Promise<readonly BugSample[]> {
+  const samples: BugSample[] = [];
+  for (const bug of [NO_BUG, ...MEASURED_BUGS]) {
+    told(bug);
+    const options = ['--bugs', '--mutant', bug, '--rounds', String(bug === NO_BUG ? 1 : rounds), '--json'];
+    const command = [...process.execArgv, LAUNCHER, 'bench', ...options];
+    const { stdout } = await promisify(execFile)(process.execPath, command);
+    const { bugs } = JSON.parse(stdout) as { readonly bugs: readonly BugSample[] };
+    samples.push(...bugs);
+  }
+  return samples;
+}
+
+/** What a campaign is worth: the geometric mean over all bugs of the CPU time until one is found. */
+export function meanSeconds(samples: readonly BugSample[]): number {
+  const bugs = samples.filter(({ bug }) => bug !== null);
+  const logarithms = bugs.map(({ seconds }) => Math.log(mean(seconds)));
+  return Math.exp(mean(logarithms));
+}
+
+/** The same for people. */
+export function bugTable(samples: readonly BugSample[]): string {
+  const width = Math.max(...samples.map(({ bug }) => bug?.length ?? 0));
+  const rows = samples.flatMap(({ bug, seconds, seeds, found }) =>
+    bug === null
+      ? []
+      : [
+          `  ${bug.padEnd(width)}  ${mean(seconds).toFixed(2).padStart(7)} s  ${mean(seeds).toFixed(1).padStart(5)} seeds  found ${found} of ${seconds.length} times`,
+        ],
+  );
+  const whole = samples.find(({ bug }) => bug === null);
+  return [
+    `CPU time until ${SCENARIO} finds a known bug, mean of the searches`,
+    ...rows,
+    ...(rows.length > 1
+      ? [`  ${'geometric mean'.padEnd(width)}  ${meanSeconds(samples).toFixed(2).padStart(7)} s`]
+      : []),
+    ...(whole === undefined
+      ? []
+      : [
+          `Without a bug, ${((60 * mean(whole.seeds)) / mean(whole.seconds)).toFixed(0)} seeds per minute of CPU time`,
+        ]),
+  ].join('\n');
+}
+
+function mean(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / values.length;
+}

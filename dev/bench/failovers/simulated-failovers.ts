@@ -1,0 +1,68 @@
+import { parseScenario } from '../../../scenarios/file/parse-scenario.ts';
+import { generateRun } from '../../../scenarios/generate/generate-run.ts';
+import { prepare } from '../../../scenarios/prepare.ts';
+import { createWorld } from '../../../sim/index.ts';
+import type { BalancerMode } from '../../../live/testing/haproxy-files.ts';
+import type { ProcessFault } from '../../../live/testing/leader-fall.ts';
+import { ClientWaits } from './client-waits.ts';
+import { CHECKS, RAFT } from './failover-settings.ts';
+
+/** So many runs make the prediction, with so many crashes in each. */
+const RUNS = 5;
+const CRASHES = 50;
+
+/** From one crash to the next, in seconds: by then the old leader is back, and all is well. */
+const EVERY = 15;
+const DOWN = 8;
+
+/**
+ * The simulated machine of a crashed leader answers nothing, as a stopped process. That of a process that was killed refuses
+ * connections: here, a check that cannot connect fails at once.
+ */
+const REFUSING = ', connectTimeout: 20ms, timeout: 500ms';
+
+/** This costs the least of what can be checked. */
+const PROPERTY = 'one-answer-200';
+
+/** Network, disks and clients as on one machine. */
+function scenarioOf(fault: ProcessFault, mode: BalancerMode): string {
+  const crashes = Array.from({ length: CRASHES }, (_, count) => {
+    return `  - { at: ${(count + 1) * EVERY}s, crash: '@leader', for: ${DOWN}s }`;
+  });
+  return [
+    'name: failovers',
+    'summary: the leader crashes again and again behind a load balancer',
+    'system: controllers',
+    `cluster: { nodes: 3, config: { raft: { ${RAFT.join(', ')}, reads: read-index } } }`,
+    'network: { latency: 100us..1ms }',
+    'disk: { latency: 500us..5ms }',
+    `balancer: { ${CHECKS}, mode: ${mode}, shutdownSessions: true${fault === 'kill' ? REFUSING : ''} }`,
+    'workload: { clients: 3, rate: 90/s, backoff: 50ms..100ms, attemptTimeout: 30s, through: balancer }',
+    `duration: ${(CRASHES + 1) * EVERY}s`,
+    `properties: [${PROPERTY}]`,
+    'faults:',
+    ...crashes,
+  ].join('\n');
+}
+
+/** How long clients are not served after each of many faults of the leader, in milliseconds, as the simulator has it. */
+export function simulatedFailovers(fault: ProcessFault, mode: BalancerMode, runs = RUNS): readonly number[] {
+  const parsed = parseScenario('failovers', scenarioOf(fault, mode), { properties: [PROPERTY] });
+  if (!parsed.ok) throw new Error('the scenario of the benchmark cannot be read');
+  const { scenario } = parsed;
+  return Array.from({ length: runs }, (_, run) => {
+    const waits: ClientWaits[] = [];
+    const world = createWorld({
+      ...prepare(generateRun(scenario, run + 1)),
+      watch: (view) => {
+        const made = new ClientWaits(view);
+        waits.push(made);
+        return made;
+      },
+    });
+    while (world.step());
+    const { violation } = world.result();
+    if (violation !== null) throw new Error(`the simulated cluster violates ${violation.property}`);
+    return waits.flatMap(({ all }) => all.map((micros) => micros / 1000));
+  }).flat();
+}

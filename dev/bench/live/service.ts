@@ -1,0 +1,81 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { availablePorts } from '../../../live/index.ts';
+import { LongProcess } from '../../../live/testing/long-process.ts';
+import { StoreCluster } from '../../../live/testing/store-cluster.ts';
+import { until } from '../../../live/testing/until.ts';
+import { grpcWriters } from './grpc-writer.ts';
+import { httpWriters } from './http-writer.ts';
+import type { Writer } from './write-load.ts';
+
+/** A key-value store of three processes on this machine. */
+export interface Service {
+  /** Connects so many clients with the member that leads now. */
+  connect(clients: number): Promise<readonly Writer[]>;
+  /** Ends the processes, and removes their files. */
+  stop(): Promise<void>;
+}
+
+/** Three for the members of etcd and three for their clients, far from what other programs use. */
+const ETCD_PORTS = [25_001, 25_002, 25_003, 25_101, 25_102, 25_103];
+
+/** The store of `docs/raft.md`. */
+export async function startStore(): Promise<Service> {
+  const cluster = await StoreCluster.start();
+  return {
+    async connect(clients) {
+      cluster.assertRunning();
+      return httpWriters(cluster.port(await cluster.leader()), clients);
+    },
+    stop: () => cluster.stop(),
+  };
+}
+
+/** etcd, with TLS between its members, written to through gRPC. */
+export async function startEtcd(): Promise<Service> {
+  const folder = await mkdtemp(join(tmpdir(), 'lockstep-etcd-'));
+  const ports = await availablePorts(ETCD_PORTS);
+  const members = ports.slice(3).map((port, at) => ({
+    name: `n${String(at)}`,
+    port,
+    peer: `https://127.0.0.1:${String(ports[at])}`,
+    client: `http://127.0.0.1:${String(port)}`,
+  }));
+  const cluster = members.map(({ name, peer }) => `${name}=${peer}`).join(',');
+  const running = members.map(
+    ({ name, peer, client }) =>
+      new LongProcess(
+        'etcd',
+        ...['--name', name, '--data-dir', join(folder, name), '--peer-auto-tls'],
+        ...['--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer],
+        ...['--listen-client-urls', client, '--advertise-client-urls', client],
+        ...['--initial-cluster', cluster],
+      ),
+  );
+  const leaderPort = async (): Promise<number | null> => {
+    if (!running.every(({ output }) => output.includes('ready to serve client requests'))) return null;
+    for (const { client, port } of members) if (await isLeader(client)) return port;
+    return null;
+  };
+  const missing = (): string => ['etcd has no leader', ...running.map(({ output }) => output)].join('\n');
+  return {
+    connect: async (clients) => grpcWriters(await until(leaderPort, missing), clients),
+    async stop() {
+      await Promise.all(running.map((member) => member.end('SIGKILL')));
+      await rm(folder, { recursive: true });
+    },
+  };
+}
+
+/** What a member of etcd says of itself. */
+interface EtcdStatus {
+  readonly header?: { readonly member_id: string };
+  readonly leader?: string;
+}
+
+async function isLeader(client: string): Promise<boolean> {
+  const answer = await fetch(`${client}/v3/maintenance/status`, { method: 'POST', body: '{}' });
+  const { header, leader } = (await answer.json()) as EtcdStatus;
+  return leader !== undefined && leader === header?.member_id;
+}

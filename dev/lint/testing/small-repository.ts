@@ -1,0 +1,101 @@
+import { spawn } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+
+const root = new URL('../../..', import.meta.url).pathname;
+
+const MODULES = [
+  'core',
+  'sim',
+  'sim/format',
+  'programs',
+  'scenarios',
+  'reports',
+  'reports/page/viewer',
+  'cli',
+  'dev/bench',
+  'gates',
+  'cli/exports',
+  'live',
+  'live/testing',
+];
+
+/** The project's own tooling, as it is. */
+const TOOLING = [
+  ...['.ci', '.gitignore', '.oxfmtrc.json', 'oxlint.config.js', 'package.json', 'package-lock.json'],
+  ...['tsconfig.json', 'dev/tsconfig', 'vitest.config.ts'],
+  ...['cli/build-package.mjs', 'cli/build.mjs', 'cli/bundle.mjs', 'cli/launch.mjs'],
+  ...[
+    'reports/page/viewer-build.json',
+    'cli/load-bundle.mjs',
+    'cli/lockstep.mjs',
+    'cli/source-stacks.mjs',
+    'cli/mutate.mjs',
+    ...MODULES.map((module) => `${module}/tsconfig.json`),
+  ],
+];
+
+/** How a process ended. */
+export interface Outcome {
+  readonly status: number | null;
+  readonly signal: NodeJS.Signals | null;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** A temporary copy of the project with all of its tooling and next to nothing in its modules, for tests of the tooling. */
+export interface SmallRepository {
+  readonly path: string;
+  write(file: string, content: string): void;
+  /** Runs a program in the repository; without a terminal, and with no input. */
+  run(program: string, ...args: string[]): Promise<Outcome>;
+  remove(): void;
+}
+
+/** Builds one in the folder for temporary files. The caller removes it. */
+export function createSmallRepository(): SmallRepository {
+  const path = mkdtempSync(join(tmpdir(), 'small-repository-'));
+  const write = (file: string, content: string): void => {
+    mkdirSync(dirname(join(path, file)), { recursive: true });
+    writeFileSync(join(path, file), content);
+  };
+  for (const file of TOOLING) cpSync(join(root, file), join(path, file), { recursive: true });
+  cpSync(join(root, 'dev/lint'), join(path, 'dev/lint'), {
+    recursive: true,
+    filter: (source) => !source.endsWith('.ts') && !source.endsWith('testing'),
+  });
+  symlinkSync(join(root, 'node_modules'), join(path, 'node_modules'));
+  // The versions of Node that the gate takes are not installed once more.
+  const versions = 'build/ci/node';
+  for (const folder of [join(root, versions), dirname(join(path, versions))]) {
+    mkdirSync(folder, { recursive: true });
+  }
+  symlinkSync(join(root, versions), join(path, versions));
+  for (const module of MODULES)
+    write(
+      `${module}/index.ts`,
+      `/** The ${module} of a small repository. */\nexport const module = '${module}';\n`,
+    );
+  write('.ci/run-campaigns.ts', 'export {};\n');
+  write('examples/index.ts', '/** An example. */\nexport const example = 1;\n');
+  write('reports/page/viewer/main.tsx', "document.title = 'viewer';\n");
+  return {
+    path,
+    write,
+    run: (program, ...args) => outcome(path, program, args),
+    remove: () => rmSync(path, { recursive: true, force: true }),
+  };
+}
+
+function outcome(cwd: string, program: string, args: readonly string[]): Promise<Outcome> {
+  return new Promise((resolve, reject) => {
+    const child = spawn(program, args, { cwd, stdio: ['ignore', 'pipe', 'pipe'] });
+    let stdout = '';
+    let stderr = '';
+    child.stdout.on('data', (chunk: Buffer) => (stdout += chunk.toString()));
+    child.stderr.on('data', (chunk: Buffer) => (stderr += chunk.toString()));
+    child.on('error', reject);
+    child.on('close', (status, signal) => resolve({ status, signal, stdout, stderr }));
+  });
+}

@@ -1,0 +1,85 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { afterAll, expect, it } from 'vitest';
+import { command } from '../../cli/command.ts';
+import { createBackend } from '../../cli/create-backend.ts';
+import { commandLine } from '../../live/testing/long-command.ts';
+import { inRepository } from '../../live/testing/repository.ts';
+import { missingOutput } from './testing/missing-output.ts';
+import { releasedProject, releasedTexts } from './testing/released-project.ts';
+
+const sandbox = releasedProject();
+sandbox.tickMs = 0.1;
+afterAll(() => {
+  sandbox.remove();
+});
+
+/** A command in a process of its own, as known bugs need it: the code is bundled with them. */
+function launched(argv: readonly string[]): { code: number | null; stdout: string; stderr: string } {
+  const [program, ...rest] = commandLine(...argv);
+  const { status, stdout, stderr } = spawnSync(program, rest, { cwd: sandbox.directory, encoding: 'utf8' });
+  return { code: status, stdout, stderr };
+}
+sandbox.launched = launched;
+
+async function typed(argv: readonly string[]): Promise<{ code: number | null; stdout: string }> {
+  if (argv.includes('--mutant')) return launched(argv);
+  const code = await sandbox.run(createBackend(sandbox.host()), ...argv);
+  return { code, stdout: sandbox.stdout };
+}
+
+const linesOf = (name: string): string[] => releasedTexts(name).flatMap((text) => text.trim().split('\n'));
+
+const LINE = /^lockstep (?<words>.*?)(?: > (?<file>\S+))? # (?<code>\d+)$/;
+const commands = linesOf('commands.sh').map((line) => LINE.exec(line)?.groups ?? { words: line });
+
+it.each(commands)('lockstep $words', async ({ words = '', file, code }) => {
+  const found = await typed(words.split(' '));
+  expect(found.code, found.stdout + sandbox.stderr).toBe(Number(code));
+  if (file !== undefined) expect(missingOutput(file, found.stdout)).toEqual([]);
+});
+
+it('the exit code is 130 after Ctrl-C, and 5 for a fault in Lockstep itself', async () => {
+  const { onYield } = sandbox;
+  sandbox.onYield = () => sandbox.pressCtrlC();
+  expect((await typed(['--seeds', '1..9', '--scenario', './raft.yaml', '--jobs', '1'])).code).toBe(130);
+  sandbox.onYield = onYield;
+
+  const host = {
+    ...sandbox.host(),
+    drawSeed: (): never => {
+      throw new TypeError('not a function');
+    },
+  };
+  expect(await command(['--scenario', './raft.yaml'], host, createBackend(host))).toBe(5);
+});
+
+it('has every option of each command', async () => {
+  const missing: string[] = [];
+  for (const line of linesOf('../options.txt')) {
+    const [, name = '', option = ''] = /^([a-z-]* ?)(--.*)$/.exec(line) ?? [];
+    await typed([...name.split(' ').filter(Boolean), '--help']);
+    if (!sandbox.stdout.includes(option)) missing.push(line);
+  }
+  expect(missing).toEqual([]);
+});
+
+it('the package has every entry point, and the command', () => {
+  const { exports, bin } = JSON.parse(readFileSync(inRepository('package.json'), 'utf8')) as {
+    readonly exports: Readonly<Record<string, unknown>>;
+    readonly bin: object;
+  };
+  // What these modules export is compared in `api.ts` and `types.ts`.
+  const modules = {
+    '.': 'cli/exports/index',
+    './vitest': 'gates/index',
+    './assert': 'cli/exports/assert',
+    './raft': 'cli/exports/raft',
+    './sim/index.ts': 'sim/index',
+    './gates/index.ts': 'gates/index',
+  };
+  for (const [path, module] of Object.entries(modules))
+    expect(exports[path]).toEqual({ types: `./dist/${module}.d.ts`, default: `./dist/${module}.js` });
+  expect(exports).toHaveProperty(['./package.json']);
+  expect(bin).toHaveProperty('lockstep');
+});

@@ -1,0 +1,125 @@
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { createIdentities, restoreMember, startMember } from 'lockstep/raft';
+import type { RecoverySettings } from 'lockstep/raft';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { readPlace } from '../../cli/live/read-location.ts';
+import { createBackend } from '../../cli/create-backend.ts';
+import type { Sandbox } from '../../cli/testing/sandbox.ts';
+import { RunningController, availablePorts, writeClusterFiles } from '../../live/index.ts';
+import { WebClient } from '../../live/testing/web-client.ts';
+import { streamingStore } from './ac490a1c/project/streaming-store.ts';
+import { store } from './project/store.ts';
+import { releasedProject, releasedText } from './testing/released-project.ts';
+
+const running: { stop(): Promise<unknown> }[] = [];
+let sandbox: Sandbox;
+beforeEach(() => {
+  sandbox = releasedProject();
+});
+afterEach(async () => {
+  await Promise.all(running.splice(0).map((each) => each.stop()));
+  sandbox.remove();
+});
+
+const file = (name: string): string => join(sandbox.directory, name);
+
+const NAMES = ['a', 'b', 'c'];
+
+/** The settings of three members whose folders are in `folder`. */
+async function membersIn(folder: string): Promise<Required<RecoverySettings>[]> {
+  const ports = await availablePorts(NAMES.map(() => 0));
+  await createIdentities(file('keys'), NAMES);
+  return NAMES.map((name) => ({
+    folder: file(`${folder}/${name}`),
+    identity: { cert: file(`keys/${name}.pem`), key: file(`keys/${name}.key`), ca: file('keys/ca.pem') },
+    members: Object.fromEntries(NAMES.map((each, at) => [each, `localhost:${String(ports[at])}`])),
+  }));
+}
+
+/** Starts a member, checks that it holds exactly the keys 1 to `keys`, and returns its voters. */
+async function expectKeys(
+  settings: Required<RecoverySettings>,
+  machine: string,
+  keys: number,
+): Promise<readonly string[]> {
+  const member = await (machine === 'plain'
+    ? startMember({ ...settings, machine: store })
+    : startMember({ ...settings, machine: streamingStore }));
+  running.push(member);
+  for (let key = 1; key <= keys; key += 1) expect(await member.read(`key ${key}`)).toBe('é'.repeat(key));
+  expect(await member.read(`key ${keys + 1}`)).toBeNull();
+  return member.voters.toSorted();
+}
+
+it.each([
+  { version: 1, folder: 'stored/members', machine: 'plain', keys: 7 },
+  { version: 2, folder: 'stored/members/180d21c3', machine: 'plain', keys: 14 },
+  { version: 3, folder: 'stored/members/2052be90', machine: 'streaming', keys: 14 },
+  { version: 3, folder: 'stored/members/ac490a1c', machine: 'streaming', keys: 14 },
+])('members start from $folder (version $version) with all of their data', async (stored) => {
+  const members = await membersIn(stored.folder);
+  const voters = await Promise.all(members.map((each) => expectKeys(each, stored.machine, stored.keys)));
+  expect(voters).toEqual([NAMES, NAMES, NAMES]);
+});
+
+it.each([
+  { version: 1, commit: '180d21c3', machine: 'plain' },
+  { version: 2, commit: '2052be90', machine: 'streaming' },
+  { version: 2, commit: 'ac490a1c', machine: 'streaming' },
+])('the backup of $commit (version $version) is restored with all of its data', async (stored) => {
+  const [settings] = (await membersIn('restored')) as [Required<RecoverySettings>];
+  await restoreMember(settings, file(`stored/members/${stored.commit}/members.backup`), () => true);
+  expect(await expectKeys(settings, stored.machine, 7)).toEqual(['a']);
+});
+
+it('controllers go on from their folders with all of their data', async () => {
+  const ids = ['ctrl1', 'ctrl2', 'ctrl3'];
+  const ports = await availablePorts(ids.flatMap(() => [0, 0]));
+  const controllers = ids.map((id, at) => {
+    return { id, peerPort: ports[2 * at] ?? 0, webPort: ports[2 * at + 1] ?? 0 };
+  });
+  const settings = ['electionTimeout: 1s', 'heartbeatTimeout: 1s', 'leaderLeaseTimeout: 1s'];
+  await writeClusterFiles(sandbox.directory, { controllers, settings });
+  cpSync(file('stored/controllers'), sandbox.directory, { recursive: true });
+  for (const id of ids)
+    running.push(await RunningController.start(readPlace(`${id}.yml`, sandbox.host()), () => {}));
+
+  const client = new WebClient(sandbox.directory);
+  const port = await vi.waitFor(
+    async () => {
+      for (const { webPort } of controllers)
+        if ((await client.ask(webPort, '/store/1'))?.status === 200) return webPort;
+      throw new Error('no leader yet');
+    },
+    { timeout: 60_000, interval: 50 },
+  );
+  const valueOf = async (key: number): Promise<unknown> =>
+    ((await client.ask(port, `/store/${key}`))?.json as { readonly data: { readonly value: unknown } }).data
+      .value;
+  // The session's first write was applied: it is not applied again.
+  await client.ask(port, '/store/8?session=3&sequence=1', { method: 'PUT', body: '1' });
+  expect(await Promise.all([1, 2, 3, 4, 5, 6, 7, 8, 9].map(valueOf))).toEqual([
+    11,
+    22,
+    33,
+    44,
+    55,
+    66,
+    77,
+    88,
+    null,
+  ]);
+
+  const asked = (...words: string[]): Promise<number> =>
+    sandbox.run(createBackend(sandbox.host()), 'ctl', ...words, '--config', 'ctrl1.yml', '--json');
+  expect(await asked('list')).toBe(0);
+  const { data } = JSON.parse(sandbox.stdout) as { readonly data: readonly object[] };
+  expect(data).toMatchObject(ids.map((id) => ({ id, isVoter: true })));
+  const fields = Object.keys(
+    (JSON.parse(releasedText('documents/ctl-list.json')) as { data: [object] }).data[0],
+  );
+  expect(Object.keys(data[0] ?? {})).toEqual(expect.arrayContaining(fields));
+  for (const change of ['transfer-leadership', 'demote ctrl3', 'promote ctrl3', 'remove ctrl3'])
+    expect(await asked(...change.split(' ')), change + sandbox.stdout).toBe(0);
+});

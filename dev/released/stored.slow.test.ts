@@ -1,0 +1,156 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { createBackend } from '../../cli/create-backend.ts';
+import type { Sandbox } from '../../cli/testing/sandbox.ts';
+import { MergedTrace, readRecording } from '../../live/index.ts';
+import { releasedProject, releasedText, unpacked } from './testing/released-project.ts';
+import { expectReplayed, expectSamePlan, expectShownWhole, linesOf } from './testing/stored-trace.ts';
+
+let sandbox: Sandbox;
+beforeEach(() => {
+  sandbox = releasedProject();
+});
+afterEach(() => {
+  sandbox.remove();
+});
+
+const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
+
+async function documentOf(...argv: string[]): Promise<Record<string, unknown>> {
+  await run(...argv, '--json');
+  return JSON.parse(sandbox.stdout) as Record<string, unknown>;
+}
+
+describe('a scenario file', () => {
+  it.each([
+    ['raft.yaml', 'stored/raft-plan.json'],
+    ['controllers.yaml', 'stored/controllers.jsonl.gz'],
+    ['stored/tickets/scenario.yaml', 'stored/tickets/shrunk.jsonl'],
+    ['stored/server/scenario.yaml', 'stored/server/trace.jsonl'],
+    ['stored/chaos/scenario.yaml', 'stored/chaos/trace.jsonl'],
+  ])('%s has the same plan', (file, trace) => expectSamePlan(sandbox, file, trace));
+
+  it('of a search takes the same steps to the same violation', async () => {
+    const [, ...events] = linesOf(sandbox, 'stored/explored/trace.jsonl.gz');
+    expect(await documentOf('--scenario', './stored/explored/scenario.yaml')).toMatchObject({
+      events: events.length - 1,
+      violation: { property: 'no-two-customers-have-the-same-ticket' },
+    });
+  });
+});
+
+it.each([
+  ['a configuration', ['check-config', 'ctrl1.yaml'], 'check-config', ['verdict', 'settings', 'start']],
+  [
+    'a history',
+    ['check-history', 'history.jsonl', '--model', 'register'],
+    'check-history',
+    ['verdict', 'window'],
+  ],
+] as const)('%s means the same', async (_what, argv, name, fields) => {
+  const then = JSON.parse(releasedText(`documents/${name}.json`)) as Record<string, unknown>;
+  const meaning = Object.fromEntries(fields.map((field) => [field, then[field]]));
+  expect(Object.values(meaning)).not.toContain(undefined);
+  expect(await documentOf(...argv)).toMatchObject(meaning);
+});
+
+/** Of each kind that can be run again. */
+const TRACES = [
+  'stored/controllers.jsonl.gz',
+  'stored/chaos/trace.jsonl',
+  'stored/tickets/trace.jsonl',
+  'stored/tickets/shrunk.jsonl',
+  'stored/server/trace.jsonl',
+  'stored/explored/trace.jsonl.gz',
+];
+
+describe('a trace', () => {
+  it.each(TRACES)('%s: its plan is run again, and gives a verdict', (name) =>
+    expectReplayed(sandbox, name, name.includes('chaos')),
+  );
+
+  it.each([...TRACES, 'stored/script.jsonl'])('%s is shown whole', (name) => expectShownWhole(sandbox, name));
+
+  it('of a script names the script that repeats it', async () => {
+    expect(await run('replay', 'stored/script.jsonl')).toBe(2);
+    expect(sandbox.stderr).toContain('script.ts:4');
+  });
+});
+
+it('a campaign goes on where Ctrl-C has stopped it', async () => {
+  const name = readdirSync(join(sandbox.directory, 'stored')).find((each) => each.endsWith('.record')) ?? '';
+  const [, content] = linesOf(sandbox, `stored/${name}`);
+  const { code, state } = content as { readonly code: string; readonly state: { readonly done: number } };
+  const campaign = [
+    '--seeds',
+    '1..12',
+    '--scenario',
+    './raft.yaml',
+    '--properties',
+    'linearizable,log-matching',
+  ];
+  const resumed = (...options: string[]): Promise<number> =>
+    run(...campaign, '--jobs', '1', '--out', 'stored', '--resume', ...options);
+
+  expect(await resumed()).toBe(2);
+  expect(sandbox.stderr).toContain(`the code of Lockstep has changed (it was ${code}`);
+  sandbox.codeDigest = code;
+  expect(await resumed('--json')).toBe(0);
+  expect(sandbox.stderr).toContain(`after ${state.done} runs with seed ${state.done + 1}`);
+  expect(JSON.parse(sandbox.stdout)).toMatchObject({
+    seeds: { from: 1, to: 12, done: 12 },
+    verdict: 'passed',
+  });
+});
+
+it('the parts of a campaign are added up', async () => {
+  const { hash, seeds, properties, failures, distinct } = JSON.parse(
+    releasedText('documents/merge.json'),
+  ) as Record<string, unknown>;
+  expect(await documentOf('merge', 'stored/shards')).toMatchObject({
+    ...{ hash, seeds, properties, failures, distinct },
+  });
+});
+
+/** What a step has done: a message has its fields. */
+interface Effect {
+  readonly message?: { readonly kind: string };
+}
+
+/** A step as the release has recorded it. */
+interface Recorded {
+  readonly did: readonly Effect[];
+}
+
+/** What kind of message was sent, and its fields. */
+const outlineOf = ({ message }: Effect): string[] =>
+  message === undefined ? [] : [`${message.kind}: ${Object.keys(message).join(' ')}`];
+
+/** What a trace calls such a step. */
+function kindOf(step: Recorded): string {
+  if ('receive' in step) return 'deliver';
+  return ['start', 'request', 'timer'].find((kind) => kind in step) ?? 'unknown';
+}
+
+it('a recording of a controller is read whole', async () => {
+  const path = unpacked(sandbox, 'stored/recording.jsonl.gz');
+  const recorded = linesOf(sandbox, path) as Recorded[];
+  const sent = recorded.flatMap(({ did }) => did.flatMap(outlineOf));
+  const found: { kinds: string[]; sent: string[] } = { kinds: [], sent: [] };
+  const steps = readRecording(join(sandbox.directory, path));
+  for await (const { e, effects = [] } of new MergedTrace([steps], String).events()) {
+    found.kinds.push(e);
+    found.sent.push(...(effects as Effect[]).flatMap(outlineOf));
+  }
+  expect(found).toEqual({ kinds: recorded.map(kindOf), sent });
+
+  const code = await run('replay-recording', path, '--trace', '--json');
+  // A controller may do something else today: then the command says that other code has recorded it.
+  if (code === 3) expect(sandbox.stdout).toContain('It was recorded with other code');
+  else
+    expect(JSON.parse(sandbox.stdout)).toMatchObject({
+      verdict: 'same',
+      recordings: [{ name: 'ctrl1', steps: recorded.length }],
+    });
+});

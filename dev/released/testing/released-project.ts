@@ -1,0 +1,39 @@
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { gunzipSync } from 'node:zlib';
+import { Sandbox } from '../../../cli/testing/sandbox.ts';
+
+/** The `project/` folder of each release, oldest first. A later one holds only the files that it adds or writes differently. */
+const PROJECTS = ['../project', '../ac490a1c/project'].map((path) =>
+  fileURLToPath(new URL(path, import.meta.url)),
+);
+
+/** A copy of the project that the releases have worked in. */
+export function releasedProject(): Sandbox {
+  const sandbox = new Sandbox();
+  for (const project of PROJECTS) cpSync(project, sandbox.directory, { recursive: true });
+  return sandbox;
+}
+
+/** A file of the project as written by each release that has it, oldest first. */
+export function releasedTexts(name: string): [string, ...string[]] {
+  const [first, ...later] = PROJECTS.map((project) => join(project, name))
+    .filter((path) => existsSync(path))
+    .map((path) => readFileSync(path, 'utf8'));
+  if (first === undefined) throw new Error(`no release has written ${name}`);
+  return [first, ...later];
+}
+
+/** A file of the project as written by the oldest release that has it. */
+export function releasedText(name: string): string {
+  return releasedTexts(name)[0];
+}
+
+/** Decompresses a `.gz` file in the sandbox, and returns the path of the plain file. Other files stay as they are. */
+export function unpacked({ directory }: Sandbox, name: string): string {
+  if (!name.endsWith('.gz')) return name;
+  const path = name.slice(0, -'.gz'.length);
+  writeFileSync(join(directory, path), gunzipSync(readFileSync(join(directory, name))));
+  return path;
+}

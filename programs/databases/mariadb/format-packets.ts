@@ -1,0 +1,48 @@
+import { shortStatements } from '../shared/short-statement.ts';
+import { COMMAND, answerIn, packetsIn, rowsOf } from './protocol.ts';
+import type { Answer } from './protocol.ts';
+
+/** A statement without the quotes around names. */
+export function unquoted(statement: string): string {
+  return statement.replace(/'(?:[^'\\]|\\[^])*'|`(\w+)`/g, (all, name?: string) => name ?? all);
+}
+
+const rowCount = (count: number): string => (count === 1 ? '1 row' : `${count} rows`);
+
+/** What has come of a statement, in the words that reports have for all databases: `UPDATE 1`, `1 row: 5`. */
+export function resultInWords(answer: Answer, statement = ''): string {
+  if (answer.kind === 'error') return `the error ${answer.code}: ${answer.message}`;
+  if (answer.kind === 'done') {
+    const verb = /^\s*([a-z]+)/i.exec(statement)?.[1]?.toUpperCase() ?? 'OK';
+    if (/^(INSERT|UPDATE|DELETE|REPLACE)$/.test(verb)) return `${verb} ${answer.changed}`;
+    return answer.changed === 0 ? verb : `${verb} for ${rowCount(answer.changed)}`;
+  }
+  const [row, ...others] = answer.rows;
+  const count = rowCount(answer.rows.length);
+  // The rows of a prepared statement begin with 0, and are no texts.
+  if (row === undefined || row[0] === 0 || others.length > 0) return count;
+  return `${count}: ${Object.values(rowsOf(answer)[0] ?? {})
+    .map(String)
+    .join(', ')}`;
+}
+
+/** What a client and MariaDB say to each other; null: these are other bytes. */
+export function packetsInWords(bytes: Buffer): string | null {
+  const { packets, rest } = packetsIn(bytes);
+  const [first] = packets;
+  if (first === undefined || rest.length > 0 || first.sequence > 3) return null;
+  const { sequence, body } = first;
+  if (body.includes('mysql_native_password\0') && body[0] !== COMMAND.query)
+    return sequence === 0 ? 'a greeting' : 'a request for a session';
+  if (sequence > 0) {
+    const answer = body.length === 0 ? null : answerIn(packets);
+    return answer === null ? null : resultInWords(answer);
+  }
+  const text = body.toString('utf8', 1);
+  const statement = /^\s*[a-z(/-]/i.test(text) ? shortStatements([unquoted(text)]) : null;
+  if (body[0] === COMMAND.query) return statement;
+  if (body[0] === COMMAND.prepare && statement !== null) return `to prepare: ${statement}`;
+  if (body[0] === COMMAND.execute && body.length >= 10 && body.readUInt32LE(6) === 1)
+    return 'a prepared statement';
+  return body.length === 1 && body[0] === COMMAND.quit ? 'the end of a session' : null;
+}

@@ -1,0 +1,350 @@
+import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
+import type { Socket } from '../../node/net/socket.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+import { whenItSpeaks } from '../../node/tls/provided-server.ts';
+import { RealTasks } from '../shared/real-tasks.ts';
+import type { Backend } from './backend.ts';
+import { LateCommits } from './async-commits.ts';
+import { bytesOf } from './messages.ts';
+import type { Message, Opening } from './messages.ts';
+import type { ProcessState } from '../shared/machine-file.ts';
+import { signal } from '../shared/real-process.ts';
+import type { Server } from './server.ts';
+import { Session } from './session.ts';
+import type { Template } from './template.ts';
+import type { WatchedState } from './watched-state.ts';
+import { toldStatement, toldWait } from '../shared/statement-action.ts';
+import { beginsTransaction, endsTransaction, resultsIn, statementsIn } from './statements.ts';
+
+/** How long the server takes for an exchange, in microseconds of the run. */
+const SERVICE_MICROS = [50, 2000] as const;
+/** After so many real milliseconds without an answer, it is asked whether the session waits. */
+const PATIENCE_MS = { first: 1, most: 50 };
+
+/** A session, and what its process does. */
+interface Seen {
+  readonly session: Session;
+  readonly backend: Backend;
+  readonly state: ProcessState;
+}
+
+/** The data of a node in one run, and the server on them, which starts when the first client names the database. */
+export class DatabaseData {
+  server: Server | null = null;
+  private readonly template: Template;
+
+  constructor(template: Template) {
+    this.template = template;
+  }
+
+  async serverFor(user: string, database: string): Promise<Server> {
+    this.server ??= await this.template.start(user, database);
+    return this.server;
+  }
+}
+
+/**
+ * Carries what clients say to the real server, and back. One session works at a time, and one that waits for another is stopped:
+ * otherwise the operating system would decide which comes first.
+ */
+export class DatabaseMachine {
+  private readonly data: DatabaseData;
+  private readonly program: RunningProgram;
+  private readonly watched: WatchedState;
+  private sessions: Session[] = [];
+  private opened = 0;
+  private transactions = 0;
+  private readonly tasks: RealTasks;
+  private readonly late: LateCommits;
+  private alarm: Timer | null = null;
+
+  constructor(data: DatabaseData, program: RunningProgram, watched: WatchedState) {
+    this.data = data;
+    this.program = program;
+    this.watched = watched;
+    this.tasks = new RealTasks(program);
+    this.late = new LateCommits(data, program);
+  }
+
+  accept(socket: Socket): void {
+    this.opened += 1;
+    const session = new Session(this.opened, socket);
+    this.sessions.push(session);
+    socket.on('close', () => {
+      this.afterwards(() => this.end(session));
+    });
+    this.hear(session);
+  }
+
+  private hear(session: Session): void {
+    whenItSpeaks(session.socket, (end) => {
+      session.socket = end;
+      end.on('data', (data: Buffer) => {
+        session.take(data);
+        this.afterwards(() => this.serve(session));
+      });
+    });
+  }
+
+  /** The power is gone: sessions end, and what they have not committed is rolled back. */
+  async crash(): Promise<void> {
+    if (await this.late.areThere()) {
+      await this.data.server?.restart();
+      for (const { backend } of this.sessions) backend?.close();
+      return;
+    }
+    for (const session of [...this.sessions]) await this.end(session);
+  }
+
+  private afterwards(work: () => Promise<void>): void {
+    this.tasks.add(async () => {
+      this.setMachine();
+      await work();
+      if (this.data.server === null) return;
+      await this.goOn();
+      await this.deliver();
+      for (const news of await this.watched.look(this.data.server)) this.program.kernel.note(news);
+      await this.late.follow((task) => {
+        this.afterwards(task);
+      });
+      this.setAlarm();
+    });
+  }
+
+  private get now(): number {
+    return Math.round(START_OF_RUN * 1000 + this.program.kernel.now);
+  }
+
+  private setMachine(): void {
+    const { kernel, files } = this.program;
+    this.data.server?.machine.set(this.now, kernel.random.int(0, 2 ** 48), files.disk.isFull);
+  }
+
+  /** Carries out what the client has asked for, as far as it can be done now. */
+  private async serve(session: Session): Promise<void> {
+    if (session.backend === null) await this.open(session);
+    const { backend } = session;
+    while (backend !== null && !backend.isClosed && session.waitsSince === null) {
+      const exchange = session.nextExchange();
+      if (exchange === null) return;
+      if (exchange.at(-1)?.kind === 'X') {
+        await this.end(session);
+        return;
+      }
+      await this.late.expect(exchange);
+      backend.send(exchange);
+      await this.answer(session);
+    }
+  }
+
+  private async open(session: Session): Promise<void> {
+    for (let opening = session.nextOpening(); opening !== null; opening = session.nextOpening()) {
+      if (opening.kind === 'tls') {
+        session.socket.write('S');
+        session.socket.removeAllListeners('data');
+        this.hear(session);
+      }
+      if (opening.kind === 'gssapi') session.socket.write('N');
+      if (opening.kind === 'unknown') session.socket.end();
+      if (opening.kind === 'cancel') {
+        await this.cancel(opening.session);
+        session.socket.end();
+      }
+      if (opening.kind === 'start') await this.start(session, opening);
+    }
+  }
+
+  private async start(session: Session, { settings }: Opening & { readonly kind: 'start' }): Promise<void> {
+    const { user = 'postgres' } = settings;
+    const { database = user } = settings;
+    const server = await this.data.serverFor(user, database);
+    this.setMachine();
+    await this.late.expect(settings['options'] ?? '');
+    const isOpen = async (): Promise<boolean> => {
+      session.backend = await server.open({ ...settings, user, database });
+      session.expectReady();
+      return this.isDone(session);
+    };
+    let isDone = await isOpen();
+    if (isDone && session.isRefused && (await server.admit(user))) isDone = await isOpen();
+    if (isDone) this.pass(session);
+  }
+
+  private async answer(session: Session): Promise<void> {
+    if (await this.isDone(session)) this.pass(session);
+  }
+
+  /** Waits until the server has answered, or until it cannot before others go on. */
+  private async isDone(session: Session): Promise<boolean> {
+    const { backend } = session;
+    const { server } = this.data;
+    if (backend === null || server === null) return false;
+    let patience = PATIENCE_MS.first;
+    while (!session.isAnswered) {
+      await backend.changed(patience);
+      patience = Math.min(PATIENCE_MS.most, 2 * patience);
+      if (session.isAnswered || !(await server.isWaiting(backend.pid)) || session.isAnswered) continue;
+      const { real, waitsFor } = server.machine.process(backend.pid);
+      signal(real, 'SIGSTOP');
+      server.machine.clear(backend.pid, 'called');
+      if (session.waitsSince === null && waitsFor === 'others') {
+        this.program.files.disk.tell(() => toldWait(session.transaction));
+      }
+      session.waitsSince ??= this.now;
+      return false;
+    }
+    session.waitsSince = null;
+    return true;
+  }
+
+  /** The answer goes to the client. */
+  private pass(session: Session): void {
+    this.tell(session);
+    this.reply(session, session.backend?.take() ?? []);
+  }
+
+  /** What was done stands in the trace. */
+  private tell(session: Session): void {
+    const heard = session.backend?.heard ?? [];
+    // What it copies is still to come.
+    if (heard.at(-1)?.kind === 'G') return;
+    for (const [at, statement] of statementsIn(session.asked, session.prepared).entries()) {
+      if (beginsTransaction(statement)) session.transaction ??= this.transactions += 1;
+      const { transaction } = session;
+      this.program.files.disk.tell(() =>
+        toldStatement(statement, resultsIn(heard)[at] ?? '', {
+          ...(transaction === null ? {} : { transaction }),
+          ...(transaction !== null && endsTransaction(statement) ? { then: 'ends' } : {}),
+        }),
+      );
+      if (endsTransaction(statement)) session.transaction = null;
+    }
+  }
+
+  /** What the server has said leaves the machine, after the time that the seed gives it. */
+  private reply(session: Session, messages: readonly Message[]): void {
+    const { kernel } = this.program;
+    const { socket, backend } = session;
+    const bytes = Buffer.concat(messages.map(bytesOf));
+    const isOver = backend?.isClosed === true;
+    const service = kernel.random.int(...SERVICE_MICROS) + this.syncMicros(session);
+    // Answers on a connection stay in order.
+    session.answersAt = Math.max(kernel.now + service, session.answersAt + 1);
+    kernel.after(session.answersAt - kernel.now, () => {
+      if (socket.destroyed) return;
+      if (bytes.length > 0) socket.write(bytes);
+      if (isOver) socket.end();
+    });
+  }
+
+  /** What a session has committed is on the disk before it is confirmed. */
+  private syncMicros({ backend }: Session): number {
+    const machine = this.data.server?.machine;
+    if (machine === undefined || backend === null || !machine.process(backend.pid).hasLogged) return 0;
+    machine.clear(backend.pid, 'logged');
+    return this.program.files.disk.syncMicros();
+  }
+
+  /** Sessions that have waited go on, one by one, in the order in which they came. */
+  private async goOn(): Promise<void> {
+    for (let next = this.nextFree(); next !== null; next = this.nextFree()) {
+      signal(next.state.real, 'SIGCONT');
+      await this.answer(next.session);
+      await this.serve(next.session);
+    }
+  }
+
+  /** One that another session has called. If that was for something else, it waits again. */
+  private nextFree(): Seen | null {
+    const waiting = this.sessions.filter(({ waitsSince }) => waitsSince !== null);
+    waiting.sort((one, other) => (one.waitsSince ?? 0) - (other.waitsSince ?? 0) || one.id - other.id);
+    return this.look(waiting).find(({ state }) => state.wasCalled) ?? null;
+  }
+
+  /** What the processes of these sessions do, as far as they have one. */
+  private look(sessions: readonly Session[]): readonly Seen[] {
+    const open = sessions.flatMap((session) => {
+      const { backend } = session;
+      return backend === null || backend.isClosed ? [] : [{ session, backend }];
+    });
+    const states = this.data.server?.machine.processes(open.map(({ backend }) => backend.pid)) ?? [];
+    return states.flatMap((state, at) => {
+      const each = open[at];
+      return each === undefined ? [] : [{ ...each, state }];
+    });
+  }
+
+  /** What a session is told while its client says nothing: a notification, or that it is to end. */
+  private async deliver(): Promise<void> {
+    for (const { session, backend, state } of this.look(this.sessions)) {
+      if (backend.isReady && state.wasCalled) await this.takeNews(session, backend);
+    }
+    for (const session of this.sessions.filter(({ backend }) => backend?.isClosed === true)) {
+      this.reply(session, session.backend?.take() ?? []);
+      this.sessions = this.sessions.filter((other) => other !== session);
+    }
+  }
+
+  private async takeNews(session: Session, backend: Backend): Promise<void> {
+    const machine = this.data.server?.machine;
+    machine?.clear(backend.pid, 'called');
+    while (!backend.isClosed && machine?.process(backend.pid).isIdle === false) await backend.changed(1);
+    // What it has said comes before the answer to this.
+    if (!backend.isClosed) backend.send([{ kind: 'S', body: Buffer.alloc(0) }]);
+    await backend.ready();
+    if (backend.isClosed) return;
+    const news = backend.take().filter(({ kind }) => kind !== 'Z');
+    if (news.length > 0) this.reply(session, news);
+  }
+
+  /** Timeouts of the server, and its sleep, follow the clock of the machine. */
+  private setAlarm(): void {
+    const due = this.look(this.sessions).flatMap(({ state }) => state.due ?? []);
+    const { kernel } = this.program;
+    if (this.alarm !== null) this.alarm.callback = null;
+    this.alarm = null;
+    if (due.length === 0) return;
+    this.alarm = kernel.after(Math.min(...due) - this.now, () => {
+      this.alarm = null;
+      this.afterwards(async () => {
+        for (const session of [...this.sessions]) {
+          const [seen] = this.look([session]);
+          if (seen !== undefined && (seen.state.due ?? Infinity) <= this.now) await this.wake(seen);
+        }
+      });
+    });
+  }
+
+  /** A session finds out what time it is. */
+  private async wake({ session, backend }: Seen): Promise<void> {
+    const machine = this.data.server?.machine;
+    machine?.clear(backend.pid, 'alarm');
+    machine?.signal(backend.pid, 'SIGALRM', 'SIGCONT');
+    while (!backend.isClosed && machine?.process(backend.pid).isIdle === false) await backend.changed(1);
+    // It has called itself. To ask it for news would begin its time as an idle session again.
+    machine?.clear(backend.pid, 'called');
+    if (session.waitsSince !== null || backend.isClosed) await this.answer(session);
+  }
+
+  /** Ends the statement of a session, if it has not ended yet. */
+  private async cancel(pid: number): Promise<void> {
+    const session = this.sessions.find((other) => other.backend?.pid === pid && other.waitsSince !== null);
+    if (session === undefined) return;
+    this.data.server?.machine.signal(pid, 'SIGINT', 'SIGCONT');
+    while (!session.isAnswered) await session.backend?.changed(50);
+    await this.answer(session);
+  }
+
+  private async end(session: Session): Promise<void> {
+    this.sessions = this.sessions.filter((other) => other !== session);
+    const { backend } = session;
+    const machine = this.data.server?.machine;
+    // The number of a process that has ended by itself may be another's by now.
+    if (machine === undefined || backend === null || backend.isClosed) return;
+    machine.signal(backend.pid, 'SIGTERM', 'SIGCONT');
+    // Its locks are free when its process is gone.
+    while (machine.process(backend.pid).real > 0) await backend.changed(1);
+    backend.close();
+  }
+}

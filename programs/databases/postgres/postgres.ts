@@ -1,0 +1,166 @@
+import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import type { Code } from '../../runtime/modules/code.ts';
+import { program as current } from '../../runtime/current.ts';
+import type { Disk } from '../../os/disk/disk.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess } from '../../runtime/load-programs.ts';
+import { Server as Listener } from '../../node/net/net.ts';
+import { ProgramError } from '../../runtime/program-error.ts';
+import { processOf } from '../../runtime/program-process.ts';
+import { expectKnown, folderInStack, pathOf } from '../../runtime/program.ts';
+import { awake, waitedFor } from '../../runtime/real-work.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { DatabaseData, DatabaseMachine } from './machine.ts';
+import { invariant } from '../shared/invariants.ts';
+import { migrationCode } from '../shared/migration.ts';
+import { schemaFiles } from '../shared/schema-files.ts';
+import { SchemaError } from './load-schema.ts';
+import { Template } from './template.ts';
+import type { Beginning } from './template.ts';
+import { WatchedState } from './watched-state.ts';
+
+/** How a database begins, and what is seen of it. */
+export interface PostgresOptions {
+  /**
+   * The SQL that makes the tables, and what is in them first: a file, a folder of migrations, whose files are carried out in the order
+   * of their names, or a list of these. Absent: the database is empty.
+   */
+  readonly schema?: string | readonly string[];
+  /**
+   * A program that makes the tables, as migrations do. It runs once, on the real machine, after the schema, and finds the database by
+   * `DATABASE_URL` or `PGHOST` and the like.
+   */
+  readonly migrate?: string;
+  /**
+   * What properties see of it: the rows that this statement returns, as far as they are committed. Undefined until a client has
+   * connected, and while its tables are not there. Absent: nothing.
+   */
+  readonly state?: string;
+  /**
+   * What must hold of what is committed, in sentences, and for each the statement that selects what breaks it: `{ 'no stock is below
+   * zero': 'select * from items where stock < 0' }`. Each is a property of the system.
+   */
+  readonly invariants?: Readonly<Record<string, string>>;
+}
+
+const PORT = 5432;
+/** How long it takes after a crash until it takes clients again, in microseconds of the run. */
+const RECOVERY_MICROS = [100_000, 900_000] as const;
+
+/** A database that takes part in a run. */
+interface Running {
+  readonly data: DatabaseData;
+  readonly watched: WatchedState;
+  /** The simulated disk that stands for its data. */
+  disk: Disk;
+  machine: DatabaseMachine;
+}
+
+/**
+ * A real PostgreSQL as a node: programs reach it at its name, `postgres://shop@db/shop`. Each run begins with a new copy of what
+ * the schema makes. The path is taken from the folder of the module that calls this.
+ *
+ * ```ts
+ * nodes: {
+ *   db: postgres({ schema: './schema.sql' }),
+ *   shop: program('./shop.ts', { env: { DATABASE_URL: 'postgres://shop@db/shop' } }),
+ * },
+ * ```
+ */
+export function postgres(options: PostgresOptions = {}): ProgramProcess {
+  expectKnown('postgres', options, ['schema', 'migrate', 'state', 'invariants']);
+  const { schema, migrate, state = null, invariants = {} } = options;
+  const calledHere = new Error('called here');
+  /** What goes on in this run, by the names of nodes. */
+  const running = new Map<string, Running>();
+
+  /** Whether a server has been there, and its data still are. A program that was killed finds the same disk, new or not. */
+  const hasData = ({ name, files }: RunningProgram): boolean => {
+    const before = running.get(name);
+    return before !== undefined && (!files.disk.isNew || before.disk === files.disk);
+  };
+
+  const powerOn = async (template: Template, program: RunningProgram): Promise<DatabaseMachine> => {
+    const before = running.get(program.name);
+    const { disk } = program.files;
+    if (before !== undefined && hasData(program)) {
+      await before.machine.crash();
+      before.disk = disk;
+      before.machine = new DatabaseMachine(before.data, program, before.watched);
+      return before.machine;
+    }
+    before?.data.server?.end();
+    const data = new DatabaseData(template);
+    const watched = new WatchedState({ state, invariants });
+    const machine = new DatabaseMachine(data, program, watched);
+    running.set(program.name, { data, watched, disk, machine });
+    return machine;
+  };
+
+  let inSchema: readonly string[] = [];
+  const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
+    const folder = folderOf(calledHere);
+    const paths = [schema ?? []].flat().map((path) => pathOf(path, folder));
+    const maker = migrate === undefined ? null : pathOf(migrate, folder);
+    const files = {
+      schema: schemaFiles(await Promise.all(paths.map(async (path) => (await earlier?.files(path)) ?? path))),
+      migrate: maker === null ? null : ((await earlier?.program(maker)) ?? maker),
+    };
+    inSchema = files.schema.map(({ file }) => file);
+    const digest = await digestOf(files);
+    const template = await awake(() => templateOf({ ...files, watched: { state, invariants } }, digest));
+    return {
+      digest,
+      hasAssertions: false,
+      start() {
+        const program = current();
+        program.release = () => {
+          running.get(program.name)?.data.server?.end();
+          running.delete(program.name);
+        };
+        const recovers = hasData(program);
+        waitedFor(() => powerOn(template, program)).then(
+          (machine) => {
+            const { kernel } = program;
+            const listen = (): void => {
+              new Listener(machine.accept.bind(machine)).listen(PORT);
+              program.hasLoaded = true;
+            };
+            if (recovers) kernel.after(kernel.random.int(...RECOVERY_MICROS), listen);
+            else listen();
+          },
+          (error: Error) => program.termination.refuse(error),
+        );
+        return {};
+      },
+    };
+  };
+  const seen = ({ name }: RunningProgram): unknown => (state === null ? {} : running.get(name)?.watched.rows);
+  return {
+    ...processOf(load, { file: '/postgres', args: [], env: {}, files: {} }, seen, () => undefined),
+    properties: () => [],
+    schemaFiles: () => inSchema,
+    invariants: Object.keys(invariants).map(invariant),
+  };
+}
+
+async function templateOf(beginning: Beginning, digest: string): Promise<Template> {
+  try {
+    return await Template.of(beginning, digest);
+  } catch (error) {
+    if (!(error instanceof SchemaError)) throw error;
+    const { message, file, line } = error;
+    throw new ProgramError(message, { file, ...(line !== undefined && { line }) });
+  }
+}
+
+/** Changes with what makes the tables. */
+async function digestOf({ schema, migrate }: Omit<Beginning, 'watched'>): Promise<string> {
+  if (schema.length === 0 && migrate === null) return '';
+  if (migrate !== null && !existsSync(migrate))
+    throw new ProgramError('there is no such file', { file: migrate });
+  const hash = createHash('sha256');
+  for (const { text } of schema) hash.update(text);
+  if (migrate !== null) hash.update(await migrationCode(migrate));
+  return hash.digest('hex').slice(0, 16);
+}

@@ -1,0 +1,205 @@
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
+import { Backend } from './backend.ts';
+import type { Keeper } from '../shared/server-supervisor.ts';
+import type { EmptyDatabase } from './load-schema.ts';
+import { MachineFile } from '../shared/machine-file.ts';
+import { signal } from '../shared/real-process.ts';
+
+/** The port in the name of its socket. */
+const PORT = 5432;
+
+/** The database in which the simulator's own session is. */
+export const OWN = 'lockstep';
+/** The one that the schema makes, until a client gives it another name. */
+export const FIRST = 'postgres';
+
+/** Data that were written down in good order, of which each run gets a copy. */
+export interface Data {
+  /** Where they are. */
+  readonly folder: string;
+  /** The database that the clients use. */
+  readonly database: string;
+  /** Whether some sessions confirm commits before they are written. */
+  readonly confirmsEarly: boolean;
+}
+
+/** How a server begins. */
+interface Start {
+  /** Absent: those in its folder. */
+  readonly data?: Data;
+  readonly port?: number | undefined;
+}
+
+/** A server that runs. */
+export class Server {
+  readonly machine: MachineFile;
+  /** The database that the clients use. */
+  readonly database: string;
+  /** Whether some sessions may confirm commits before they are written. */
+  confirmsEarly: boolean;
+  private readonly keeper: Keeper;
+  private readonly name: string;
+  private readonly port: number;
+  /** The simulator's own session. Most runs need none. */
+  private control: Backend | null = null;
+
+  private constructor(keeper: Keeper, name: string, port: number, machine: MachineFile, data?: Data) {
+    this.keeper = keeper;
+    this.name = name;
+    this.port = port;
+    this.machine = machine;
+    this.database = data?.database ?? FIRST;
+    this.confirmsEarly = data?.confirmsEarly ?? false;
+  }
+
+  static async start(keeper: Keeper, name: string, { data, port = PORT }: Start): Promise<Server> {
+    const machine = new MachineFile(join(keeper.folder, `${name}.machine`));
+    machine.set(START_OF_RUN * 1000, 1);
+    keeper.start(name, undefined, data?.folder);
+    const server = new Server(keeper, name, port, machine, data);
+    await server.ready();
+    return server;
+  }
+
+  /** A session for a client. */
+  open(settings: Readonly<Record<string, string>>): Promise<Backend> {
+    return Backend.open(socketOf(this.keeper, this.name, this.port), settings);
+  }
+
+  /** One for the simulator itself. */
+  async session(database: string): Promise<Backend> {
+    const backend = await this.open({ user: 'postgres', database });
+    await backend.ready();
+    backend.take();
+    return backend;
+  }
+
+  /**
+   * What the simulator itself asks: the first value that a statement returns. The others notice nothing of its session.
+   *
+   * @throws {Error} with what the server says of it
+   */
+  async ask(statement: string): Promise<string | null> {
+    if (this.control === null || this.control.isClosed) {
+      this.control = await this.machine.aside(() => this.session(OWN));
+    }
+    return this.control.ask(statement);
+  }
+
+  /** Makes a user who may do everything. Returns false if there is one of that name. */
+  async admit(user: string): Promise<boolean> {
+    if (await this.isThere('pg_roles', 'rolname', user)) return false;
+    await this.ask(`create role ${identifier(user)} login superuser`);
+    return true;
+  }
+
+  async isThere(table: string, column: string, name: string): Promise<boolean> {
+    return (await this.ask(`select 1 from ${table} where ${column} = ${literal(name)}`)) !== null;
+  }
+
+  /** Whether a session waits for another one, or for time to pass. */
+  async isWaiting(pid: number): Promise<boolean> {
+    const { isIdle, waitsFor } = this.machine.process(pid);
+    if (!isIdle) return false;
+    if (waitsFor !== null) return waitsFor === 'others' || waitsFor === 'time';
+    // Before version 14, only a statement tells.
+    const question = `select 1 from pg_stat_get_activity(${pid}) where wait_event = 'PgSleep' or cardinality(pg_blocking_pids(${pid})) > 0`;
+    return (await this.ask(question)) !== null;
+  }
+
+  /**
+   * From now on, it writes no commit that it need not write, until {@link flush}: otherwise it would do so by the real clock.
+   */
+  async holdCommits(): Promise<void> {
+    const writer = await this.ask(`select pid from pg_stat_activity where backend_type = 'walwriter'`);
+    signal(this.machine.process(Number(writer)).real, 'SIGSTOP');
+  }
+
+  /** Whether there is anything that it would lose with its machine. */
+  async hasUnwritten(): Promise<boolean> {
+    return (
+      (await this.ask('select 1 where pg_current_wal_insert_lsn() > pg_current_wal_flush_lsn()')) !== null
+    );
+  }
+
+  /** Writes all that is committed: a commit that has to be written takes those before it along. */
+  async flush(): Promise<void> {
+    await this.ask('begin');
+    await this.ask('set local synchronous_commit = on');
+    await this.ask(`comment on database ${OWN} is 'the simulator''s own'`);
+    await this.ask('commit');
+  }
+
+  /** The power is gone, and comes back: only what was written is there. */
+  async restart(): Promise<void> {
+    const { last } = this.machine;
+    rmSync(join(this.keeper.folder, this.name, 'postmaster.pid'));
+    this.keeper.restart(this.name);
+    this.control?.close();
+    await this.ready(last);
+  }
+
+  /** Ends it at once. */
+  end(): void {
+    this.control?.close();
+    this.machine.close();
+    this.keeper.end(this.name);
+  }
+
+  /** Resolves when it takes clients. `before`: the number of the process that began last before it. */
+  private async ready(before = 0): Promise<void> {
+    const { keeper, name } = this;
+    // Each question whether it is ready would cost it a process.
+    while (!isReady(join(keeper.folder, name)) || !this.isAtRest(before)) {
+      if (keeper.hasEnded(name)) {
+        const log = readFileSync(join(keeper.folder, `${name}.log`), 'utf8').trim();
+        throw new Error(`the PostgreSQL server in ${keeper.kind.programs} does not start: ${log}`);
+      }
+      await new Promise((resolve) => setTimeout(resolve, 5));
+    }
+  }
+
+  /** Whether the processes that it has started have begun to wait for work. */
+  private isAtRest(before: number): boolean {
+    const started = Array.from({ length: this.machine.last - before - 1 }, (_, at) => before + 2 + at);
+    return this.machine.processes(started).every(({ real, isIdle }) => real === 0 || isIdle);
+  }
+
+  /** The database that the schema makes. */
+  first(): EmptyDatabase {
+    const { kind, folder } = this.keeper;
+    const place = ['-h', join(folder, this.name), '-p', String(this.port), '-U', 'postgres', '-d', FIRST];
+    return { programs: kind.programs, place, folder, session: () => this.session(FIRST) };
+  }
+
+  /** Ends it in good order, so that its data can be copied. */
+  async shutDown(): Promise<void> {
+    process.kill(Number(readFileSync(join(this.keeper.folder, `${this.name}.pid`), 'utf8')), 'SIGINT');
+    while (!this.keeper.hasEnded(this.name)) await new Promise((resolve) => setTimeout(resolve, 5));
+    this.machine.close();
+    // The server would write into this one, and so into those of the runs.
+    rmSync(join(this.keeper.folder, this.name, 'postmaster.opts'));
+  }
+}
+
+function socketOf({ folder }: Keeper, name: string, port: number): string {
+  return join(folder, name, `.s.PGSQL.${port}`);
+}
+
+/** Whether the server on this data takes clients, as it notes there itself. */
+function isReady(data: string): boolean {
+  const file = join(data, 'postmaster.pid');
+  return existsSync(file) && /^ready/m.test(readFileSync(file, 'latin1'));
+}
+
+/** A text in a statement. */
+export function literal(text: string): string {
+  return `'${text.replaceAll("'", "''")}'`;
+}
+
+/** A name in a statement. */
+export function identifier(name: string): string {
+  return `"${name.replaceAll('"', '""')}"`;
+}

@@ -1,0 +1,105 @@
+import type { Socket } from '../../node/net/socket.ts';
+import type { Backend } from './backend.ts';
+import { MessageReader, openingOf } from './messages.ts';
+import type { Message, Opening } from './messages.ts';
+import { fieldOf } from './statements.ts';
+
+/** After these, the server says that it is ready. */
+const ENDING = new Set(['Q', 'S', 'F']);
+/** Each of these has one answer. */
+const PARTS = new Set(['P', 'B', 'D', 'E', 'C']);
+/** The end of what is copied into a table. */
+const COPIED = new Set(['c', 'f']);
+const ANSWERS = new Set(['1', '2', '3', 'T', 'n', 'C', 's', 'I']);
+
+/** The connection of a client, and the session of the real server behind it. */
+export class Session {
+  /** Sessions are numbered in the order in which they begin. */
+  readonly id: number;
+  socket: Socket;
+  backend: Backend | null = null;
+  /** Since when it waits for a lock, or sleeps, by the clock of the machine; null: it does not. */
+  waitsSince: number | null = null;
+  /** The number of the transaction that its client has begun; null: it has begun none. */
+  transaction: number | null = null;
+  /** When the last answer leaves. */
+  answersAt = 0;
+  private opening: Buffer | null = Buffer.alloc(0);
+  private readonly reader = new MessageReader();
+  /** What the server was told last, but for rows to copy. */
+  asked: readonly Message[] = [];
+  /** The statements that have a name, by it. */
+  readonly prepared = new Map<string, string>();
+  /** What the client has said, and the server has not been told. */
+  private readonly waiting: Message[] = [];
+  /** So many answers are to come; null: all until the server is ready. */
+  private expected: number | null = 0;
+  /** After an error, the server ignores everything up to the end of the exchange. */
+  private hasFailed = false;
+
+  constructor(id: number, socket: Socket) {
+    this.id = id;
+    this.socket = socket;
+  }
+
+  /** The client has sent data. */
+  take(data: Buffer): void {
+    if (this.opening === null) this.waiting.push(...this.reader.take(data));
+    else this.opening = Buffer.concat([this.opening, data]);
+  }
+
+  /** The next that the client says before it has a session; null: it is not whole, or there is a session. */
+  nextOpening(): Opening | null {
+    const found = this.opening === null ? null : openingOf(this.opening);
+    if (found === null) return null;
+    const { opening, rest } = found;
+    this.opening = rest;
+    if (opening.kind === 'start') {
+      this.opening = null;
+      this.waiting.push(...this.reader.take(rest));
+    }
+    return opening;
+  }
+
+  /** What the server is told next: up to where it answers. Null: the client has not said that much. */
+  nextExchange(): readonly Message[] | null {
+    const end = this.waiting.findIndex(
+      ({ kind }) => ENDING.has(kind) || COPIED.has(kind) || kind === 'H' || kind === 'X',
+    );
+    if (end < 0) return null;
+    const exchange = this.waiting.splice(0, end + 1);
+    if (COPIED.has(exchange.at(-1)?.kind ?? '')) {
+      this.expected = this.asked.some(({ kind }) => kind === 'Q') ? null : 1;
+      return exchange;
+    }
+    const isWhole = ENDING.has(exchange.at(-1)?.kind ?? '');
+    if (isWhole) this.hasFailed = false;
+    this.expected = isWhole ? null : exchange.filter(({ kind }) => PARTS.has(kind)).length;
+    this.asked = exchange;
+    return exchange;
+  }
+
+  /** The server has been opened, and says when it is ready. */
+  expectReady(): void {
+    this.expected = null;
+  }
+
+  /** Whether the server lets this user have no session: there may be none of that name. */
+  get isRefused(): boolean {
+    return (
+      this.backend?.heard.some(({ kind, body }) => kind === 'E' && fieldOf(body, 'C') === '28000') === true
+    );
+  }
+
+  /** Whether the server has said all that it says to what it was told last. */
+  get isAnswered(): boolean {
+    const { backend, expected } = this;
+    if (backend === null || backend.isClosed) return true;
+    const { heard } = backend;
+    // It wants data.
+    if (heard.at(-1)?.kind === 'G') return true;
+    if (expected === null) return heard.at(-1)?.kind === 'Z';
+    this.hasFailed ||= heard.some(({ kind }) => kind === 'E');
+    return this.hasFailed || heard.filter(({ kind }) => ANSWERS.has(kind)).length >= expected;
+  }
+}

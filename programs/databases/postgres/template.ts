@@ -1,0 +1,220 @@
+import { execFile } from 'node:child_process';
+import {
+  appendFileSync,
+  lchownSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
+import { ProgramError } from '../../runtime/program-error.ts';
+import { MACHINE_CLOCK } from '../shared/clock/machine-clock.generated.ts';
+import { SERVER_PROCESSES } from '../shared/clock/server-processes.generated.ts';
+import { installedServer, serverUser } from './installation.ts';
+import { Keeper } from '../shared/server-supervisor.ts';
+import type { ServerKind } from '../shared/server-supervisor.ts';
+import { SETTING as EARLY } from './async-commits.ts';
+import { loadSchema } from './load-schema.ts';
+import { newAccess, runMigration } from '../shared/migration.ts';
+import { usersExpected } from '../shared/schema-files.ts';
+import type { SchemaFile } from '../shared/schema-files.ts';
+import { FIRST, OWN, Server, identifier, literal } from './server.ts';
+import type { Data } from './server.ts';
+import { WatchedState } from './watched-state.ts';
+import type { Watched } from '../shared/invariants.ts';
+
+const execute = promisify(execFile);
+
+/** Nothing that works in the background by a clock of its own, and nothing that is made safe for a real loss of power. */
+const SETTINGS = `
+listen_addresses = ''
+fsync = off
+full_page_writes = off
+autovacuum = off
+jit = off
+max_parallel_workers_per_gather = 0
+max_parallel_maintenance_workers = 0
+max_logical_replication_workers = 0
+max_wal_senders = 0
+synchronize_seqscans = off
+wal_level = minimal
+min_wal_size = 2MB
+max_wal_size = 1GB
+checkpoint_timeout = 1d
+bgwriter_lru_maxpages = 0
+shared_buffers = 16MB
+dynamic_shared_memory_type = mmap
+password_encryption = 'scram-sha-256'
+restart_after_crash = off
+timezone = UTC
+log_timezone = UTC
+`;
+
+/** Only a migration comes over the network. */
+const ACCESS = ['--auth-local=trust', '--auth-host=scram-sha-256'];
+
+/** What it remembers of its catalogues, it may not have written down the last changes of: see `clock/server-processes.c`. */
+const FORGET = 'find "$name" -name pg_internal.init -exec rm {} +';
+
+/** @throws {Error} if there is no server on this machine */
+function installedKind(): ServerKind {
+  return {
+    name: 'postgres',
+    programs: installedServer(),
+    user: serverUser(),
+    libraries: [SERVER_PROCESSES, MACHINE_CLOCK],
+    prepare: `if [ ! -d "$name" ]; then cp -rlP "$source" "$name"; else ${FORGET}; fi`,
+    command: '"$programs/postgres" -D "$PWD/$name" -k "$PWD/$name"',
+  };
+}
+
+/** @throws {ProgramError} if the server's user may not run its programs */
+async function initialise(data: string, { programs, user }: ServerKind): Promise<void> {
+  const options = ['-D', data, '-U', 'postgres', '-E', 'UTF8', '--no-locale', '-N'];
+  try {
+    await execute(join(programs, 'initdb'), [...options, ...ACCESS, '--wal-segsize=1'], {
+      ...user,
+      cwd: '/',
+    });
+  } catch (error) {
+    if (!(error instanceof Error && 'code' in error && error.code === 'EACCES')) throw error;
+    throw new ProgramError(
+      `PostgreSQL does not run as root, and other users may not use the one in ${programs}. Install it where they may, as in /opt, or run Lockstep as another user`,
+      null,
+    );
+  }
+}
+
+/** Whether it was said for all sessions, by the schema, say. */
+const CONFIRMS_EARLY = `
+  select 1 from pg_db_role_setting where setconfig::text like '%${EARLY}%'
+  union all select 1 from pg_file_settings where name = '${EARLY}'`;
+
+/** What makes the tables of a template, as far as there is any. */
+export interface Beginning {
+  readonly schema: readonly SchemaFile[];
+  readonly migrate: string | null;
+  readonly watched: Watched;
+}
+
+/** Data that are ready to be copied. */
+interface Made {
+  /** What the schema makes. */
+  readonly first: Data;
+  /** What runs begin with, by the names that their first client gives. */
+  readonly named: Map<string, Data>;
+}
+
+/** A server with a schema, of which each run gets a copy. */
+export class Template {
+  private readonly keeper: Keeper;
+  private readonly made: Made;
+  private started = 0;
+
+  private constructor(keeper: Keeper, made: Made) {
+    this.keeper = keeper;
+    this.made = made;
+  }
+
+  /**
+   * Threads that begin later take the data of this one: to make them costs as much as several runs. `digest`: of what the files say.
+   *
+   * @throws {Error} that says what is wrong with one of them, or that there is no server on this machine
+   */
+  static async of(beginning: Beginning, digest: string): Promise<Template> {
+    const kind = installedKind();
+    const { schema, migrate, watched } = beginning;
+    const files = [...schema.map(({ file }) => file), migrate];
+    const name = JSON.stringify(['lockstep', kind.programs, digest, files, watched]);
+    const known = getEnvironmentData(name) as Made | undefined;
+    const keeper = new Keeper(kind);
+    const made = known ?? { first: await Template.make(keeper, beginning), named: new Map<string, Data>() };
+    setEnvironmentData(name, made);
+    return new Template(keeper, made);
+  }
+
+  /** Makes the first data from files with SQL, and then a program. `watched`: what will be asked of them. */
+  private static async make(keeper: Keeper, { schema, migrate, watched }: Beginning): Promise<Data> {
+    const data = join(keeper.folder, 'template');
+    await initialise(data, keeper.kind);
+    const version = Number.parseInt(readFileSync(join(data, 'PG_VERSION'), 'utf8'));
+    // Its processes that read and write for others do so when it suits them.
+    const reading = version >= 18 ? 'io_method = sync\n' : '';
+    appendFileSync(join(data, 'postgresql.conf'), `${SETTINGS}${reading}`);
+    const access = migrate === null ? null : await newAccess();
+    const changed = join(data, 'postgresql.auto.conf');
+    if (access !== null) writeFileSync(changed, `listen_addresses = '127.0.0.1'\nport = ${access.port}\n`);
+    const server = await Server.start(keeper, 'template', { port: access?.port });
+    const first = await server.session('template1');
+    await first.ask(`alter database template0 is_template false allow_connections true`);
+    await first.ask(`alter database template0 rename to ${OWN}`);
+    // Clients can ask what each session does. What this one does depends on real time.
+    await first.ask(`alter database ${OWN} set track_activities = off`);
+    first.close();
+    for (const user of usersExpected(schema)) await server.admit(user);
+    for (const each of schema) await loadSchema(each, server.first());
+    if (migrate !== null && access !== null) {
+      await server.ask(`alter role postgres password ${literal(access.password)}`);
+      await runMigration(migrate, access);
+      await server.ask('alter role postgres password null');
+      // What the program has changed itself stays.
+      const lines = readFileSync(changed, 'utf8').split('\n');
+      writeFileSync(changed, lines.filter((line) => !/^(?:listen_addresses|port) /.test(line)).join('\n'));
+    }
+    await new WatchedState(watched).look(server);
+    const database = await server.session(FIRST);
+    for (const statement of ['analyze', 'vacuum freeze']) await database.ask(statement);
+    database.close();
+    await server.shutDown();
+    return { folder: data, database: FIRST, confirmsEarly: false };
+  }
+
+  /** A server for one run, whose first client gives these names. */
+  async start(user: string, database: string): Promise<Server> {
+    const names = JSON.stringify([user, database]);
+    const { named } = this.made;
+    const data = named.get(names) ?? (await this.dataFor(user, database));
+    named.set(names, data);
+    this.started += 1;
+    return Server.start(this.keeper, `run${this.started}`, { data });
+  }
+
+  /** Has the user, and gives the database its name, where the schema has not. */
+  private async dataFor(user: string, database: string): Promise<Data> {
+    const name = `template${this.made.named.size + 1}`;
+    const server = await Server.start(this.keeper, name, { data: this.made.first });
+    await server.admit(user);
+    if (!(await server.isThere('pg_database', 'datname', database))) {
+      await server.ask(`alter database ${FIRST} rename to ${identifier(database)}`);
+    }
+    const confirmsEarly = (await server.ask(CONFIRMS_EARLY)) !== null;
+    // The first session of a database writes down what the others then need not look for.
+    for (const each of [OWN, database]) (await server.session(each)).close();
+    const used = await server.ask(`select oid from pg_database where datname = ${literal(database)}`);
+    await server.shutDown();
+    const folder = join(this.keeper.folder, name);
+    leaveOnly(folder, String(used), this.keeper.kind.user);
+    return { folder, database, confirmsEarly };
+  }
+}
+
+/** Each file of the data costs each run the time of a link: see `clock/server-processes.c`. */
+function leaveOnly(data: string, database: string, user: ServerKind['user']): void {
+  for (const each of readdirSync(join(data, 'base'))) {
+    const place = join(data, 'base', each);
+    if (each !== database) {
+      renameSync(place, `${data}.${each}`);
+      symlinkSync(`${data}.${each}`, place);
+      // Nobody else may copy it as a link.
+      if (user !== null) lchownSync(place, user.uid, user.gid);
+      continue;
+    }
+    // Where rows are seen by all, and where there is room: the server does without these, and makes them anew.
+    for (const file of readdirSync(place)) if (/_(?:vm|fsm)$/.test(file)) rmSync(join(place, file));
+  }
+}

@@ -1,0 +1,79 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { deflateRawSync } from 'node:zlib';
+
+/**
+ * Compiles the libraries that make a real server part of a simulated machine, and writes them into modules, so that nothing is
+ * compiled where Lockstep is used: `npx tsx programs/databases/shared/clock/compile.ts`, with the compilers for both kinds of processors.
+ * Debian has them in the packages gcc, gcc-aarch64-linux-gnu and libc6-dev-arm64-cross.
+ */
+export const LIBRARIES = ['machine-clock', 'event-loop', 'server-processes', 'server-threads'] as const;
+
+type Library = (typeof LIBRARIES)[number];
+
+/** The compiler for each kind of processor, as Node calls it. */
+const COMPILERS = { x64: 'x86_64-linux-gnu-gcc', arm64: 'aarch64-linux-gnu-gcc' } as const;
+
+/** A kind of processor that has servers. */
+export type Processor = keyof typeof COMPILERS;
+
+/** All of them. */
+export const PROCESSORS: readonly Processor[] = ['x64', 'arm64'];
+
+function sourceOf(library: Library): string {
+  return fileURLToPath(new URL(`${library}.c`, import.meta.url));
+}
+
+const OPTIONS = [
+  ...['-std=gnu11', '-Wall', '-Wextra', '-Werror', '-Os', '-shared', '-fPIC', '-nostdlib'],
+  // Nothing that would need a library, or differ from machine to machine.
+  ...['-fno-stack-protector', '-fno-asynchronous-unwind-tables', '-fno-tree-loop-distribute-patterns'],
+  '-Wl,--build-id=none,-z,noseparate-code,-s',
+];
+
+/** The version of the compiler that is here; null: there is none. */
+export function compilerFor(processor: Processor): string | null {
+  const { stdout, status } = spawnSync(COMPILERS[processor], ['--version'], { encoding: 'utf8' });
+  return status === 0 ? (stdout.split('\n', 1)[0] ?? '') : null;
+}
+
+/** The digest of the source, which the library holds. */
+export function sourceDigest(library: Library): string {
+  return createHash('sha256')
+    .update(readFileSync(sourceOf(library)))
+    .digest('hex')
+    .slice(0, 16);
+}
+
+/** The library, as the compiler that is here makes it. */
+export function compiled(library: Library, processor: Processor): Buffer {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-clock-'));
+  try {
+    const file = join(folder, 'library.so');
+    const source = [`-DSOURCE="${sourceDigest(library)}"`, '-o', file, sourceOf(library)];
+    execFileSync(COMPILERS[processor], [...OPTIONS, ...source]);
+    return readFileSync(file);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  for (const library of LIBRARIES) {
+    const texts = PROCESSORS.map((processor) => {
+      const text = deflateRawSync(compiled(library, processor), { level: 9 }).toString('base64');
+      return `  // ${compilerFor(processor) ?? ''}\n  ${processor}:\n    '${text}',\n`;
+    });
+    writeFileSync(
+      fileURLToPath(new URL(`${library}.generated.ts`, import.meta.url)),
+      `/** The library for Linux, deflated, in Base64, by processor: \`compile.ts\` has made it from \`${library}.c\`. */
+export const ${library.toUpperCase().replace('-', '_')} = {
+${texts.join('')}} as const;
+`,
+    );
+  }
+}

@@ -1,0 +1,28 @@
+import { ImpureProcessError } from '../../../sim/index.ts';
+import { waitedFor } from '../../runtime/real-work.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+
+/** What a real server does for a program: one thing after the other, and the step waits for it. */
+export class RealTasks {
+  private readonly program: RunningProgram;
+  private work: Promise<void> = Promise.resolve();
+
+  constructor(program: RunningProgram) {
+    this.program = program;
+  }
+
+  add(work: () => Promise<void>): void {
+    this.work = this.work
+      .then(() => waitedFor(work))
+      .catch((error: unknown) => {
+        this.program.termination.refuse(asRefusal(error));
+      });
+  }
+}
+
+/** No verdict follows from an error of the simulator's own work with the server. */
+function asRefusal(error: unknown): ImpureProcessError {
+  if (error instanceof ImpureProcessError) return error;
+  const cause = error instanceof Error ? error : new Error(String(error));
+  return new ImpureProcessError('call', cause.message, cause);
+}

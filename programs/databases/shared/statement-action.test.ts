@@ -1,0 +1,87 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { bytesOf, startMessage } from '../postgres/messages.ts';
+import { conversationInWords, statementInWords, toldStatement, toldWait } from './statement-action.ts';
+import { beginsTransaction, endsTransaction } from '../postgres/statements.ts';
+import type { StatementAction } from './statement-action.ts';
+
+const said = (...messages: readonly (readonly [string, string])[]): string | null =>
+  conversationInWords(
+    Buffer.concat(messages.map(([kind, body]) => bytesOf({ kind, body: Buffer.from(body, 'latin1') }))),
+  );
+
+/** What `pg` sends for a statement with a value. */
+const WITH_VALUE = [
+  ['P', '\0select stock from items where id = $1\0\0\0'],
+  ['B', '\0\0\0\0\0\x01\0\0\0\x04lamp\0\0'],
+  ['D', 'P\0'],
+  ['E', '\0\0\0\0\0'],
+  ['S', ''],
+] as const;
+
+it('puts what clients and servers say into words', () => {
+  expect(said(...WITH_VALUE)).toBe("select stock from items where id = 'lamp'");
+  expect(said(['Q', 'begin\0'])).toBe('begin');
+  expect(said(['D', '\0\x02\0\0\0\x011\xff\xff\xff\xff'], ['C', 'SELECT 1\0'], ['Z', 'T'])).toBe(
+    '1 row: 1, null',
+  );
+  expect(said(['C', 'UPDATE 1\0'], ['Z', 'T'])).toBe('UPDATE 1');
+  expect(said(['E', 'SERROR\0C40P01\0Mdeadlock detected\0\0'], ['Z', 'E'])).toBe(
+    'the error "deadlock detected"',
+  );
+  expect(said(['d', '1\n'], ['c', ''])).toBe('rows to copy');
+  expect(said(['A', '\0\0\0\x07news\0first\0'])).toBe("the notification on news: 'first'");
+  expect(conversationInWords(startMessage({ user: 'ann', database: 'shop' }))).toBe(
+    'a request for a session of ann in shop',
+  );
+  const whole = bytesOf({ kind: 'P', body: Buffer.from('\0select stock from items\0\0\0') });
+  expect(conversationInWords(whole.subarray(0, 18))).toBe('the beginning of select stock');
+  const encrypt = Buffer.from('0000000804d2162f', 'hex');
+  expect(conversationInWords(encrypt)).toBe('a request for an encrypted connection');
+});
+
+it('leaves other data alone', () => {
+  for (const method of ['GET', 'PUT', 'POST', 'PATCH', 'QUERY'])
+    expect(conversationInWords(Buffer.from(`${method} /orders HTTP/1.1\r\n\r\n`))).toBeNull();
+  fc.assert(
+    fc.property(fc.string({ minLength: 1 }), (text) => {
+      expect(conversationInWords(Buffer.from(text.replaceAll('\0', ' ')))).toBeNull();
+    }),
+    { seed: 1 },
+  );
+});
+
+it.each([
+  ["select stock from items where id = 'lamp'", '1 row: 1', 'reads items: 1 row: 1'],
+  ["update items set stock = 1 where id = 'lamp'", 'UPDATE 1', 'changes items: UPDATE 1'],
+  ["update items set stock = 1 where id = 'lamp'", 'UPDATE 0', 'reads items: UPDATE 0'],
+  ['commit', 'COMMIT', undefined],
+])('says what comes of %s', (statement, result, words) => {
+  expect(statementInWords(toldStatement(statement, result).did as StatementAction)).toBe(words);
+});
+
+it('names the transaction of a statement, and what becomes of it', () => {
+  const words = ({ did }: { readonly did?: unknown }) => statementInWords(did as StatementAction);
+  expect(words(toldStatement('select 1 from items', '1 row: 1', { transaction: 2 }))).toBe(
+    'transaction 2 reads items: 1 row: 1',
+  );
+  expect(words(toldStatement('commit', 'COMMIT', { transaction: 2, then: 'ends' }))).toBe(
+    'transaction 2 ends: COMMIT',
+  );
+  expect(words(toldWait(2))).toBe('transaction 2 waits for a lock');
+  expect(words(toldWait(null))).toBe('waits for a lock');
+});
+
+it('knows where a transaction begins and ends', () => {
+  const begin = ['BEGIN', 'begin;', 'start transaction isolation level serializable'];
+  const end = ['COMMIT', 'rollback;', 'end', 'abort'];
+  const others = [
+    'begin; select 1; commit',
+    'rollback to savepoint a',
+    'ROLLBACK TO a',
+    'savepoint begin',
+    'select 1',
+  ];
+  expect([...begin, ...end, ...others].filter(beginsTransaction)).toEqual(begin);
+  expect([...begin, ...end, ...others].filter(endsTransaction)).toEqual(end);
+});

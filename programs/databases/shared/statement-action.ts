@@ -1,0 +1,127 @@
+import type { ToldAction } from '../../../sim/index.ts';
+import { short } from '../../runtime/labels/short-text.ts';
+import { MessageReader, openingOf } from '../postgres/messages.ts';
+import type { Message } from '../postgres/messages.ts';
+import { shortStatements } from './short-statement.ts';
+import { notificationsIn, resultsIn, statementsIn } from '../postgres/statements.ts';
+import { touchedBy } from './touched-rows.ts';
+
+/** What a database did for a client, for the trace. */
+export interface StatementAction {
+  readonly kind: 'statement';
+  readonly reads: readonly string[];
+  readonly changes: readonly string[];
+  readonly result: string;
+  /** The transaction that it belongs to, by its number. Absent: a client has begun none. */
+  readonly transaction?: number;
+  /** What becomes of the transaction with it. Absent: it goes on. */
+  readonly then?: 'waits' | 'ends';
+}
+
+/** The transaction that a statement belongs to. */
+export type Surrounding = Pick<StatementAction, 'transaction' | 'then'>;
+
+/** Whether a statement that a trace holds is one of a database. */
+export function isStatementAction(action: object): action is StatementAction {
+  return 'kind' in action && action.kind === 'statement';
+}
+
+/** Whether it is a statement that the server has answered with an error. */
+export function isRejected(action: object): boolean {
+  return isStatementAction(action) && action.result.startsWith('the error ');
+}
+
+/** What the server says if no row met the condition of a change. */
+const UNCHANGED = /^(?:INSERT 0|UPDATE|DELETE|MERGE) 0$/;
+
+/** A statement as the trace has it, with the rows that it depends on, and those that it changes. */
+export function toldStatement(statement: string, result: string, within: Surrounding = {}): ToldAction {
+  const touched = touchedBy(statement);
+  const done = ({ reads, changes }: typeof touched.rows): typeof touched.rows =>
+    UNCHANGED.test(result)
+      ? { reads: [...new Set([...reads, ...changes])], changes: [] }
+      : { reads, changes };
+  const did = { kind: 'statement', ...done(touched.tables), result, ...within } satisfies StatementAction;
+  return { did, ...partOf(within), ...(within.then !== 'ends' && done(touched.rows)) };
+}
+
+function partOf({ transaction }: Surrounding): Pick<ToldAction, 'of'> {
+  return transaction === undefined ? {} : { of: `transaction ${transaction}` };
+}
+
+/** A statement that cannot be carried out before another transaction ends. */
+export function toldWait(transaction: number | null): ToldAction {
+  const of = transaction === null ? {} : { transaction };
+  return {
+    did: {
+      kind: 'statement',
+      reads: [],
+      changes: [],
+      result: '',
+      ...of,
+      then: 'waits',
+    } satisfies StatementAction,
+  };
+}
+
+/** What a database did for a client, following the name of its node. */
+export function statementInWords(action: StatementAction): string | undefined {
+  const { reads, changes, result, transaction, then } = action;
+  const subject = transaction === undefined ? '' : `transaction ${transaction} `;
+  if (then === 'waits') return `${subject}waits for a lock`;
+  if (then === 'ends') return `${subject}ends: ${result}`;
+  const parts = [
+    ...(changes.length > 0 ? [`changes ${changes.join(', ')}`] : []),
+    ...(reads.length > 0 ? [`reads ${reads.join(', ')}`] : []),
+  ];
+  return parts.length === 0 ? undefined : short(`${subject}${parts.join(' and ')}: ${result}`);
+}
+
+/** The kinds of messages that only a client sends, and those that only a server does. */
+const ASKED = /^[QPBDECSHFX]+$/;
+const ANSWERED = /^[12CDEGHIKNRSTWZnst3Adc]+$/;
+/** Rows that a client copies into a table. */
+const COPIED = /^d+[cf]?$|^[cf]$/;
+
+/** What a client and a database say to each other; null: these are other bytes. */
+export function conversationInWords(bytes: Buffer): string | null {
+  const messages = wholeMessages(bytes);
+  if (messages === null) return startInWords(bytes) ?? cutInWords(bytes);
+  const kinds = messages.map(({ kind }) => kind).join('');
+  if (kinds === 'X') return 'the end of a session';
+  // Both sides have messages of the kinds C, D, E, H and S: a client's end with one of these, a server's never do.
+  if (ASKED.test(kinds) && /[QSHF]$/.test(kinds)) {
+    const statements = statementsIn(messages);
+    return statements.length === 0 ? 'a statement to prepare' : shortStatements(statements);
+  }
+  if (COPIED.test(kinds)) return 'rows to copy';
+  if (!ANSWERED.test(kinds)) return null;
+  const results = [...notificationsIn(messages), ...resultsIn(messages)];
+  if (results.length > 0) return results.join('; ');
+  return kinds.startsWith('R') ? 'a session' : 'the rest of an answer';
+}
+
+function wholeMessages(bytes: Buffer): readonly Message[] | null {
+  const messages = new MessageReader().take(bytes);
+  const length = messages.reduce((sum, { body }) => sum + body.length + 5, 0);
+  return messages.length > 0 && length === bytes.length ? messages : null;
+}
+
+/** The first part of a statement that did not fit into one segment. Its length begins with a zero, and no text does: `PUT /items`. */
+function cutInWords(bytes: Buffer): string | null {
+  const [, kind, text = ''] = /^([PQ])\0[^]{3}([^]*)$/.exec(bytes.toString('latin1')) ?? [];
+  if (kind === undefined || bytes.readUInt32BE(1) < bytes.length) return null;
+  // The name of a prepared statement goes before it.
+  const statement = kind === 'Q' ? text : text.slice(text.indexOf('\0') + 1);
+  const isText = /^\s*[a-z(-][^\0]*$/i.test(statement);
+  return isText ? `the beginning of ${short(Buffer.from(statement, 'latin1').toString())}` : null;
+}
+
+function startInWords(bytes: Buffer): string | null {
+  const found = openingOf(bytes);
+  if (found === null || found.rest.length > 0) return null;
+  if (found.opening.kind === 'tls') return 'a request for an encrypted connection';
+  if (found.opening.kind !== 'start') return null;
+  const { user, database = user } = found.opening.settings;
+  return user === undefined ? null : `a request for a session of ${user} in ${database}`;
+}

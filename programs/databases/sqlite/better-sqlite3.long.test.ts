@@ -1,0 +1,33 @@
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, it } from 'vitest';
+import { program } from '../../runtime/program.ts';
+import { simulate } from '../../script/simulate.ts';
+
+const TESTING = join(import.meta.dirname, 'testing');
+
+/** The package without its native part, beside a program that uses it. Returns the program. */
+function installed(): string {
+  const folder = resolve('build/better-sqlite3');
+  const file = join(import.meta.dirname, '../../compatibility/package.json');
+  const { dependencies } = JSON.parse(readFileSync(file, 'utf8')) as { dependencies: Record<string, string> };
+  const name = `better-sqlite3@${dependencies['better-sqlite3']}`;
+  mkdirSync(folder, { recursive: true });
+  for (const file of ['use-better-sqlite3.mjs', 'outcomes.mjs'])
+    cpSync(join(TESTING, file), join(folder, file));
+  execFileSync('npm', ['install', '--prefix', folder, '--ignore-scripts', '--no-audit', '--no-fund', name]);
+  return join(folder, 'use-better-sqlite3.mjs');
+}
+
+// The file holds what the same program comes to with the native part of version 12.11.1.
+it('does what better-sqlite3 does with its native part', { timeout: 120_000 }, async () => {
+  const file = installed();
+  let outcomes: unknown;
+  await simulate(1, async (world) => {
+    await world.start('user', program(file, { state: (module: { outcomes: object }) => module.outcomes }));
+    await world.until(() => world.state('user') !== undefined);
+    outcomes = world.state('user');
+  });
+  expect(outcomes).toEqual(JSON.parse(readFileSync(join(TESTING, 'better-sqlite3.json'), 'utf8')));
+});

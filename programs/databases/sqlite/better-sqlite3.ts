@@ -1,0 +1,212 @@
+import { refusing } from '../../node/unsupported/unsupported.ts';
+import { Backup } from './backup.ts';
+import { Connection, nameOfCode } from './connection.ts';
+import type { ErrorFor } from './connection.ts';
+import { NativeStatement, requireFree } from './better-sqlite3-statement.ts';
+import type { Unfit } from './values.ts';
+
+const READ_ONLY = 1;
+const READ_WRITE = 2;
+const CREATE = 4;
+const FOREIGN_KEYS = 1002;
+const DEFENSIVE = 1010;
+const OK = 0;
+
+type Callable = (...values: unknown[]) => unknown;
+type ErrorClass = new (message: string, code: string) => Error;
+
+/** What the package's own JavaScript has made of the options, in this order. */
+type Given = readonly [
+  file: string,
+  name: string,
+  memory: boolean,
+  readonly: boolean,
+  mustExist: boolean,
+  timeout: number,
+  logger: ((sql: string) => void) | null,
+  content: Buffer | null,
+];
+
+/**
+ * Stands in for the native part of the package better-sqlite3, whose JavaScript calls it: with the same classes, checks and messages.
+ * It has the defaults with which the package compiles SQLite.
+ */
+class NativeDatabase {
+  readonly memory: boolean;
+  readonly readonly: boolean;
+  readonly name: string;
+  open = true;
+  /** Whether a statement goes on, which may have called a function of the program's. */
+  isBusy = false;
+  iterators = 0;
+  isUnsafe = false;
+  hasSafeIntegers = false;
+  readonly connection: Connection;
+  private readonly logger: ((sql: string) => void) | null;
+
+  constructor(
+    errorFor: ErrorFor,
+    ...[file, name, memory, readonly, mustExist, timeout, logger, content]: Given
+  ) {
+    this.logger = logger;
+    this.memory = memory;
+    this.readonly = readonly;
+    this.name = name;
+    const flags = readonly ? READ_ONLY : READ_WRITE | (mustExist ? 0 : CREATE);
+    // The package takes URLs for names of files.
+    this.connection = new Connection(file.startsWith('file:') ? `./${file}` : file, flags, errorFor);
+    this.connection.sqlite.library.calls.sqlite3_busy_timeout(this.connection.handle, timeout);
+    this.connection.configure(FOREIGN_KEYS, true);
+    this.connection.configure(DEFENSIVE, true);
+    if (content !== null) this.connection.load(content, readonly);
+  }
+
+  get inTransaction(): boolean {
+    return this.open && !this.connection.isAutocommit;
+  }
+
+  prepare(sql: string, database: object, isPragma: boolean): NativeStatement {
+    return new NativeStatement(this, sql, database, isPragma);
+  }
+
+  exec(sql: string): void {
+    requireFree(this, 'writes');
+    this.busily(() => this.connection.execute(sql, (statement) => this.logger?.(statement.expanded)));
+  }
+
+  /** Executes something, during which no other statement can begin. `expanded`: its text, if the program logs it. */
+  busily<T>(action: () => T, expanded?: () => string): T {
+    this.isBusy = true;
+    try {
+      if (this.logger !== null && expanded !== undefined) this.logger(expanded());
+      return action();
+    } finally {
+      this.isBusy = false;
+      this.connection.useLogDefaults();
+    }
+  }
+
+  function(
+    ...[call, name, count, safeIntegers, isDeterministic, isDirectOnly]: [
+      Callable,
+      string,
+      number,
+      number,
+      boolean,
+      boolean,
+    ]
+  ): void {
+    requireFree(this, 'defines');
+    this.define({ call, ...this.optionsOf(name, count, safeIntegers), isDeterministic, isDirectOnly });
+  }
+
+  aggregate(
+    ...[start, step, inverse, result, name, count, safeIntegers, isDeterministic, isDirectOnly]: [
+      unknown,
+      Callable,
+      Callable | null,
+      Callable | null,
+      string,
+      number,
+      number,
+      boolean,
+      boolean,
+    ]
+  ): void {
+    requireFree(this, 'defines');
+    this.define({
+      start: typeof start === 'function' ? (start as () => unknown) : () => start,
+      step,
+      inverse,
+      result: result ?? ((value) => value),
+      ...this.optionsOf(name, count, safeIntegers),
+      isDeterministic,
+      isDirectOnly,
+    });
+  }
+
+  readonly table = refusing('db.table', 'Insert the rows into a temporary table.');
+
+  readonly loadExtension = refusing('db.loadExtension', 'Write its functions in JavaScript: db.function.');
+
+  serialize(schema: string): Buffer {
+    requireFree(this, 'defines');
+    return this.connection.content(schema);
+  }
+
+  backup(_database: object, schema: string, path: string): NativeBackup {
+    return new NativeBackup(this, schema, path);
+  }
+
+  close(): void {
+    if (!this.open) return;
+    requireFree(this, 'defines');
+    this.open = false;
+    this.connection.close();
+  }
+
+  defaultSafeIntegers(value = true): void {
+    this.hasSafeIntegers = value;
+  }
+
+  unsafeMode(value = true): void {
+    this.isUnsafe = value;
+    this.connection.configure(DEFENSIVE, !value);
+  }
+
+  private define(definition: Parameters<Connection['sqlite']['functions']['define']>[1]): void {
+    const status = this.connection.sqlite.functions.define(this.connection.handle, definition);
+    if (status !== OK) throw this.connection.failure();
+  }
+
+  private optionsOf(name: string, count: number, safeIntegers: number) {
+    const isSafe = safeIntegers < 2 ? safeIntegers === 1 : this.hasSafeIntegers;
+    const returned = `User-defined function ${name}() returned`;
+    return {
+      name,
+      count,
+      reading: { integer: isSafe ? (value: bigint) => value : Number, blob: (bytes: Buffer) => bytes },
+      unfit: (why: Unfit) =>
+        why === 'size'
+          ? new RangeError(`${returned} a bigint that was too big`)
+          : new TypeError(`${returned} an invalid value`),
+    };
+  }
+}
+
+export type { NativeDatabase };
+
+/** As the package copies a database. */
+class NativeBackup extends Backup {
+  private readonly database: NativeDatabase;
+
+  constructor(database: NativeDatabase, schema: string, path: string) {
+    requireFree(database, 'reads');
+    super(database.connection, schema, path);
+    this.database = database;
+  }
+
+  override transfer(pages: number): ReturnType<Backup['transfer']> {
+    requireFree(this.database, 'reads');
+    return super.transfer(pages);
+  }
+
+  /** There is nothing to give back. */
+  close(): void {}
+}
+
+/** The module itself: each start of a program has its own, since the package keeps the class of its errors in it. */
+export function betterSqlite3(): object {
+  let ErrorOfPackage: ErrorClass = Error;
+  const errorFor: ErrorFor = ({ message, code }) => new ErrorOfPackage(message, nameOfCode(code));
+  return {
+    setErrorConstructor(given: ErrorClass) {
+      ErrorOfPackage = given;
+    },
+    Database: class Database extends NativeDatabase {
+      constructor(...given: Given) {
+        super(errorFor, ...given);
+      }
+    },
+  };
+}

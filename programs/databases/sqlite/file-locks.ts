@@ -1,0 +1,151 @@
+import type { Node } from '../../os/disk/volume.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import type { Library } from './library.ts';
+
+/** A connection's use of a file. */
+export interface Holder {
+  readonly program: RunningProgram;
+  readonly library: Library;
+}
+
+/** How much of a file a connection has locked: each level includes those before it. */
+export const LOCK = { none: 0, shared: 1, reserved: 2, pending: 3, exclusive: 4 } as const;
+
+/** The locks on one database file. The system gives back those of a program that is gone. */
+export class FileLocks {
+  private readonly held = new Map<Holder, number>();
+
+  /** Returns whether the connection has the level now. */
+  lock(connection: Holder, level: number): boolean {
+    const own = this.held.get(connection) ?? LOCK.none;
+    if (own >= level) return true;
+    const others = this.highestOf(connection);
+    if (level === LOCK.shared) {
+      if (others >= LOCK.pending) return false;
+    } else {
+      if (others >= LOCK.reserved) return false;
+      if (level === LOCK.exclusive && others !== LOCK.none) {
+        // Nobody else begins to read from now on.
+        this.held.set(connection, LOCK.pending);
+        return false;
+      }
+    }
+    this.held.set(connection, level);
+    return true;
+  }
+
+  unlock(connection: Holder, level: number): void {
+    if (level === LOCK.none) this.held.delete(connection);
+    else if ((this.held.get(connection) ?? LOCK.none) > level) this.held.set(connection, level);
+  }
+
+  /** Whether a connection means to write. */
+  get isReserved(): boolean {
+    return this.highestOf(null) >= LOCK.reserved;
+  }
+
+  private highestOf(except: Holder | null): number {
+    let highest: number = LOCK.none;
+    for (const [connection, level] of this.held)
+      if (connection !== except && !connection.program.isGone && level > highest) highest = level;
+    return highest;
+  }
+}
+
+const SLOTS = 8;
+const LOCKING = 2;
+const SHARED = 4;
+
+/** The index of a write-ahead log, which all connections to a file share in memory, with its locks. */
+export class SharedIndex {
+  /** Each program has a memory of its own, and a copy in it: where the parts of each are. */
+  private readonly copies = new Map<Library, number[]>();
+  /** The program whose copy is the latest. */
+  private latest: Library | null = null;
+  private regionBytes = 0;
+  readonly users = new Set<Holder>();
+  private readonly slots = Array.from({ length: SLOTS }, () => ({
+    readers: new Set<Holder>(),
+    writer: null as Holder | null,
+  }));
+
+  /** Where a part is in the memory of a connection; 0 if there is none, and none is to be made. */
+  map(connection: Holder, region: number, size: number, isMade: boolean): number {
+    const { library } = connection;
+    for (const user of this.users) if (user.program.isGone) this.users.delete(user);
+    // Who comes first builds it anew from the log.
+    if (this.users.size === 0) {
+      this.copies.clear();
+      this.latest = null;
+    }
+    this.users.add(connection);
+    this.regionBytes = size;
+    const regions = this.copies.get(library) ?? [];
+    this.copies.set(library, regions);
+    this.update(library);
+    if (isMade) while (regions.length <= region) regions.push(library.allocate(size));
+    return regions[region] ?? 0;
+  }
+
+  unmap(connection: Holder): void {
+    const { library } = connection;
+    this.users.delete(connection);
+    if ([...this.users].some((user) => user.library === library)) return;
+    const [next] = this.users;
+    if (next !== undefined) this.update(next.library);
+    for (const region of this.copies.get(library) ?? []) library.calls.free(region);
+    this.copies.delete(library);
+  }
+
+  /** Brings the copy of a program up to date, before that reads or changes it. */
+  update(library: Library): void {
+    const { latest, regionBytes } = this;
+    const regions = this.copies.get(library);
+    if (regions === undefined || latest === library) return;
+    this.latest = library;
+    if (latest === null) return;
+    for (const [at, from] of (this.copies.get(latest) ?? []).entries()) {
+      const to = (regions[at] ??= library.allocate(regionBytes));
+      library.bytes.set(latest.bytes.subarray(from, from + regionBytes), to);
+    }
+  }
+
+  /** `flags`: whether to lock or to unlock, and how. Returns whether that was possible. */
+  lock(connection: Holder, first: number, count: number, flags: number): boolean {
+    const slots = this.slots.slice(first, first + count);
+    if ((flags & LOCKING) === 0) {
+      for (const slot of slots) {
+        slot.readers.delete(connection);
+        if (slot.writer === connection) slot.writer = null;
+      }
+      return true;
+    }
+    const isShared = (flags & SHARED) !== 0;
+    const isFree = slots.every(
+      ({ readers, writer }) =>
+        (writer === null || writer === connection || writer.program.isGone) &&
+        (isShared || [...readers].every((reader) => reader === connection || reader.program.isGone)),
+    );
+    if (!isFree) return false;
+    for (const slot of slots) {
+      if (isShared) slot.readers.add(connection);
+      else slot.writer = connection;
+    }
+    return true;
+  }
+}
+
+/** What all connections to a file have in common, whatever programs they belong to. */
+export interface Common {
+  readonly locks: FileLocks;
+  readonly index: SharedIndex;
+}
+
+const known = new WeakMap<Node, Common>();
+
+/** That of a file. */
+export function commonOf(file: Node): Common {
+  const common = known.get(file) ?? { locks: new FileLocks(), index: new SharedIndex() };
+  known.set(file, common);
+  return common;
+}

@@ -1,0 +1,362 @@
+import { constants } from 'node:fs';
+import { posix } from 'node:path';
+import { program } from '../../runtime/current.ts';
+import type { FileStore } from '../../os/disk/file-store.ts';
+import { unsupported } from '../../node/unsupported/unsupported.ts';
+import { LOCK, commonOf } from './file-locks.ts';
+import type { Common, Holder } from './file-locks.ts';
+import type { Library } from './library.ts';
+
+/** What the functions answer, as SQLite numbers it. */
+const OK = 0;
+const BUSY = 5;
+const NOT_FOUND = 12;
+const FULL = 13;
+const CANNOT_OPEN = 14;
+const IO_ERROR = 10;
+const failed = (detail: number): number => IO_ERROR + 256 * detail;
+const IO = {
+  read: failed(1),
+  shortRead: failed(2),
+  write: failed(3),
+  sync: failed(4),
+  truncate: failed(6),
+  remove: failed(10),
+  isMissing: failed(23),
+} as const;
+
+/** With what a file is opened. */
+const OPEN = {
+  readOnly: 1,
+  create: 4,
+  temporary: 8,
+  exclusive: 16,
+  journal: 0x800,
+  superJournal: 0x4000,
+  log: 0x80000,
+};
+
+/** A sector that is written does not damage those beside it. */
+const CHARACTERISTICS = 0x1000;
+const SECTOR = 4096;
+
+/** The operation by which a file learns of a pragma before SQLite carries it out. */
+const PRAGMA = 14;
+
+const LONGEST_PATH = 512;
+/** The time since noon on 24 November in 4714 BC, which SQLite counts from, until 1970. */
+const DAYS_BEFORE_1970 = 2_440_587.5;
+const DAY_MS = 86_400_000;
+
+/** The types of what C calls, in the order of the structures that hold them. */
+const SYSTEM = {
+  open: 'iiiii:i',
+  remove: 'iii:i',
+  access: 'iiii:i',
+  fullPath: 'iiii:i',
+  random: 'iii:i',
+  sleep: 'ii:i',
+  day: 'ii:i',
+  lastError: 'iii:i',
+  milliseconds: 'ii:i',
+} as const;
+const FILE = {
+  close: 'i:i',
+  read: 'iiij:i',
+  write: 'iiij:i',
+  truncate: 'ij:i',
+  sync: 'ii:i',
+  size: 'ii:i',
+  lock: 'ii:i',
+  unlock: 'ii:i',
+  isReserved: 'ii:i',
+  control: 'iii:i',
+  sectorSize: 'i:i',
+  characteristics: 'i:i',
+  mapIndex: 'iiiii:i',
+  lockIndex: 'iiii:i',
+  barrier: 'i:',
+  unmapIndex: 'ii:i',
+} as const;
+const SIGNATURES: Readonly<Record<string, string>> = { ...SYSTEM, ...FILE };
+
+/** On a shared disk, these take the time of the network. */
+const SERVER_CALLS = ['lock', 'sync'];
+
+type Functions = Readonly<Record<string, (...values: never[]) => number | undefined>>;
+
+/** A file that SQLite has open. */
+interface Opened extends Holder, Common {
+  readonly descriptor: number;
+  readonly path: string;
+  /** The folder has to be synced with the file, or a loss of power takes its name. */
+  isNewInFolder: boolean;
+  /** Whether the program has said how often the file is synced. */
+  isSyncChosen: boolean;
+}
+
+/** Connects SQLite with the disk, the clock and the random numbers of a program's machine. */
+export class FileSystem {
+  private readonly library: Library;
+  /** The trace has what statements do, and not each page that SQLite writes for it. */
+  private readonly files = program().files.another({ isTold: false });
+  private readonly opened = new Map<number, Opened>();
+  private readonly methods: number;
+  private temporary = 0;
+
+  constructor(library: Library) {
+    this.library = library;
+    const pointers = library.pointersTo(this.asCalls(this.functions()), SIGNATURES);
+    const pointerTo = (name: string): number => pointers.get(name) ?? 0;
+    // `sqlite3_io_methods`, version 2.
+    this.methods = structOf(library, [2, ...Object.keys(FILE).map(pointerTo)]);
+    const name = library.allocate(SECTOR);
+    library.bytes.write('simulated\0', name);
+    const system = Object.keys(SYSTEM).map(pointerTo);
+    // `sqlite3_vfs`, version 2. Between the paths and the random numbers would be the loading of extensions.
+    const vfs = structOf(library, [
+      2,
+      8,
+      LONGEST_PATH,
+      0,
+      name,
+      0,
+      ...system.slice(0, 4),
+      0,
+      0,
+      0,
+      0,
+      ...system.slice(4),
+    ]);
+    library.calls.sqlite3_vfs_register(vfs, 1);
+  }
+
+  /** A crash can come after each change that one of the functions makes. Once the program has ended, none does anything. */
+  private asCalls(functions: Functions): Functions {
+    const entries = Object.entries(functions).map(([name, call]) => [
+      name,
+      (...values: never[]) => {
+        for (const { index } of this.opened.values()) index.update(this.library);
+        return program().kernel.isObserved
+          ? call(...values)
+          : this.called(name, values[0], () => call(...values));
+      },
+    ]);
+    return Object.fromEntries(entries) as Functions;
+  }
+
+  /** `file`: the first argument of the function. */
+  private called<R>(name: string, file: number | undefined, call: () => R): R {
+    const { kernel } = program();
+    const store = this.files.storeAt(this.opened.get(file ?? 0)?.descriptor ?? '/');
+    const isAsked = SERVER_CALLS.includes(name);
+    if (isAsked) kernel.spend(store.wayMicros());
+    // Its locks know no earlier times, so it waits for all that other programs have done already.
+    kernel.spend(store.timeline?.waitAt(store.clock) ?? 0);
+    if (!store.isReachedBy(kernel)) kernel.waitUntil(() => store.isReachedBy(kernel));
+    const result = this.files.inCall(store, call);
+    if (isAsked) kernel.spend(store.wayMicros());
+    return result;
+  }
+
+  /** What SQLite calls, by the names above. The first argument is the structure that holds the function, or a file. */
+  private functions(): Functions {
+    const { library } = this;
+    return {
+      open: (_vfs: number, name: number, file: number, flags: number, chosen: number) =>
+        this.open(library.text(name), file, flags, chosen),
+      remove: (_vfs: number, name: number, syncs: number) =>
+        this.remove(library.text(name) ?? '', syncs !== 0),
+      access: (_vfs: number, name: number, _flags: number, result: number) => {
+        library.writeInt(
+          result,
+          attempt(() => this.files.find('access', library.text(name) ?? '')) === null ? 0 : 1,
+        );
+        return OK;
+      },
+      fullPath: (_vfs: number, name: number, size: number, into: number) => {
+        const path = Buffer.from(`${posix.resolve('/', library.text(name) ?? '')}\0`);
+        if (path.length > size) return CANNOT_OPEN;
+        library.bytes.set(path, into);
+        return OK;
+      },
+      random: (_vfs: number, count: number, into: number) => {
+        const { random } = program().kernel;
+        for (let at = 0; at < count; at += 1) library.bytes[into + at] = random.int(0, 255);
+        return count;
+      },
+      // Who waits for a lock waits for this program, which does nothing meanwhile.
+      sleep: (_vfs: number, micros: number) => micros,
+      day: (_vfs: number, result: number) => {
+        library.writeDouble(result, DAYS_BEFORE_1970 + program().kernel.milliseconds / DAY_MS);
+        return OK;
+      },
+      lastError: () => 0,
+      milliseconds: (_vfs: number, result: number) => {
+        library.writeLong(result, DAYS_BEFORE_1970 * DAY_MS + Math.floor(program().kernel.milliseconds));
+        return OK;
+      },
+
+      close: (file: number) => {
+        this.fileAt(file).locks.unlock(this.fileAt(file), LOCK.none);
+        this.files.close(this.fileAt(file).descriptor);
+        this.opened.delete(file);
+        return OK;
+      },
+      read: (file: number, into: number, count: number, from: bigint) => {
+        const target = library.bytes.subarray(into, into + count);
+        const read = attempt(() => this.files.read(this.fileAt(file).descriptor, target, Number(from)));
+        if (read === null) return IO.read;
+        target.fill(0, read);
+        return read === count ? OK : IO.shortRead;
+      },
+      write: (file: number, from: number, count: number, to: bigint) => {
+        const data = library.bytes.subarray(from, from + count);
+        try {
+          this.files.write(this.fileAt(file).descriptor, data, Number(to));
+          return OK;
+        } catch (error) {
+          return (error as NodeJS.ErrnoException).code === 'ENOSPC' ? FULL : IO.write;
+        }
+      },
+      truncate: (file: number, size: bigint) =>
+        attempt(() => (this.files.truncate(this.fileAt(file).descriptor, Number(size)), true)) === null
+          ? IO.truncate
+          : OK,
+      sync: (file: number) => this.sync(this.fileAt(file)),
+      size: (file: number, result: number) => {
+        const node = this.files.nodeOf('fstat', this.fileAt(file).descriptor);
+        library.writeLong(result, node.kind === 'file' ? node.size : 0);
+        return OK;
+      },
+      lock: (file: number, level: number) =>
+        this.fileAt(file).locks.lock(this.fileAt(file), level) ? OK : BUSY,
+      unlock: (file: number, level: number) => {
+        this.fileAt(file).locks.unlock(this.fileAt(file), level);
+        return OK;
+      },
+      isReserved: (file: number, result: number) => {
+        library.writeInt(result, this.fileAt(file).locks.isReserved ? 1 : 0);
+        return OK;
+      },
+      control: (file: number, operation: number, about: number) => {
+        const isChoice =
+          operation === PRAGMA &&
+          library.text(library.readInt(about + 4))?.toLowerCase() === 'synchronous' &&
+          library.readInt(about + 8) !== 0;
+        if (isChoice) this.fileAt(file).isSyncChosen = true;
+        return NOT_FOUND;
+      },
+      sectorSize: () => SECTOR,
+      characteristics: () => CHARACTERISTICS,
+      mapIndex: (file: number, region: number, size: number, extends_: number, result: number) => {
+        const opened = this.fileAt(file);
+        expectOneMachine(opened);
+        library.writeInt(result, opened.index.map(opened, region, size, extends_ !== 0));
+        return OK;
+      },
+      lockIndex: (file: number, first: number, count: number, flags: number) =>
+        this.fileAt(file).index.lock(this.fileAt(file), first, count, flags) ? OK : BUSY,
+      barrier: () => undefined,
+      unmapIndex: (file: number) => {
+        this.fileAt(file).index.unmap(this.fileAt(file));
+        return OK;
+      },
+    };
+  }
+
+  /** The disk of a database. */
+  storeAt(path: string): FileStore {
+    return this.files.storeAt(path);
+  }
+
+  /** Whether a database has a write-ahead log, and the program has not said how often it is synced. */
+  isLogUnsettled(file: number): boolean {
+    const opened = this.opened.get(file);
+    return opened !== undefined && !opened.isSyncChosen && opened.index.users.has(opened);
+  }
+
+  private open(name: string | null, file: number, flags: number, chosen: number): number {
+    const { library, files } = this;
+    library.writeInt(file, 0);
+    const path = name ?? this.nextTemporary();
+    const isNew = attempt(() => files.find('stat', path)) === null;
+    const { O_CREAT, O_EXCL, O_RDONLY, O_RDWR } = constants;
+    const access = (flags & OPEN.readOnly) === 0 ? O_RDWR : O_RDONLY;
+    const creates = (flags & OPEN.create) === 0 ? 0 : O_CREAT;
+    const exclusive = (flags & OPEN.exclusive) === 0 ? 0 : O_EXCL;
+    const descriptor = attempt(() => files.openFile(path, access | creates | exclusive, 0o644));
+    if (descriptor === null) return CANNOT_OPEN;
+    // As on Unix, where a file goes on without a name for as long as it is open.
+    if (name === null || (flags & OPEN.temporary) !== 0) files.unlink(path);
+    const isNewInFolder = isNew && (flags & (OPEN.journal | OPEN.superJournal | OPEN.log)) !== 0;
+    const common = commonOf(files.nodeOf('open', descriptor));
+    this.opened.set(file, {
+      ...common,
+      program: program(),
+      library,
+      descriptor,
+      path,
+      isNewInFolder,
+      isSyncChosen: false,
+    });
+    library.writeInt(file, this.methods);
+    if (chosen !== 0) library.writeInt(chosen, flags);
+    return OK;
+  }
+
+  private remove(path: string, syncs: boolean): number {
+    const { files } = this;
+    if (attempt(() => files.find('stat', path)) === null) return IO.isMissing;
+    if (attempt(() => (files.unlink(path), true)) === null) return IO.remove;
+    if (syncs) this.syncFolderOf(path);
+    return OK;
+  }
+
+  private sync(file: Opened): number {
+    this.files.syncNow(file.path, this.files.nodeOf('fsync', file.descriptor));
+    if (file.isNewInFolder) this.syncFolderOf(file.path);
+    file.isNewInFolder = false;
+    return OK;
+  }
+
+  private syncFolderOf(path: string): void {
+    const folder = posix.dirname(path);
+    this.files.syncNow(folder, this.files.find('fsync', folder));
+  }
+
+  private fileAt(file: number): Opened {
+    const found = this.opened.get(file);
+    if (found === undefined) throw new Error('SQLite uses a file that it has not opened.');
+    return found;
+  }
+
+  private nextTemporary(): string {
+    this.temporary += 1;
+    return `/etilqs_${this.temporary}`;
+  }
+}
+
+/** Ends the run if a write-ahead log is used from two machines, which have no memory in common for its index. */
+function expectOneMachine({ index, program: { kernel } }: Opened): void {
+  if ([...index.users].every(({ program: other }) => other.isGone || other.kernel.host === kernel.host))
+    return;
+  const remedy = 'SQLite does not support that either. Use journal_mode = delete on a shared disk.';
+  unsupported('a write-ahead log of SQLite together with another machine', remedy, expectOneMachine);
+}
+
+/** A structure of 32-bit fields, which stays in the memory. */
+function structOf(library: Library, fields: readonly number[]): number {
+  const at = library.allocate(4 * fields.length);
+  for (const [index, field] of fields.entries()) library.writeInt(at + 4 * index, field);
+  return at;
+}
+
+/** What a call of the system returns; null if it fails. */
+function attempt<T>(action: () => T): T | null {
+  try {
+    return action();
+  } catch {
+    return null;
+  }
+}

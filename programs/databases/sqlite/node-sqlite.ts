@@ -1,0 +1,285 @@
+import { fileURLToPath } from 'node:url';
+import { setImmediate } from '../../node/timers/timers.ts';
+import { refusing } from '../../node/unsupported/unsupported.ts';
+import { Backup } from './backup.ts';
+import { Connection, constantsForNode, textOfCode } from './connection.ts';
+import type { ErrorFor } from './connection.ts';
+import type { AggregateFunction, ScalarFunction } from './functions.ts';
+import { StatementSync, invalidState, invalidType, nodeError, readingOf } from './node-sqlite-statement.ts';
+import type { StatementOptions } from './node-sqlite-statement.ts';
+import type { Unfit } from './values.ts';
+
+const READ_ONLY = 1;
+const READ_WRITE = 2 | 4;
+const ERROR = 1;
+const OPTION = { foreignKeys: 1002, defensive: 1010, quotedInData: 1013, quotedInSchema: 1014 };
+
+type Callable = (...values: unknown[]) => unknown;
+
+interface DatabaseOptions extends Partial<StatementOptions> {
+  readonly open?: boolean;
+  readonly readOnly?: boolean;
+  readonly enableForeignKeyConstraints?: boolean;
+  readonly enableDoubleQuotedStringLiterals?: boolean;
+  readonly defensive?: boolean;
+  readonly timeout?: number;
+}
+
+interface FunctionOptions {
+  readonly useBigIntArguments?: boolean;
+  readonly varargs?: boolean;
+  readonly deterministic?: boolean;
+  readonly directOnly?: boolean;
+}
+
+interface AggregateOptions extends FunctionOptions {
+  readonly start: unknown;
+  readonly step: Callable;
+  readonly inverse?: Callable;
+  readonly result?: Callable;
+}
+
+const SESSIONS = 'Compare the rows themselves, with statements.';
+const EXTENSIONS = 'Write its functions in JavaScript: DatabaseSync.function.';
+
+const errorFor: ErrorFor = ({ message, code }) =>
+  Object.assign(nodeError(message, 'ERR_SQLITE_ERROR'), { errcode: code, errstr: textOfCode(code) });
+
+/** `DatabaseSync` of `node:sqlite`. */
+class DatabaseSync {
+  private readonly path: string;
+  private readonly options: DatabaseOptions;
+  private current: Connection | null = null;
+
+  constructor(path: unknown, options: DatabaseOptions = {}) {
+    this.path = pathOf(path);
+    if (options.timeout !== undefined && !Number.isInteger(options.timeout))
+      throw invalidType('The "options.timeout" argument must be an integer.');
+    this.options = options;
+    if (options.open !== false) this.open();
+  }
+
+  get isOpen(): boolean {
+    return this.current !== null;
+  }
+
+  get isTransaction(): boolean {
+    return !this.connection.isAutocommit;
+  }
+
+  open(): void {
+    if (this.current !== null) throw invalidState('database is already open');
+    const { readOnly = false, timeout = 0, defensive = true } = this.options;
+    const { enableForeignKeyConstraints = true, enableDoubleQuotedStringLiterals = false } = this.options;
+    const connection = new Connection(this.path, readOnly ? READ_ONLY : READ_WRITE, errorFor);
+    connection.sqlite.library.calls.sqlite3_busy_timeout(connection.handle, timeout);
+    connection.configure(OPTION.foreignKeys, enableForeignKeyConstraints);
+    connection.configure(OPTION.quotedInData, enableDoubleQuotedStringLiterals);
+    connection.configure(OPTION.quotedInSchema, enableDoubleQuotedStringLiterals);
+    connection.configure(OPTION.defensive, defensive);
+    this.current = connection;
+  }
+
+  close(): void {
+    this.connection.close();
+    this.current = null;
+  }
+
+  exec(sql: unknown): void {
+    this.connection.execute(textOf('sql', sql));
+  }
+
+  prepare(sql: unknown, options: Partial<StatementOptions> = {}): StatementSync {
+    const { connection } = this;
+    const chosen = { ...this.options, ...options };
+    return new StatementSync(connection, textOf('sql', sql), {
+      readBigInts: chosen.readBigInts ?? false,
+      returnArrays: chosen.returnArrays ?? false,
+      allowBareNamedParameters: chosen.allowBareNamedParameters ?? true,
+      allowUnknownNamedParameters: chosen.allowUnknownNamedParameters ?? false,
+    });
+  }
+
+  function(name: unknown, ...given: unknown[]): void {
+    const call = given.pop() as Callable;
+    const [options = {}] = given as [FunctionOptions?];
+    const title = textOf('name', name);
+    if (typeof call !== 'function') throw invalidType('The "function" argument must be a function.');
+    this.define({ call, ...optionsOf(title, options, call.length) });
+  }
+
+  aggregate(name: unknown, options: AggregateOptions): void {
+    const title = textOf('name', name);
+    const { start, step, inverse = null, result = (value: unknown) => value } = options;
+    if (start === undefined)
+      throw invalidType('The "options.start" argument must be a function or a primitive value.');
+    if (typeof step !== 'function') throw invalidType('The "options.step" argument must be a function.');
+    const begin = typeof start === 'function' ? (start as () => unknown) : (): unknown => start;
+    this.define({ start: begin, step, inverse, result, ...optionsOf(title, options, step.length - 1) });
+  }
+
+  location(schema = 'main'): string | null {
+    const { library } = this.connection.sqlite;
+    const { handle } = this.connection;
+    const path = library.withText(schema, (text) =>
+      library.text(library.calls.sqlite3_db_filename(handle, text)),
+    );
+    return path === '' ? null : path;
+  }
+
+  serialize(schema = 'main'): Uint8Array {
+    return new Uint8Array(this.connection.content(schema));
+  }
+
+  deserialize(content: Uint8Array): void {
+    this.connection.load(content, false);
+  }
+
+  enableDefensive(isOn: boolean): void {
+    this.connection.configure(OPTION.defensive, isOn);
+  }
+
+  createTagStore(capacity = 1000): SQLTagStore {
+    return new SQLTagStore(this, capacity);
+  }
+
+  /** For the module itself. */
+  get connection(): Connection {
+    if (this.current === null) throw invalidState('database is not open');
+    return this.current;
+  }
+
+  private define(definition: ScalarFunction | AggregateFunction): void {
+    if (this.connection.sqlite.functions.define(this.connection.handle, definition) !== 0)
+      throw this.connection.failure();
+  }
+}
+
+for (const [name, remedy] of Object.entries({
+  createSession: SESSIONS,
+  applyChangeset: SESSIONS,
+  setAuthorizer: 'Check the statements before they are prepared.',
+  enableLoadExtension: EXTENSIONS,
+  loadExtension: EXTENSIONS,
+  createModule: 'Insert the rows into a temporary table.',
+}))
+  Object.defineProperty(DatabaseSync.prototype, name, { value: refusing(`DatabaseSync.${name}`, remedy) });
+
+/** Statements by the text around their values, which are kept for the next time. */
+class SQLTagStore {
+  readonly capacity: number;
+  readonly db: DatabaseSync;
+  private readonly statements = new Map<string, StatementSync>();
+
+  constructor(db: DatabaseSync, capacity: number) {
+    this.db = db;
+    this.capacity = capacity;
+  }
+
+  get size(): number {
+    return this.statements.size;
+  }
+
+  get(texts: readonly string[], ...values: unknown[]): unknown {
+    return this.statementOf(texts).get(...values);
+  }
+
+  all(texts: readonly string[], ...values: unknown[]): unknown {
+    return this.statementOf(texts).all(...values);
+  }
+
+  iterate(texts: readonly string[], ...values: unknown[]): unknown {
+    return this.statementOf(texts).iterate(...values);
+  }
+
+  run(texts: readonly string[], ...values: unknown[]): unknown {
+    return this.statementOf(texts).run(...values);
+  }
+
+  clear(): void {
+    this.statements.clear();
+  }
+
+  private statementOf(texts: readonly string[]): StatementSync {
+    const sql = texts.join('?');
+    const statement = this.statements.get(sql) ?? this.db.prepare(sql);
+    // The one that was used last is the last to go.
+    this.statements.delete(sql);
+    this.statements.set(sql, statement);
+    const [oldest] = this.statements.keys();
+    if (this.statements.size > this.capacity && oldest !== undefined) this.statements.delete(oldest);
+    return statement;
+  }
+}
+
+interface BackupOptions {
+  readonly source?: string;
+  readonly rate?: number;
+  readonly progress?: (progress: ReturnType<Backup['transfer']>) => void;
+}
+
+/** Pages that are copied before others have their turn. */
+const RATE = 100;
+
+async function backup(
+  database: DatabaseSync,
+  path: unknown,
+  { source = 'main', rate = RATE, progress = () => undefined }: BackupOptions = {},
+): Promise<number> {
+  const copy = new Backup(database.connection, source, pathOf(path));
+  for (;;) {
+    await new Promise((resolve) => setImmediate(resolve));
+    const state = copy.transfer(rate);
+    if (copy.isDone) return state.totalPages;
+    progress(state);
+  }
+}
+
+/** `node:sqlite`, also for versions of Node that do not have it yet. */
+export function nodeSqlite(): object {
+  const Statement = function StatementSync(): never {
+    throw nodeError('Illegal constructor', 'ERR_ILLEGAL_CONSTRUCTOR');
+  };
+  Object.defineProperty(Statement, 'prototype', { value: StatementSync.prototype });
+  return { DatabaseSync, StatementSync: Statement, backup, constants: constantsForNode() };
+}
+
+function pathOf(path: unknown): string {
+  const text =
+    path instanceof URL
+      ? fileURLToPath(path)
+      : path instanceof Uint8Array
+        ? Buffer.from(path).toString()
+        : path;
+  if (typeof text !== 'string' || text.includes('\0'))
+    throw invalidType('The "path" argument must be a string, Uint8Array, or URL without null bytes.');
+  return text;
+}
+
+function textOf(name: string, value: unknown): string {
+  if (typeof value !== 'string') throw invalidType(`The "${name}" argument must be a string.`);
+  return value;
+}
+
+function optionsOf(
+  name: string,
+  { useBigIntArguments = false, varargs = false, deterministic = false, directOnly = false }: FunctionOptions,
+  count: number,
+): Omit<ScalarFunction, 'call'> {
+  return {
+    name,
+    count: varargs ? -1 : count,
+    isDeterministic: deterministic,
+    isDirectOnly: directOnly,
+    reading: readingOf(useBigIntArguments),
+    unfit(why: Unfit, value: unknown) {
+      const message =
+        why === 'size'
+          ? 'BigInt value is too large for SQLite'
+          : value instanceof Promise
+            ? 'Asynchronous user-defined functions are not supported'
+            : 'Returned JavaScript value cannot be converted to a SQLite value';
+      return errorFor({ message, code: ERROR });
+    },
+  };
+}

@@ -1,0 +1,44 @@
+import { program } from '../../runtime/current.ts';
+import type { AssertionNote } from '../../properties/notes.ts';
+
+function tell(note: AssertionNote): void {
+  program().kernel.note(note);
+}
+
+function told(
+  kind: 'always' | 'sometimes',
+): (sentence: string, condition: unknown, details?: unknown) => void {
+  return (sentence, condition, details) =>
+    tell({ kind, sentence, holds: Boolean(condition), ...(details === undefined ? {} : { details }) });
+}
+
+const sometimes = told('sometimes');
+
+/** `lockstep/assert`, for a program that Lockstep runs. */
+export const assertions = {
+  always: told('always'),
+  sometimes,
+  reachable: (sentence: string, details?: unknown): void => sometimes(sentence, true, details),
+  note: (observation: unknown): void => program().kernel.note(observation),
+  operation(input: unknown): { ok(output?: unknown): void; fail(): void } {
+    const id = program().nextOperation();
+    tell({ kind: 'operation', id, input });
+    return {
+      ok: (output?: unknown) => tell({ kind: 'operation-ok', id, output }),
+      fail: () => tell({ kind: 'operation-failed', id }),
+    };
+  },
+  done: (job: unknown): void => tell({ kind: 'done', job: String(job) }),
+  owning(given: unknown = 'the lock'): { end(): void } {
+    const { kernel, termination } = program();
+    // Threads and child processes of the node have claims, too.
+    const claim = { name: String(given), id: kernel.random.int(1, 2 ** 52) };
+    const end = (): void => {
+      if (termination.atEnd.delete(end))
+        kernel.note({ kind: 'owns-no-more', ...claim } satisfies AssertionNote);
+    };
+    termination.atEnd.add(end);
+    tell({ kind: 'owns', ...claim });
+    return { end };
+  },
+};

@@ -1,0 +1,81 @@
+import real from 'node:assert';
+import { sync } from '../fs/sync.ts';
+
+type Callee = (...given: unknown[]) => void;
+
+/** What a place in a stack looks like, as a program sees it. */
+const PLACE = /\(?file:\/\/(\/.*):(\d+):(\d+)\)?$/m;
+
+const PAIRS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
+
+/** Texts, templates, comments and regular expressions: what is in them closes no bracket. */
+const OPAQUE =
+  /'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|`(?:\\.|[^`\\])*`|\/\/.*|\/\*[^]*?\*\/|(?<=[(,=:[!&|?{};]\s*)\/(?:\\.|\[(?:\\.|[^\]\\])*\]|[^/\\\n])+\//y;
+
+/** The call that begins in a text at a place, up to its last bracket; null if it has none. */
+function callAt(text: string, from: number): string | null {
+  const open: string[] = [];
+  for (let at = from; at < text.length; at += 1) {
+    OPAQUE.lastIndex = at;
+    const opaque = OPAQUE.exec(text)?.[0];
+    const each = text.charAt(at);
+    if (opaque !== undefined) at += opaque.length - 1;
+    else if (each in PAIRS) open.push(PAIRS[each] ?? '');
+    else if (each === open.at(-1)) {
+      open.pop();
+      if (open.length === 0 && each === ')') return text.slice(from, at + 1);
+    }
+  }
+  return null;
+}
+
+/** The call of a function as it stands in the program; null if there is no text of it. */
+function callOf(callee: Callee): string | null {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 1;
+  const at = { stack: '' };
+  Error.captureStackTrace(at, callee);
+  const [, file = '', line, column] = PLACE.exec(at.stack) ?? [];
+  Error.stackTraceLimit = stackTraceLimit;
+  if (file === '') return null;
+  try {
+    const lines = String(sync.readFileSync(file))
+      .split('\n')
+      .slice(Number(line) - 1);
+    // The place of a method is its name.
+    const before = /[\w$.\]['"]*$/.exec((lines[0] ?? '').slice(0, Number(column) - 1))?.[0] ?? '';
+    const start = Number(column) - 1 - before.length;
+    const [first, ...others] = (callAt(lines.join('\n'), start) ?? '').split('\n');
+    const indent = new RegExp(`^[ \\t]{0,${start}}`);
+    return first ? [first, ...others.map((each) => `  ${each.replace(indent, '')}`)].join('\n') : null;
+  } catch {
+    return null;
+  }
+}
+
+/** `assert.ok`, which says what was asserted, as Node does: it would look for that in a file of this machine. */
+function saying(own: Callee): Callee {
+  const made: Callee = (...given) => {
+    const [actual, message] = given;
+    const call = given.length === 0 || actual || (message ?? null) !== null ? null : callOf(made);
+    if (call === null) {
+      own(...given);
+      return;
+    }
+    const text = `The expression evaluated to a falsy value:\n\n  ${call}\n`;
+    const error = new real.AssertionError({
+      ...{ actual, expected: true, operator: '==', message: text },
+      stackStartFn: made,
+    });
+    throw Object.assign(error, { generatedMessage: true });
+  };
+  return Object.defineProperties(made, Object.getOwnPropertyDescriptors(own));
+}
+
+/** `node:assert`, which the program may change. */
+export function assertModule(): object {
+  const assert = saying(real as Callee);
+  const strict = saying(real.strict as Callee);
+  Object.assign(strict, { ok: assert, strict });
+  return Object.assign(assert, { ok: assert, strict });
+}

@@ -1,0 +1,105 @@
+import { inspect } from 'node:util';
+import type { InspectOptions } from 'node:util';
+import { BroadcastChannel as RealChannel } from 'node:worker_threads';
+import { tell } from '../../os/processes/notify.ts';
+import { program } from '../../runtime/current.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+import { coded } from '../internal/argument-errors.ts';
+import { copied } from './message-copies.ts';
+import type { Message } from './message-copies.ts';
+
+/** What keeps a program running does so for longer than any run. */
+const FOR_EVER = 1e13;
+
+const missing = (name: string): Error =>
+  coded(new TypeError(`The "${name}" argument must be specified`), 'ERR_MISSING_ARGS');
+
+/** @throws if this is no channel */
+function own(channel: BroadcastChannel): BroadcastChannel {
+  if (channel instanceof BroadcastChannel) return channel;
+  throw coded(new TypeError('Value of "this" must be of type BroadcastChannel'), 'ERR_INVALID_THIS');
+}
+
+/** `BroadcastChannel`, among the threads of a machine. */
+export class BroadcastChannel extends EventTarget {
+  readonly #name: string;
+  readonly #owner = program();
+  readonly #channels: Set<BroadcastChannel>;
+  readonly #queue: Message[] = [];
+  #waiting: Timer | null = null;
+
+  constructor(...given: unknown[]) {
+    if (given.length === 0) throw missing('name');
+    super();
+    this.#name = `${given[0] as string}`;
+    const { broadcasts } = this.#owner.companions;
+    this.#channels = broadcasts.get(this.#name) ?? new Set();
+    broadcasts.set(this.#name, this.#channels);
+    this.#channels.add(this);
+    this.ref();
+  }
+
+  get name(): string {
+    return own(this).#name;
+  }
+
+  postMessage(...given: unknown[]): void {
+    const channels = own(this).#channels;
+    if (given.length === 0) throw missing('message');
+    if (!channels.has(this)) throw new DOMException('BroadcastChannel is closed.', 'InvalidStateError');
+    const others = [...channels].filter((each) => each !== this);
+    // What cannot be sent is refused even if nobody hears it.
+    if (others.length === 0) copied(given[0], [], this.#owner);
+    for (const each of others) each.#receive(copied(given[0], [], each.#owner));
+  }
+
+  /** The next message, if it has come. */
+  take(): { readonly message: unknown } | undefined {
+    const next = this.#queue.shift();
+    return next && { message: next.data };
+  }
+
+  close(): void {
+    own(this).#channels.delete(this);
+    this.unref();
+  }
+
+  ref(): this {
+    if (!own(this).#channels.has(this)) return this;
+    this.#waiting ??= this.#owner.kernel.after(FOR_EVER, () => undefined, {
+      hasRef: () => true,
+      resource: 'MessagePort',
+    });
+    return this;
+  }
+
+  unref(): this {
+    const waiting = own(this).#waiting;
+    if (waiting !== null) waiting.callback = null;
+    this.#waiting = null;
+    return this;
+  }
+
+  [inspect.custom](depth: number, options: InspectOptions): string {
+    const active = own(this).#channels.has(this);
+    if (depth < 0) return 'BroadcastChannel';
+    const left = options.depth === null || options.depth === undefined ? null : options.depth - 1;
+    return `BroadcastChannel ${inspect({ name: this.#name, active }, { ...options, depth: left })}`;
+  }
+
+  #receive(message: Message): void {
+    this.#queue.push(message);
+    tell(this.#owner, () => {
+      const next = this.take();
+      if (next !== undefined && this.#channels.has(this))
+        this.dispatchEvent(new MessageEvent('message', { data: next.message }));
+    });
+  }
+
+  static {
+    for (const name of ['onmessage', 'onmessageerror', Symbol.toStringTag]) {
+      const own = Object.getOwnPropertyDescriptor(RealChannel.prototype, name);
+      if (own !== undefined) Object.defineProperty(this.prototype, name, own);
+    }
+  }
+}

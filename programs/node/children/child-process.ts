@@ -1,0 +1,473 @@
+import real from 'node:child_process';
+import { EventEmitter } from 'node:events';
+import { Duplex } from 'node:stream';
+import type { Readable, Writable } from 'node:stream';
+import { inspect, promisify } from 'node:util';
+import type { Ending } from '../../os/processes/child-processes.ts';
+import { startCompanion } from '../../os/processes/start-child.ts';
+import { tell } from '../../os/processes/notify.ts';
+import type { Source } from '../../os/processes/start-child.ts';
+import { program } from '../../runtime/current.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { STOPPING, signalNamed } from '../../runtime/signals.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+import { refusingAll, unsupported } from '../unsupported/unsupported.ts';
+import { abortError } from '../internal/abort-error.ts';
+import { coded, invalidType, unknownSignal } from '../internal/argument-errors.ts';
+import { collected } from './collected-output.ts';
+import type { Done } from './collected-output.ts';
+import { inputOf } from './child-input.ts';
+import { log } from '../process/console.ts';
+import { pathOf } from '../fs/arguments.ts';
+import { tellChannel } from '../diagnostics/diagnostics-channel.ts';
+import { MessagePort } from './message-ports.ts';
+import { clearTimeout, setTimeout } from '../timers/timers.ts';
+
+/** `child_process` in the place of a native program. */
+export const AS_NODE =
+  "Only programs of Node run on a simulated machine. Start the other program as a node of its own: program('./other.ts').";
+
+/** What `fork` can be told. */
+export interface ChildOptions {
+  readonly cwd?: unknown;
+  readonly env?: Readonly<Record<string, string>>;
+  readonly silent?: boolean;
+  readonly stdio?: unknown;
+  readonly signal?: AbortSignal;
+  /** After so many milliseconds, the child is ended. */
+  readonly timeout?: number;
+  /** Ends it then, or when the signal is aborted. */
+  readonly killSignal?: unknown;
+  readonly serialization?: string;
+  /** What the child finds as its own name. */
+  readonly argv0?: string;
+  readonly execArgv?: readonly string[];
+  /** In bytes, of the output and of the errors, where they are collected. */
+  readonly maxBuffer?: number;
+  readonly encoding?: string | null;
+}
+
+const NODE_PATH = '/usr/bin/node';
+const START_MICROS = 40_000;
+const FOR_EVER = 1e13;
+const STREAMS = [1, 2] as const;
+
+type Serialise = (message: unknown) => unknown;
+
+const byJson: Serialise = (message) => JSON.parse(JSON.stringify(message)) as unknown;
+/** The port copies it. */
+const asItIs: Serialise = (message) => message;
+
+const MESSAGES = ['string', 'object', 'function', 'number', 'boolean'];
+
+/** One end of what a parent and its child talk over. */
+interface End {
+  readonly connected: boolean;
+  emit(name: string, error: Error): unknown;
+}
+
+/** `send` of either end. */
+function sendFrom(
+  end: End,
+  port: MessagePort | null,
+  serialise: Serialise,
+  given: readonly unknown[],
+): boolean {
+  const [message] = given;
+  const done = given.find((value, at) => at > 0 && typeof value === 'function') as
+    | ((error: Error | null) => void)
+    | undefined;
+  if (!end.connected) {
+    const error = coded(new Error('Channel closed'), 'ERR_IPC_CHANNEL_CLOSED');
+    process.nextTick(() => (done === undefined ? end.emit('error', error) : done(error)));
+    return false;
+  }
+  if (message === undefined)
+    throw coded(new TypeError('The "message" argument must be specified'), 'ERR_MISSING_ARGS');
+  if (!MESSAGES.includes(typeof message))
+    throw invalidType('message', 'one of type string, object, number, or boolean', message);
+  port?.postMessage(serialise(message));
+  if (done !== undefined) process.nextTick(done, null);
+  return true;
+}
+
+const alreadyDisconnected = (): Error =>
+  coded(new Error('IPC channel is already disconnected'), 'ERR_IPC_DISCONNECTED');
+
+/** The name of a signal. @throws if there is none */
+function expectSignal(given: unknown): string {
+  const name = signalNamed(typeof given === 'string' ? given.toUpperCase() : given);
+  if (name === undefined) throw unknownSignal(given);
+  return name;
+}
+
+type Call = (...given: unknown[]) => unknown;
+
+const isRecord = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Node looks at the name of the signal last: without one, it says what else is wrong, and starts nothing. */
+const NO_SIGNAL = 'none';
+/** Nothing could start there. */
+const NOWHERE = '/dev/null/nowhere';
+
+/** Has Node look at what a child is started with. `start`: its own function. @throws what Node says */
+function expectStart(start: unknown, [file, ...given]: readonly unknown[]): void {
+  const at = given[0] === undefined || given[0] === null || Array.isArray(given[0]) ? 1 : 0;
+  const values = [...given];
+  if (values[at] === undefined || isRecord(values[at])) {
+    const options = { ...(values[at] as { readonly cwd?: unknown } | undefined) };
+    const { cwd = NOWHERE } = options;
+    values[at] = { ...options, cwd: typeof cwd === 'string' ? NOWHERE : cwd, killSignal: NO_SIGNAL };
+  }
+  try {
+    (start as Call)(file, ...values);
+  } catch (error) {
+    if (!String(error).endsWith(`Unknown signal: ${NO_SIGNAL}`)) throw error;
+  }
+  const { killSignal } = Object(given[at]) as { readonly killSignal?: unknown };
+  if (killSignal !== undefined && killSignal !== null) expectSignal(killSignal);
+}
+
+/** What a child writes, as a socket gives it. */
+class Output extends Duplex {
+  constructor() {
+    super({ allowHalfOpen: false, emitClose: false, read() {}, write: (_chunk, _encoding, done) => done() });
+  }
+
+  override _destroy(error: Error | null, done: (error?: Error | null) => void): void {
+    done(error);
+    process.nextTick(() => this.emit('close', error !== null));
+  }
+}
+
+/** What a child is started with. */
+interface ChildStart {
+  /** As the parent has named it. */
+  readonly spawned: readonly [file: string, ...args: string[]];
+  readonly source: Source;
+  readonly args: readonly string[];
+  /** What Node itself is told. */
+  readonly execArgv: readonly string[];
+  readonly options: ChildOptions;
+  /** For its input, output, errors, and more: `pipe`, `inherit`, `ignore` or `ipc`. */
+  readonly stdio: readonly unknown[];
+}
+
+/** `child_process.ChildProcess`: another program of Node on the same machine. */
+export class ChildProcess extends EventEmitter {
+  readonly pid: number;
+  readonly stdin: Writable | null;
+  readonly stdout: Readable | null;
+  readonly stderr: Readable | null;
+  readonly stdio: readonly unknown[];
+  readonly spawnfile: string;
+  readonly spawnargs: readonly string[];
+  connected: boolean;
+  declare readonly send?: (...given: unknown[]) => boolean;
+  declare readonly disconnect?: () => void;
+  killed = false;
+  exitCode: number | null = null;
+  signalCode: string | null = null;
+  private readonly port: MessagePort | null;
+  readonly child: RunningProgram;
+  private readonly waiting: Timer;
+  private isReferenced = true;
+  private isSpawned = false;
+  private readonly serialise: Serialise;
+  /** Writes in the place of the child, which has ended. */
+  private readonly output: (descriptor: number, text: string) => void;
+
+  constructor({ spawned, source, args, execArgv, options, stdio }: ChildStart) {
+    super();
+    const parent = program();
+    const { companions, kernel } = parent;
+    companions.processes += 1;
+    this.pid = parent.process.pid + 1000 * companions.processes;
+    this.spawnfile = spawned[0];
+    this.spawnargs = spawned;
+    const [input, ...outputs] = [0, ...STREAMS].map((at) => stdio[at] ?? 'pipe');
+    const given = input === 'pipe' ? inputOf(() => this.child) : null;
+    this.stdin = given?.stdin ?? null;
+    const [stdout = null, stderr = null] = outputs.map((kind) => (kind === 'pipe' ? new Output() : null));
+    this.stdout = stdout;
+    this.stderr = stderr;
+    this.stdio = [this.stdin, stdout, stderr];
+    const [own, inside] = stdio.includes('ipc') ? MessagePort.pair() : [null, null];
+    this.port = own;
+    this.serialise = options.serialization === 'advanced' ? asItIs : byJson;
+    this.connected = own !== null;
+    // Without a channel, there is nothing to send with.
+    if (own !== null)
+      Object.assign(this, {
+        channel: { ref: () => own.ref(), unref: () => own.unref() },
+        send: (...values: unknown[]) => sendFrom(this, own, this.serialise, values),
+        disconnect: () => this.disconnectFrom(own),
+      });
+    // No handles of sockets come with it.
+    own?.on('message', (message) => this.emit('message', message, undefined));
+    own?.on('close', () => this.disconnected());
+    own?.unref();
+    this.waiting = kernel.after(FOR_EVER, () => undefined, {
+      hasRef: () => this.isReferenced,
+      resource: 'ProcessWrap',
+    });
+    const { env = parent.process.env } = options;
+    this.output = (descriptor, text) => {
+      const kind = outputs[descriptor - 1];
+      if (kind === 'inherit') log('error', text.trimEnd());
+      else if (kind === 'pipe') [stdout, stderr][descriptor - 1]?.push(text);
+    };
+    const output = (descriptor: number, text: string): boolean => {
+      const kind = outputs[descriptor - 1];
+      if (kind === 'inherit') return false;
+      const stream = [stdout, stderr][descriptor - 1];
+      if (kind === 'pipe') tell(parent, () => stream?.push(text));
+      return true;
+    };
+    this.child = startCompanion({
+      source,
+      invocation: {
+        file: source.place,
+        argv0: options.argv0 ?? spawned[0],
+        args,
+        env: { ...env },
+        files: {},
+        pid: this.pid,
+        ppid: parent.process.pid,
+        output,
+      },
+      startMicros: START_MICROS,
+      prepare: (started) => {
+        given?.giveTo(started.process);
+        const { argv } = started.process;
+        // What is given as text has no name.
+        if (source.text !== undefined) Object.assign(started.process, { argv: argv.toSpliced(1, 1) });
+        Object.assign(started.process, { execArgv: [...execArgv] });
+        if (inside !== null) connectTo(started, inside, this.serialise);
+        tell(parent, () => this.hasSpawned());
+      },
+      ended: (ending) => this.ended(ending),
+      left: () => own?.close(),
+    });
+    if (options.cwd !== undefined)
+      this.child.files.directory = parent.files.resolved(pathOf(options.cwd, 'options.cwd'));
+    this.endWith(options);
+    tellChannel('child_process', { process: this });
+  }
+
+  private disconnectFrom(port: MessagePort): void {
+    if (!this.connected) {
+      this.emit('error', alreadyDisconnected());
+      return;
+    }
+    this.connected = false;
+    port.close();
+    process.nextTick(() => this.emit('disconnect'));
+  }
+
+  /** Ends the child when its time is over, or its signal is aborted. */
+  private endWith({ timeout, signal, killSignal }: ChildOptions): void {
+    if (timeout) {
+      const timer = setTimeout(() => this.kill(killSignal ?? undefined), timeout);
+      this.once('exit', () => clearTimeout(timer));
+    }
+    if (!signal) return;
+    const abort = (): void => {
+      if (this.kill(killSignal ?? undefined)) this.emit('error', abortError(signal));
+    };
+    if (signal.aborted) {
+      process.nextTick(() => {
+        this.hasSpawned();
+        abort();
+      });
+      return;
+    }
+    signal.addEventListener('abort', abort, { once: true });
+    this.once('exit', () => signal.removeEventListener('abort', abort));
+  }
+
+  kill(signal: unknown = 'SIGTERM'): boolean {
+    const name = signal === 0 ? null : expectSignal(signal);
+    if (this.exitCode !== null || this.signalCode !== null) return false;
+    this.killed = true;
+    if (name === null) return true;
+    if (STOPPING.includes(name))
+      return unsupported(`child.kill with ${name}`, 'Use SIGTERM or SIGKILL.', Reflect.get(this, 'kill'));
+    tell(this.child, () => this.child.termination.signal(this.child.process, name));
+    return true;
+  }
+
+  ref(): void {
+    this.isReferenced = true;
+  }
+
+  unref(): void {
+    this.isReferenced = false;
+  }
+
+  /** Also of a child that is ended before it has begun. */
+  private hasSpawned(): void {
+    if (this.isSpawned) return;
+    this.isSpawned = true;
+    this.emit('spawn');
+  }
+
+  private disconnected(): void {
+    if (!this.connected) return;
+    this.connected = false;
+    this.emit('disconnect');
+  }
+
+  private ended({ exitCode, signal, thrown }: Ending): void {
+    this.hasSpawned();
+    if (thrown !== null) this.output(2, `${inspect(thrown.error)}\n`);
+    this.exitCode = signal === null ? exitCode : null;
+    this.signalCode = signal;
+    this.port?.close();
+    this.disconnected();
+    const outputs = [this.stdout, this.stderr].filter((stream) => stream?.closed === false);
+    for (const stream of outputs) stream?.push(null);
+    this.stdin?.destroy();
+    this.emit('exit', this.exitCode, signal);
+    // What nobody has read so far is read now, so that it ends.
+    process.nextTick(() => outputs.forEach((stream) => stream?.resume()));
+    let open = outputs.length;
+    const closed = (): void => {
+      if (open > 0) return;
+      this.waiting.callback = null;
+      this.emit('close', this.exitCode, signal);
+    };
+    for (const stream of outputs)
+      stream?.once('close', () => {
+        open -= 1;
+        closed();
+      });
+    if (open === 0) tell(program(), closed);
+  }
+}
+
+/** Gives a child what it has to talk with its parent. */
+function connectTo(child: RunningProgram, port: MessagePort, serialise: Serialise): void {
+  const { process: own } = child;
+  const end: End = {
+    get connected() {
+      return Reflect.get(own, 'connected') === true;
+    },
+    emit: (name, error) => own.emit(name, error),
+  };
+  port.moveTo(child);
+  Object.assign(own, {
+    connected: true,
+    channel: { ref: () => port.ref(), unref: () => port.unref() },
+    send: (...given: unknown[]) => sendFrom(end, port, serialise, given),
+    disconnect() {
+      if (end.connected) port.close();
+      else own.emit('error', alreadyDisconnected());
+    },
+  });
+  port.on('close', () => {
+    Object.assign(own, { connected: false });
+    own.emit('disconnect');
+  });
+  // It keeps the child running from when the child listens.
+  own.on('newListener', (name) => {
+    if (name === 'message' && port.listenerCount('message') === 0)
+      port.on('message', (message) => own.emit('message', message, undefined));
+    if (name === 'disconnect') port.ref();
+  });
+}
+
+function stdioIn(given: unknown, usual: string): readonly unknown[] {
+  if (Array.isArray(given))
+    return given.map((kind: unknown, at) => (kind === at ? 'inherit' : (kind ?? 'pipe')));
+  return Array.from({ length: 3 }, () => given ?? usual);
+}
+
+/** `child_process.fork`. */
+export function fork(file: unknown, ...given: unknown[]): ChildProcess {
+  expectStart(real.fork, [file, ...given]);
+  const args = Array.isArray(given[0]) ? given[0].map(String) : [];
+  const options = (given.findLast((value) => typeof value === 'object' && !Array.isArray(value)) ??
+    {}) as ChildOptions;
+  const { files } = program();
+  const stdio = stdioIn(options.stdio, options.silent === true ? 'pipe' : 'inherit');
+  const path = pathOf(file, 'modulePath');
+  const spawned = [NODE_PATH, path, ...args] as const;
+  const source = { place: files.resolved(path) };
+  const { execArgv = [] } = options;
+  return new ChildProcess({ spawned, source, args, execArgv, options, stdio: [...stdio, 'ipc'] });
+}
+
+/** What `node ARGS` runs; null: nothing that is simulated. */
+function sourceIn(args: readonly string[]): Pick<ChildStart, 'source' | 'args' | 'execArgv'> | null {
+  const at = args.findIndex((each) => !each.startsWith('-') || /^(?:-e|--eval|-p|--print)$/.test(each));
+  const first = args[at];
+  if (first === undefined) return null;
+  const end = first.startsWith('-') ? at + 2 : at;
+  const execArgv = args.slice(0, end);
+  if (end === at)
+    return { source: { place: program().files.resolved(first) }, args: args.slice(at + 1), execArgv };
+  const code = args[at + 1] ?? '';
+  const text = first.includes('p') ? `console.log(eval(${JSON.stringify(code)}));` : code;
+  return { source: { place: '/[eval]', text }, args: args.slice(end), execArgv };
+}
+
+const NODE = /(?:^|\/)node$/;
+
+/** `child_process.spawn`, for programs of Node. */
+function spawn(command: unknown, ...given: unknown[]): ChildProcess {
+  expectStart(real.spawn, [command, ...given]);
+  const args = Array.isArray(given[0]) ? given[0].map(String) : [];
+  const options = (given.find((value) => typeof value === 'object' && !Array.isArray(value)) ??
+    {}) as ChildOptions;
+  const found = NODE.test(String(command)) ? sourceIn(args) : null;
+  if (found === null) return unsupported('child_process.spawn', AS_NODE, spawn);
+  const spawned = [String(command), ...args] as const;
+  return new ChildProcess({ ...found, spawned, options, stdio: stdioIn(options.stdio, 'pipe') });
+}
+
+const optionsIn = (given: readonly unknown[]): ChildOptions => given.find(isRecord) ?? {};
+
+const doneIn = (given: readonly unknown[]): Done | undefined =>
+  given.find((value) => typeof value === 'function') as Done | undefined;
+
+/** `child_process.execFile`, for programs of Node. */
+function execFile(command: unknown, ...given: unknown[]): ChildProcess {
+  const args = Array.isArray(given[0]) ? given[0].map(String) : [];
+  if (!NODE.test(String(command)) || sourceIn(args) === null)
+    return unsupported('child_process.execFile', AS_NODE, execFile);
+  const options = optionsIn(given);
+  const child = spawn(command, ...given.filter((value) => typeof value !== 'function'));
+  return collected(child, [command, ...args].join(' '), options, doneIn(given));
+}
+
+/** `child_process.exec`, for programs of Node whose arguments a shell would not change. */
+function exec(command: unknown, ...given: unknown[]): ChildProcess {
+  const words = [...String(command).matchAll(/"([^"$`\\]*)"|'([^']*)'|([^\s"'$`\\|&;<>*?()]+)|(\S)/g)];
+  const [name = '', ...args] = words.map(([, double, single, bare]) => double ?? single ?? bare ?? '');
+  const isPlain = words.every(([, , , , other]) => other === undefined);
+  if (!isPlain || !NODE.test(name) || sourceIn(args) === null)
+    return unsupported('child_process.exec', AS_NODE, exec);
+  const options = optionsIn(given);
+  return collected(spawn(name, args, options), String(command), options, doneIn(given));
+}
+
+for (const each of [exec, execFile])
+  Object.defineProperty(each, promisify.custom, {
+    value: (...given: unknown[]) =>
+      new Promise((resolve, reject) => {
+        const done: Done = (error, stdout, stderr) =>
+          error === null ? resolve({ stdout, stderr }) : reject(Object.assign(error, { stdout, stderr }));
+        (each as (...values: unknown[]) => void)(...given, done);
+      }),
+  });
+
+/** `node:child_process`. */
+export const childProcess = refusingAll('child_process', real, AS_NODE, {
+  ChildProcess,
+  exec,
+  execFile,
+  fork,
+  spawn,
+});

@@ -1,0 +1,187 @@
+import { EventEmitter } from 'node:events';
+import { tell } from '../../os/processes/notify.ts';
+import { program } from '../../runtime/current.ts';
+import type { SimulatedProcess } from '../process/process.ts';
+import type { ChildOptions, ChildProcess } from './child-process.ts';
+import { fork } from './child-process.ts';
+import { joinCluster, member } from './cluster-member.ts';
+import type { Member } from './cluster-member.ts';
+
+type Messenger = SimulatedProcess & {
+  readonly connected?: boolean;
+  send?(...given: unknown[]): boolean;
+  disconnect?(): void;
+};
+
+/** What is the same in the program that starts workers and in the workers. */
+const POLICIES = { SCHED_NONE: 1, SCHED_RR: 2, schedulingPolicy: 2 };
+
+/** `cluster.Worker`, as either end sees it. */
+class Worker extends EventEmitter {
+  readonly id: number;
+  readonly process: ChildProcess | Messenger;
+  exitedAfterDisconnect: boolean | undefined;
+
+  constructor(id: number, process: ChildProcess | Messenger) {
+    super();
+    this.id = id;
+    this.process = process;
+    process.on('message', (...given: unknown[]) => this.emit('message', ...given));
+    process.on('error', (error) => this.emit('error', error));
+  }
+
+  send(...given: [message: unknown, ...rest: unknown[]]): boolean {
+    return this.process.send?.(...given) ?? false;
+  }
+
+  isConnected(): boolean {
+    return this.process.connected === true;
+  }
+
+  isDead(): boolean {
+    const { exitCode, signalCode } = this.process as Partial<ChildProcess>;
+    return (exitCode ?? null) !== null || (signalCode ?? null) !== null;
+  }
+
+  kill(signal?: string): void {
+    if ('kill' in this.process && this.process instanceof EventEmitter && 'spawnargs' in this.process)
+      this.process.kill(signal);
+    else program().process.exit(0);
+  }
+
+  destroy(signal?: string): void {
+    this.kill(signal);
+  }
+
+  /** Has the worker take no more connections, and end when those that it has are closed. */
+  disconnect(): this {
+    this.exitedAfterDisconnect = true;
+    const { process: child } = this;
+    if ('child' in child) tell(child.child, leave);
+    else leave();
+    return this;
+  }
+}
+
+/** The worker whose step it is closes its servers, and then the channel to the program that has started it. */
+function leave(): void {
+  const own = program().process as Messenger & { exitsAfterDisconnect?: boolean };
+  own.exitsAfterDisconnect = true;
+  const { servers } = member() ?? { servers: new Set<never>() };
+  let left = servers.size;
+  const closed = (): void => {
+    left -= 1;
+    if (left <= 0 && own.connected === true) own.disconnect?.();
+  };
+  for (const server of servers) server.close?.(closed);
+  if (servers.size === 0) closed();
+}
+
+interface Settings extends ChildOptions {
+  readonly exec?: string;
+  readonly args?: readonly string[];
+}
+
+/** `cluster` in the program that starts the workers. */
+class Primary extends EventEmitter {
+  readonly isPrimary = true;
+  readonly isMaster = true;
+  readonly isWorker = false;
+  readonly Worker = Worker;
+  readonly workers: Record<number, Worker> = {};
+  settings: Settings = {};
+  private readonly anyPorts: number[] = [];
+  private started = 0;
+
+  setupPrimary(given: Settings = {}): void {
+    const [, exec = '', ...args] = program().process.argv;
+    this.settings = { exec, args, silent: false, ...this.settings, ...given };
+    process.nextTick(() => this.emit('setup', this.settings));
+  }
+
+  setupMaster(given?: Settings): void {
+    this.setupPrimary(given);
+  }
+
+  fork(env: Readonly<Record<string, unknown>> = {}): Worker {
+    const primary = program();
+    this.setupPrimary();
+    this.started += 1;
+    const id = this.started;
+    const { exec, args, ...options } = this.settings;
+    const own = Object.fromEntries(Object.entries(env).map(([name, value]) => [name, `${value as string}`]));
+    const child = fork(exec, args, {
+      ...options,
+      env: { ...primary.process.env, ...own, NODE_UNIQUE_ID: `${id}` },
+    });
+    const worker = new Worker(id, child);
+    this.workers[id] = worker;
+    const { anyPorts } = this;
+    const listening = (address: object | string | null): void =>
+      tell(primary, () =>
+        this.both(worker, 'listening', { addressType: 4, fd: undefined, ...(address as object) }),
+      );
+    joinCluster(child.child, { id, anyPorts, asked: 0, servers: new Set(), listening });
+    child.on('message', (message) => this.emit('message', worker, message, undefined));
+    child.once('spawn', () => this.both(worker, 'online'));
+    child.once('disconnect', () => {
+      if (worker.isDead()) this.forget(worker);
+      this.both(worker, 'disconnect');
+    });
+    child.once('exit', (code, signal) => {
+      worker.exitedAfterDisconnect = worker.exitedAfterDisconnect === true;
+      if (!worker.isConnected()) this.forget(worker);
+      this.both(worker, 'exit', code, signal);
+    });
+    process.nextTick(() => this.emit('fork', worker));
+    return worker;
+  }
+
+  disconnect(done?: () => void): void {
+    const workers = Object.values(this.workers);
+    let left = workers.length;
+    if (left === 0 && done !== undefined) process.nextTick(done);
+    for (const worker of workers) {
+      worker.once('disconnect', () => {
+        left -= 1;
+        if (left === 0) done?.();
+      });
+      worker.disconnect();
+    }
+  }
+
+  private forget({ id }: Worker): void {
+    Reflect.deleteProperty(this.workers, id);
+  }
+
+  /** Tells the worker's object, and then this one. */
+  private both(worker: Worker, event: string, ...given: unknown[]): void {
+    worker.emit(event, ...given);
+    this.emit(event, worker, ...given);
+  }
+}
+
+/** `cluster` in a worker. */
+function workerEnd({ id }: Member): object {
+  const own = program().process as Messenger & { exitsAfterDisconnect?: boolean };
+  const worker = new Worker(id, own);
+  own.once('disconnect', () => {
+    worker.emit('disconnect');
+    // The program that has started it is gone.
+    if (own.exitsAfterDisconnect !== true) own.exit(0);
+  });
+  return Object.assign(new EventEmitter(), {
+    ...POLICIES,
+    isPrimary: false,
+    isMaster: false,
+    isWorker: true,
+    Worker,
+    worker,
+  });
+}
+
+/** `node:cluster`: workers are programs on the same machine, which share its ports. */
+export function clusterModule(): object {
+  const own = member();
+  return own === undefined ? Object.assign(new Primary(), POLICIES) : workerEnd(own);
+}

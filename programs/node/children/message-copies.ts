@@ -1,0 +1,122 @@
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { coded } from '../internal/argument-errors.ts';
+import { MessagePort } from './message-ports.ts';
+
+/** What a port has been told, as the other thread gets it. */
+export interface Message {
+  readonly data: unknown;
+  /** Those that have changed hands with it. */
+  readonly ports: readonly MessagePort[];
+}
+
+const notIterable = (name: string): TypeError =>
+  coded(new TypeError(`Optional ${name} argument must be an iterable`), 'ERR_INVALID_ARG_TYPE');
+
+/** What changes hands with a message, in either of its forms. @throws if it has neither */
+export function transferIn(given: unknown): readonly unknown[] {
+  if (given === undefined || given === null) return [];
+  if (typeof given !== 'object') throw notIterable('transferList');
+  if (Symbol.iterator in given) return [...(given as Iterable<unknown>)];
+  const { transfer } = given as { readonly transfer?: unknown };
+  if (transfer === undefined) return [];
+  if (typeof transfer !== 'object' || transfer === null || !(Symbol.iterator in transfer))
+    throw notIterable('options.transfer');
+  return [...(transfer as Iterable<unknown>)];
+}
+
+const refused = (why: string): DOMException => new DOMException(why, 'DataCloneError');
+
+/**
+ * A value as another thread gets it. `from`: the port that sends it.
+ *
+ * Node copies it. It takes simulated ports for empty objects, in whose places come new ports for the other thread.
+ */
+export function copied(
+  value: unknown,
+  transfer: readonly unknown[],
+  to: RunningProgram,
+  from?: MessagePort,
+): Message {
+  const ports = transfer.filter((each): each is MessagePort => each instanceof MessagePort);
+  const others = transfer.filter((each) => !(each instanceof MessagePort)) as ArrayBuffer[];
+  if (from !== undefined && ports.includes(from)) throw refused('Transfer list contains source port');
+  if (new Set(ports).size < ports.length) throw refused('Transfer list contains duplicate MessagePort');
+  if (ports.some((port) => !port.isOpen)) throw refused('MessagePort in transfer list is already detached');
+  const sent = portsIn(value);
+  if (sent.some((port) => !ports.includes(port))) refuseUnlisted();
+  const data: unknown = structuredClone(value, { transfer: others });
+  const moved = new Map(ports.map((port) => [port, port.renewed()]));
+  for (const port of moved.values()) port.moveTo(to);
+  return { data: sent.length === 0 ? data : withPorts(value, data, moved), ports: [...moved.values()] };
+}
+
+/** Node says what it says of a port of its own. */
+function refuseUnlisted(): void {
+  const { port1 } = new globalThis.MessageChannel();
+  try {
+    structuredClone(port1);
+  } finally {
+    port1.close();
+  }
+}
+
+/** What a value consists of; null: nothing that can have ports in it. */
+function partsOf(value: unknown): readonly unknown[] | null {
+  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return null;
+  if (value instanceof Map) return [...(value as Map<unknown, unknown>)].flat();
+  if (value instanceof Set) return [...(value as Set<unknown>)];
+  return Object.values(value) as unknown[];
+}
+
+function portsIn(value: unknown, known = new Set<unknown>()): MessagePort[] {
+  if (value instanceof MessagePort) return [value];
+  const parts = partsOf(value);
+  if (parts === null || known.has(value)) return [];
+  known.add(value);
+  return parts.flatMap((part) => portsIn(part, known));
+}
+
+/** The copy, with the new ports where the value has the old ones. */
+function withPorts(
+  value: unknown,
+  copy: unknown,
+  moved: ReadonlyMap<MessagePort, MessagePort>,
+  known = new Set<unknown>(),
+): unknown {
+  if (value instanceof MessagePort) return moved.get(value);
+  const parts = partsOf(value);
+  const copies = partsOf(copy);
+  if (parts === null || copies === null || known.has(value)) return copy;
+  known.add(value);
+  const replaced = copies.map((each, at) => withPorts(parts[at], each, moved, known));
+  if (copy instanceof Map) {
+    copy.clear();
+    for (let at = 0; at < replaced.length; at += 2) copy.set(replaced[at], replaced[at + 1]);
+  } else if (copy instanceof Set) {
+    copy.clear();
+    for (const each of replaced) copy.add(each);
+  } else
+    for (const [at, name] of Object.keys(copy as object).entries())
+      Reflect.set(copy as object, name, replaced[at]);
+  return copy;
+}
+
+function movesAnything(options: unknown): options is { readonly transfer: Iterable<unknown> } {
+  if (typeof options !== 'object' || options === null) return false;
+  const { transfer } = options as { readonly transfer?: unknown };
+  return typeof transfer === 'object' && transfer !== null && Symbol.iterator in transfer;
+}
+
+/** `structuredClone`, which knows the ports of programs. */
+export function simulatedClone(to: () => RunningProgram): typeof structuredClone {
+  function clone(...given: unknown[]): unknown {
+    // To Node, the variables of a program are no plain object.
+    if (given.length > 0 && given[0] === to().process.env) given[0] = { ...to().process.env };
+    const [value, options] = given;
+    // Node also says what is wrong with what it is given.
+    const isPlain = !movesAnything(options) && portsIn(value).length === 0;
+    if (given.length === 0 || isPlain) return Reflect.apply(structuredClone, undefined, given) as unknown;
+    return copied(value, movesAnything(options) ? [...options.transfer] : [], to()).data;
+  }
+  return clone as typeof structuredClone;
+}

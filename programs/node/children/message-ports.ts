@@ -1,0 +1,269 @@
+import { inspect } from 'node:util';
+import { MessagePort as RealPort } from 'node:worker_threads';
+import { tell } from '../../os/processes/notify.ts';
+import { program } from '../../runtime/current.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+import { coded } from '../internal/argument-errors.ts';
+import { inContextOf } from '../timers/timers.ts';
+import { copied, transferIn } from './message-copies.ts';
+import type { Message } from './message-copies.ts';
+
+type Listener = (value: never) => void;
+
+/** What Node's own ports inherit: a target of events that can be used as an emitter, too. */
+interface NodeEventTarget extends EventTarget {
+  on(name: string, listener: Listener): this;
+  once(name: string, listener: Listener): this;
+  off(name: string, listener: Listener): this;
+  emit(name: string, value?: unknown): boolean;
+  listenerCount(name: string): number;
+}
+
+const NodeEventTarget = Object.getPrototypeOf(RealPort) as new () => NodeEventTarget;
+
+/** What keeps a program running does so for longer than any run. */
+const FOR_EVER = 1e13;
+/** A message to the same thread comes before the next turn of the event loop. */
+const SAME_THREAD_MICROS = 1;
+
+class MessagePortCloseEvent extends Event {
+  constructor() {
+    super('close');
+  }
+}
+
+/** The last thing that an end is told. */
+const CLOSED = Symbol('closed');
+
+/** One end of a channel. The port that stands for it is another one in each thread to which it goes. */
+class End {
+  port: MessagePort | null = null;
+  owner = program();
+  other: End | null = null;
+  readonly queue: (Message | typeof CLOSED)[] = [];
+  isStarted = false;
+  private readonly inOwnContext = inContextOf('MESSAGEPORT');
+  waiting: Timer | null = null;
+
+  /** The next message, if it has come. */
+  take(): Message | undefined {
+    const [next] = this.queue;
+    if (next === undefined || next === CLOSED) return undefined;
+    this.queue.shift();
+    return next;
+  }
+
+  push(message: Message | typeof CLOSED): void {
+    this.queue.push(message);
+    this.deliver();
+  }
+
+  /** Has the port hear of the next message, if it listens. */
+  deliver(): void {
+    const isNear = this.owner === program();
+    tell(this.owner, () => this.next(), isNear ? SAME_THREAD_MICROS : undefined);
+  }
+
+  /** It is no longer used. The program hears of it before it ends. */
+  close(): void {
+    const { port, owner } = this;
+    this.port = null;
+    this.other = null;
+    this.unref();
+    const last = owner.kernel.after(FOR_EVER, () => undefined, {
+      hasRef: () => true,
+      resource: 'MessagePort',
+    });
+    tell(owner, () => {
+      last.callback = null;
+      port?.dispatchEvent(new MessagePortCloseEvent());
+    });
+  }
+
+  ref(): void {
+    this.waiting ??= this.owner.kernel.after(FOR_EVER, () => undefined, {
+      hasRef: () => true,
+      resource: 'MessagePort',
+    });
+  }
+
+  unref(): void {
+    if (this.waiting !== null) this.waiting.callback = null;
+    this.waiting = null;
+  }
+
+  private next(): void {
+    const { port, queue } = this;
+    if (port === null) return;
+    if (queue[0] === CLOSED) this.close();
+    else if (this.isStarted) {
+      const message = this.take();
+      if (message !== undefined) this.inOwnContext(() => port.hear(message));
+    }
+    if (queue[0] === CLOSED) this.deliver();
+  }
+}
+
+/** The methods by which a target learns that it has one listener more or less. */
+const [ADDED, REMOVED, CREATE] = ['kNewListener', 'kRemoveListener', 'kCreateEvent'].map((name) =>
+  Object.getOwnPropertySymbols(EventTarget.prototype).find(({ description }) => description === name),
+) as [symbol, symbol, symbol];
+
+type Hook = (this: MessagePort, size: number, name: string, ...more: unknown[]) => void;
+
+/** Has a port do something, too, when it has one listener for messages more or less. */
+function hook(port: MessagePort, method: symbol, action: (size: number) => void): void {
+  const own = Reflect.get(port, method) as Hook;
+  const hooked: Hook = function (size, name, ...more) {
+    if (name === 'message') action(size);
+    Reflect.apply(own, this, [size, name, ...more]);
+  };
+  Reflect.set(port, method, hooked);
+}
+
+/** `MessagePort`: one end of a channel between threads, or within one. */
+export class MessagePort extends NodeEventTarget {
+  #end: End | null;
+  /** Those that the message has brought which is heard now. */
+  #received: readonly MessagePort[] = [];
+
+  constructor(end?: unknown) {
+    if (!(end instanceof End))
+      throw coded(new TypeError('Constructor cannot be called'), 'ERR_CONSTRUCT_CALL_INVALID');
+    super();
+    this.#end = end;
+    end.port = this;
+    // Node's own ports have these, too, and are asked for their names.
+    for (const name of ['newListener', 'removeListener']) this.on(name, () => undefined);
+    hook(this, ADDED, (size) => {
+      if (size !== 1) return;
+      this.ref();
+      this.start();
+    });
+    hook(this, REMOVED, (size) => {
+      if (size > 0) return;
+      this.unref();
+      if (this.#end !== null) this.#end.isStarted = false;
+    });
+  }
+
+  /** Two ends that belong together. */
+  static pair(): [MessagePort, MessagePort] {
+    const [one, two] = [new End(), new End()];
+    one.other = two;
+    two.other = one;
+    return [new MessagePort(one), new MessagePort(two)];
+  }
+
+  get isOpen(): boolean {
+    return this.#end?.port === this;
+  }
+
+  postMessage(...given: unknown[]): true | undefined {
+    const [value, transfer] = given;
+    if (given.length === 0)
+      throw coded(new TypeError('Not enough arguments to MessagePort.postMessage'), 'ERR_MISSING_ARGS');
+    const list = transferIn(transfer);
+    const other = this.isOpen ? this.#end?.other : null;
+    if (!other) return undefined;
+    other.push(copied(value, list, other.owner, this));
+    return true;
+  }
+
+  start(): void {
+    const end = this.#end;
+    if (end === null || end.isStarted) return;
+    end.isStarted = true;
+    for (let count = end.queue.length; count > 0; count -= 1) end.deliver();
+  }
+
+  close(done?: () => void): void {
+    if (typeof done === 'function') this.once('close', done);
+    if (!this.isOpen) return;
+    const { other } = this.#end as End;
+    (this.#end as End).close();
+    other?.push(CLOSED);
+  }
+
+  ref(): void {
+    if (this.isOpen) this.#end?.ref();
+  }
+
+  unref(): void {
+    if (this.isOpen) this.#end?.unref();
+  }
+
+  hasRef(): boolean {
+    return this.isOpen && this.#end?.waiting !== null;
+  }
+
+  /** The next message, if it has come. */
+  take(): { readonly message: unknown } | undefined {
+    const next = this.isOpen ? this.#end?.take() : undefined;
+    return next && { message: next.data };
+  }
+
+  /** From now on, it is used by another thread. */
+  moveTo(owner: RunningProgram): void {
+    const end = this.#end as End;
+    const wasReferenced = this.hasRef();
+    end.unref();
+    end.owner = owner;
+    if (wasReferenced) end.ref();
+  }
+
+  /** A port that takes the place of this one. */
+  renewed(): MessagePort {
+    const end = this.#end as End;
+    end.unref();
+    end.isStarted = false;
+    this.#end = null;
+    return new MessagePort(end);
+  }
+
+  /** A message has come. */
+  hear({ data, ports }: Message): void {
+    this.#received = ports;
+    this.emit('message', data);
+    this.#received = [];
+  }
+
+  [inspect.custom](): object {
+    const state = this.isOpen ? { active: true, refed: this.hasRef() } : { active: false };
+    return Object.assign(
+      Object.create(MessagePort.prototype, { [inspect.custom]: {} }) as object,
+      state,
+      this,
+    );
+  }
+
+  static {
+    const createEvent = Reflect.get(EventTarget.prototype, CREATE) as (data: unknown, name: string) => Event;
+    Object.defineProperty(this.prototype, CREATE, {
+      value(this: MessagePort, data: unknown, name: string) {
+        if (name !== 'message' && name !== 'messageerror')
+          return Reflect.apply(createEvent, this, [data, name]);
+        const event = new MessageEvent(name, { data });
+        // Node's own class takes no simulated ports.
+        return this.#received.length === 0
+          ? event
+          : Object.defineProperty(event, 'ports', { value: this.#received });
+      },
+    });
+    for (const name of ['onmessage', 'onmessageerror', Symbol.toStringTag]) {
+      const own = Object.getOwnPropertyDescriptor(RealPort.prototype, name);
+      if (own !== undefined) Object.defineProperty(this.prototype, name, own);
+    }
+  }
+}
+
+/** `MessageChannel`. */
+export class MessageChannel {
+  readonly port1: MessagePort;
+  readonly port2: MessagePort;
+
+  constructor() {
+    [this.port1, this.port2] = MessagePort.pair();
+  }
+}

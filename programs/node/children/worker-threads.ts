@@ -1,0 +1,313 @@
+import { EventEmitter } from 'node:events';
+import { Readable } from 'node:stream';
+import type { Writable } from 'node:stream';
+import real from 'node:worker_threads';
+import { startCompanion } from '../../os/processes/start-child.ts';
+import { tell } from '../../os/processes/notify.ts';
+import { program } from '../../runtime/current.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+import { refusing } from '../unsupported/unsupported.ts';
+import { tellChannel } from '../diagnostics/diagnostics-channel.ts';
+import { coded } from '../internal/argument-errors.ts';
+import { BroadcastChannel } from './broadcast-channel.ts';
+import { inputOf } from './child-input.ts';
+import { pathOf } from '../fs/arguments.ts';
+import { copied } from './message-copies.ts';
+import { MessageChannel, MessagePort } from './message-ports.ts';
+
+/** What a thread knows of itself. */
+export interface Thread {
+  readonly threadId: number;
+  readonly parentPort: MessagePort;
+  readonly workerData: unknown;
+  readonly resourceLimits: object;
+}
+
+interface WorkerOptions {
+  readonly argv?: readonly unknown[];
+  readonly env?: Readonly<Record<string, unknown>> | symbol | null;
+  readonly eval?: boolean;
+  readonly execArgv?: readonly string[];
+  readonly resourceLimits?: object;
+  readonly stderr?: boolean;
+  readonly stdin?: boolean;
+  readonly stdout?: boolean;
+  readonly transferList?: Iterable<unknown>;
+  readonly workerData?: unknown;
+}
+
+const SHARE_ENV = Symbol.for('nodejs.worker_threads.SHARE_ENV');
+const START_MICROS = 15_000;
+const FOR_EVER = 1e13;
+const TERMINATED = 1;
+const MEASURE = 'Measure the real program, outside the simulation.';
+
+const NOT_YET_KNOWN = {
+  maxYoungGenerationSizeMb: -1,
+  maxOldGenerationSizeMb: -1,
+  codeRangeSizeMb: -1,
+  stackSizeMb: 4,
+};
+const USUAL_LIMITS = { maxYoungGenerationSizeMb: 48, maxOldGenerationSizeMb: 2096, codeRangeSizeMb: 0 };
+
+/** Thrown when Node has looked at everything that a thread is started with. */
+const ENOUGH = new Error('enough');
+const enough = {
+  get: (): never => {
+    throw ENOUGH;
+  },
+};
+
+/** Has Node look at what a thread is started with. @throws what it says */
+function expectStart(file: unknown, options: WorkerOptions): void {
+  const { execArgv = [], env } = { ...options };
+  // What is asked for last before Node makes a thread, or before it starts that: a look at its flags needs one.
+  const hasFlags = execArgv.length > 0 || 'NODE_OPTIONS' in Object(env ?? {});
+  const last = hasFlags ? 'stdin' : 'trackUnmanagedFds';
+  try {
+    const looked =
+      typeof options === 'object' ? Object.defineProperty({ ...options }, last, enough) : options;
+    void new real.Worker(file as string, looked as real.WorkerOptions);
+  } catch (error) {
+    if (error !== ENOUGH) throw error;
+  }
+}
+
+/** What `process` cannot do in a thread. */
+const UNAVAILABLE = ['abort', 'chdir', 'initgroups', 'setegid', 'seteuid', 'setgid', 'setgroups', 'setuid'];
+
+function restrict(own: object): void {
+  const refuse = (what: string): never => {
+    throw coded(new TypeError(`${what} is not supported in workers`), 'ERR_WORKER_UNSUPPORTED_OPERATION');
+  };
+  for (const name of UNAVAILABLE)
+    Object.assign(own, { [name]: Object.assign(() => refuse(`process.${name}()`), { disabled: true }) });
+  const umask = Reflect.get(own, 'umask') as () => number;
+  Object.assign(own, {
+    umask: (mask?: unknown) => (mask === undefined ? umask() : refuse('Setting process.umask()')),
+  });
+}
+
+/** What a thread writes, as its parent reads it. */
+function output(): Readable {
+  return new Readable({ read() {} });
+}
+
+/** `worker_threads.Worker`: a thread with modules and globals of its own, on the clock and the network of the machine. */
+export class Worker extends EventEmitter {
+  readonly performance = {
+    eventLoopUtilization: (): object => ({ idle: 0, active: 0, utilization: 0 }),
+  };
+  readonly #threadId: number;
+  readonly #port: MessagePort;
+  readonly #thread: RunningProgram;
+  readonly #streams: {
+    readonly stdin: Writable | null;
+    readonly stdout: Readable;
+    readonly stderr: Readable;
+  };
+  readonly #limits: object;
+  readonly #waiting: Timer;
+  #isReferenced = true;
+  #isOnline = false;
+  #hasEnded = false;
+
+  constructor(file: unknown, options: WorkerOptions = {}) {
+    expectStart(file, options);
+    super();
+    const parent = program();
+    const { companions, kernel, files } = parent;
+    companions.threads += 1;
+    this.#threadId = companions.threads;
+    const [own, inside] = MessagePort.pair();
+    this.#port = own;
+    for (const name of ['message', 'messageerror']) own.on(name, (value) => this.emit(name, value));
+    own.unref();
+    const whenFirst = (action: () => void) => (name: string | symbol) =>
+      name === 'message' && this.listenerCount(name) === 0 && action();
+    this.on(
+      'newListener',
+      whenFirst(() => own.ref()),
+    );
+    this.on(
+      'removeListener',
+      whenFirst(() => own.unref()),
+    );
+    this.#waiting = kernel.after(FOR_EVER, () => undefined, {
+      hasRef: () => this.#isReferenced,
+      resource: 'Worker',
+    });
+    const { argv, env, execArgv = [], workerData, transferList, stdin, stdout, stderr } = options;
+    const input = stdin ? inputOf(() => this.#thread) : null;
+    const streams = {
+      stdin: input?.stdin ?? null,
+      stdout: output(),
+      stderr: output(),
+    };
+    this.#streams = streams;
+    this.#limits = { ...NOT_YET_KNOWN, ...options.resourceLimits };
+    const data = copied(workerData, transferList ? [...transferList] : [], parent);
+    const isData = file instanceof URL && file.protocol === 'data:';
+    const text = isData ? `import ${JSON.stringify(file.href)}` : options.eval ? String(file) : undefined;
+    const place = text === undefined ? files.resolved(pathOf(file, 'filename')) : '/[worker eval]';
+    const isOwn = typeof env === 'object' && env !== null;
+    const variables = Object.entries(isOwn ? env : parent.process.env);
+    this.#thread = startCompanion({
+      source: { place, ...(text !== undefined && { text }) },
+      invocation: {
+        file: place,
+        args: [argv ?? []].flat().map(String),
+        env: Object.fromEntries(variables.map(([name, value]) => [name, `${value as string}`])),
+        files: {},
+        pid: parent.process.pid,
+        output: (descriptor, written) => {
+          const [stream, isCaptured] = descriptor === 1 ? [streams.stdout, stdout] : [streams.stderr, stderr];
+          tell(parent, () => stream.push(written));
+          return Boolean(isCaptured) || parent.invocation.output?.(descriptor, written) === true;
+        },
+      },
+      startMicros: START_MICROS,
+      prepare: (started) => {
+        inside.moveTo(started);
+        for (const port of data.ports) port.moveTo(started);
+        inside.unref();
+        restrict(started.process);
+        Object.assign(started.process, {
+          execArgv,
+          ...(env === SHARE_ENV && { env: parent.process.env }),
+        });
+        input?.giveTo(started.process);
+        started.thread = {
+          threadId: this.#threadId,
+          parentPort: inside,
+          workerData: data.data,
+          resourceLimits: { ...USUAL_LIMITS, stackSizeMb: 4, ...options.resourceLimits },
+        };
+        tell(parent, () => {
+          this.#isOnline = true;
+          this.emit('online');
+        });
+      },
+      ended: ({ exitCode, thrown }) => {
+        // The error comes as a message, before the thread is gone.
+        tell(parent, () => this.#ended(exitCode));
+        if (thrown !== null) this.emit('error', thrown.error);
+      },
+      left: () => this.left(),
+    });
+    // What nobody reads is not kept.
+    if (!stdout) streams.stdout.resume();
+    if (!stderr) streams.stderr.resume();
+    process.nextTick(() => parent.process.emit('worker', this));
+    tellChannel('worker_threads', { worker: this });
+  }
+
+  get threadId(): number {
+    return this.#hasEnded ? -1 : this.#threadId;
+  }
+
+  get stdin(): Writable | null {
+    return this.#streams.stdin;
+  }
+
+  get stdout(): Readable {
+    return this.#streams.stdout;
+  }
+
+  get stderr(): Readable {
+    return this.#streams.stderr;
+  }
+
+  get resourceLimits(): object {
+    return this.#hasEnded ? {} : this.#limits;
+  }
+
+  /** The program has ended that the thread is a part of. */
+  protected left(): void {
+    this.#thread.termination.stop(TERMINATED);
+  }
+
+  postMessage(...given: unknown[]): void {
+    if (!this.#hasEnded) this.#port.postMessage(...given);
+  }
+
+  terminate(done?: unknown): Promise<unknown> {
+    this.ref();
+    if (typeof done === 'function') {
+      program().process.emitWarning(
+        'Passing a callback to worker.terminate() is deprecated. It returns a Promise instead.',
+        'DeprecationWarning',
+        'DEP0132',
+      );
+      if (!this.#hasEnded) this.once('exit', (code) => (done as (...given: unknown[]) => void)(null, code));
+    }
+    if (this.#hasEnded) return Promise.resolve();
+    // A thread that has not begun yet has nothing to be told.
+    this.#thread.termination.stop(this.#isOnline ? TERMINATED : 0);
+    return new Promise((resolve) => this.once('exit', resolve));
+  }
+
+  ref(): void {
+    this.#isReferenced = true;
+    this.#port.ref();
+  }
+
+  unref(): void {
+    this.#isReferenced = false;
+    this.#port.unref();
+  }
+
+  getHeapSnapshot(): Promise<unknown> {
+    if (!this.#hasEnded) return refusing('worker.getHeapSnapshot', MEASURE)() as never;
+    return Promise.reject(coded(new Error('Worker instance not running'), 'ERR_WORKER_NOT_RUNNING'));
+  }
+
+  #ended(exitCode: number): void {
+    this.#hasEnded = true;
+    this.#waiting.callback = null;
+    this.#port.close();
+    for (const name of ['message', 'messageerror']) this.removeAllListeners(name);
+    for (const stream of [this.stdout, this.stderr]) stream.push(null);
+    this.emit('exit', exitCode);
+    this.removeAllListeners();
+  }
+}
+
+function expectPort(port: unknown): asserts port is MessagePort {
+  if (!(port instanceof MessagePort || port instanceof BroadcastChannel))
+    throw coded(new TypeError('The "port" argument must be a MessagePort instance'), 'ERR_INVALID_ARG_TYPE');
+}
+
+/** `node:worker_threads`, as the thread sees it that asks for it. */
+export function workerThreads(): object {
+  const { thread, companions } = program();
+  const { shared } = companions;
+  return {
+    BroadcastChannel,
+    MessageChannel,
+    MessagePort,
+    SHARE_ENV,
+    Worker,
+    getEnvironmentData: (name: unknown) => shared.get(name),
+    isInternalThread: false,
+    isMainThread: thread === null,
+    isMarkedAsUntransferable: Reflect.get(real, 'isMarkedAsUntransferable') as unknown,
+    markAsUncloneable: Reflect.get(real, 'markAsUncloneable') as unknown,
+    markAsUntransferable: real.markAsUntransferable,
+    moveMessagePortToContext(port: unknown) {
+      expectPort(port);
+      return port;
+    },
+    parentPort: thread?.parentPort ?? null,
+    receiveMessageOnPort(port: unknown) {
+      expectPort(port);
+      return port.take();
+    },
+    resourceLimits: thread?.resourceLimits ?? {},
+    setEnvironmentData: (name: unknown, value: unknown) =>
+      void (value === undefined ? shared.delete(name) : shared.set(name, structuredClone(value))),
+    threadId: thread?.threadId ?? 0,
+    workerData: thread?.workerData ?? null,
+  };
+}

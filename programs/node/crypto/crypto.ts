@@ -1,0 +1,190 @@
+import crypto from 'node:crypto';
+import { program } from '../../runtime/current.ts';
+import { createDiffieHellman, createECDH, getDiffieHellman } from './key-exchange.ts';
+import { seededBytes as bytesOf } from './seeded-bytes.ts';
+import { refusing } from '../unsupported/unsupported.ts';
+import { expectFunction } from '../internal/argument-errors.ts';
+import { calledLater } from '../internal/callbackify.ts';
+import { generateKeyPair, generateKeyPairSync, generateKeySync, generatePrimeSync } from './keys.ts';
+import { createSign, publicEncrypt, sign } from './signing.ts';
+import { subtle } from './subtle.ts';
+import { afterTurn } from '../timers/timers.ts';
+
+type Done<T> = (error: Error | null, result: T) => void;
+
+type Call = (...given: unknown[]) => unknown;
+
+const MOST_BYTES = 2 ** 31 - 1;
+
+function randomBytes(size: number, done?: Done<Buffer>): Buffer | undefined {
+  // Whatever is wrong, Node says.
+  if (!(size >= 0 && size <= MOST_BYTES) || typeof size !== 'number') crypto.randomBytes(size);
+  if (done !== undefined) expectFunction('callback', done);
+  const bytes = bytesOf(Math.trunc(size));
+  if (done === undefined) return bytes;
+  afterTurn('RANDOMBYTESREQUEST', () => done(null, bytes));
+  return undefined;
+}
+
+type Fillable = NodeJS.ArrayBufferView | ArrayBuffer;
+
+/** `offset` and `size` count elements. */
+function overwrite<B extends Fillable>(target: B, offset = 0, size?: number): B {
+  const bytes = ArrayBuffer.isView(target)
+    ? new Uint8Array(target.buffer, target.byteOffset, target.byteLength)
+    : new Uint8Array(target);
+  const { BYTES_PER_ELEMENT: width = 1 } = target as { BYTES_PER_ELEMENT?: number };
+  const start = Math.trunc(offset * width);
+  bytes.set(bytesOf(size === undefined ? bytes.length - start : Math.trunc(size * width)), start);
+  return target;
+}
+
+function randomFillSync<B extends Fillable>(target: B, offset?: number, size?: number): B {
+  // Whatever is wrong, Node says. What it fills in is replaced.
+  crypto.randomFillSync(target as NodeJS.ArrayBufferView, offset, size);
+  return overwrite(target, offset, size);
+}
+
+function getRandomValues<B extends NodeJS.ArrayBufferView>(...given: [B]): B {
+  Reflect.apply(Reflect.get(crypto.webcrypto, 'getRandomValues') as Call, crypto.webcrypto, given);
+  return overwrite(given[0]);
+}
+
+function randomFill(target: Fillable, ...given: unknown[]): void {
+  if (!given.some((value) => typeof value === 'function'))
+    (crypto.randomFill as (...values: unknown[]) => void)(target, ...given);
+  const done = typeof given.at(-1) === 'function' ? given.pop() : undefined;
+  const filled = randomFillSync(target, ...(given as number[]));
+  expectFunction('callback', done);
+  afterTurn('RANDOMBYTESREQUEST', () => done(null, filled));
+}
+
+function randomUUID(options?: crypto.RandomUUIDOptions): string {
+  if (options !== undefined) crypto.randomUUID(options);
+  const bytes = bytesOf(16);
+  bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40;
+  bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80;
+  return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+}
+
+function randomInt(...given: unknown[]): number | undefined {
+  const isFromZero = typeof given[1] === 'undefined' || typeof given[1] === 'function';
+  const [min, max, done] = isFromZero ? [0, ...given] : given;
+  if (done !== undefined) expectFunction('callback', done);
+  // Whatever is wrong, Node says.
+  if (isFromZero) crypto.randomInt(max as number);
+  else crypto.randomInt(min as number, max as number);
+  const number = program().kernel.random.int(min as number, (max as number) - 1);
+  if (done === undefined) return number;
+  process.nextTick(done, undefined, number);
+  return undefined;
+}
+
+const SETTINGS = 'This would change the process that simulates all nodes.';
+
+/** Functions that take their time in another thread if they are given a callback. */
+const WITH_CALLBACK = ['decapsulate', 'diffieHellman', 'verify'];
+
+/** The same, which do their work at once and call back later. */
+function calledBackLater(name: string): [name: string, call: unknown][] {
+  const work = Reflect.get(crypto, name) as ((...given: unknown[]) => unknown) | undefined;
+  if (work === undefined) return [];
+  const call = (...given: unknown[]): unknown =>
+    typeof given.at(-1) === 'function' ? calledLater(work)(...given) : work(...given);
+  return [[name, call]];
+}
+
+/** Whether Node is asked to be as it is. */
+function setFips(isWanted: unknown): void {
+  if (Boolean(isWanted) !== (crypto.getFips() === 1)) refusing('crypto.setFips', SETTINGS)();
+}
+
+/** Functions whose synchronous form has another name; not every version of Node has all. */
+const WITH_SYNCHRONOUS_FORM = ['argon2', 'checkPrime', 'hkdf', 'pbkdf2', 'scrypt'].filter(
+  (name) => name in crypto,
+);
+
+/** A class of Node, and the functions by these names, whose objects come from `make`: their random numbers follow from the seed. */
+function madeBy(name: string, make: (...given: never[]) => object, ...functions: string[]): object {
+  const create = (...given: unknown[]): object =>
+    Object.defineProperty(make(...(given as never[])), 'constructor', { value: type, configurable: true });
+  const type: object = new Proxy(Reflect.get(crypto, name) as object, {
+    apply: (_real, _self, given: unknown[]) => create(...given),
+    construct: (_real, given: unknown[], { prototype }) =>
+      Object.setPrototypeOf(create(...given), prototype as object) as object,
+  });
+  return { [name]: type, ...Object.fromEntries(functions.map((each) => [each, create])) };
+}
+
+/** Has Node say what is wrong with the object of which a function of `crypto` is taken for a method. */
+function asMethod(name: string, call: (...given: never[]) => unknown): Call {
+  return function (this: unknown, ...given) {
+    const real = Reflect.get(crypto.webcrypto, name) as Call;
+    return this === webCrypto
+      ? call(...(given as never[]))
+      : Reflect.apply(real, this === crypto.webcrypto ? {} : this, given);
+  };
+}
+
+/** The global `crypto`. */
+export const webCrypto = Object.create(
+  Object.getPrototypeOf(crypto.webcrypto) as object,
+  Object.fromEntries(
+    Object.entries({
+      getRandomValues: asMethod('getRandomValues', getRandomValues),
+      randomUUID: asMethod('randomUUID', randomUUID),
+      subtle,
+    }).map(([name, value]) => [name, { value, writable: true, configurable: true }]),
+  ),
+) as typeof crypto.webcrypto;
+
+/** `node:crypto`, with random numbers that follow from the seed, and without other threads. */
+export const simulatedCrypto = {
+  ...crypto,
+  ...Object.fromEntries(WITH_CALLBACK.flatMap(calledBackLater)),
+  ...Object.fromEntries(
+    WITH_SYNCHRONOUS_FORM.map((name) => [
+      name,
+      calledLater(
+        Reflect.get(crypto, `${name}Sync`) as () => unknown,
+        Reflect.get(crypto, name),
+        (result) => [result],
+        { is: name === 'checkPrime' ? undefined : null },
+      ),
+    ]),
+  ),
+  // Old versions have these, and do not list them.
+  ...Object.fromEntries(
+    ['createCipher', 'createDecipher']
+      .filter((name) => name in crypto)
+      .map((name) => [name, Reflect.get(crypto, name) as unknown]),
+  ),
+  ...('encapsulate' in crypto && {
+    encapsulate: refusing('crypto.encapsulate', 'Agree on a key with diffieHellman.'),
+  }),
+  ...madeBy('DiffieHellman', createDiffieHellman, 'createDiffieHellman'),
+  ...madeBy('DiffieHellmanGroup', getDiffieHellman, 'createDiffieHellmanGroup', 'getDiffieHellman'),
+  ...madeBy('ECDH', createECDH, 'createECDH'),
+  ...madeBy('Sign', createSign, 'createSign'),
+  generateKey: calledLater(generateKeySync, crypto.generateKey),
+  generateKeyPair,
+  generateKeyPairSync,
+  generateKeySync,
+  generatePrime: calledLater(generatePrimeSync, crypto.generatePrime, (prime) => [prime], { is: undefined }),
+  generatePrimeSync,
+  getRandomValues,
+  prng: randomBytes,
+  pseudoRandomBytes: randomBytes,
+  rng: randomBytes,
+  publicEncrypt,
+  randomBytes,
+  randomFill,
+  randomFillSync,
+  randomInt,
+  randomUUID,
+  setEngine: refusing('crypto.setEngine', SETTINGS),
+  setFips,
+  sign,
+  subtle,
+  webcrypto: webCrypto,
+};

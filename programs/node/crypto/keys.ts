@@ -1,0 +1,126 @@
+import crypto from 'node:crypto';
+import type { KeyObject } from 'node:crypto';
+import { promisify } from 'node:util';
+import { exportedKey } from './exported-keys.ts';
+import type { Encoding } from './exported-keys.ts';
+import { LEAST_PRIME_BITS } from './key-exchange.ts';
+import { newKeyPair } from './key-pairs.ts';
+import type { KeyOptions, KeyPair } from './key-pairs.ts';
+import { bytesFor, numberIn, randomPrime } from './numbers.ts';
+import { seededBytes } from './seeded-bytes.ts';
+import { program } from '../../runtime/current.ts';
+import { calledLater } from '../internal/callbackify.ts';
+
+interface PairOptions extends KeyOptions {
+  readonly publicKeyEncoding?: Encoding;
+  readonly privateKeyEncoding?: Encoding;
+}
+
+interface OldOptions extends KeyOptions {
+  readonly hash?: unknown;
+  readonly mgf1Hash?: unknown;
+}
+
+type RealPair = (type: string, options?: object) => unknown;
+
+/** To make long keys takes long: Node checks the other options with short ones. */
+const SHORT = { modulusLength: 1024, divisorLength: 160 };
+
+const MOST_PRIME_BITS = 2 ** 14;
+
+/** Above this, no length is valid. */
+const MOST_BITS = 2 ** 31 - 1;
+
+/** Whether options of Diffie-Hellman say how long a prime is to be, and nothing that could be wrong. */
+function isLengthAlone({ primeLength = 0, prime, group, generator = 2 }: PairOptions = {}): boolean {
+  return (
+    [primeLength, generator].every((each) => Number.isInteger(each) && each > 0 && each < MOST_PRIME_BITS) &&
+    primeLength >= LEAST_PRIME_BITS &&
+    prime === undefined &&
+    group === undefined
+  );
+}
+
+/** The options by their new names: of the old ones, Node would warn again. */
+function renamed({ hash, mgf1Hash, ...others }: OldOptions): KeyOptions {
+  return {
+    ...(hash !== undefined && { hashAlgorithm: hash }),
+    ...(mgf1Hash !== undefined && { mgf1HashAlgorithm: mgf1Hash }),
+    ...others,
+  };
+}
+
+/** `crypto.generateKeyPairSync`. What is wrong with the options, Node says. */
+export function generateKeyPairSync(type: string, options?: PairOptions): KeyPair<unknown> {
+  const short = Object.entries(SHORT).filter(([name, least]) => {
+    const bits: unknown = Reflect.get(Object(options) as object, name);
+    return Number.isInteger(bits) && Number(bits) > least && Number(bits) <= MOST_BITS;
+  });
+  // Node would look for a prime.
+  if (type !== 'dh' || !isLengthAlone(options))
+    (crypto.generateKeyPairSync as RealPair)(
+      type,
+      short.length === 0 ? options : { ...options, ...Object.fromEntries(short) },
+    );
+  const { publicKeyEncoding, privateKeyEncoding, ...others } = options ?? {};
+  const { publicKey, privateKey } = newKeyPair(type, options === undefined ? undefined : renamed(others));
+  return {
+    publicKey: publicKeyEncoding ? publicKey.export(publicKeyEncoding as { format: 'jwk' }) : publicKey,
+    privateKey: privateKeyEncoding ? exportedKey(privateKey, privateKeyEncoding) : privateKey,
+  };
+}
+
+/** `crypto.generateKeyPair`. */
+export const generateKeyPair = calledLater(
+  generateKeyPairSync,
+  crypto.generateKeyPair,
+  ({ publicKey, privateKey }) => [publicKey, privateKey],
+);
+Object.defineProperty(generateKeyPair, promisify.custom, {
+  value: (type: string, options?: PairOptions) =>
+    new Promise((resolve, reject) => {
+      generateKeyPair(type, options, (error: Error | null, publicKey: unknown, privateKey: unknown) => {
+        if (error === null) resolve({ publicKey, privateKey });
+        else reject(error);
+      });
+    }),
+});
+
+/** `crypto.generateKeySync`. */
+export function generateKeySync(...given: Parameters<typeof crypto.generateKeySync>): KeyObject {
+  const { symmetricKeySize = 0 } = crypto.generateKeySync(...given);
+  return crypto.createSecretKey(seededBytes(symmetricKeySize));
+}
+
+interface PrimeOptions {
+  readonly safe?: boolean;
+  readonly bigint?: boolean;
+  readonly add?: Large;
+  readonly rem?: Large;
+}
+
+type Large = bigint | ArrayBuffer | NodeJS.ArrayBufferView;
+
+function valueOf(given: Large): bigint {
+  if (typeof given === 'bigint') return given;
+  const isView = ArrayBuffer.isView(given);
+  return numberIn(
+    isView ? Buffer.from(given.buffer, given.byteOffset, given.byteLength) : Buffer.from(given),
+  );
+}
+
+const SHORT_PRIME = 32;
+
+/** `crypto.generatePrimeSync`. */
+export function generatePrimeSync(size: number, options: PrimeOptions = {}): bigint | ArrayBuffer {
+  // Whether the step fits depends on the size.
+  const checked =
+    size > SHORT_PRIME && Number.isInteger(size) && size <= MOST_BITS && options?.add === undefined
+      ? SHORT_PRIME
+      : size;
+  crypto.generatePrimeSync(checked, options as crypto.GeneratePrimeOptions);
+  const { add, rem, safe = false } = options;
+  const step = add === undefined ? {} : { factor: valueOf(add), rest: valueOf(rem ?? (safe ? 3n : 1n)) };
+  const prime = randomPrime(program().kernel.random, size, { kind: safe ? 'safe' : 'any', ...step });
+  return options.bigint === true ? prime : new Uint8Array(bytesFor(prime, Math.ceil(size / 8))).buffer;
+}

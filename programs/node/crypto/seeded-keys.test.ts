@@ -1,0 +1,22 @@
+import { fileURLToPath } from 'node:url';
+import { expect, it } from 'vitest';
+import { program } from '../../runtime/program.ts';
+import { simulate } from '../../script/simulate.ts';
+
+const FILE = fileURLToPath(new URL('../../testing/make-keys.mjs', import.meta.url));
+
+async function printed(seed: number): Promise<readonly string[]> {
+  let lines: readonly string[] = [];
+  await simulate(seed, async (world) => {
+    await world.start('machine', program(FILE));
+    lines = world.logs('machine');
+  });
+  return lines;
+}
+
+it('keys and signatures follow from the seed', async () => {
+  const first = await printed(1);
+  expect(new Set(first).size).toBe(11);
+  expect(await printed(1)).toEqual(first);
+  expect(new Set([...first, ...(await printed(2))]).size).toBe(22);
+});

@@ -1,0 +1,99 @@
+import crypto from 'node:crypto';
+import type { KeyObject } from 'node:crypto';
+import { program } from '../../runtime/current.ts';
+import { orderOf, pointOf } from './curves.ts';
+import { SEQUENCE, element, elementAt, integer } from './der.ts';
+import { bitsOf, bytesFor, inverse, numberIn, power, randomBelow } from './numbers.ts';
+import { masked, rawRsa } from './padding.ts';
+import { seededBytes } from './seeded-bytes.ts';
+
+/** What else can be said about a signature. */
+export interface SigningOptions {
+  readonly padding?: number;
+  readonly saltLength?: number;
+  readonly dsaEncoding?: 'der' | 'ieee-p1363';
+}
+
+const { RSA_PKCS1_PSS_PADDING, RSA_PSS_SALTLEN_DIGEST } = crypto.constants;
+
+/** Whether two signatures of the same data with this key are different. */
+export function isRandom({ asymmetricKeyType: type }: KeyObject, { padding }: SigningOptions): boolean {
+  return type === 'ec' || type === 'dsa' || type === 'rsa-pss' || padding === RSA_PKCS1_PSS_PADDING;
+}
+
+/** Such a signature, whose random parts follow from the seed. `hash`: the name of the function that has given the digest. */
+export function randomSignature(
+  digest: Buffer,
+  hash: string,
+  key: KeyObject,
+  options: SigningOptions,
+): Buffer {
+  if (key.asymmetricKeyType === 'ec') return curveSignature(digest, key, options);
+  return key.asymmetricKeyType === 'dsa'
+    ? dsaSignature(digest, key, options)
+    : paddedSignature(digest, hash, key, options);
+}
+
+function curveSignature(digest: Buffer, key: KeyObject, { dsaEncoding }: SigningOptions): Buffer {
+  const { namedCurve = '' } = key.asymmetricKeyDetails ?? {};
+  const order = orderOf(namedCurve);
+  const secret = numberIn(elementAt(key.export({ type: 'sec1', format: 'der' }), 0, 1).content);
+  const first = (number: bigint): bigint => {
+    const point = pointOf(namedCurve, number);
+    return numberIn(point.subarray(1, 1 + (point.length - 1) / 2)) % order;
+  };
+  return pairSignature(digest, order, secret, first, dsaEncoding);
+}
+
+function dsaSignature(digest: Buffer, key: KeyObject, { dsaEncoding }: SigningOptions): Buffer {
+  const der = key.export({ type: 'pkcs8', format: 'der' });
+  const parameter = (at: number): bigint => numberIn(elementAt(der, 0, 1, 1, at).content);
+  const [prime, order, generator] = [parameter(0), parameter(1), parameter(2)];
+  const secret = numberIn(elementAt(elementAt(der, 0, 2).content, 0).content);
+  return pairSignature(
+    digest,
+    order,
+    secret,
+    (number) => power(generator, number, prime) % order,
+    dsaEncoding,
+  );
+}
+
+/** Two numbers: `first` makes one from a random number, and both prove that the secret is known. */
+function pairSignature(
+  digest: Buffer,
+  order: bigint,
+  secret: bigint,
+  first: (random: bigint) => bigint,
+  encoding: SigningOptions['dsaEncoding'] = 'der',
+): Buffer {
+  const bits = bitsOf(order);
+  const signed = numberIn(digest) >> BigInt(Math.max(0, 8 * digest.length - bits));
+  for (;;) {
+    const random = randomBelow(program().kernel.random, order);
+    const r = first(random);
+    const s = (inverse(random, order) * (signed + r * secret)) % order;
+    if (r === 0n || s === 0n) continue;
+    const size = Math.ceil(bits / 8);
+    return encoding === 'der'
+      ? element(SEQUENCE, integer(r), integer(s))
+      : Buffer.concat([bytesFor(r, size), bytesFor(s, size)]);
+  }
+}
+
+/** RSA with a random salt (PSS). */
+function paddedSignature(digest: Buffer, hash: string, key: KeyObject, options: SigningOptions): Buffer {
+  const { modulusLength = 0, mgf1HashAlgorithm = hash, saltLength: least } = key.asymmetricKeyDetails ?? {};
+  const bits = modulusLength - 1;
+  const size = Math.ceil(bits / 8);
+  const most = size - digest.length - 2;
+  const { saltLength = least ?? most } = options;
+  const salt = seededBytes(
+    saltLength === RSA_PSS_SALTLEN_DIGEST ? digest.length : saltLength < 0 ? most : saltLength,
+  );
+  const proof = crypto.createHash(hash).update(Buffer.alloc(8)).update(digest).update(salt).digest();
+  const block = Buffer.concat([Buffer.alloc(most - salt.length), Buffer.from([1]), salt]);
+  const hidden = masked(block, proof, mgf1HashAlgorithm);
+  hidden[0] = (hidden[0] ?? 0) & (0xff >> (8 * size - bits));
+  return rawRsa(key, Buffer.concat([hidden, proof, Buffer.from([0xbc])]));
+}

@@ -1,0 +1,207 @@
+import crypto from 'node:crypto';
+import type { webcrypto } from 'node:crypto';
+import { encryptedFor } from './encryption.ts';
+import { newKeyPair } from './key-pairs.ts';
+import type { KeyOptions } from './key-pairs.ts';
+import { randomSignature } from './signatures.ts';
+import { seededBytes } from './seeded-bytes.ts';
+import { waitedFor } from '../../runtime/real-work.ts';
+import { refusingAll } from '../unsupported/unsupported.ts';
+
+type CryptoKey = webcrypto.CryptoKey;
+type Work = (...given: never[]) => Promise<unknown>;
+
+interface Algorithm {
+  readonly name: string;
+  readonly hash?: string | { readonly name: string };
+  readonly saltLength?: number;
+  readonly label?: ArrayBuffer;
+  readonly modulusLength?: number;
+  readonly publicExponent?: Uint8Array;
+  readonly namedCurve?: string;
+}
+
+const real = crypto.webcrypto.subtle;
+
+/** What was asked for last, while it is not done. */
+let last: Promise<unknown> | null = null;
+
+/** What is given as it is now: the program may change it while it waits for its turn. */
+function copied(value: unknown): unknown {
+  if (value instanceof ArrayBuffer) return value.slice(0);
+  if (ArrayBuffer.isView(value)) return structuredClone(value);
+  const isPlain =
+    typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
+  return isPlain
+    ? Object.fromEntries(Object.entries(value).map(([name, part]) => [name, copied(part)]))
+    : value;
+}
+
+/** Has Node's other threads do one thing after the other, so that all is done in the same order each time. No time passes meanwhile. */
+function inTurn<W extends Work>(work: W): W {
+  return ((...values: never[]) => {
+    const given = values.map(copied) as never[];
+    const done = last === null ? work(...given) : last.then(() => work(...given));
+    const over = done.then(
+      () => undefined,
+      () => undefined,
+    );
+    last = over;
+    void over.then(() => {
+      if (last === over) last = null;
+    });
+    return waitedFor(() => done);
+  }) as W;
+}
+
+const hashOf = ({ hash = 'SHA-256' }: Algorithm): string =>
+  (typeof hash === 'string' ? hash : hash.name).replace('-', '').toLowerCase();
+
+const bytesOf = (data: webcrypto.BufferSource): Buffer =>
+  ArrayBuffer.isView(data) ? Buffer.from(data.buffer, data.byteOffset, data.byteLength) : Buffer.from(data);
+
+const bufferOf = (data: Uint8Array): ArrayBuffer => new Uint8Array(data).buffer;
+
+const { RSA_PKCS1_PSS_PADDING: padding } = crypto.constants;
+
+async function sign(...given: Parameters<typeof real.sign>): Promise<ArrayBuffer> {
+  const made = await real.sign(...given);
+  const [algorithm, key, data] = given;
+  const { name } = key.algorithm;
+  if (name !== 'ECDSA' && name !== 'RSA-PSS') return made;
+  const hash = hashOf((name === 'ECDSA' ? algorithm : key.algorithm) as Algorithm);
+  const { saltLength = 0 } = algorithm as Algorithm;
+  const options = name === 'ECDSA' ? { dsaEncoding: 'ieee-p1363' as const } : { padding, saltLength };
+  const digest = crypto.createHash(hash).update(bytesOf(data)).digest();
+  return bufferOf(randomSignature(digest, hash, crypto.KeyObject.from(key), options));
+}
+
+async function encrypt(...given: Parameters<typeof real.encrypt>): Promise<ArrayBuffer> {
+  const made = await real.encrypt(...given);
+  const [algorithm, key, data] = given;
+  if (key.algorithm.name !== 'RSA-OAEP') return made;
+  const { label } = algorithm as Algorithm;
+  const options = { oaepHash: hashOf(key.algorithm), ...(label && { oaepLabel: label }) };
+  return bufferOf(encryptedFor(crypto.KeyObject.from(key), bytesOf(data), options));
+}
+
+async function wrapKey(...given: Parameters<typeof real.wrapKey>): Promise<ArrayBuffer> {
+  const made = await real.wrapKey(...given);
+  const [format, key, wrapping, algorithm] = given;
+  if (wrapping.algorithm.name !== 'RSA-OAEP') return made;
+  const content: unknown = await real.exportKey(format as 'raw', key);
+  const data = format === 'jwk' ? Buffer.from(JSON.stringify(content)) : bytesOf(content as ArrayBuffer);
+  const { label } = algorithm as Algorithm;
+  const options = { oaepHash: hashOf(wrapping.algorithm), ...(label && { oaepLabel: label }) };
+  return bufferOf(encryptedFor(crypto.KeyObject.from(wrapping), data, options));
+}
+
+const SHORT_BITS = 1024;
+const OF_PUBLIC_KEYS: readonly string[] = ['verify', 'encrypt', 'wrapKey'];
+
+async function generateKey(
+  algorithm: string | Algorithm,
+  isExtractable: boolean,
+  usages: webcrypto.KeyUsage[],
+): Promise<unknown> {
+  const { modulusLength } = Object(algorithm) as Partial<Algorithm>;
+  const isLong = Number(modulusLength) > SHORT_BITS;
+  const checked = isLong ? { ...(algorithm as Algorithm), modulusLength: SHORT_BITS } : algorithm;
+  const example = (await real.generateKey(
+    checked as webcrypto.RsaHashedKeyGenParams,
+    isExtractable,
+    usages,
+  )) as CryptoKey | webcrypto.CryptoKeyPair;
+  if (!('privateKey' in example)) {
+    const { symmetricKeySize = 0 } = crypto.KeyObject.from(example);
+    const key = seededBytes(symmetricKeySize);
+    return real.importKey('raw', key, example.algorithm, isExtractable, usages);
+  }
+  const found = example.privateKey.algorithm as Algorithm;
+  const { type, options } = kindOf(found, modulusLength);
+  const { publicKey, privateKey } = newKeyPair(type, options);
+  const imported = (
+    format: 'spki' | 'pkcs8',
+    key: Buffer,
+    mayLeave: boolean,
+    isUsage: (usage: string) => boolean,
+  ): Promise<CryptoKey> => real.importKey(format, key, found, mayLeave, usages.filter(isUsage));
+  return {
+    publicKey: await imported('spki', publicKey.export({ type: 'spki', format: 'der' }), true, (usage) =>
+      OF_PUBLIC_KEYS.includes(usage),
+    ),
+    privateKey: await imported(
+      'pkcs8',
+      privateKey.export({ type: 'pkcs8', format: 'der' }),
+      isExtractable,
+      (usage) => !OF_PUBLIC_KEYS.includes(usage),
+    ),
+  };
+}
+
+/** What `newKeyPair` is to make for an algorithm. */
+function kindOf(
+  { name, publicExponent, namedCurve }: Algorithm,
+  modulusLength = 0,
+): { readonly type: string; readonly options?: KeyOptions } {
+  if (name.startsWith('RSA')) {
+    const exponent = Number(`0x${Buffer.from(publicExponent ?? [3]).toString('hex')}`);
+    return { type: 'rsa', options: { modulusLength, publicExponent: exponent } };
+  }
+  return namedCurve === undefined || !name.startsWith('EC')
+    ? { type: name.toLowerCase() }
+    : { type: 'ec', options: { namedCurve } };
+}
+
+const SAME = [
+  'digest',
+  'importKey',
+  'exportKey',
+  'verify',
+  'decrypt',
+  'deriveBits',
+  'deriveKey',
+  'unwrapKey',
+] as const;
+
+const SUBTLE = 'Use the functions of node:crypto, such as createHash, createHmac and sign.';
+
+/** So many arguments each of its functions needs. */
+const NEEDED: Readonly<Record<string, number>> = {
+  decrypt: 3,
+  deriveBits: 2,
+  deriveKey: 5,
+  digest: 2,
+  encrypt: 3,
+  exportKey: 2,
+  generateKey: 3,
+  importKey: 5,
+  sign: 3,
+  unwrapKey: 7,
+  verify: 4,
+  wrapKey: 4,
+};
+
+const methods = refusingAll('crypto.subtle', Object.getPrototypeOf(real) as object, SUBTLE, {
+  ...Object.fromEntries(
+    SAME.map((name) => [name, inTurn((...given: never[]) => (real[name] as Work).call(real, ...given))]),
+  ),
+  encrypt: inTurn(encrypt),
+  generateKey: inTurn(generateKey),
+  sign: inTurn(sign),
+  wrapKey: inTurn(wrapKey),
+});
+
+/** `crypto.subtle`: Node's own, with random parts that follow from the seed. */
+export const subtle = Object.create(Object.getPrototypeOf(real) as object) as typeof real;
+for (const [name, method] of Object.entries(methods) as [string, Work][]) {
+  const { [name]: least = 0 } = NEEDED;
+  const value = function (this: unknown, ...given: never[]): unknown {
+    // What is missing, Node says.
+    const isWhole = this === subtle && given.length >= least;
+    if (isWhole) return method(...given);
+    return Reflect.apply(Reflect.get(real, name) as Work, this === subtle ? real : this, given);
+  };
+  Object.defineProperty(value, 'name', { value: name });
+  Object.defineProperty(subtle, name, { value, writable: true, configurable: true });
+}

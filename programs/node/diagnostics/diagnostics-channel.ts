@@ -1,0 +1,82 @@
+import real from 'node:diagnostics_channel';
+import type { ChannelListener } from 'node:diagnostics_channel';
+import { program, running } from '../../runtime/current.ts';
+
+/** What is used of a channel. */
+interface Channel {
+  readonly hasSubscribers: boolean;
+  publish(message: unknown): void;
+  subscribe(listener: ChannelListener): void;
+  unsubscribe(listener: ChannelListener): unknown;
+}
+
+/** Channels to which Node itself publishes. */
+const OF_NODE = /^(?:(?:tracing:)?(?:http|net|udp|undici|fetch)[.:]|(?:child_process|worker_threads)$)/;
+const Made: unknown = real.Channel;
+const OwnChannel = Made as new (name: string | symbol) => Channel;
+
+const TRACED = ['start', 'end', 'asyncStart', 'asyncEnd', 'error'];
+
+/** The channels that Node publishes to: a new one of the same name would take their place in its list. */
+const nodes = new Map<string | symbol, Channel>();
+
+/** Such a channel. */
+export function channelOfNode(name: string | symbol): Channel {
+  const found = nodes.get(name) ?? real.channel(name);
+  nodes.set(name, found);
+  return found;
+}
+
+/** Publishes to such a channel what simulated code does in the place of Node's. */
+export function tellChannel(name: string, message: object): void {
+  const channel = channelOfNode(name);
+  if (channel.hasSubscribers) channel.publish(message);
+}
+
+/** Has a program hear of what Node publishes while its code runs, until the run is over. */
+export function hearChannel<M>(name: string | symbol, listener: (message: M) => void): void {
+  const owner = program();
+  const channel = channelOfNode(name);
+  const forward: ChannelListener = (message) => {
+    if (running() === owner) listener(message as M);
+  };
+  channel.subscribe(forward);
+  const { release } = owner;
+  owner.release = () => {
+    channel.unsubscribe(forward);
+    release?.();
+  };
+}
+
+/** `node:diagnostics_channel`, whose channels are those of one start of a program. */
+export function diagnosticsChannel(): object {
+  const channels = new Map<string | symbol, Channel>();
+  const made = (name: string | symbol): Channel => {
+    // Before there is one of the program, which would be found in the place of Node's.
+    if (OF_NODE.test(String(name)))
+      hearChannel(name, (message) => {
+        if (own.hasSubscribers) own.publish(message);
+      });
+    const own = new OwnChannel(name);
+    channels.set(name, own);
+    return own;
+  };
+  const channel = (name: unknown): Channel => {
+    // What is wrong with a name, Node says.
+    if (typeof name !== 'string' && typeof name !== 'symbol') return real.channel(name as string);
+    return channels.get(name) ?? made(name);
+  };
+  return {
+    ...real,
+    channel,
+    hasSubscribers: (name: string) => channels.get(name)?.hasSubscribers ?? false,
+    subscribe: (name: string, listener: ChannelListener) => channel(name).subscribe(listener),
+    unsubscribe: (name: string, listener: ChannelListener) => channel(name).unsubscribe(listener),
+    tracingChannel: (given: unknown) =>
+      (real.tracingChannel as (channels: unknown) => object)(
+        typeof given === 'string'
+          ? Object.fromEntries(TRACED.map((event) => [event, channel(`tracing:${given}:${event}`)]))
+          : given,
+      ),
+  };
+}

@@ -1,0 +1,159 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { EventEmitter } from 'node:events';
+import { inspect } from 'node:util';
+import { program, running } from '../../runtime/current.ts';
+import { coded } from '../internal/argument-errors.ts';
+
+type Callable = (this: unknown, ...values: unknown[]) => unknown;
+type Member = EventEmitter & { domain?: Domain | null };
+
+/** The domain in which code runs, and those around it. */
+interface Place {
+  readonly domain: Domain;
+  readonly around: Place | undefined;
+}
+
+const place = new AsyncLocalStorage<Place | undefined>();
+
+/** Errors by the domain in which they were thrown. */
+const thrownIn = new WeakMap<object, Domain>();
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+/** Says on an error itself what its domain is. */
+function mark(error: unknown, domain: Domain, details: object): void {
+  if (!isObject(error)) return;
+  Object.defineProperty(error, 'domain', {
+    value: domain,
+    configurable: true,
+    enumerable: false,
+    writable: true,
+  });
+  Object.assign(error, details);
+}
+
+/** `domain.Domain`: takes the errors of what is started in it, and of the emitters that belong to it. */
+class Domain extends EventEmitter {
+  readonly members: Member[] = [];
+
+  enter(): void {
+    place.enterWith({ domain: this, around: place.getStore() });
+  }
+
+  exit(): void {
+    let at = place.getStore();
+    while (at !== undefined && at.domain !== this) at = at.around;
+    if (at !== undefined) place.enterWith(at.around);
+  }
+
+  run(action: Callable, ...values: unknown[]): unknown {
+    return this.within(action, this, values);
+  }
+
+  bind(callback: Callable): Callable {
+    const within = (self: unknown, values: unknown[]): unknown => this.within(callback, self, values);
+    const bound: Callable = function (...values) {
+      return within(this, values);
+    };
+    return Object.defineProperty(bound, 'domain', { value: this, configurable: true, writable: true });
+  }
+
+  /** The same for a callback whose first value is an error: the domain takes it. */
+  intercept(callback: Callable): Callable {
+    const bound = this.bind(callback);
+    const take = (error: Error): void => {
+      mark(error, this, { domainBound: callback, domainThrown: false });
+      this.take(error);
+    };
+    return function (error, ...values) {
+      return error instanceof Error ? take(error) : Reflect.apply(bound, this, values);
+    };
+  }
+
+  add(member: Member): void {
+    if (member.domain === this) return;
+    member.domain?.remove(member);
+    this.members.push(member);
+    setDomain(member, this);
+  }
+
+  remove(member: Member): void {
+    const at = this.members.indexOf(member);
+    if (at >= 0) this.members.splice(at, 1);
+    setDomain(member, null);
+  }
+
+  /** Has its handlers take an error, outside of the domain. */
+  take(error: unknown): boolean {
+    return place.run(place.getStore()?.around, () => this.emit('error', error));
+  }
+
+  private within(action: Callable, self: unknown, values: unknown[]): unknown {
+    this.enter();
+    try {
+      const result = Reflect.apply(action, self, values);
+      this.exit();
+      return result;
+    } catch (error) {
+      if (isObject(error) && !thrownIn.has(error)) thrownIn.set(error, this);
+      throw error;
+    }
+  }
+}
+
+const emitOf = Reflect.get(EventEmitter.prototype, 'emit') as Callable;
+
+/** What a member of a domain emits: its listeners run in the domain, which takes errors that have none. */
+const emitWithin: Callable = function (this: unknown, name, ...values) {
+  const member = this as Member;
+  const { domain } = member;
+  if (!domain || (name === 'error' && member.listenerCount('error') > 0))
+    return Reflect.apply(emitOf, this, [name, ...values]);
+  if (name === 'error') {
+    const [given] = values;
+    const error = given || coded(new Error(`Unhandled error. (${inspect(given)})`), 'ERR_UNHANDLED_ERROR');
+    mark(error, domain, { domainEmitter: member, domainThrown: false });
+    domain.take(error);
+    return false;
+  }
+  return domain.run(() => Reflect.apply(emitOf, this, [name, ...values]));
+};
+
+function setDomain(member: Member, domain: Domain | null): void {
+  const hidden = { configurable: true, enumerable: false, writable: true };
+  Object.defineProperty(member, 'domain', { ...hidden, value: domain });
+  if (member.emit === emitOf) Object.defineProperty(member, 'emit', { ...hidden, value: emitWithin });
+}
+
+let areAdded = false;
+
+/** From now on, emitters that a program makes in a domain belong to it. */
+function addNewEmitters(): void {
+  if (areAdded) return;
+  areAdded = true;
+  const init = Reflect.get(EventEmitter, 'init') as Callable;
+  const added: Callable = function (...values) {
+    Reflect.apply(init, this, values);
+    const domain = running() === null ? undefined : place.getStore()?.domain;
+    if (domain !== undefined && !(this instanceof Domain)) domain.add(this as Member);
+  };
+  Object.assign(EventEmitter, { init: added });
+}
+
+/** `node:domain`. From now on, what the program starts keeps the domain in which it was started. */
+export function domainModule(): object {
+  const own = program();
+  own.keepsContext = true;
+  addNewEmitters();
+  own.termination.takes = (error) => {
+    const domain = (isObject(error) ? thrownIn.get(error) : undefined) ?? place.getStore()?.domain;
+    if (domain === undefined || domain.listenerCount('error') === 0) return false;
+    mark(error, domain, { domainThrown: true });
+    return domain.take(error);
+  };
+  own.inDomain = (callback) => place.getStore()?.domain.bind(callback) ?? callback;
+  const active = { get: () => place.getStore()?.domain, enumerable: true, configurable: true };
+  Object.defineProperty(own.process, 'domain', active);
+  const create = (): Domain => new Domain();
+  return Object.defineProperty({ Domain, create, createDomain: create }, 'active', active);
+}

@@ -1,0 +1,26 @@
+import { constants, createHistogram } from 'node:perf_hooks';
+import { performance } from '../timers/date.ts';
+import { monitorEventLoopDelay } from './event-loop-load.ts';
+import {
+  PerformanceEntry,
+  PerformanceMark,
+  PerformanceMeasure,
+  PerformanceObserver,
+  PerformanceObserverEntryList,
+} from './performance-entries.ts';
+import { PerformanceResourceTiming } from './resource-timing.ts';
+
+/** `node:perf_hooks`. */
+export const perfHooks = {
+  performance,
+  Performance: Reflect.get(globalThis, 'Performance') as unknown,
+  PerformanceEntry,
+  PerformanceMark,
+  PerformanceMeasure,
+  PerformanceObserver,
+  PerformanceObserverEntryList,
+  PerformanceResourceTiming,
+  constants,
+  createHistogram,
+  monitorEventLoopDelay,
+};

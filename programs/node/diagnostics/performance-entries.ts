@@ -1,0 +1,227 @@
+import real from 'node:perf_hooks';
+import type { RecordableHistogram } from 'node:perf_hooks';
+import { program } from '../../runtime/current.ts';
+import { coded, expectFunction, expectObject, invalidType } from '../internal/argument-errors.ts';
+import { elapsed } from './event-loop-load.ts';
+import { measureRequests } from '../http/measured-requests.ts';
+import { setImmediate } from '../timers/timers.ts';
+
+/** What the classes of entries are made with: programs cannot. */
+export const OWN = Symbol('own');
+
+/** `PerformanceEntry`. */
+export class PerformanceEntry {
+  /** Node makes some itself. */
+  static [Symbol.hasInstance](value: unknown): boolean {
+    const own = Reflect.get(real, this.name) as () => void;
+    return Function.prototype[Symbol.hasInstance].call(this, value) || value instanceof own;
+  }
+
+  readonly name: string;
+  readonly entryType: string;
+  readonly startTime: number;
+  readonly duration: number;
+
+  constructor(own: unknown, name: string, entryType: string, startTime: number, duration: number) {
+    if (own !== OWN) throw coded(new TypeError('Illegal constructor'), 'ERR_ILLEGAL_CONSTRUCTOR');
+    this.name = name;
+    this.entryType = entryType;
+    this.startTime = startTime;
+    this.duration = duration;
+  }
+
+  toJSON(): object {
+    return { ...this };
+  }
+}
+
+/** Something that has taken time. */
+export type Measured = Pick<PerformanceEntry, 'name' | 'entryType' | 'startTime' | 'duration'>;
+
+/** Tells those who observe such entries. */
+export function tellObservers(entry: Measured): void {
+  for (const each of program().observers) each.notice(entry);
+}
+
+/** Tells them of something that has just ended, if any does. */
+export function observed(type: string, name: string, startTime: number, detail: object): void {
+  const { observers } = program();
+  if (observers.size === 0) return;
+  const entry = new PerformanceEntry(OWN, name, type, startTime, elapsed() - startTime);
+  tellObservers(Object.assign(entry, { detail }));
+}
+
+interface MarkOptions {
+  readonly startTime?: number;
+  readonly detail?: unknown;
+}
+
+/** Has Node look at what a mark is made with. */
+function expectMark(given: readonly unknown[]): void {
+  Reflect.construct(real.PerformanceMark, given);
+  // It remembers the time of each.
+  real.performance.clearMarks(`${given[0] as string}`);
+}
+
+/** `PerformanceMark`. */
+export class PerformanceMark extends PerformanceEntry {
+  readonly detail: unknown;
+
+  constructor(...given: [name: unknown, options?: MarkOptions | null]) {
+    expectMark(given);
+    const { startTime = elapsed(), detail = null } = given[1] ?? {};
+    super(OWN, `${given[0] as string}`, 'mark', startTime, 0);
+    this.detail = structuredClone(detail) ?? null;
+  }
+}
+
+/** `PerformanceMeasure`. */
+export class PerformanceMeasure extends PerformanceEntry {
+  readonly detail: unknown;
+
+  constructor(own: unknown, name: string, startTime: number, duration: number, detail: unknown) {
+    super(own, name, 'measure', startTime, duration);
+    this.detail = detail ?? null;
+  }
+}
+
+for (const each of [PerformanceMark, PerformanceMeasure])
+  Object.defineProperty(each.prototype, Symbol.toStringTag, { configurable: true, value: each.name });
+
+/** A measure, for `performance`. */
+export function newMeasure(
+  name: string,
+  startTime: number,
+  duration: number,
+  detail: unknown,
+): PerformanceMeasure {
+  return new PerformanceMeasure(OWN, name, startTime, duration, detail);
+}
+
+/** What an observer is given. */
+export class PerformanceObserverEntryList {
+  private readonly entries: readonly Measured[];
+
+  constructor(entries: readonly Measured[]) {
+    this.entries = [...entries].sort((a, b) => a.startTime - b.startTime);
+  }
+
+  getEntries(): readonly Measured[] {
+    return [...this.entries];
+  }
+
+  getEntriesByName(name: string, type?: string): readonly Measured[] {
+    return this.entries.filter(
+      (each) => each.name === name && (type === undefined || each.entryType === type),
+    );
+  }
+
+  getEntriesByType(type: string): readonly Measured[] {
+    return this.entries.filter(({ entryType }) => entryType === type);
+  }
+}
+
+interface ObserveOptions {
+  readonly entryTypes?: readonly string[];
+  readonly type?: string;
+  readonly buffered?: boolean;
+}
+
+/** `PerformanceObserver`: hears of marks, measures and functions. Nothing else takes time in a simulated program. */
+export class PerformanceObserver {
+  static readonly supportedEntryTypes = Reflect.get(
+    real.PerformanceObserver,
+    'supportedEntryTypes',
+  ) as readonly string[];
+  private readonly callback: (list: PerformanceObserverEntryList, observer: PerformanceObserver) => void;
+  private types: ReadonlySet<string> = new Set();
+  private entries: Measured[] = [];
+  /** Whether it has been told one kind; null: it observes nothing. */
+  private isSingle: boolean | null = null;
+
+  constructor(callback: unknown) {
+    expectFunction('callback', callback);
+    this.callback = callback;
+  }
+
+  observe(options: ObserveOptions = {}): void {
+    // What is wrong, Node says.
+    const looking = new real.PerformanceObserver(() => undefined);
+    looking.observe({ ...options, buffered: false } as Parameters<typeof looking.observe>[0]);
+    looking.disconnect();
+    const { entryTypes, type, buffered = false } = options;
+    const isSingle = type !== undefined;
+    if (this.isSingle !== null && this.isSingle !== isSingle)
+      throw new DOMException(
+        `PerformanceObserver can not change to ${isSingle ? 'single observation' : 'multiple observations'}`,
+        'InvalidModificationError',
+      );
+    this.isSingle = isSingle;
+    const own = program();
+    this.types = new Set(entryTypes ?? [...this.types, type ?? '']);
+    own.observers.add(this);
+    measureRequests(this.types);
+    if (buffered) for (const each of own.measured) this.notice(each);
+  }
+
+  disconnect(): void {
+    this.isSingle = null;
+    program().observers.delete(this);
+    this.entries = [];
+  }
+
+  takeRecords(): readonly Measured[] {
+    return this.entries.splice(0);
+  }
+
+  /** Something has been measured. */
+  notice(entry: Measured): void {
+    if (!this.types.has(entry.entryType)) return;
+    this.entries.push(entry);
+    if (this.entries.length > 1) return;
+    setImmediate(() => {
+      const entries = this.takeRecords();
+      if (entries.length > 0) this.callback(new PerformanceObserverEntryList(entries), this);
+    });
+  }
+}
+
+type Callable = (...values: unknown[]) => unknown;
+
+/** `performance.timerify`. `now`: the time of the program's clock. */
+export function timed(
+  callee: unknown,
+  now: () => number,
+  options: { readonly histogram?: RecordableHistogram } = {},
+): Callable {
+  expectFunction('fn', callee);
+  expectObject('options', options);
+  const { histogram } = options;
+  if (
+    histogram !== undefined &&
+    typeof (histogram as Partial<RecordableHistogram> | null)?.record !== 'function'
+  )
+    throw invalidType('options.histogram', 'an instance of RecordableHistogram', histogram);
+  const told = (startTime: number, values: readonly unknown[]): void => {
+    const duration = now() - startTime;
+    // What takes no time at all cannot be noted.
+    histogram?.record(Math.max(1, Math.ceil(duration * 1e6)));
+    const entry = new PerformanceEntry(OWN, callee.name, 'function', startTime, duration);
+    Object.assign(entry, { detail: values }, values);
+    tellObservers(entry);
+  };
+  function timerified(this: unknown, ...values: unknown[]): unknown {
+    const start = now();
+    const result: unknown =
+      new.target === undefined
+        ? Reflect.apply(callee as Callable, this, values)
+        : Reflect.construct(callee as Callable, values);
+    if (result instanceof Promise) void result.finally(() => told(start, values)).catch(() => undefined);
+    else told(start, values);
+    return result;
+  }
+  return Object.defineProperties(timerified, {
+    length: { configurable: false, enumerable: true, value: callee.length },
+    name: { configurable: false, enumerable: true, value: `timerified ${callee.name}` },
+  });
+}

@@ -1,0 +1,134 @@
+import { program } from '../../runtime/current.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { BOOT_MS } from './event-loop-load.ts';
+import { OWN, PerformanceEntry, tellObservers } from './performance-entries.ts';
+import type { Measured } from './performance-entries.ts';
+import { setImmediate } from '../timers/timers.ts';
+
+/** So many answers to `fetch` are remembered, unless the program says otherwise. */
+const USUAL_LIMIT = 250;
+
+/** What Node adds to the size of a body, for the headers. */
+const HEAD_BYTES = 300;
+
+/** The times of the parts of a request: only the answer as a whole takes some. */
+const STARTS = [
+  'fetchStart',
+  'domainLookupStart',
+  'domainLookupEnd',
+  'connectStart',
+  'connectEnd',
+  'requestStart',
+];
+const ENDS = ['responseStart', 'responseEnd'];
+const NEVER = ['workerStart', 'redirectStart', 'redirectEnd', 'secureConnectionStart'];
+
+/** `PerformanceResourceTiming`. */
+export class PerformanceResourceTiming extends PerformanceEntry {
+  readonly #bytes: number = 0;
+
+  constructor(own: unknown, name: string, startTime: number, duration: number, bytes: number) {
+    super(own, name, 'resource', startTime, duration);
+    this.#bytes = bytes;
+  }
+
+  override toJSON(): object {
+    const { startTime, duration } = this;
+    const at = (names: readonly string[], time: number): object =>
+      Object.fromEntries(names.map((name) => [name, time]));
+    return {
+      ...super.toJSON(),
+      ...{ initiatorType: 'fetch', nextHopProtocol: '' },
+      ...at(NEVER, 0),
+      ...at(STARTS, startTime),
+      ...at(ENDS, startTime + duration),
+      ...{
+        transferSize: this.#bytes + HEAD_BYTES,
+        encodedBodySize: this.#bytes,
+        decodedBodySize: this.#bytes,
+      },
+    };
+  }
+}
+
+for (const name of [
+  'initiatorType',
+  'nextHopProtocol',
+  'transferSize',
+  'encodedBodySize',
+  'decodedBodySize',
+].concat(NEVER, STARTS, ENDS))
+  Object.defineProperty(PerformanceResourceTiming.prototype, name, {
+    configurable: true,
+    enumerable: true,
+    get(this: PerformanceResourceTiming) {
+      return Reflect.get(this.toJSON(), name) as unknown;
+    },
+  });
+
+Object.defineProperty(PerformanceResourceTiming.prototype, Symbol.toStringTag, {
+  configurable: true,
+  value: 'PerformanceResourceTiming',
+});
+
+/** What a program remembers of the answers that it has had. */
+class Resources {
+  limit = USUAL_LIMIT;
+  count = 0;
+  /** What has come since there is no more room: the program is asked to make some. */
+  waiting: Measured[] = [];
+}
+
+const resources = new WeakMap<RunningProgram, Resources>();
+
+function resourcesOf(own: RunningProgram): Resources {
+  let known = resources.get(own);
+  if (known === undefined) resources.set(own, (known = new Resources()));
+  return known;
+}
+
+/** `performance.setResourceTimingBufferSize`. */
+export function setLimit(limit: number): void {
+  resourcesOf(program()).limit = limit;
+}
+
+/** `performance.clearResourceTimings`: so many are left. */
+export function setCount(count: number): void {
+  resourcesOf(program()).count = count;
+}
+
+/** Remembers an answer. `tellFull`: asks the program for room; null: it does not listen. */
+export function remember(entry: Measured, tellFull: (() => void) | null): void {
+  const own = program();
+  const known = resourcesOf(own);
+  tellObservers(entry);
+  if (known.waiting.length === 0 && known.count < known.limit) {
+    own.measured.push(entry);
+    known.count += 1;
+    return;
+  }
+  if (tellFull === null) return;
+  known.waiting.push(entry);
+  if (known.waiting.length > 1) return;
+  setImmediate(() => {
+    while (known.waiting.length > 0) {
+      tellFull();
+      const taken = known.waiting.splice(0, Math.max(0, known.limit - known.count));
+      own.measured.push(...taken);
+      known.count += taken.length;
+      if (taken.length === 0) known.waiting = [];
+    }
+  });
+}
+
+/** The time at which a program asks for something. It does not look at the clock itself. */
+export function timeOfRequest(): number {
+  const { kernel } = program();
+  return BOOT_MS + (kernel.now - kernel.startedAt) / 1000;
+}
+
+/** Remembers an answer to `fetch`, which has come as a whole. */
+export function rememberAnswer(url: string, startTime: number, bytes: number): void {
+  const duration = timeOfRequest() - startTime;
+  remember(new PerformanceResourceTiming(OWN, url, startTime, duration, bytes), null);
+}

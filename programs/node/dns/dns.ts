@@ -1,0 +1,187 @@
+import real, { ADDRCONFIG, ALL, V4MAPPED } from 'node:dns';
+import { isIP } from 'node:net';
+import { promisify } from 'node:util';
+import { program } from '../../runtime/current.ts';
+import { expectInteger } from '../internal/argument-errors.ts';
+import { warnOnce } from '../internal/deprecation.ts';
+import { addressesOf, NameServer, serviceOf } from './name-server.ts';
+import type { Address } from './name-server.ts';
+import { observed } from '../diagnostics/performance-entries.ts';
+import { replaceable } from '../internal/replaced-functions.ts';
+import { timeOfRequest } from '../diagnostics/resource-timing.ts';
+import { settingOf } from '../internal/settings.ts';
+import { inContext, inContextOf } from '../timers/timers.ts';
+
+type Call = (...given: unknown[]) => unknown;
+type Done = (error: Error | null, ...found: unknown[]) => void;
+
+/** Asked for it, Node answers at once, and says before what is wrong with the options. */
+const ANY_ADDRESS = '127.0.0.1';
+
+function asked(host: unknown): unknown {
+  if (!host)
+    warnOnce(
+      `The provided hostname "${String(host)}" is not a valid hostname, and is supported in the dns module solely for compatibility.`,
+      'DEP0118',
+    );
+  return !host || typeof host === 'string' ? ANY_ADDRESS : host;
+}
+
+/** `family`: what Node has made of the options is not known, but they are right. */
+function found(host: unknown, options: unknown): Address[] {
+  const { family = options } = Object(options) as { readonly family?: unknown };
+  return typeof host === 'string' && host !== ''
+    ? addressesOf(program().kernel, host, family === 6 || family === 'IPv6')
+    : [];
+}
+
+/** Tells the observers of `performance`. */
+function noteLookup(hostname: unknown, given: unknown, found: readonly Address[], start: number): void {
+  const {
+    family = 0,
+    hints = 0,
+    verbatim = true,
+    order = 'verbatim',
+  } = Object(given) as Record<string, unknown>;
+  const addresses = found.map(({ address }) => address);
+  observed('dns', 'lookup', start, { hostname, family, hints, verbatim, order, addresses });
+}
+
+const NOTHING = { address: null, family: 4 };
+
+/** `dns.lookup`. */
+export function lookup(host: unknown, ...given: unknown[]): unknown {
+  const at = given.findLastIndex((each) => typeof each === 'function');
+  const callback = given[at] as Done | undefined;
+  const done =
+    callback === undefined || isIP(String(host)) > 0
+      ? callback
+      : inContext(callback as () => void, 'GETADDRINFOREQWRAP');
+  const start = timeOfRequest();
+  const answered = (_error: null, first: unknown): void => {
+    try {
+      const addresses = found(host, at > 0 ? given[0] : undefined);
+      if (!isIP(String(host))) noteLookup(host, at > 0 ? given[0] : undefined, addresses, start);
+      const { address, family } = addresses[0] ?? NOTHING;
+      if (Array.isArray(first)) done?.(null, addresses);
+      else done?.(null, address, family);
+    } catch (error) {
+      done?.(error as Error);
+    }
+  };
+  return (real.lookup as Call)(asked(host), ...(at < 0 ? given : given.with(at, answered)));
+}
+
+/** `dns.promises.lookup`. */
+function promisedLookup(host: unknown, options?: unknown): Promise<unknown> {
+  const answer = (real.promises.lookup as Call)(asked(host), options) as Promise<unknown>;
+  return answer.then((first) => {
+    const addresses = found(host, options);
+    return Array.isArray(first) ? addresses : (addresses[0] ?? NOTHING);
+  });
+}
+
+/** Looks at an address and a port as Node does: without a function to call, it always throws. */
+function expectService(...given: unknown[]): void {
+  try {
+    (real.lookupService as Call)(...given, null);
+  } catch (error) {
+    if (!String(error).includes('"callback"')) throw error;
+  }
+}
+
+/** `dns.lookupService`. */
+function lookupService(...given: unknown[]): void {
+  const [address, port, done] = given;
+  if (given.length !== 3 || typeof done !== 'function') (real.lookupService as Call)(...given);
+  expectService(address, port);
+  const { hostname, service } = serviceOf(program().kernel, String(address), Number(port));
+  process.nextTick(done as Done, null, hostname, service);
+}
+
+/** `dns.promises.lookupService`. */
+function promisedLookupService(...given: unknown[]): Promise<object> {
+  if (given.length !== 2) (real.promises.lookupService as Call)(...given);
+  const [address, port] = given;
+  expectService(address, port);
+  return Promise.resolve(serviceOf(program().kernel, String(address), Number(port)));
+}
+
+Object.defineProperty(lookup, promisify.custom, { value: promisedLookup });
+Object.defineProperty(lookupService, promisify.custom, { value: promisedLookupService });
+
+interface ResolverOptions {
+  readonly timeout?: unknown;
+  readonly tries?: unknown;
+}
+
+interface Resolver {
+  _handle: NameServer;
+}
+
+const MOST = 2 ** 31 - 1;
+
+/** A class of resolvers that ask the nodes. Its methods are Node's own, whose constructor would open a channel of the real machine. */
+function resolverOf(Real: { readonly prototype: object }): new (options?: ResolverOptions) => Resolver {
+  class Resolver {
+    _handle: NameServer;
+
+    constructor(options?: ResolverOptions) {
+      inContextOf('DNSCHANNEL');
+      const { timeout = -1, tries = 4 } = { ...options };
+      expectInteger('options.timeout', timeout, -1, MOST);
+      expectInteger('options.tries', tries, 1, MOST);
+      this._handle = new NameServer(timeout, tries);
+    }
+  }
+  Object.setPrototypeOf(Resolver.prototype, Real.prototype);
+  return Resolver;
+}
+
+const Resolver = resolverOf(real.Resolver);
+const PromisedResolver = resolverOf(real.promises.Resolver);
+
+/** The functions that ask without a resolver of the program's. */
+function queriesOf(resolver: Resolver): Record<string, unknown> {
+  const names = Object.keys(real).filter((name) => /^(?:resolve|reverse|getServers|setServers)/.test(name));
+  const isThere = (name: string): boolean => typeof Reflect.get(resolver, name) === 'function';
+  return Object.fromEntries(
+    names.filter(isThere).map((name) => [name, (Reflect.get(resolver, name) as Call).bind(resolver)]),
+  );
+}
+
+/** The codes of errors, which are the only texts in it. */
+const CODES = Object.fromEntries(Object.entries(real).filter(([, value]) => typeof value === 'string'));
+
+/** `node:dns`: it knows the nodes, by name and by address. */
+export function dnsModule(): object {
+  const [getDefaultResultOrder, setDefaultResultOrder] = settingOf(
+    real.getDefaultResultOrder,
+    real.setDefaultResultOrder,
+  );
+  const resolver = new Resolver();
+  const order = { getDefaultResultOrder, setDefaultResultOrder };
+  const promised = new PromisedResolver();
+  // Both have the same servers.
+  promised._handle = resolver._handle;
+  const promises = {
+    ...queriesOf(promised),
+    ...order,
+    ...CODES,
+    lookup: promisedLookup,
+    lookupService: promisedLookupService,
+    Resolver: PromisedResolver,
+  };
+  return replaceable('dns', {
+    ...queriesOf(resolver),
+    ...order,
+    lookup,
+    lookupService,
+    Resolver,
+    promises,
+    ...CODES,
+    ADDRCONFIG,
+    ALL,
+    V4MAPPED,
+  });
+}

@@ -1,0 +1,176 @@
+import { isIP } from 'node:net';
+import { addressOf, nodeOf } from '../../os/tcp/addresses.ts';
+import { program } from '../../runtime/current.ts';
+import type { Kernel } from '../../runtime/kernel.ts';
+import { coded } from '../internal/argument-errors.ts';
+import { missingHost } from '../net/missing-server.ts';
+import { typeOf } from './messages.ts';
+import type { Answer } from './messages.ts';
+import { askServers } from './query.ts';
+import { inContextOf } from '../timers/timers.ts';
+
+/** An address, as `dns.lookup` gives it. */
+export interface Address {
+  readonly address: string;
+  readonly family: number;
+}
+
+/** A query that the resolvers of Node have checked. */
+interface Request {
+  readonly callback?: (error: Error) => void;
+  readonly reject?: (error: Error) => void;
+  /** Calls back, or fulfils the promise. */
+  oncomplete(error: null, found: unknown, ages?: readonly number[]): void;
+}
+
+const ERRNO: Readonly<Record<string, number>> = { getaddrinfo: -3008 };
+
+function failure(code: string, syscall: string, hostname: string, isOfNodes = true): Error {
+  const remedy = code === 'ENOTFOUND' && isOfNodes ? `: ${missingHost(hostname)}` : '';
+  return Object.assign(new Error(`${syscall} ${code} ${hostname}${remedy}`), {
+    errno: ERRNO[syscall],
+    code,
+    syscall,
+    hostname,
+  });
+}
+
+/** What `getaddrinfo` finds. @throws if no node has the name */
+export function addressesOf(kernel: Kernel, host: string, isSix: boolean): Address[] {
+  if (isIP(host) !== 0) return [{ address: host, family: isIP(host) }];
+  const node = nodeOf(kernel, host);
+  if (node === null) throw failure('ENOTFOUND', 'getaddrinfo', host);
+  const address = addressOf(kernel, node);
+  if (!isSix) return [{ address, family: 4 }];
+  return [{ address: node === kernel.self ? '::1' : `::ffff:${address}`, family: 6 }];
+}
+
+const SERVICES: Readonly<Record<number, string>> = { 22: 'ssh', 53: 'domain', 80: 'http', 443: 'https' };
+
+/** What `getnameinfo` finds: an address and a port stand for themselves if they have no name. */
+export function serviceOf(
+  kernel: Kernel,
+  address: string,
+  port: number,
+): { hostname: string; service: string } {
+  const node = nodeOf(kernel, address);
+  const hostname = node === kernel.self ? 'localhost' : kernel.nodes[node ?? -1];
+  return { hostname: hostname ?? address, service: SERVICES[port] ?? String(port) };
+}
+
+const INVALID = -22;
+const PENDING = -1000;
+const AGE = 60;
+
+type Server = readonly [address: string, port: number];
+
+/** How long Node waits for a server that it has not heard from. */
+const USUAL_TIMEOUT_MS = 2000;
+
+/** The name under which servers know an address of IPv4. */
+const reversed = (address: string): string => `${address.split('.').reverse().join('.')}.in-addr.arpa`;
+
+/**
+ * Stands in for what asks DNS servers, below Node's own resolvers. It asks those that are nodes. In the place of all others it knows the
+ * addresses of the nodes.
+ */
+export class NameServer {
+  #servers: readonly Server[] = [['10.0.0.254', 53]];
+  readonly #open = new Map<Request, () => void>();
+  readonly #timeoutMs: number;
+  readonly #rounds: number;
+
+  constructor(timeoutMs: number, rounds: number) {
+    this.#timeoutMs = timeoutMs < 0 ? USUAL_TIMEOUT_MS : timeoutMs;
+    this.#rounds = rounds;
+  }
+
+  getServers(): Server[] {
+    return this.#servers.map(([address, port]) => [address, port]);
+  }
+
+  setServers(servers: readonly (readonly [family: number, address: string, port: number])[]): number {
+    if (this.#open.size > 0) return PENDING;
+    this.#servers = servers.map(([, address, port]) => [address, port]);
+    return 0;
+  }
+
+  strerror(): string {
+    return 'There are pending queries.';
+  }
+
+  /** Nothing depends on them. */
+  setLocalAddress(first: string, second?: string): void {
+    const given = second === undefined ? [first] : [first, second];
+    const families = given.map((address) => isIP(address));
+    if (families.includes(0)) throw coded(new TypeError('Invalid IP address.'), 'ERR_INVALID_ARG_VALUE');
+    if (families[0] === families[1])
+      throw coded(new TypeError(`Cannot specify two IPv${families[0]} addresses.`), 'ERR_INVALID_ARG_VALUE');
+  }
+
+  cancel(): void {
+    for (const cancel of this.#open.values()) cancel();
+    this.#open.clear();
+  }
+
+  queryA(request: Request, host: string): number {
+    return this.#ask(request, 'queryA', host, (node) => [addressOf(program().kernel, node)]);
+  }
+
+  getHostByAddr(request: Request, address: string): number {
+    if (isIP(address) === 0) return INVALID;
+    return this.#ask(request, 'getHostByAddr', address, (node) => [program().kernel.nodes[node]]);
+  }
+
+  /** `found`: what is known of a node; undefined if there is no such record. */
+  #ask(
+    request: Request,
+    syscall: string,
+    host: string,
+    found: (node: number) => unknown[] | undefined,
+  ): number {
+    const fail = (code: string, isOfNodes = true): void =>
+      (request.callback ?? request.reject)?.call(request, failure(code, syscall, host, isOfNodes));
+    const servers = this.#servers.flatMap(([address, port]) => {
+      const node = nodeOf(program().kernel, address);
+      return node === null ? [] : [[node, port] as const];
+    });
+    const type = typeOf(syscall);
+    if (servers.length > 0 && type !== undefined) {
+      const inOwnContext = inContextOf('QUERYWRAP');
+      const told = (answer: Answer): void => {
+        this.#open.delete(request);
+        if (typeof answer === 'string') fail(answer, false);
+        else request.oncomplete(null, ...answer);
+      };
+      const name = syscall === 'getHostByAddr' ? reversed(host) : host;
+      const query = { name, type, servers, timeoutMs: this.#timeoutMs, rounds: this.#rounds };
+      const stop = askServers(query, (answer) => inOwnContext(() => told(answer)));
+      this.#open.set(request, () => {
+        stop();
+        process.nextTick(fail, 'ECANCELLED');
+      });
+      return 0;
+    }
+    this.#open.set(request, () => process.nextTick(fail, 'ECANCELLED'));
+    process.nextTick(() => {
+      if (!this.#open.delete(request)) return;
+      const node = nodeOf(program().kernel, host);
+      const answer = node === null ? null : found(node);
+      if (answer === null) fail('ENOTFOUND');
+      else if (answer === undefined) fail('ENODATA');
+      else request.oncomplete(null, answer, [AGE]);
+    });
+    return 0;
+  }
+
+  static {
+    const others = ['Any', 'Aaaa', 'Caa', 'Cname', 'Mx', 'Naptr', 'Ns', 'Ptr', 'Soa', 'Srv', 'Tlsa', 'Txt'];
+    for (const name of others.map((type) => `query${type}`))
+      Object.defineProperty(this.prototype, name, {
+        value(this: NameServer, request: Request, host: string): number {
+          return this.#ask(request, name, host, () => undefined);
+        },
+      });
+  }
+}

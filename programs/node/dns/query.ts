@@ -1,0 +1,49 @@
+import type { NodeIndex } from '../../../sim/index.ts';
+import { program } from '../../runtime/current.ts';
+import { CALL } from '../../runtime/timer-queue.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+import { answerIn, question } from './messages.ts';
+import type { Answer } from './messages.ts';
+
+/** What is asked, and of whom. */
+export interface Query {
+  readonly name: string;
+  readonly type: number;
+  readonly servers: readonly (readonly [node: NodeIndex, port: number])[];
+  /** For the first answer of a server, and twice as long in each round that follows. */
+  readonly timeoutMs: number;
+  readonly rounds: number;
+}
+
+/** Asks DNS servers that are nodes, one after the other until one answers. Returns what gives up. */
+export function askServers(query: Query, done: (answer: Answer) => void): () => void {
+  const { name, type, servers, timeoutMs, rounds } = query;
+  const { kernel } = program();
+  const { ports } = kernel;
+  const id = kernel.random.int(0, 0xffff);
+  const data = question(id, name, type).toString('latin1');
+  let timer: Timer | null = null;
+  const stop = (): void => {
+    if (timer !== null) timer.callback = null;
+    ports.stopDatagrams(sender);
+  };
+  const sender =
+    ports.listenForDatagrams(0, (_from, datagram) => {
+      if (!datagram.data.startsWith(data.slice(0, 2))) return;
+      stop();
+      done(answerIn(Buffer.from(datagram.data, 'latin1'), type));
+    }) ?? 0;
+  const ask = (count: number): void => {
+    const round = Math.floor(count / servers.length);
+    const server = servers[count % servers.length];
+    if (server === undefined || round === rounds) {
+      stop();
+      done('ETIMEOUT');
+      return;
+    }
+    ports.send(server[0], { kind: 'datagram', connection: 'udp', port: server[1], sender, data });
+    timer = kernel.after(timeoutMs * 1000 * 2 ** round, () => ask(count + 1), CALL);
+  };
+  ask(0);
+  return stop;
+}

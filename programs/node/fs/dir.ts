@@ -1,0 +1,134 @@
+import { systemError } from '../../os/disk/system-error.ts';
+import type { ErrorCode } from '../../os/disk/system-error.ts';
+import { coded, expectFunction, expectInteger } from '../internal/argument-errors.ts';
+import { called } from './callback-api.ts';
+import { optionsOf, pathOf } from './arguments.ts';
+import { calls } from './calls.ts';
+import { later } from './async-calls.ts';
+import { callNow } from './system-call.ts';
+import type { Dirent } from './stats.ts';
+
+type Done = (error: Error | null, entry?: Dirent | null) => void;
+
+/** `fs.Dir`: reads a folder entry by entry. */
+export class Dir {
+  readonly path: string;
+  private readonly left: Dirent[];
+  private isClosed = false;
+  /** So much goes on, one after the other. */
+  private waiting = 0;
+  private last: Promise<unknown> = Promise.resolve();
+
+  constructor(path: string, entries?: readonly Dirent[]) {
+    if (entries === undefined)
+      throw coded(new TypeError('The "handle" argument must be specified'), 'ERR_MISSING_ARGS');
+    this.path = path;
+    this.left = [...entries];
+  }
+
+  readSync(): Dirent | null {
+    this.expectIdle();
+    return this.next();
+  }
+
+  private next(): Dirent | null {
+    this.expectOpen();
+    return this.left.shift() ?? null;
+  }
+
+  read(done?: Done): Promise<Dirent | null> | undefined {
+    if (done === undefined) return this.inTurn(() => this.next());
+    expectFunction('callback', done);
+    this.expectOpen();
+    const read = called(
+      () => () => this.next(),
+      { after: 0 },
+      (entry) => (entry === undefined ? [] : [entry]),
+    );
+    read(done);
+    return undefined;
+  }
+
+  closeSync(): void {
+    this.expectIdle();
+    this.end();
+  }
+
+  private end(): void {
+    this.expectOpen();
+    this.isClosed = true;
+  }
+
+  close(done?: Done): Promise<void> | undefined {
+    if (done === undefined) return this.inTurn(() => this.end());
+    expectFunction('callback', done);
+    called(() => () => this.end(), { after: 0 })(done);
+    return undefined;
+  }
+
+  async *[Symbol.asyncIterator](): AsyncGenerator<Dirent> {
+    try {
+      for (let entry = await this.read(); entry !== null && entry !== undefined; entry = await this.read())
+        yield entry;
+    } finally {
+      await this.close();
+    }
+  }
+
+  private inTurn<R>(action: () => R): Promise<R> {
+    this.waiting += 1;
+    const act = (): R => {
+      this.waiting -= 1;
+      return action();
+    };
+    const turn = this.waiting === 1 ? later(act) : this.last.then(() => later(act));
+    this.last = turn.catch(() => undefined);
+    return turn;
+  }
+
+  private expectIdle(): void {
+    if (this.waiting === 0) return;
+    const message = 'Cannot do synchronous work on directory handle with concurrent asynchronous operations';
+    throw coded(new Error(message), 'ERR_DIR_CONCURRENT_OPERATION');
+  }
+
+  private expectOpen(): void {
+    if (this.isClosed) throw coded(new Error('Directory handle was closed'), 'ERR_DIR_CLOSED');
+  }
+}
+
+const MOST_ENTRIES = 2 ** 32 - 1;
+
+/** `fs.opendir`. */
+export function openFolder(path: unknown, given?: unknown): () => Dir {
+  const at = pathOf(path);
+  const options = optionsOf(given);
+  const { bufferSize = 32 } = options as { readonly bufferSize?: unknown };
+  expectInteger('options.bufferSize', bufferSize, 1, MOST_ENTRIES);
+  const { recursive = false, encoding = null } = options;
+  const read = calls.readdir(at, { recursive, encoding, withFileTypes: true });
+  const open = (): Dir => {
+    try {
+      return new Dir(at, read() as Dirent[]);
+    } catch (error) {
+      // What reads the names is another call of the system.
+      throw openingError(error, at);
+    }
+  };
+  return Object.assign(open, { target: at });
+}
+
+/** `fs.opendirSync`, whose errors do not name the folder. */
+export function openFolderNow(...given: Parameters<typeof openFolder>): Dir {
+  const open = openFolder(...given);
+  try {
+    return callNow(open);
+  } catch (error) {
+    throw openingError(error);
+  }
+}
+
+function openingError(error: unknown, path?: string): unknown {
+  const { code, errno } = error as NodeJS.ErrnoException;
+  return errno === undefined ? error : systemError(code as ErrorCode, 'opendir', path);
+}

@@ -1,0 +1,53 @@
+import path from 'node:path';
+import type { PlatformPath } from 'node:path';
+import url from 'node:url';
+import { running } from '../../runtime/current.ts';
+import { warnOnce } from '../internal/deprecation.ts';
+
+/** The working directory of the program. */
+const directory = (): string => running()?.files.directory ?? '/';
+
+/** `node:path` and `node:url` ask the machine for its working directory when a path is relative. A program has its own. */
+function inProgram(paths: PlatformPath): PlatformPath {
+  const isValid = (part: unknown): boolean => typeof part === 'string';
+  // What is wrong, Node says, without a look at the directory.
+  const resolve = (...parts: string[]): string =>
+    parts.every(isValid) ? paths.resolve(directory(), ...parts) : paths.resolve(...parts);
+  return {
+    ...paths,
+    resolve,
+    relative: (from: string, to: string) =>
+      isValid(from) && isValid(to) ? paths.relative(resolve(from), resolve(to)) : paths.relative(from, to),
+  };
+}
+
+const posix = inProgram(path.posix);
+const win32 = inProgram(path.win32);
+/** Each of the two has both. */
+export const simulatedPath: PlatformPath = Object.assign(posix, {
+  posix,
+  win32: Object.assign(win32, { posix, win32 }),
+});
+
+/** The port of such a URL is no number: Node takes it for a part of the path. */
+const WRONG_PORT = /^\s*[a-z][a-z\d+.-]*:\/\/(?:[^/?#]*@)?[^/?#@:[]+:\d*[^\d/?#@]/i;
+
+const parse = Reflect.get(url, 'parse') as (...given: unknown[]) => url.Url;
+
+/** `url.parse`. */
+function parsed(...given: unknown[]): url.Url {
+  const result = parse(...given);
+  const text = String(given[0]);
+  if (result.pathname?.startsWith('/:') === true && WRONG_PORT.test(text))
+    warnOnce(`The URL ${text} is invalid. Future versions of Node.js will throw an error.`, 'DEP0170');
+  return result;
+}
+
+/** `node:url`. */
+export const simulatedUrl: typeof url = {
+  ...url,
+  ...Object.fromEntries([['parse', parsed]]),
+  pathToFileURL: (file, options) =>
+    // A slash at the end is kept.
+    url.pathToFileURL(posix.isAbsolute(file) ? file : posix.join(directory(), file), options),
+};

@@ -1,0 +1,185 @@
+import { program } from '../../runtime/current.ts';
+import { refusing, refusingAll, unsupported } from '../unsupported/unsupported.ts';
+import { BroadcastChannel } from '../children/broadcast-channel.ts';
+import { CompressionStream, DecompressionStream } from '../zlib/compression-streams.ts';
+import { webCrypto } from '../crypto/crypto.ts';
+import { SimulatedDate, SimulatedMath, performance } from '../timers/date.ts';
+import { SimulatedFile } from '../timers/dated-objects.ts';
+import { SimulatedAbortSignal, fetch } from '../http/fetch.ts';
+import { SimulatedFunction, simulatedEval } from './generated-code.ts';
+import { withFreeNames } from './free-names.ts';
+import { likeOwn } from '../internal/function-details.ts';
+import { SimulatedFinalizationRegistry, SimulatedWeakRef } from './weak-references.ts';
+import { simulatedClone } from '../children/message-copies.ts';
+import { MessageChannel, MessagePort } from '../children/message-ports.ts';
+import {
+  PerformanceEntry,
+  PerformanceMark,
+  PerformanceMeasure,
+  PerformanceObserver,
+  PerformanceObserverEntryList,
+} from '../diagnostics/performance-entries.ts';
+import { PerformanceResourceTiming } from '../diagnostics/resource-timing.ts';
+import {
+  clearImmediate,
+  clearInterval,
+  clearTimeout,
+  setImmediate,
+  setInterval,
+  setTimeout,
+} from '../timers/timers.ts';
+import { SimulatedWebAssembly } from './web-assembly.ts';
+
+const WAITING = 'Await a promise or a timer: a program that blocks stops the whole simulation.';
+const STORAGE = 'Keep the values in a variable, or in a file.';
+
+const navigator = {
+  hardwareConcurrency: 1,
+  get language(): string {
+    return program().region.language;
+  },
+  get languages(): readonly string[] {
+    return [program().region.language];
+  },
+  platform: 'linux',
+  userAgent: 'Node.js',
+};
+
+/** `Atomics.wait`. No other thread can end the wait: it is how programs sleep without letting anything else happen. */
+function waitInVain(cells: Int32Array, at: number, value: number, ms = Infinity): string {
+  if (Atomics.load(cells, at) !== value) return 'not-equal';
+  if (!Number.isFinite(Number(ms))) return unsupported('Atomics.wait', WAITING, waitInVain);
+  program().kernel.spend(Math.max(0, Number(ms)) * 1000);
+  return 'timed-out';
+}
+
+function storage(api: string): object {
+  const methods = Object.fromEntries(
+    ['getItem', 'setItem', 'removeItem', 'clear', 'key'].map((key) => [key, null]),
+  );
+  for (const key of Object.keys(methods))
+    Object.assign(methods, { [key]: refusing(`${api}.${key}`, STORAGE) });
+  return methods;
+}
+
+/** What can be calculated with times. The present is that of the real machine. Undefined before Node 26. */
+function simulatedTemporal(): object | undefined {
+  const real = Reflect.get(globalThis, 'Temporal') as { readonly Now: object } | undefined;
+  const now =
+    real && refusingAll('Temporal.Now', real.Now, 'Use Date.now(), and Temporal to calculate with it.');
+  return real && (Object.create(real, { Now: { value: now } }) as object);
+}
+
+const STAND_INS = {
+  AbortSignal: SimulatedAbortSignal,
+  Atomics: Object.create(Atomics, {
+    wait: { value: waitInVain },
+    waitAsync: { value: refusing('Atomics.waitAsync', WAITING) },
+  }) as typeof Atomics,
+  BroadcastChannel,
+  CompressionStream,
+  Date: SimulatedDate,
+  DecompressionStream,
+  EventSource: refusing('EventSource', 'Read the body of a fetch, or use the package eventsource.'),
+  File: SimulatedFile,
+  FinalizationRegistry: SimulatedFinalizationRegistry,
+  Function: SimulatedFunction,
+  Math: SimulatedMath,
+  MessageChannel,
+  MessagePort,
+  PerformanceEntry,
+  PerformanceMark,
+  PerformanceMeasure,
+  PerformanceObserver,
+  PerformanceObserverEntryList,
+  PerformanceResourceTiming,
+  Temporal: simulatedTemporal(),
+  WeakRef: SimulatedWeakRef,
+  WebAssembly: SimulatedWebAssembly,
+  WebSocket: refusing('WebSocket', 'Use the package ws.'),
+  clearImmediate,
+  clearInterval,
+  clearTimeout,
+  crypto: webCrypto,
+  eval: simulatedEval,
+  fetch,
+  localStorage: storage('localStorage'),
+  navigator,
+  performance,
+  sessionStorage: storage('sessionStorage'),
+  setImmediate,
+  setInterval,
+  setTimeout,
+  structuredClone: simulatedClone(program),
+};
+
+/** The globals that stand in for Node's. Packages look whether a version has them. */
+export const GLOBALS: Readonly<Record<string, unknown>> = Object.fromEntries(
+  Object.entries(STAND_INS).filter(([name]) => name in globalThis),
+);
+
+/** The globals that programs share with the process that simulates them: they reach nothing of the machine. */
+const SHARED =
+  `Object Array Number parseFloat parseInt Infinity NaN undefined Boolean String Symbol Promise RegExp Error
+  AggregateError EvalError RangeError ReferenceError SyntaxError TypeError URIError JSON Intl ArrayBuffer SharedArrayBuffer Uint8Array
+  Int8Array Uint16Array Int16Array Uint32Array Int32Array Float32Array Float64Array Uint8ClampedArray BigUint64Array BigInt64Array
+  DataView Map BigInt Set WeakMap WeakSet Proxy Reflect Iterator decodeURI decodeURIComponent encodeURI encodeURIComponent escape
+  unescape isFinite isNaN Buffer atob btoa Blob ByteLengthQueuingStrategy CountQueuingStrategy ReadableStream
+  ReadableStreamBYOBReader ReadableStreamBYOBRequest ReadableStreamDefaultController ReadableStreamDefaultReader
+  ReadableByteStreamController TransformStream TransformStreamDefaultController WritableStream WritableStreamDefaultController
+  WritableStreamDefaultWriter TextDecoder TextDecoderStream TextEncoder TextEncoderStream URL URLSearchParams AbortController Event
+  EventTarget CustomEvent MessageEvent CloseEvent DOMException FormData Headers Request Response queueMicrotask
+  CryptoKey Crypto SubtleCrypto Performance Navigator Storage URLPattern ErrorEvent QuotaExceededError Float16Array SuppressedError
+  DisposableStack AsyncDisposableStack`.split(/\s+/);
+
+/** Those that Node reads by a getter until they are set. */
+const READ = ['process', 'Buffer', 'performance', 'localStorage', 'sessionStorage'];
+
+/** A global in the form that Node has it in; null: each start has one of its own. */
+interface GlobalForm {
+  readonly name: string;
+  readonly value: unknown;
+  readonly form: PropertyDescriptor | null;
+}
+
+/** In Node's order. They are always the same, and programs start often. */
+let forms: readonly GlobalForm[] | undefined;
+
+function formsOfGlobals(own: readonly string[]): readonly GlobalForm[] {
+  const shared: Record<string, unknown> = {};
+  for (const name of SHARED) if (name in globalThis) shared[name] = Reflect.get(globalThis, name);
+  const values: Record<string, unknown> = { ...shared, ...GLOBALS };
+  return [...new Set([...Object.getOwnPropertyNames(globalThis), ...Object.keys(values), ...own])]
+    .filter((name) => name in values || own.includes(name))
+    .map((name) => {
+      const value = values[name];
+      const hasOwn = own.includes(name) || READ.includes(name);
+      return { name, value, form: hasOwn ? null : likeOwn(globalThis, name, value) };
+    });
+}
+
+/** `globalThis`, for one start of a program. `changed`: told when the program gives one of them another value. */
+export function globalObject(
+  process: unknown,
+  console: object,
+  changed: (name: string, value: unknown) => void,
+): object {
+  const global = {};
+  // A program may replace `Math.random`.
+  const own: Record<string, unknown> = {
+    process,
+    console,
+    globalThis: global,
+    global,
+    Math: Object.create(Math, Object.getOwnPropertyDescriptors(SimulatedMath)),
+  };
+  forms ??= formsOfGlobals(Object.keys(own));
+  for (const { name, value, form } of forms)
+    Object.defineProperty(
+      global,
+      name,
+      form ?? likeOwn(globalThis, name, name in own ? own[name] : value, READ.includes(name)),
+    );
+  Object.defineProperty(global, Symbol.toStringTag, { value: 'global', configurable: true });
+  return withFreeNames(global, changed);
+}

@@ -1,0 +1,135 @@
+import real from 'node:vm';
+import type { Context, RunningCodeOptions } from 'node:vm';
+import { program } from '../../runtime/current.ts';
+import { refusing, unsupported } from '../unsupported/unsupported.ts';
+import { SimulatedFunction, simulatedEval } from './generated-code.ts';
+
+/** Globals of the language that reach something of the machine, or depend on it: contexts have those of the program. */
+const OF_PROGRAM = [
+  'Atomics',
+  'Date',
+  'FinalizationRegistry',
+  'Intl',
+  'Math',
+  'Temporal',
+  'WeakRef',
+  'WebAssembly',
+];
+/** The same for functions that read the language of the machine. */
+const REGIONAL =
+  'for (const [name, keys] of given) for (const key of keys) globalThis[name].prototype[key] = own[name].prototype[key]';
+const REGIONAL_KEYS = [
+  ['Number', ['toLocaleString']],
+  ['BigInt', ['toLocaleString']],
+  ['String', ['localeCompare', 'toLocaleLowerCase', 'toLocaleUpperCase']],
+];
+
+/** `vm.createContext`: its code sees the time and the random numbers of the program's machine. */
+function createContext(given?: unknown, options?: object): Context {
+  if (typeof given === 'object' && given !== null && real.isContext(given)) return given;
+  const context = (real.createContext as (...values: unknown[]) => Context)(
+    given === undefined ? {} : given,
+    options,
+  );
+  const scope = program().scope['globalThis'] as object;
+  const global = real.runInContext('globalThis', context) as object;
+  for (const name of OF_PROGRAM)
+    if (name in scope && !Object.hasOwn(context, name))
+      Object.defineProperty(global, name, {
+        value: Reflect.get(scope, name) as unknown,
+        writable: true,
+        configurable: true,
+      });
+  const prepare = real.compileFunction(REGIONAL, ['given', 'own'], { parsingContext: context });
+  Reflect.apply(prepare, undefined, [REGIONAL_KEYS, { Number, BigInt, String }]);
+  return context;
+}
+
+/** Node measures how long code takes by the real clock. What ends at all has ended by then, on any machine. */
+const ENDLESS_MS = 5000;
+
+interface Limited {
+  readonly timeout?: number;
+}
+
+/** Runs code that may be told to end after a while. */
+function limited(options: unknown, run: (options: unknown) => unknown): unknown {
+  const { timeout } = (typeof options === 'object' && options !== null ? options : {}) as Limited;
+  if (typeof timeout !== 'number' || !(timeout > 0)) return run(options);
+  try {
+    return run({ ...(options as object), timeout: Math.max(timeout, ENDLESS_MS) });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+    program().kernel.spend(timeout * 1000);
+    const message = `Script execution timed out after ${timeout}ms`;
+    throw Object.assign(new Error(message), { code: 'ERR_SCRIPT_EXECUTION_TIMEOUT' });
+  }
+}
+
+/** Has Node look at the options of a run. */
+const NOTHING = new real.Script('0');
+
+/** `vm.Script`. */
+class Script {
+  readonly #script: real.Script;
+  readonly #code: string;
+
+  constructor(code: string, options?: object | string) {
+    this.#script = new real.Script(code, options);
+    this.#code = `${code}`;
+    // What it says of cached data.
+    Object.assign(this, this.#script);
+  }
+
+  runInThisContext(options?: unknown): unknown {
+    if (options !== undefined) NOTHING.runInThisContext(options as RunningCodeOptions);
+    return simulatedEval(this.#code);
+  }
+
+  runInContext(context: Context, options?: RunningCodeOptions): unknown {
+    return limited(options, (given) => this.#script.runInContext(context, given as RunningCodeOptions));
+  }
+
+  runInNewContext(given?: object, options?: RunningCodeOptions): unknown {
+    return this.runInContext(createContext(given), options);
+  }
+
+  createCachedData(): Buffer {
+    return this.#script.createCachedData();
+  }
+}
+
+function compileFunction(
+  code: string,
+  parameters: readonly string[] = [],
+  options: real.CompileFunctionOptions = {},
+): unknown {
+  if ((options.contextExtensions ?? []).length > 0)
+    return unsupported(
+      'vm.compileFunction with contextExtensions',
+      'Give the values as parameters.',
+      compileFunction,
+    );
+  // It says what is wrong with the code.
+  const compiled = real.compileFunction(code, parameters, options);
+  return options.parsingContext === undefined ? SimulatedFunction(...parameters, code) : compiled;
+}
+
+const MEMORY = 'Measure the real program, outside the simulation.';
+
+/** `node:vm`. */
+export const vm = {
+  Script,
+  compileFunction,
+  constants: Reflect.get(real, 'constants') as unknown,
+  createContext,
+  createScript: (code: string, options?: object): Script => new Script(code, options),
+  isContext: real.isContext,
+  measureMemory: refusing('vm.measureMemory', MEMORY),
+  runInContext: (code: string, context: Context, options?: RunningCodeOptions | string): unknown =>
+    limited(options, (given) => real.runInContext(code, context, given as RunningCodeOptions)),
+  runInNewContext: (code: string, given?: object, options?: RunningCodeOptions | string): unknown =>
+    limited(options, (all) => real.runInContext(code, createContext(given), all as RunningCodeOptions)),
+  runInThisContext: (code: string, options?: RunningCodeOptions | string): unknown =>
+    new Script(code, options).runInThisContext(typeof options === 'string' ? undefined : options),
+};

@@ -1,0 +1,34 @@
+import type { Agent } from 'node:http';
+import { ClientPool } from './client/client-pool.ts';
+import type { Kernel } from '../../runtime/kernel.ts';
+import { newAgent } from './http.ts';
+import { newSecureAgent } from './https.ts';
+
+/** The connections of a program's HTTP clients: those of `node:http`, and those of `fetch`. */
+export class Agents {
+  readonly fetch: ClientPool;
+  private own: Agent | null = null;
+  private ownSecure: Agent | null = null;
+
+  constructor(kernel: Kernel) {
+    this.fetch = new ClientPool(kernel);
+  }
+
+  /** `http.globalAgent`. */
+  get global(): Agent {
+    return (this.own ??= newAgent());
+  }
+
+  set global(agent: Agent) {
+    this.own = agent;
+  }
+
+  /** `https.globalAgent`. */
+  get secure(): Agent {
+    return (this.ownSecure ??= newSecureAgent());
+  }
+
+  set secure(agent: Agent) {
+    this.ownSecure = agent;
+  }
+}

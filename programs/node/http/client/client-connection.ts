@@ -1,0 +1,193 @@
+import { HTTPParser } from 'http-parser-js';
+import type { Bytes, FailureCode, Transport, User } from '../../../os/tcp/connection.ts';
+import { headerOf } from './header-of.ts';
+import { ResponseBody } from './response-body.ts';
+import type { BodySource } from './response-body.ts';
+import { wholeResponse } from './whole-response.ts';
+import type { ResponseHead } from './whole-response.ts';
+
+/** The beginning of a response, and what follows it. */
+export interface ClientResponse {
+  readonly status: number;
+  readonly statusText: string;
+  /** Names and values in turn, as they came. */
+  readonly headers: readonly string[];
+  readonly body: ResponseBody;
+}
+
+/** A request on its way. */
+export interface Exchange {
+  readonly method: string;
+  /** The whole request. */
+  readonly bytes: Bytes;
+  responded(response: ClientResponse): void;
+  /** There is no response, or not all of it. */
+  failed(error: Error): void;
+  /** All is over. */
+  ended(): void;
+}
+
+/** What a connection needs of the pool that it belongs to. */
+export interface ConnectionOwner {
+  /** Another request can be sent. `keepFor`: how long the server said that it waits for one, in seconds. */
+  free(connection: ClientConnection, keepFor: number | null): void;
+  /** It is closed. */
+  gone(connection: ClientConnection): void;
+  failure(code: FailureCode, isConnecting: boolean): Error;
+}
+
+type Parser = InstanceType<typeof HTTPParser>;
+
+/** Whether a parser has nothing of a response, not even a part of a line. */
+function isAtRest(parser: Parser): boolean {
+  return Reflect.get(parser, 'state') === 'RESPONSE_LINE' && Reflect.get(parser, 'line') === '';
+}
+
+// Header values may have any byte.
+HTTPParser.encoding = 'latin1';
+
+/** A connection to a server of HTTP/1.1, for one request after the other. */
+export class ClientConnection implements User, BodySource {
+  private readonly owner: ConnectionOwner;
+  private readonly connection: Transport;
+  /** Null between two responses. */
+  private parser: Parser | null = null;
+  private exchange: Exchange | null = null;
+  private body: ResponseBody | null = null;
+  private isConnecting = true;
+  private hasRoom = true;
+  private staysOpen = false;
+  private keepFor: number | null = null;
+
+  constructor(owner: ConnectionOwner, connection: Transport) {
+    this.owner = owner;
+    this.connection = connection;
+    connection.use(this);
+  }
+
+  send(exchange: Exchange): void {
+    this.exchange = exchange;
+    this.body = null;
+    this.connection.write(exchange.bytes);
+  }
+
+  /** Nobody waits for the response any more. */
+  close(): void {
+    const { exchange } = this;
+    this.exchange = null;
+    exchange?.ended();
+    this.connection.close();
+    this.owner.gone(this);
+  }
+
+  resume(): void {
+    this.connection.resume();
+  }
+
+  connected(): void {
+    this.isConnecting = false;
+  }
+
+  received(data: Buffer): boolean {
+    this.hasRoom = true;
+    const parser = (this.parser ??= this.newParser());
+    const result = parser.execute(data);
+    if (result instanceof Error) this.fail(result);
+    else if (isAtRest(parser)) this.parser = null;
+    return this.hasRoom;
+  }
+
+  receivedText(data: string): boolean {
+    const { exchange, parser } = this;
+    const whole =
+      parser === null && exchange !== null && exchange.method !== 'HEAD' ? wholeResponse(data) : null;
+    if (whole === null) return this.received(Buffer.from(data, 'latin1'));
+    this.begun(whole);
+    const hasRoom = whole.body === '' || (this.body?.add(Buffer.from(whole.body, 'latin1')) ?? true);
+    this.completed();
+    return hasRoom;
+  }
+
+  ended(): void {
+    const { exchange } = this;
+    if (exchange === null) {
+      this.close();
+      return;
+    }
+    // A response without a length ends with the connection: then this completes it.
+    this.parser?.finish();
+    if (this.exchange === exchange) this.fail(closedByServer());
+  }
+
+  drained(): void {
+    // Requests are written whole: nothing waits for room.
+  }
+
+  failed(code: FailureCode): void {
+    this.fail(this.owner.failure(code, this.isConnecting));
+  }
+
+  /** One that is kept for later requests lets the program end. */
+  hasRef(): boolean {
+    return this.exchange !== null || this.body !== null;
+  }
+
+  private newParser(): Parser {
+    const parser = new HTTPParser(HTTPParser.RESPONSE);
+    parser[HTTPParser.kOnHeadersComplete] = (response) => this.begun(response);
+    parser[HTTPParser.kOnBody] = (chunk, offset, length) => {
+      this.hasRoom = this.body?.add(chunk.subarray(offset, offset + length)) ?? true;
+    };
+    parser[HTTPParser.kOnMessageComplete] = () => this.completed();
+    return parser;
+  }
+
+  private begun(response: ResponseHead): number {
+    const { exchange } = this;
+    const { statusCode: status, statusMessage: statusText, headers } = response;
+    // 100 and its like announce another response.
+    if (exchange === null || status < 200) return 0;
+    // The parser does not know that nothing follows here, and would wait for the end of the connection.
+    const isHead = exchange.method === 'HEAD';
+    const closes = headerOf(headers, 'connection')?.toLowerCase() === 'close';
+    this.staysOpen = response.shouldKeepAlive || (isHead && response.versionMinor > 0 && !closes);
+    this.keepFor = secondsToKeep(headers);
+    this.body = new ResponseBody(this);
+    exchange.responded({ status, statusText, headers, body: this.body });
+    return isHead ? 1 : 0;
+  }
+
+  private completed(): void {
+    const { exchange, body } = this;
+    if (exchange === null || body === null) return;
+    this.exchange = null;
+    this.body = null;
+    body.end();
+    exchange.ended();
+    if (this.staysOpen) this.owner.free(this, this.keepFor);
+    else this.close();
+  }
+
+  /** The connection is broken. */
+  fail(error: Error): void {
+    const { exchange, body } = this;
+    this.exchange = null;
+    this.body = null;
+    this.connection.close();
+    this.owner.gone(this);
+    body?.fail(new TypeError('terminated', { cause: error }));
+    if (body === null) exchange?.failed(error);
+    exchange?.ended();
+  }
+}
+
+/** The server has closed the connection before the response was whole. As undici says it. */
+function closedByServer(): Error {
+  return Object.assign(new Error('other side closed'), { name: 'SocketError', code: 'UND_ERR_SOCKET' });
+}
+
+/** `Keep-Alive: timeout=5` */
+function secondsToKeep(headers: readonly string[]): number | null {
+  const seconds = /timeout=(\d+)/.exec(headerOf(headers, 'keep-alive') ?? '')?.[1];
+  return seconds === undefined ? null : Number(seconds);
+}

@@ -1,0 +1,84 @@
+import { isIP } from 'node:net';
+import { SECOND } from '../../../../sim/index.ts';
+import type { Kernel } from '../../../runtime/kernel.ts';
+import { addressOf, nodeOf } from '../../../os/tcp/addresses.ts';
+import { hostNotFound, systemFailure } from '../../../os/tcp/failures.ts';
+import { connect as connectSecurely } from '../../tls/tls.ts';
+import { ClientConnection } from './client-connection.ts';
+import { StreamTransport } from './stream-transport.ts';
+import type { ConnectionOwner, Exchange } from './client-connection.ts';
+
+/** How long `fetch` keeps a connection that it does not use, and how much sooner than the server it closes one, in seconds. */
+const KEPT_FOR = 4;
+const SOONER = 1;
+
+interface Target {
+  readonly host: string;
+  readonly port: number;
+  readonly isSecure: boolean;
+}
+
+interface Idle {
+  readonly connection: ClientConnection;
+  /** Closes it after a time. */
+  readonly timer: { callback: (() => void) | null };
+}
+
+/** The connections of a program's `fetch`, by server: each is used again once its response has been read. */
+export class ClientPool {
+  private readonly kernel: Kernel;
+  /** The one that was used last is used first. */
+  private readonly idle = new Map<string, Idle[]>();
+
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
+
+  /** Sends a request. Returns the connection that it is on; null if there is no such host: the exchange has failed then. */
+  send({ protocol, hostname: host, port: given }: URL, exchange: Exchange): ClientConnection | null {
+    const isSecure = protocol === 'https:';
+    const port = Number(given || (isSecure ? 443 : 80));
+    const server = `${protocol}//${host}:${port}`;
+    const kept = this.idle.get(server)?.pop();
+    if (kept !== undefined) kept.timer.callback = null;
+    const connection = kept?.connection ?? this.connect(server, { host, port, isSecure });
+    if (connection === null) exchange.failed(hostNotFound(host, port));
+    else connection.send(exchange);
+    return connection;
+  }
+
+  private connect(server: string, { host, port, isSecure }: Target): ClientConnection | null {
+    const { kernel } = this;
+    const peer = nodeOf(kernel, host);
+    if (peer === null) return null;
+    const owner: ConnectionOwner = {
+      free: (connection, keepFor) => this.keep(server, connection, keepFor),
+      gone: (connection) => this.forget(server, connection),
+      failure: (code, isConnecting) => systemFailure(code, isConnecting, addressOf(kernel, peer), port),
+    };
+    if (!isSecure) return new ClientConnection(owner, kernel.ports.connect(peer, port));
+    const socket = connectSecurely({ host, port, servername: isIP(host) === 0 ? host : '' });
+    const connection = new ClientConnection(owner, new StreamTransport(socket));
+    socket.on('error', (error: Error) => connection.fail(error));
+    return connection;
+  }
+
+  private keep(server: string, connection: ClientConnection, keepFor: number | null): void {
+    const seconds = keepFor === null ? KEPT_FOR : keepFor - SOONER;
+    if (seconds <= 0) {
+      connection.close();
+      return;
+    }
+    const timer = this.kernel.after(seconds * SECOND, () => connection.close());
+    const idle = this.idle.get(server);
+    if (idle === undefined) this.idle.set(server, [{ connection, timer }]);
+    else idle.push({ connection, timer });
+  }
+
+  private forget(server: string, connection: ClientConnection): void {
+    const idle = this.idle.get(server);
+    const at = idle?.findIndex((each) => each.connection === connection) ?? -1;
+    const [gone] = at < 0 ? [] : (idle?.splice(at, 1) ?? []);
+    if (gone !== undefined) gone.timer.callback = null;
+  }
+}

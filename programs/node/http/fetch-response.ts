@@ -1,0 +1,146 @@
+import type { Readable } from 'node:stream';
+import type { ClientResponse } from './client/client-connection.ts';
+import { headerOf } from './client/header-of.ts';
+import { decoderOf } from '../zlib/zlib.ts';
+
+/** A response with one of these has no body. */
+const WITHOUT_BODY: ReadonlySet<number> = new Set([101, 204, 205, 304]);
+
+const UTF_8 = new TextDecoder();
+
+let isResponse = false;
+
+/** Where an answer came from. */
+interface Origin {
+  readonly url: string;
+  readonly redirected: boolean;
+}
+
+/**
+ * The response of `fetch`. Its body is read where it arrives: a stream of the web's kind is made only for programs that ask for
+ * it, since that takes longer than all the rest.
+ */
+export class FetchResponse implements Response {
+  readonly type = 'basic';
+  readonly url: string;
+  readonly redirected: boolean;
+  readonly status: number;
+  readonly statusText: string;
+  bodyUsed = false;
+  private readonly response: ClientResponse;
+  private ownHeaders: Headers | null = null;
+  private stream: ReadableStream<Uint8Array> | null = null;
+
+  constructor(response: ClientResponse, { url, redirected }: Origin) {
+    // For `response instanceof Response`. Not sooner: Node loads its whole client for that name.
+    if (!isResponse) Object.setPrototypeOf(FetchResponse.prototype, Response.prototype);
+    isResponse = true;
+    this.url = url;
+    this.redirected = redirected;
+    this.status = response.status;
+    this.statusText = response.statusText;
+    this.response = response;
+    if (WITHOUT_BODY.has(response.status)) response.body.discard();
+  }
+
+  get ok(): boolean {
+    return this.status >= 200 && this.status < 300;
+  }
+
+  get headers(): Headers {
+    if (this.ownHeaders !== null) return this.ownHeaders;
+    const { headers } = this.response;
+    this.ownHeaders = new Headers();
+    for (let at = 0; at < headers.length; at += 2)
+      this.ownHeaders.append(headers[at] ?? '', headers[at + 1] ?? '');
+    return this.ownHeaders;
+  }
+
+  get body(): ReadableStream<Uint8Array<ArrayBuffer>> | null {
+    if (WITHOUT_BODY.has(this.status)) return null;
+    this.stream ??= streamOf(decoded(this.response));
+    return this.stream as ReadableStream<Uint8Array<ArrayBuffer>>;
+  }
+
+  async text(): Promise<string> {
+    return UTF_8.decode(await this.collected());
+  }
+
+  async json(): Promise<unknown> {
+    return JSON.parse(await this.text()) as unknown;
+  }
+
+  async bytes(): Promise<Uint8Array<ArrayBuffer>> {
+    return new Uint8Array(await this.collected());
+  }
+
+  async arrayBuffer(): Promise<ArrayBuffer> {
+    return (await this.bytes()).buffer;
+  }
+
+  async blob(): Promise<Blob> {
+    return new Blob([await this.bytes()], { type: this.headers.get('content-type') ?? '' });
+  }
+
+  async formData(): Promise<FormData> {
+    const body = new Response(await this.bytes(), { headers: this.headers });
+    // Node advises against it, and it is the program's choice.
+    return (await Reflect.apply(Reflect.get(body, 'formData') as () => unknown, body, [])) as FormData;
+  }
+
+  clone(): Response {
+    if (this.bodyUsed) throw new TypeError('Response.clone: Body has already been consumed.');
+    const { status, statusText, headers } = this;
+    if (this.body === null) return new Response(null, { status, statusText, headers });
+    const [mine, other] = this.body.tee();
+    this.stream = mine;
+    return new Response(other, { status, statusText, headers });
+  }
+
+  private async collected(): Promise<Uint8Array> {
+    if (this.bodyUsed) throw new TypeError('Body is unusable: Body has already been read');
+    this.bodyUsed = true;
+    if (WITHOUT_BODY.has(this.status)) return new Uint8Array();
+    if (this.stream !== null) return new Uint8Array(await new Response(this.stream).arrayBuffer());
+    const isPlain = headerOf(this.response.headers, 'content-encoding') === undefined;
+    return isPlain ? this.response.body.whole() : all(decoded(this.response));
+  }
+}
+
+function decoded({ headers, body }: ClientResponse): Readable {
+  const encoding = headerOf(headers, 'content-encoding');
+  const source = body.stream();
+  if (encoding === undefined) return source;
+  const decoder = decoderOf(encoding);
+  source.on('error', (error) => decoder.destroy(error));
+  return source.pipe(decoder);
+}
+
+function all(source: Readable): Promise<Uint8Array> {
+  return new Promise((resolve, reject) => {
+    const chunks: Buffer[] = [];
+    source.on('data', (chunk: Buffer) => chunks.push(chunk));
+    source.on('end', () => resolve(Buffer.concat(chunks)));
+    source.on('error', reject);
+  });
+}
+
+function streamOf(source: Readable): ReadableStream<Uint8Array> {
+  return new ReadableStream<Uint8Array>({
+    start(controller) {
+      source.on('data', (chunk: Buffer) => {
+        controller.enqueue(new Uint8Array(chunk));
+        if ((controller.desiredSize ?? 1) <= 0) source.pause();
+      });
+      source.on('end', () => controller.close());
+      source.on('error', (error) => controller.error(error));
+    },
+    pull() {
+      source.resume();
+    },
+    cancel() {
+      // What has arrived already would still be told.
+      source.removeAllListeners('data').removeAllListeners('end').destroy();
+    },
+  });
+}

@@ -1,0 +1,222 @@
+import { validateHeaderName, validateHeaderValue } from 'node:http';
+import { program } from '../../runtime/current.ts';
+import { expectInteger } from '../internal/argument-errors.ts';
+import type { ClientResponse } from './client/client-connection.ts';
+import type { Bytes } from '../../os/tcp/connection.ts';
+import { headerOf } from './client/header-of.ts';
+import { FetchResponse } from './fetch-response.ts';
+import { rememberAnswer, timeOfRequest } from '../diagnostics/resource-timing.ts';
+import { setTimeout } from '../timers/timers.ts';
+
+type Options = RequestInit & { readonly signal?: AbortSignal | null };
+
+/** A request as it goes out. */
+interface Sent {
+  readonly url: URL;
+  readonly method: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: Buffer | string | null;
+}
+
+const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
+const MOST_REDIRECTS = 20;
+const HEADERS = {
+  connection: 'keep-alive',
+  accept: '*/*',
+  'user-agent': 'node',
+  'accept-encoding': 'gzip, deflate',
+};
+const HEADERS_WITH_TEXT = { ...HEADERS, 'content-type': 'text/plain;charset=UTF-8' };
+
+/** How the headers travel that most requests have: only the program's own need a check. */
+const USUAL_LINES: ReadonlyMap<object, string> = new Map(
+  [HEADERS, HEADERS_WITH_TEXT].map((headers) => [headers, linesOf(headers)]),
+);
+
+/** `fetch`, over the simulated network. */
+export async function fetch(input: string | URL | Request, options: Options = {}): Promise<Response> {
+  const signal = options.signal ?? (input instanceof Request ? input.signal : null);
+  signal?.throwIfAborted();
+  const redirect = options.redirect ?? (input instanceof Request ? input.redirect : 'follow');
+  let sent = simpleRequest(input, options) ?? (await anyRequest(input, options));
+  check(sent);
+  for (let redirects = 0; ; redirects += 1) {
+    signal?.throwIfAborted();
+    const response = await answered(sent, signal);
+    const { status, headers } = response;
+    const location = REDIRECTS.has(status) ? headerOf(headers, 'location') : undefined;
+    if (location === undefined || redirect === 'manual')
+      return new FetchResponse(response, { url: sent.url.href, redirected: redirects > 0 });
+    response.body.discard();
+    if (redirect === 'error') throw failed(new Error('unexpected redirect'));
+    if (redirects === MOST_REDIRECTS) throw failed(new Error('redirect count exceeded'));
+    sent = redirected(sent, status, new URL(location, sent.url));
+  }
+}
+
+/** The request, if it is given in one of the forms that need no conversion: most are. Null otherwise. */
+function simpleRequest(input: string | URL | Request, options: Options): Sent | null {
+  const { method = 'GET', headers, body = null } = options;
+  if (input instanceof Request || !(body === null || typeof body === 'string')) return null;
+  if (!(headers === undefined || Object.getPrototypeOf(headers) === Object.prototype)) return null;
+  const usual = body === null ? HEADERS : HEADERS_WITH_TEXT;
+  const all = headers === undefined ? usual : withOwn(usual, headers);
+  return { url: urlOf(input), method: method.toUpperCase(), headers: all, body };
+}
+
+function withOwn(usual: Readonly<Record<string, string>>, own: object): Readonly<Record<string, string>> {
+  const all = { ...usual };
+  for (const [name, value] of Object.entries(own)) all[name.toLowerCase()] = String(value);
+  return all;
+}
+
+/** What `Request` rejects: most requests are made without one. */
+function check({ url, method, body }: Sent): void {
+  if (url.username !== '' || url.password !== '')
+    throw new TypeError(`Request cannot be constructed from a URL that includes credentials: ${url.href}`);
+  if (body !== null && (method === 'GET' || method === 'HEAD'))
+    throw new TypeError('Request with GET/HEAD method cannot have body.');
+}
+
+/** The addresses that were asked for last, which programs never get to see: most are asked for again. */
+const urls = new Map<string, URL>();
+const MOST_URLS = 256;
+
+function urlOf(input: string | URL): URL {
+  if (input instanceof URL) return input;
+  if (typeof input !== 'string') return parsed(input);
+  const known = urls.get(input);
+  if (known !== undefined) return known;
+  const url = parsed(input);
+  if (urls.size === MOST_URLS) urls.clear();
+  urls.set(input, url);
+  return url;
+}
+
+function parsed(input: string): URL {
+  try {
+    return new URL(input);
+  } catch (error) {
+    throw new TypeError(`Failed to parse URL from ${input}`, { cause: error });
+  }
+}
+
+/** The request, in whichever form it is given. The signal is left out: it would be watched by another one. */
+async function anyRequest(input: string | URL | Request, options: Options): Promise<Sent> {
+  const request = new Request(input, { ...options, signal: null });
+  const body = request.body === null ? null : Buffer.from(await request.arrayBuffer());
+  const headers: Record<string, string> = { ...HEADERS };
+  request.headers.forEach((value, name) => {
+    headers[name] = value;
+  });
+  const sent = { url: new URL(request.url), method: request.method, headers, body };
+  return body === null ? sent : { ...sent, ...withOwnBoundary(headers, body) };
+}
+
+/** What stands between the parts of a form: Node draws its last digits from random numbers of the real machine. */
+const BOUNDARY = /(?<=^multipart\/form-data; boundary=)----formdata-undici-\d{12}$/;
+
+function withOwnBoundary(headers: Sent['headers'], body: Buffer): Pick<Sent, 'headers' | 'body'> {
+  const type = headers['content-type'] ?? '';
+  const [drawn] = BOUNDARY.exec(type) ?? [];
+  if (drawn === undefined) return { headers, body };
+  const digits = String(program().kernel.random.int(0, 1e11 - 1)).padStart(12, '0');
+  const own = drawn.slice(0, -digits.length) + digits;
+  return {
+    headers: { ...headers, 'content-type': type.replace(drawn, own) },
+    body: Buffer.from(body.toString('latin1').replaceAll(drawn, own), 'latin1'),
+  };
+}
+
+function redirected(sent: Sent, status: number, url: URL): Sent {
+  const becomesGet = status === 303 || (status < 303 && sent.method === 'POST');
+  if (!becomesGet) return { ...sent, url };
+  const headers = Object.entries(sent.headers).filter(([name]) => name !== 'content-type');
+  return { url, method: 'GET', headers: Object.fromEntries(headers), body: null };
+}
+
+function answered(sent: Sent, signal: AbortSignal | null): Promise<ClientResponse> {
+  return new Promise((resolve, reject) => {
+    const { url, method } = sent;
+    if (!/^https?:$/.test(url.protocol)) throw failed(new Error(`unknown scheme ${url.protocol}`));
+    let response: ClientResponse | null = null;
+    const start = timeOfRequest();
+    const abort = (): void => {
+      const reason = signal?.reason as Error;
+      response?.body.fail(reason);
+      reject(reason);
+      connection?.close();
+    };
+    const connection = program().agents.fetch.send(url, {
+      method,
+      bytes: bytesOf(sent),
+      responded(begun) {
+        response = begun;
+        resolve(begun);
+      },
+      failed: (error) => reject(failed(error)),
+      ended() {
+        signal?.removeEventListener('abort', abort);
+        if (response !== null) rememberAnswer(url.href, start, response.body.bytes);
+      },
+    });
+    signal?.addEventListener('abort', abort, { once: true });
+  });
+}
+
+/** Methods for which a length is said even where there is no body. */
+const WITH_BODY: ReadonlySet<string> = new Set(['POST', 'PUT', 'PATCH']);
+
+/** The request as it travels. */
+function bytesOf({ url, method, headers, body }: Sent): Bytes {
+  const lines = USUAL_LINES.get(headers) ?? linesOf(headers);
+  const head = `${method} ${url.pathname}${url.search} HTTP/1.1\r\nhost: ${url.host}\r\n${lines}`;
+  if (body === null) return `${head}${WITH_BODY.has(method) ? 'content-length: 0\r\n' : ''}\r\n`;
+  const length = Buffer.byteLength(body);
+  const whole = `${head}content-length: ${length}\r\n\r\n`;
+  // Each character of ASCII is one byte.
+  if (typeof body === 'string' && length === body.length) return whole + body;
+  return Buffer.concat([Buffer.from(whole, 'latin1'), Buffer.from(body)]);
+}
+
+/** @throws {TypeError} if there is a header that HTTP cannot carry */
+function linesOf(headers: Readonly<Record<string, string>>): string {
+  let lines = '';
+  for (const [name, value] of Object.entries(headers)) {
+    validateHeaderName(name);
+    validateHeaderValue(name, value);
+    lines += `${name}: ${value}\r\n`;
+  }
+  return lines;
+}
+
+function failed(cause: Error): TypeError {
+  return new TypeError('fetch failed', { cause });
+}
+
+/** `AbortSignal`, with timeouts on the program's clock. */
+export const SimulatedAbortSignal = new Proxy(AbortSignal, {
+  get: (real, key, receiver) =>
+    key === 'timeout' ? timeoutSignal : (Reflect.get(real, key, receiver) as unknown),
+});
+
+/** `AbortSignal.timeout`, on the program's clock. */
+export function timeoutSignal(ms: number): AbortSignal {
+  expectInteger('delay', ms, 0, 2 ** 32 - 1);
+  const controller = new AbortController();
+  setTimeout(() => {
+    controller.abort(timeoutError());
+  }, ms).unref();
+  return controller.signal;
+}
+
+/** Made without a stack, which takes longer than all the rest: most of these errors come after the answer, and nobody sees them. */
+function timeoutError(): DOMException {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  try {
+    return new DOMException('The operation was aborted due to timeout', 'TimeoutError');
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+}

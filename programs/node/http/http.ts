@@ -1,0 +1,218 @@
+import http from 'node:http';
+import type { ClientRequest, IncomingMessage, RequestOptions, ServerOptions } from 'node:http';
+import { program } from '../../runtime/current.ts';
+import { refusing } from '../unsupported/unsupported.ts';
+import { expectServerOptions } from '../internal/argument-errors.ts';
+import { Listener } from '../net/listener.ts';
+import { connect } from '../net/net.ts';
+import { callable } from '../internal/callable-class.ts';
+import { RequestLimits, whenClosed } from './request-limits.ts';
+import type { ServedSocket } from './request-limits.ts';
+
+/** The date that was written last: most responses are of the same second as the one before. */
+let lastDate = { second: NaN, text: '' };
+
+/** The date of a response, by the program's clock. */
+export function dateHeader(): string {
+  const second = Math.floor(program().kernel.milliseconds / 1000);
+  if (second !== lastDate.second) lastDate = { second, text: new Date(second * 1000).toUTCString() };
+  return lastDate.text;
+}
+
+/** Headers as Node writes them: by name, or names and values in turn or in pairs. */
+type Head = Readonly<Record<string, unknown>> | readonly unknown[] | null | undefined;
+
+const isList = (head: Head): head is readonly unknown[] => Array.isArray(head);
+
+function hasDate(head: Head): boolean {
+  if (isList(head))
+    return head.some((each: unknown, at) => isDate(Array.isArray(each) ? each[0] : at % 2 === 0 && each));
+  for (const name in head) if (isDate(name)) return true;
+  return false;
+}
+
+function isDate(name: unknown): boolean {
+  return typeof name === 'string' && name.length === 4 && name.toLowerCase() === 'date';
+}
+
+/** Writes the first line of a response and its headers, once they are complete. */
+const storeHeader = Reflect.get(http.ServerResponse.prototype, '_storeHeader') as (
+  ...given: unknown[]
+) => void;
+
+const DATE = '\r\nDate: ';
+
+/** `http.ServerResponse`, dated by the program's clock. */
+class ServerResponse extends http.ServerResponse {
+  _storeHeader(firstLine: string, head: Head): void {
+    const isDated = this.sendDate && !hasDate(head);
+    Reflect.apply(storeHeader, this, [firstLine, head]);
+    if (!isDated) return;
+    const text = Reflect.get(this, '_header') as string;
+    const from = text.lastIndexOf(DATE) + DATE.length;
+    const dated = text.slice(0, from) + dateHeader() + text.slice(text.indexOf('\r\n', from));
+    Reflect.set(this, '_header', dated);
+  }
+}
+
+/** `http.Agent`, on the simulated network. */
+class Agent extends http.Agent {
+  constructor(options?: http.AgentOptions) {
+    super(options);
+    this.maxSockets = options?.maxSockets || (Reflect.get(Agent, 'defaultMaxSockets') as number);
+  }
+}
+Object.assign(Agent.prototype, { createConnection: connect });
+
+/** The interval in which Node looks for requests that take too long, by the real clock. */
+const REAL_INTERVAL = 'Symbol(http.server.connectionsCheckingInterval)';
+
+/** Node's list of the connections, which orders them by their places in memory. */
+const CONNECTIONS = 'Symbol(http.server.connections)';
+
+interface ConnectionsList {
+  idle(): readonly { readonly socket: ServedSocket }[];
+}
+
+type AnsweredSocket = ServedSocket & { readonly _httpMessage?: ServerResponse | null };
+
+/** `http.Server`, on the simulated network. */
+export class Server extends http.Server {
+  readonly #listener = new Listener(this);
+  /** The connections, the oldest first. */
+  readonly #served = new Set<AnsweredSocket>();
+
+  constructor(...given: unknown[]) {
+    expectServerOptions(given[0]);
+    const [first, second] = given;
+    const [options, onRequest] = typeof first === 'function' ? [{}, first] : [first, second];
+    super({ ServerResponse, ...(options as object) } as ServerOptions, onRequest as http.RequestListener);
+    const limits = new RequestLimits(
+      this,
+      Reflect.get(this, 'connectionsCheckingInterval') as number | undefined,
+    );
+    this.#after('listening', () => {
+      const interval = this.#hidden(REAL_INTERVAL) as NodeJS.Timeout;
+      clearInterval(interval);
+      // Node ends it again when the server closes, where programs can see that.
+      Object.assign(interval, { _destroyed: false, _onTimeout: () => undefined });
+      limits.begin();
+    });
+    this.#after('connection', (socket: AnsweredSocket) => {
+      this.#served.add(socket);
+      limits.watch(socket);
+      whenClosed(socket, () => this.#served.delete(socket));
+    });
+  }
+
+  /** Has something done after what Node does with an event, and by the same listener: programs can count them. */
+  #after(event: string, action: (...given: never[]) => void): void {
+    const own = this.listeners(event)[0] as (...given: unknown[]) => void;
+    this.removeListener(event, own);
+    const both = function (this: Server, ...given: unknown[]): void {
+      Reflect.apply(own, this, given);
+      Reflect.apply(action, this, given);
+    };
+    this.on(event, Object.defineProperty(both, 'name', { value: own.name }));
+  }
+
+  override listen(...where: unknown[]): this {
+    this.#listener.listen(where);
+    return this;
+  }
+
+  override closeAllConnections(): void {
+    for (const socket of [...this.#served]) socket.destroy();
+  }
+
+  override closeIdleConnections(): void {
+    const list = this.#hidden(CONNECTIONS) as ConnectionsList | undefined;
+    const idle = new Set(list?.idle().map(({ socket }) => socket));
+    for (const socket of [...this.#served])
+      if (idle.has(socket) && socket._httpMessage?.writableEnded !== false) socket.destroy();
+  }
+
+  /** What Node keeps under a symbol of its own. */
+  #hidden(name: string): unknown {
+    const key = Object.getOwnPropertySymbols(this).find((symbol) => String(symbol) === name);
+    return key === undefined ? undefined : Reflect.get(this, key);
+  }
+}
+
+type Arguments = [target: string | URL | RequestOptions, ...rest: unknown[]];
+
+/** The arguments of a request with an agent for those that name none: it says how to connect. */
+function withAgent(agent: http.Agent, given: readonly unknown[]): Arguments {
+  const callback = given.find((value) => typeof value === 'function') as
+    | ((response: IncomingMessage) => void)
+    | undefined;
+  const [first, second] = given;
+  const options = (typeof first === 'string' || first instanceof URL ? second : first) as
+    | RequestOptions
+    | undefined;
+  const settings = { ...options, _defaultAgent: options?._defaultAgent ?? agent } as RequestOptions;
+  return typeof first === 'string' || first instanceof URL
+    ? [first, settings, callback]
+    : [settings, callback];
+}
+
+/** Makes a request, with this agent if it names none. */
+export function requestWith(agent: http.Agent, given: readonly unknown[]): ClientRequest {
+  return Reflect.construct(http.ClientRequest, withAgent(agent, given)) as ClientRequest;
+}
+
+/** `http.ClientRequest`, which some packages make or extend themselves. */
+const SimulatedRequest = new Proxy(http.ClientRequest, {
+  apply: (real, self, given: unknown[]) =>
+    Reflect.apply(real, self, withAgent(program().agents.global, given)) as unknown,
+  construct: (real, given: unknown[], made) =>
+    Reflect.construct(real, withAgent(program().agents.global, given), made) as ClientRequest,
+});
+
+const request = (...given: unknown[]): ClientRequest => requestWith(program().agents.global, given);
+
+function get(...given: unknown[]): ClientRequest {
+  const made = request(...given);
+  made.end();
+  return made;
+}
+
+/** An agent for a program that has not made one itself. */
+export function newAgent(): http.Agent {
+  return new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5000 });
+}
+
+const SimulatedAgent = callable(Agent);
+const SimulatedResponse = callable(ServerResponse);
+const SimulatedServer = callable(Server);
+
+/** Packages look whether a version has them. */
+const NOT_SIMULATED = Object.fromEntries(
+  Object.entries({
+    setGlobalProxyFromEnv: 'Give the requests an agent of their own.',
+    WebSocket: 'Use the package ws.',
+  })
+    .filter(([name]) => name in http)
+    .map(([name, remedy]) => [name, refusing(`http.${name}`, remedy)]),
+);
+
+/** `node:http`: Node's own, on the simulated network. Made for each program, which may change it. */
+export function httpModule(): object {
+  return {
+    ...http,
+    Agent: SimulatedAgent,
+    ClientRequest: SimulatedRequest,
+    ServerResponse: SimulatedResponse,
+    Server: SimulatedServer,
+    createServer: (...given: unknown[]) => new Server(...given),
+    request,
+    get,
+    ...NOT_SIMULATED,
+    get globalAgent() {
+      return program().agents.global;
+    },
+    set globalAgent(agent: http.Agent) {
+      program().agents.global = agent;
+    },
+  };
+}

@@ -1,0 +1,90 @@
+import type { Agent as AnyAgent, ClientRequest } from 'node:http';
+import https from 'node:https';
+import { program } from '../../runtime/current.ts';
+import { Server as PlainServer, requestWith } from './http.ts';
+import { callable } from '../internal/callable-class.ts';
+import { asReplaced } from '../internal/replaced-functions.ts';
+import { makeSecure, secureMethods } from '../tls/secure-server.ts';
+import type { SecureServerOptions } from '../tls/secure-server.ts';
+import type { TLSSocket } from '../tls/tls-socket.ts';
+import { connect as usualConnect } from '../tls/tls.ts';
+
+/** Node's own agent keeps the last session with each server. */
+const sessions = https.Agent.prototype as {
+  _getSession?(key: string): Buffer | undefined;
+  _cacheSession?(key: string, session: Buffer): void;
+  _evictSession?(key: string): void;
+};
+
+/** `https.Agent`, on the simulated network. */
+class Agent extends https.Agent {
+  override createConnection(...given: unknown[]): TLSSocket {
+    const [port, host] = given;
+    const options = {
+      ...given.find((each) => typeof each === 'object'),
+      ...(typeof port === 'number' && { port }),
+      ...(typeof host === 'string' && { host }),
+    };
+    const connect = asReplaced('tls', 'connect', usualConnect);
+    const { _agentKey: key } = options as { readonly _agentKey?: string };
+    if (key === undefined) return connect(options);
+    const socket = connect({ session: sessions._getSession?.call(this, key), ...options });
+    socket.on('session', (session: Buffer) => sessions._cacheSession?.call(this, key, session));
+    socket.once('close', (hasFailed: boolean) => {
+      if (hasFailed) sessions._evictSession?.call(this, key);
+    });
+    return socket;
+  }
+}
+
+/** An agent for a program that has not made one itself. */
+export function newSecureAgent(): AnyAgent {
+  return new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5000 });
+}
+
+/** `https.Server`: one of http, for which connections are made secure. */
+class Server extends PlainServer {
+  constructor(...given: unknown[]) {
+    super(...given);
+    const [first] = given;
+    const options = typeof first === 'object' && first !== null ? (first as SecureServerOptions) : {};
+    const isChosen = Boolean(options.ALPNProtocols) || Boolean(options.ALPNCallback);
+    // Node's http serves what is secure, and not what only connects.
+    const serve = this.listeners('connection');
+    this.removeAllListeners('connection');
+    for (const each of serve) this.on('secureConnection', each as () => void);
+    makeSecure(this, { ...(!isChosen && { ALPNProtocols: ['http/1.1'] }), ...options });
+    this.on('tlsClientError', (error: Error, socket: TLSSocket) => {
+      if (!this.emit('clientError', error, socket)) socket.destroy(error);
+    });
+  }
+}
+Object.defineProperties(Server.prototype, Object.getOwnPropertyDescriptors(secureMethods));
+
+const SimulatedAgent = callable(Agent);
+const SimulatedServer = callable(Server, PlainServer);
+
+const request = (...given: unknown[]): ClientRequest => requestWith(program().agents.secure, given);
+
+function get(...given: unknown[]): ClientRequest {
+  const made = request(...given);
+  made.end();
+  return made;
+}
+
+/** `node:https`: http over secure connections. Made for each program, which may change it. */
+export function httpsModule(): object {
+  return {
+    Agent: SimulatedAgent,
+    Server: SimulatedServer,
+    createServer: (...given: unknown[]) => new Server(...given),
+    request,
+    get,
+    get globalAgent(): AnyAgent {
+      return program().agents.secure;
+    },
+    set globalAgent(agent: AnyAgent) {
+      program().agents.secure = agent;
+    },
+  };
+}

@@ -1,0 +1,72 @@
+import type { ClientRequest, IncomingMessage, ServerResponse } from 'node:http';
+import { program } from '../../runtime/current.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { hearChannel } from '../diagnostics/diagnostics-channel.ts';
+import { elapsed } from '../diagnostics/event-loop-load.ts';
+import { observed } from '../diagnostics/performance-entries.ts';
+import type { Socket } from '../net/socket.ts';
+
+/** Those whose requests are measured. */
+const measuring = new WeakMap<RunningProgram, Set<string>>();
+
+/** What is published on a channel of http. */
+interface Exchange {
+  readonly request: ClientRequest & IncomingMessage;
+  readonly response: IncomingMessage & ServerResponse;
+}
+
+const requestOf = ({ method, url, headers }: IncomingMessage): object => ({ method, url, headers });
+const sentBy = (request: ClientRequest): object => {
+  const { method, protocol, host, path } = request;
+  return { method, url: `${protocol}//${host}${path}`, headers: request.getHeaders() };
+};
+const answerOf = (
+  { statusCode, statusMessage }: IncomingMessage | ServerResponse,
+  headers: object,
+): object => ({
+  ...{ statusCode, statusMessage, headers },
+});
+
+/** What is measured of each kind, once an observer asks for it. */
+const MEASURES: Readonly<Record<string, () => void>> = {
+  http() {
+    const starts = new WeakMap<object, readonly [time: number, request: object]>();
+    const end = (name: string, key: object, answer: object): void => {
+      const [start, req] = starts.get(key) ?? [elapsed(), {}];
+      observed('http', name, start, { req, res: answer });
+    };
+    hearChannel('http.client.request.start', ({ request }: Exchange) =>
+      starts.set(request, [elapsed(), sentBy(request)]),
+    );
+    hearChannel('http.server.request.start', ({ request }: Exchange) =>
+      starts.set(request, [elapsed(), requestOf(request)]),
+    );
+    hearChannel('http.client.response.finish', ({ request, response }: Exchange) =>
+      end('HttpClient', request, answerOf(response, response.headers)),
+    );
+    hearChannel('http.server.response.finish', ({ request, response }: Exchange) =>
+      end('HttpRequest', request, answerOf(response, response.getHeaders())),
+    );
+  },
+  net() {
+    hearChannel('net.client.socket', ({ socket }: { readonly socket: Socket }) => {
+      const start = elapsed();
+      socket.prependOnceListener('connect', () => {
+        const { remoteAddress: host, remotePort: port } = socket;
+        if (port !== undefined) observed('net', 'connect', start, { host, port });
+      });
+    });
+  },
+};
+
+/** Has the requests of a program measured, of the kinds that an observer asks for. */
+export function measureRequests(types: Iterable<string>): void {
+  const own = program();
+  const known = measuring.get(own) ?? new Set();
+  measuring.set(own, known);
+  for (const type of types) {
+    if (known.has(type)) continue;
+    known.add(type);
+    MEASURES[type]?.();
+  }
+}

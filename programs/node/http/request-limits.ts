@@ -1,0 +1,104 @@
+import type { EventEmitter } from 'node:events';
+import type { IncomingMessage } from 'node:http';
+import type { Micros } from '../../../sim/index.ts';
+import { program } from '../../runtime/current.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+import type { Socket } from '../net/socket.ts';
+
+/** How long a server waits for a request, which its program can change at any time. 0 stands for ever. */
+interface Limits {
+  /** In milliseconds, from the first byte to the end of the headers. */
+  readonly headersTimeout: number;
+  /** The same to the end of the body. */
+  readonly requestTimeout: number;
+  /** Node looks no more once it has stopped. */
+  readonly listening: boolean;
+}
+
+type Part = Exclude<keyof Limits, 'listening'>;
+
+/** A connection, as Node's http sees it. */
+export type ServedSocket = Socket & {
+  /** Absent once the connection is used for something else than HTTP. */
+  readonly parser?: {
+    readonly incoming: IncomingMessage | null;
+    /** 0 between two requests. */
+    duration?(): number;
+  } | null;
+};
+
+/** How often Node looks for requests that take too long. */
+const USUAL_INTERVAL_MS = 30_000;
+
+/** Ends connections whose requests take too long to arrive, in the place of Node, which would look at the real clock. */
+export class RequestLimits {
+  private readonly limits: Limits;
+  private readonly interval: Micros;
+  /** When the server has begun to listen. */
+  private since: Micros = 0;
+
+  constructor(limits: Limits, intervalMs = USUAL_INTERVAL_MS) {
+    this.limits = limits;
+    this.interval = intervalMs * 1000;
+  }
+
+  begin(): void {
+    this.since = program().kernel.now;
+  }
+
+  /** A client has connected: it has to say in time what it wants. */
+  watch(socket: ServedSocket): void {
+    if (this.interval <= 0) return;
+    const { kernel } = program();
+    let part: Part | null = 'headersTimeout';
+    let last: IncomingMessage | null = null;
+    let startedAt = kernel.now;
+    let timer: Timer | null = null;
+    const wait = (next: Part | null): void => {
+      part = next;
+      if (timer !== null) timer.callback = null;
+      timer = null;
+      const { headersTimeout, requestTimeout } = this.limits;
+      const limit = next === 'headersTimeout' && headersTimeout > 0 ? headersTimeout : requestTimeout;
+      if (next === null || limit <= 0) return;
+      timer = kernel.after(this.nextLook(startedAt + limit * 1000) - kernel.now, () => {
+        if (this.limits.listening) timedOut(socket);
+      });
+    };
+    wait(part);
+    socket.hasRead = () => {
+      const incoming = socket.parser?.incoming ?? null;
+      if (part === null) startedAt = kernel.now;
+      if (!socket.parser) wait(null);
+      else if (incoming !== null && (incoming !== last || part === 'requestTimeout')) {
+        // The beginning of the next request may have come with the end of this one.
+        const isFollowed = incoming.complete && (socket.parser.duration?.() ?? 0) > 0;
+        if (isFollowed) startedAt = kernel.now;
+        wait(isFollowed ? 'headersTimeout' : incoming.complete ? null : 'requestTimeout');
+      } else if (part === null) wait('headersTimeout');
+      last = incoming;
+    };
+    whenClosed(socket, () => wait(null));
+  }
+
+  /** When Node looks next, at this time or later. */
+  private nextLook(time: Micros): Micros {
+    return this.since + Math.ceil((time - this.since) / this.interval) * this.interval;
+  }
+}
+
+/** Has Node's http handle the error as one of the connection: it answers with 408. */
+function timedOut(socket: ServedSocket): void {
+  const error = Object.assign(new Error('Request timeout'), { code: 'ERR_HTTP_REQUEST_TIMEOUT' });
+  const handle = socket.listeners('error').find(({ name }) => name === 'socketOnError');
+  if (handle !== undefined && !socket.destroyed) Reflect.apply(handle, socket, [error]);
+}
+
+/** Calls back when a connection is closed. Programs give servers other streams, too. */
+export function whenClosed(
+  socket: Partial<Pick<Socket, 'whenClosed'>> & EventEmitter,
+  action: () => void,
+): void {
+  if (socket.whenClosed === undefined) socket.once('close', action);
+  else socket.whenClosed.push(action);
+}

@@ -1,0 +1,104 @@
+import { http2Error } from './protocol/errors.ts';
+import { PREFACE } from './protocol/frames.ts';
+import { OF_REQUESTS, fieldsOf, listedHeaders } from './protocol/headers.ts';
+import type { Headers } from './protocol/headers.ts';
+import { expectBoolean, expectObjectIfGiven } from '../internal/argument-errors.ts';
+import { Http2Session } from './session.ts';
+import type { Carrier, SessionOptions } from './session.ts';
+import { ClientHttp2Stream } from './stream.ts';
+import type { RequestOptions } from './stream.ts';
+
+/** So many requests are sent before the server has told how many it takes. */
+const MOST_CONCURRENT = 100;
+
+/** `ClientHttp2Session`. */
+export class ClientHttp2Session extends Http2Session {
+  readonly type = 1;
+  private readonly place: { readonly authority: string; readonly scheme: string };
+  private readonly waiting = new Set<ClientHttp2Stream>();
+  private readonly mostBefore: number;
+  private next = 1;
+  private isSettled = false;
+
+  /** @param place what requests ask for that do not say it themselves */
+  constructor(
+    carrier: Carrier,
+    options: SessionOptions,
+    place: { readonly authority: string; readonly scheme: string },
+  ) {
+    super(carrier, options);
+    this.place = place;
+    this.mostBefore = options.peerMaxConcurrentStreams ?? MOST_CONCURRENT;
+    this.on('connect', () => this.openWaiting());
+    this.on('remoteSettings', () => {
+      this.isSettled = true;
+      this.openWaiting();
+    });
+  }
+
+  request(given: Headers | readonly unknown[] = {}, options: RequestOptions = {}): ClientHttp2Stream {
+    const { authority, scheme } = this.place;
+    if (this.destroyed) throw http2Error('ERR_HTTP2_INVALID_SESSION');
+    if (this.closed) throw http2Error('ERR_HTTP2_GOAWAY_SESSION');
+    expectObjectIfGiven('headers', given);
+    expectObjectIfGiven('options', options);
+    const headers = Object.assign(
+      Object.create(null) as Headers,
+      Array.isArray(given) ? listedHeaders(given) : given,
+    );
+    headers[':method'] ??= 'GET';
+    if (headers[':method'] !== 'CONNECT' || headers[':protocol'] !== undefined) {
+      if (headers['host'] === undefined) headers[':authority'] ??= authority;
+      headers[':scheme'] ??= scheme;
+      headers[':path'] ??= '/';
+    } else {
+      if (headers[':authority'] === undefined) throw http2Error('ERR_HTTP2_CONNECT_AUTHORITY');
+      if (headers[':scheme'] !== undefined) throw http2Error('ERR_HTTP2_CONNECT_SCHEME');
+      if (headers[':path'] !== undefined) throw http2Error('ERR_HTTP2_CONNECT_PATH');
+    }
+    if (options.endStream !== undefined) expectBoolean('options.endStream', options.endStream);
+    const stream = new ClientHttp2Stream(this, headers, fieldsOf(headers, OF_REQUESTS), options);
+    this.waiting.add(stream);
+    if (!this.connecting) this.openWaiting();
+    return stream;
+  }
+
+  override ended(stream: ClientHttp2Stream): void {
+    this.waiting.delete(stream);
+    super.ended(stream);
+    this.openWaiting();
+  }
+
+  protected override get nextStream(): number {
+    return this.next;
+  }
+
+  protected override get hasWaiting(): boolean {
+    return this.waiting.size > 0;
+  }
+
+  protected override cancelWaiting(reason: Error): void {
+    for (const stream of [...this.waiting]) stream.destroy(reason);
+  }
+
+  protected override begin(): void {
+    this.write(PREFACE);
+    super.begin();
+  }
+
+  /** Requests do not begin any more: the server would not take them. */
+  protected override takeNew(): void {}
+
+  /** Sends the requests that wait, as many as the server takes. */
+  private openWaiting(): void {
+    if (this.connecting || this.destroyed) return;
+    const most = this.isSettled ? this.remoteSettings.maxConcurrentStreams : this.mostBefore;
+    for (const stream of this.waiting) {
+      if (this.streams.size >= most) return;
+      this.waiting.delete(stream);
+      this.streams.set(this.next, stream);
+      this.next += 2;
+      stream.open(this.next - 2, this);
+    }
+  }
+}

@@ -1,0 +1,111 @@
+import { http2Error } from './protocol/errors.ts';
+import { END_STREAM } from './protocol/frames.ts';
+import { fieldsOf, listedHeaders } from './protocol/headers.ts';
+import type { Headers } from './protocol/headers.ts';
+import type { Field } from './protocol/header-block.ts';
+import { refusing } from '../unsupported/unsupported.ts';
+import { coded, expectObjectIfGiven } from '../internal/argument-errors.ts';
+import { dateHeader } from '../http/http.ts';
+import type { Http2Session } from './session.ts';
+import { Http2Stream } from './stream.ts';
+
+/** What `respond` is given besides headers. */
+export interface ResponseOptions {
+  readonly endStream?: boolean;
+  readonly waitForTrailers?: boolean;
+  readonly sendDate?: boolean;
+}
+
+/** These have no body. */
+const EMPTY: readonly number[] = [204, 205, 304];
+
+const FILES = 'Send the file as a stream: fs.createReadStream(path).pipe(stream).';
+
+/** `ServerHttp2Stream`. */
+export class ServerHttp2Stream extends Http2Stream {
+  readonly pushAllowed = false;
+  readonly pushStream = refusing('http2.ServerHttp2Stream.pushStream', 'Let the client ask for it.');
+  readonly respondWithFD = refusing('http2.ServerHttp2Stream.respondWithFD', FILES);
+  readonly respondWithFile = refusing('http2.ServerHttp2Stream.respondWithFile', FILES);
+  readonly sentInfoHeaders: Headers[] = [];
+
+  constructor(session: Http2Session, id: number, headers: Headers) {
+    super(session);
+    this.opened(id, session);
+    this.headRequest = headers[':method'] === 'HEAD';
+  }
+
+  respond(given: Headers | readonly unknown[] = {}, options: ResponseOptions = {}): void {
+    if (this.destroyed || this.closed) throw http2Error('ERR_HTTP2_INVALID_STREAM');
+    if (this.headersSent) throw http2Error('ERR_HTTP2_HEADERS_SENT');
+    expectObjectIfGiven('options', options);
+    expectObjectIfGiven('headers', given);
+    const headers = { ...(Array.isArray(given) ? listedHeaders(given) : (given as Headers)) };
+    const status = Number(headers[':status'] ?? 200);
+    if (!(status >= 200 && status <= 599))
+      throw coded(new RangeError(`Invalid status code: ${status}`), 'ERR_HTTP2_STATUS_INVALID');
+    headers[':status'] = status;
+    if (options.sendDate !== false) headers['date'] ??= dateHeader();
+    const fields = fieldsOf(headers, [':status']);
+    const isEmpty = options.endStream === true || EMPTY.includes(status) || this.headRequest;
+    this.headersSent = true;
+    this.sentHeaders = headers;
+    this.waitsForTrailers = options.waitForTrailers === true;
+    this.sendHeaders(fields, isEmpty && !this.waitsForTrailers);
+    if (isEmpty) this.end();
+  }
+
+  /** Sends what comes before the response. */
+  additionalHeaders(headers: Headers): void {
+    if (this.destroyed || this.closed) throw http2Error('ERR_HTTP2_INVALID_STREAM');
+    if (this.headersSent) throw http2Error('ERR_HTTP2_HEADERS_AFTER_RESPOND');
+    expectObjectIfGiven('headers', headers);
+    const sent = { ...headers };
+    const given = sent[':status'];
+    if (given !== undefined && given !== null) {
+      const status = Math.trunc(Number(given)) || 0;
+      if (status === 101) throw http2Error('ERR_HTTP2_STATUS_101');
+      if (status < 100 || status >= 200)
+        throw coded(
+          new RangeError(`Invalid informational status code: ${status}`),
+          'ERR_HTTP2_INVALID_INFO_STATUS',
+        );
+      sent[':status'] = status;
+    }
+    const fields = fieldsOf(sent, [':status']);
+    this.sentInfoHeaders.push(sent);
+    this.sendHeaders(fields, false);
+  }
+
+  /** The request has come, or its trailers. */
+  override receivedHeaders(fields: readonly Field[], flags: number): void {
+    if (this.destroyed) return;
+    this.touch();
+    this.emitHeaders('trailers', fields, flags);
+    if ((flags & END_STREAM) !== 0 && !this.destroyed) this.receivedEnd();
+  }
+
+  /** The request has no body. */
+  withoutBody(): void {
+    this.endAfterHeaders = true;
+    this.receivedEnd();
+  }
+
+  override _write(...given: Parameters<Http2Stream['_write']>): void {
+    this.respondIfNeeded();
+    super._write(...given);
+  }
+
+  override _final(...given: Parameters<Http2Stream['_final']>): void {
+    this.respondIfNeeded();
+    super._final(...given);
+  }
+
+  protected override get isUnread(): boolean {
+    return this.readableFlowing === null;
+  }
+
+  private respondIfNeeded(): void {
+    if (!this.headersSent && !this.closed && !this.destroyed) this.respond();
+  }
+}

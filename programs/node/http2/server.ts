@@ -1,0 +1,190 @@
+import type { EventEmitter } from 'node:events';
+import { http2Error } from './protocol/errors.ts';
+import type { Headers } from './protocol/headers.ts';
+import type { Settings } from './protocol/settings.ts';
+import { packedSettings } from './protocol/settings.ts';
+import { expectInteger, expectObjectIfGiven, invalidType } from '../internal/argument-errors.ts';
+import { Server as HttpServer } from '../http/http.ts';
+import { Http2ServerRequest, Http2ServerResponse } from './messages.ts';
+import type { ServerHttp2Stream } from './server-stream.ts';
+import { ServerHttp2Session } from './server-session.ts';
+import type { Carrier, SessionOptions } from './session.ts';
+import { Server as PlainServer } from '../net/net.ts';
+import { Timeout } from '../timers/timers.ts';
+import { Server as TlsServer } from '../tls/tls.ts';
+
+interface ServerOptions extends SessionOptions {
+  /** Whether clients are served that speak HTTP/1 only. */
+  readonly allowHTTP1?: boolean;
+  readonly unknownProtocolTimeout?: number;
+  readonly Http2ServerRequest?: typeof Http2ServerRequest;
+  readonly Http2ServerResponse?: typeof Http2ServerResponse;
+}
+
+type Served = EventEmitter & { timeout: number };
+
+const UNKNOWN_PROTOCOL_MS = 10_000;
+
+const FORBIDDEN =
+  'HTTP/1.0 403 Forbidden\r\nContent-Type: text/plain\r\n\r\nThis server speaks HTTP/2 only.\n';
+
+const MOST_CUSTOM_SETTINGS = 10;
+
+/** @throws if settings that a program has invented are given, but not as a list, or too many */
+export function expectCustomSettings(options: object): void {
+  const { remoteCustomSettings: given } = options as { remoteCustomSettings?: unknown };
+  if (given === undefined) return;
+  if (!Array.isArray(given)) throw invalidType('options.remoteCustomSettings', 'an instance of Array', given);
+  if (given.length > MOST_CUSTOM_SETTINGS) throw http2Error('ERR_HTTP2_TOO_MANY_CUSTOM_SETTINGS');
+}
+
+const COUNTS = ['maxSessionInvalidFrames', 'maxSessionRejectedStreams', 'unknownProtocolTimeout'];
+
+/** @throws if a server cannot be made with what is given */
+function expectOptions(given: unknown): void {
+  if (typeof given === 'function') return;
+  expectObjectIfGiven('options', given);
+  const options = (given ?? {}) as Readonly<Record<string, unknown>>;
+  expectObjectIfGiven('options.settings', options['settings']);
+  expectCustomSettings(options);
+  for (const name of COUNTS)
+    if (options[name] !== undefined) expectInteger(name, options[name], 0, 2 ** 32 - 1);
+}
+
+const isOptions = (value: unknown): value is ServerOptions => typeof value === 'object' && value !== null;
+
+/** The sessions of a server. */
+class Sessions {
+  private readonly server: Served;
+  private readonly options: ServerOptions;
+  private readonly open = new Set<ServerHttp2Session>();
+  private settings: Partial<Settings>;
+  /** Serves those that speak HTTP/1. */
+  private older: HttpServer | null = null;
+
+  constructor(server: Served, given: readonly unknown[]) {
+    this.server = server;
+    this.options = given.find(isOptions) ?? {};
+    this.settings = this.options.settings ?? {};
+    const onRequest = given.find((value) => typeof value === 'function');
+    if (onRequest !== undefined) server.on('request', onRequest as () => void);
+  }
+
+  update(settings: Partial<Settings>): void {
+    packedSettings(settings);
+    this.settings = { ...this.settings, ...settings };
+  }
+
+  accept(carrier: Carrier): void {
+    const { server, options, settings } = this;
+    if (carrier.alpnProtocol === false || carrier.alpnProtocol === 'http/1.1') {
+      this.acceptOlder(carrier);
+      return;
+    }
+    const session = new ServerHttp2Session(carrier, { ...options, settings }, server);
+    this.open.add(session);
+    session.on('close', () => this.open.delete(session));
+    session.on('error', (error) => server.emit('sessionError', error, session));
+    session.on('stream', (...given: [ServerHttp2Stream, Headers, number, readonly string[]]) =>
+      this.serve(...given),
+    );
+    if (server.timeout > 0)
+      session.setTimeout(server.timeout, () => {
+        if (!server.emit('timeout', session)) session.destroy();
+      });
+    server.emit('session', session);
+  }
+
+  close(): void {
+    for (const session of [...this.open]) session.close();
+  }
+
+  private serve(
+    stream: ServerHttp2Stream,
+    headers: Headers,
+    flags: number,
+    rawHeaders: readonly string[],
+  ): void {
+    const { server, options } = this;
+    server.emit('stream', stream, headers, flags, rawHeaders);
+    if (server.listenerCount('request') === 0) return;
+    const Request = options.Http2ServerRequest ?? Http2ServerRequest;
+    const Response = options.Http2ServerResponse ?? Http2ServerResponse;
+    const request = new Request(stream, headers, undefined, rawHeaders);
+    const response = new Response(stream, undefined, request);
+    if (headers['expect'] === '100-continue') {
+      if (server.emit('checkContinue', request, response)) return;
+      response.writeContinue();
+    }
+    server.emit('request', request, response);
+  }
+
+  private acceptOlder(carrier: Carrier): void {
+    const { server, options } = this;
+    if (options.allowHTTP1 === true) {
+      this.older ??= new HttpServer((...given: unknown[]) => server.emit('request', ...given));
+      this.older.emit('connection', carrier);
+      return;
+    }
+    if (server.emit('unknownProtocol', carrier)) return;
+    const { unknownProtocolTimeout = UNKNOWN_PROTOCOL_MS } = options;
+    const timer = new Timeout(() => carrier.destroy(), unknownProtocolTimeout, [], false).unref();
+    carrier.once('close', () => timer.close());
+    carrier.end(FORBIDDEN);
+  }
+}
+
+type ServerClass = new (...given: unknown[]) => PlainServer;
+
+/** What a server with sessions has besides. */
+interface Serving {
+  timeout: number;
+  setTimeout(ms: number, listener?: () => void): this;
+  updateSettings(settings: Partial<Settings>): void;
+}
+
+/** Servers that speak HTTP/2 over each connection with which this event comes. `optionsOf`: those of the server below. */
+function speaking(
+  Base: ServerClass,
+  event: 'connection' | 'secureConnection',
+  optionsOf: (given: ServerOptions) => object,
+): new (...given: unknown[]) => PlainServer & Serving {
+  return class extends Base implements Serving {
+    timeout = 0;
+    private readonly sessions: Sessions;
+
+    constructor(...given: unknown[]) {
+      expectOptions(given[0]);
+      super(optionsOf(given.find(isOptions) ?? {}));
+      this.sessions = new Sessions(this, given);
+      this.on(event, (carrier: Carrier) => this.sessions.accept(carrier));
+    }
+
+    setTimeout(ms: number, listener?: () => void): this {
+      this.timeout = ms;
+      if (listener !== undefined) this.on('timeout', listener);
+      return this;
+    }
+
+    updateSettings(settings: Partial<Settings>): void {
+      this.sessions.update(settings);
+    }
+
+    override close(done?: (error?: Error) => void): this {
+      super.close(done);
+      this.sessions.close();
+      return this;
+    }
+  };
+}
+
+/** `Http2Server`: over connections as they are. */
+export class Http2Server extends speaking(PlainServer, 'connection', (options) => options) {}
+
+/** `Http2SecureServer`: over secure connections. */
+export class Http2SecureServer extends speaking(TlsServer, 'secureConnection', (options) => ({
+  ...options,
+  ...(!('ALPNCallback' in options) && {
+    ALPNProtocols: options.allowHTTP1 === true ? ['h2', 'http/1.1'] : ['h2'],
+  }),
+})) {}

@@ -1,0 +1,446 @@
+import { EventEmitter } from 'node:events';
+import type { Duplex } from 'node:stream';
+import { program } from '../../runtime/current.ts';
+import { Allowance } from './protocol/receive-window.ts';
+import { CODE, canceled, http2Error, protocolError, sessionError } from './protocol/errors.ts';
+import {
+  ACKNOWLEDGED,
+  END_STREAM,
+  FRAME,
+  FrameReader,
+  encodedFrame,
+  hasValidLength,
+  headerFrames,
+} from './protocol/frames.ts';
+import type { Frame } from './protocol/frames.ts';
+import { decodedFields, encodedFields } from './protocol/header-block.ts';
+import type { Field } from './protocol/header-block.ts';
+import { FIRST_SETTINGS, settingsIn, packedSettings } from './protocol/settings.ts';
+import type { Settings } from './protocol/settings.ts';
+import { Turns } from './protocol/task-queue.ts';
+import {
+  coded,
+  expectBuffer,
+  expectFunction,
+  expectInteger,
+  expectNumber,
+  expectObjectIfGiven,
+} from '../internal/argument-errors.ts';
+import type { Http2Stream } from './stream.ts';
+import { guarded } from './socket.ts';
+import { IdleTimeout } from '../net/idle-timeout.ts';
+import { setImmediate } from '../timers/timers.ts';
+
+/** What a session goes over: a socket, or another stream. */
+export interface Carrier extends Duplex {
+  readonly alpnProtocol?: string | false | null;
+  readonly connecting?: boolean;
+  readonly encrypted?: boolean;
+  readonly remoteAddress?: string | undefined;
+  readonly remotePort?: number | undefined;
+  readonly servername?: string | false | null;
+  readonly secureConnecting?: boolean;
+  ref?(): unknown;
+  unref?(): unknown;
+}
+
+/** What sessions are made with. */
+export interface SessionOptions {
+  readonly settings?: Partial<Settings>;
+  /** How many requests a client sends before the server has told how many it takes. */
+  readonly peerMaxConcurrentStreams?: number;
+}
+
+type PingDone = (error: Error | null, duration: number, payload: Buffer) => void;
+type SettingsDone = (error: Error | null, settings?: Settings, duration?: number) => void;
+
+const FIRST_WINDOW = 65_535;
+const MOST_PINGS = 10;
+
+/** `Http2Session`: one end of a connection. */
+export abstract class Http2Session extends EventEmitter {
+  /** As in `http2.constants`: 0 is a server. */
+  abstract readonly type: 0 | 1;
+  encrypted: boolean | undefined;
+  alpnProtocol: string | false | null | undefined;
+  connecting = true;
+  closed = false;
+  destroyed = false;
+  goawayCode = 0;
+  goawayLastStreamID = 0;
+  localSettings = FIRST_SETTINGS;
+  remoteSettings = FIRST_SETTINGS;
+  /** How much the other end takes at present, on all streams together. */
+  window = FIRST_WINDOW;
+  protected readonly streams = new Map<number, Http2Stream>();
+  readonly carrier: Carrier;
+  /** The number of the last stream that the other end has begun. */
+  protected lastStream = 0;
+  private readonly options: SessionOptions;
+  private readonly guardedSocket: object;
+  private readonly reader = new FrameReader();
+  private readonly turns = new Turns();
+  private readonly idle = new IdleTimeout(this);
+  private readonly allowance = new Allowance(FIRST_WINDOW);
+  private readonly pings: { payload: Buffer; since: number; done: PingDone }[] = [];
+  private readonly unsettled: {
+    settings: Partial<Settings>;
+    since: number;
+    done: SettingsDone | undefined;
+  }[] = [];
+  private destroyCode: number = CODE.none;
+  private isCorked = false;
+
+  constructor(carrier: Carrier, options: SessionOptions) {
+    super();
+    // What is wrong with them is said before anything is sent.
+    packedSettings({ ...options.settings });
+    this.carrier = carrier;
+    this.options = options;
+    this.guardedSocket = guarded(carrier, this);
+    carrier.on('error', (error: NodeJS.ErrnoException) => {
+      // The other end has said that it closes the connection.
+      const isExpected = error.code === 'ECONNRESET' && this.goawayLastStreamID > 0;
+      this.turns.add(() => this.destroy(isExpected ? undefined : error));
+    });
+    carrier.on('close', () => this.turns.add(() => this.lost()));
+    if (carrier.connecting === true || carrier.secureConnecting === true)
+      carrier.once(carrier.encrypted === true ? 'secureConnect' : 'connect', () => this.begin());
+    else this.begin();
+  }
+
+  get socket(): object | undefined {
+    return this.destroyed ? undefined : this.guardedSocket;
+  }
+
+  get pendingSettingsAck(): boolean {
+    return this.unsettled.length > 0;
+  }
+
+  /** What can be asked for over this connection. */
+  get originSet(): readonly string[] | undefined {
+    const { carrier } = this;
+    if (this.encrypted !== true || this.destroyed) return undefined;
+    const { servername, remoteAddress = '', remotePort = 443 } = carrier;
+    return [new URL(`https://${servername || remoteAddress}:${remotePort}`).origin];
+  }
+
+  get state(): object {
+    if (this.connecting || this.destroyed) return {};
+    const { size } = this.allowance;
+    return {
+      effectiveLocalWindowSize: size,
+      effectiveRecvDataLength: 0,
+      nextStreamID: this.nextStream,
+      localWindowSize: size,
+      lastProcStreamID: this.lastStream,
+      remoteWindowSize: this.window,
+      outboundQueueSize: 0,
+      deflateDynamicTableSize: 0,
+      inflateDynamicTableSize: 0,
+    };
+  }
+
+  /** With which code the session has ended, or will. */
+  get endCode(): number {
+    return this.goawayCode || this.destroyCode;
+  }
+
+  setTimeout(ms: number, listener?: () => void): this {
+    if (!this.destroyed) this.idle.set(ms, listener);
+    return this;
+  }
+
+  setLocalWindowSize(size: number): void {
+    if (this.destroyed) throw http2Error('ERR_HTTP2_INVALID_SESSION');
+    expectInteger('windowSize', size, 0, 2 ** 31 - 1);
+    const more = size - this.allowance.size;
+    this.allowance.size = size;
+    if (more > 0) this.grant(0, more);
+  }
+
+  settings(settings: Partial<Settings>, done?: SettingsDone): void {
+    if (this.destroyed) throw http2Error('ERR_HTTP2_INVALID_SESSION');
+    expectObjectIfGiven('settings', settings);
+    if (Boolean(done)) expectFunction('callback', done);
+    const payload = packedSettings(settings);
+    this.unsettled.push({ settings, since: program().kernel.now, done });
+    if (this.connecting) this.once('connect', () => this.send(FRAME.settings, 0, 0, payload));
+    else this.send(FRAME.settings, 0, 0, payload);
+  }
+
+  ping(...given: unknown[]): boolean {
+    if (this.destroyed) throw http2Error('ERR_HTTP2_INVALID_SESSION');
+    const [first, second] = given;
+    const [data, done] = typeof first === 'function' ? [undefined, first] : [first, second];
+    if (Boolean(data)) expectBuffer('payload', data);
+    const payload = data instanceof Uint8Array ? Buffer.from(data) : Buffer.alloc(8);
+    if (payload.length !== 8)
+      throw coded(new RangeError('HTTP2 ping payload must be 8 bytes'), 'ERR_HTTP2_PING_LENGTH');
+    expectFunction('callback', done);
+    const { now } = program().kernel;
+    if (this.connecting || this.closed || this.pings.length >= MOST_PINGS) {
+      process.nextTick(done, http2Error('ERR_HTTP2_PING_CANCEL'), 0, payload);
+      return false;
+    }
+    this.pings.push({ payload, since: now, done });
+    this.send(FRAME.ping, 0, 0, payload);
+    return true;
+  }
+
+  goaway(code: number = CODE.none, lastStream = 0, data: Uint8Array = Buffer.alloc(0)): void {
+    if (this.destroyed) throw http2Error('ERR_HTTP2_INVALID_SESSION');
+    expectBuffer('opaqueData', data);
+    expectNumber('code', code);
+    expectNumber('lastStreamID', lastStream);
+    if (this.connecting) this.once('connect', () => this.sendGoaway(code, lastStream, data));
+    else this.sendGoaway(code, lastStream, data);
+  }
+
+  close(done?: () => void): void {
+    if (this.closed || this.destroyed) return;
+    this.closed = true;
+    if (typeof done === 'function') this.once('close', done);
+    this.goaway();
+    this.afterwards(() => this.destroyIfOver());
+  }
+
+  destroy(reason?: Error | number, given?: number): void {
+    if (this.destroyed) return;
+    const error =
+      typeof reason !== 'number' ? reason : reason === CODE.none ? undefined : sessionError(reason);
+    const code =
+      given ?? (typeof reason === 'number' ? reason : error === undefined ? CODE.none : CODE.internal);
+    if (!this.connecting) this.sendGoaway(code, 0, Buffer.alloc(0));
+    this.destroyCode = code;
+    this.destroyed = true;
+    this.idle.stop();
+    this.removeAllListeners('timeout');
+    this.cancelWaiting(canceled(error));
+    for (const stream of [...this.streams.values()]) stream.destroy(error);
+    for (const { done, payload } of this.pings.splice(0))
+      done(http2Error('ERR_HTTP2_PING_CANCEL'), 0, payload);
+    for (const { done } of this.unsettled.splice(0)) done?.(http2Error('ERR_HTTP2_SETTINGS_CANCEL'));
+    this.finish(error);
+  }
+
+  ref(): void {
+    this.carrier.ref?.();
+  }
+
+  unref(): void {
+    this.carrier.unref?.();
+  }
+
+  send(type: number, flags: number, stream: number, payload: Buffer): void {
+    this.write(encodedFrame({ type, flags, stream, payload }));
+  }
+
+  /** What is written in one go travels together. */
+  protected write(bytes: Buffer): void {
+    const { carrier } = this;
+    if (this.destroyed || carrier.destroyed || carrier.writableEnded) return;
+    if (!this.isCorked) {
+      this.isCorked = true;
+      carrier.cork();
+      process.nextTick(() => {
+        this.isCorked = false;
+        carrier.uncork();
+      });
+    }
+    carrier.write(bytes);
+  }
+
+  sendHeaders(id: number, fields: readonly Field[], isLast: boolean): void {
+    const flags = isLast ? END_STREAM : 0;
+    for (const frame of headerFrames(id, flags, encodedFields(fields), this.remoteSettings.maxFrameSize))
+      this.send(frame.type, frame.flags, id, frame.payload);
+  }
+
+  /** The other end may send so many bytes more, on this stream or, if it is 0, on all together. */
+  grant(stream: number, bytes: number): void {
+    const payload = Buffer.alloc(4);
+    payload.writeUInt32BE(bytes);
+    this.send(FRAME.windowUpdate, 0, stream, payload);
+  }
+
+  /** Does this when all has settled that has come before. */
+  afterwards(action: () => void): void {
+    this.turns.add(action);
+  }
+
+  /** A stream is over. */
+  ended(stream: Http2Stream): void {
+    if (stream.id !== undefined) this.streams.delete(stream.id);
+    this.afterwards(() => this.destroyIfOver());
+  }
+
+  touch(): void {
+    this.idle.touch();
+  }
+
+  /** The number of the next stream that this end begins. */
+  protected abstract get nextStream(): number;
+
+  /** Whether requests wait until they can be sent. */
+  protected abstract get hasWaiting(): boolean;
+
+  /** Gives up those that wait. */
+  protected abstract cancelWaiting(reason: Error): void;
+
+  /** Headers have come on a stream that is not known. */
+  protected abstract takeNew(id: number, fields: readonly Field[], flags: number): void;
+
+  protected begin(): void {
+    const { carrier, options } = this;
+    if (this.destroyed) return;
+    this.connecting = false;
+    this.encrypted = carrier.encrypted === true;
+    this.alpnProtocol = this.encrypted ? carrier.alpnProtocol : 'h2c';
+    this.settings({ ...options.settings });
+    carrier.on('data', (data: Buffer) => this.take(data));
+    process.nextTick(() => this.emit('connect', this, carrier));
+  }
+
+  /** Handles what has come. */
+  protected take(data: Buffer): void {
+    const frames = this.reader.read(data, this.localSettings.maxFrameSize);
+    if (frames === null) this.turns.add(() => this.destroy(protocolError(), CODE.frameSize));
+    else for (const frame of frames) this.turns.add(() => this.handle(frame));
+  }
+
+  private handle(frame: Frame): void {
+    if (this.destroyed) return;
+    if (!hasValidLength(frame)) {
+      this.destroy(protocolError(), CODE.frameSize);
+      return;
+    }
+    const { type, flags, stream: id, payload } = frame;
+    this.touch();
+    const stream = this.streams.get(id);
+    const isAnswer = (flags & ACKNOWLEDGED) !== 0;
+    switch (type) {
+      case FRAME.data: {
+        const granted = this.allowance.take(payload.length);
+        if (granted > 0) this.grant(0, granted);
+        stream?.within(() => stream.received(payload, (flags & END_STREAM) !== 0));
+        break;
+      }
+      case FRAME.headers: {
+        const fields = decodedFields(payload);
+        if (fields === null) this.destroy(protocolError(), CODE.compression);
+        else if (stream === undefined) this.takeNew(id, fields, flags);
+        else stream.within(() => stream.receivedHeaders(fields, flags));
+        break;
+      }
+      case FRAME.reset:
+        stream?.within(() => stream.resetByOther(payload.readUInt32BE()));
+        break;
+      case FRAME.settings:
+        if (isAnswer) this.settled();
+        else this.takeSettings(payload);
+        break;
+      case FRAME.ping:
+        if (isAnswer) this.answered(payload);
+        else {
+          this.send(FRAME.ping, ACKNOWLEDGED, 0, payload);
+          this.emit('ping', payload);
+        }
+        break;
+      case FRAME.goaway:
+        this.takeGoaway(payload);
+        break;
+      case FRAME.windowUpdate:
+        if (id === 0) this.window += payload.readUInt32BE();
+        else if (stream !== undefined) stream.window += payload.readUInt32BE();
+        this.transmit();
+        break;
+      default:
+    }
+  }
+
+  /** Sends what waits, as far as the other end takes it: a frame of each stream in turn. */
+  private transmit(): void {
+    for (let hasSent = true; hasSent;) {
+      hasSent = false;
+      for (const stream of this.streams.values()) if (stream.sendNext()) hasSent = true;
+    }
+  }
+
+  private takeSettings(payload: Buffer): void {
+    const before = this.remoteSettings.initialWindowSize;
+    this.remoteSettings = settingsIn(payload, this.remoteSettings);
+    const more = this.remoteSettings.initialWindowSize - before;
+    for (const stream of this.streams.values()) stream.window += more;
+    this.send(FRAME.settings, ACKNOWLEDGED, 0, Buffer.alloc(0));
+    this.emit('remoteSettings', this.remoteSettings);
+    this.transmit();
+  }
+
+  /** The other end has taken settings over. */
+  private settled(): void {
+    const taken = this.unsettled.shift();
+    if (taken === undefined) return;
+    this.localSettings = settingsIn(packedSettings(taken.settings), this.localSettings);
+    taken.done?.(null, this.localSettings, (program().kernel.now - taken.since) / 1000);
+    this.emit('localSettings', this.localSettings);
+  }
+
+  private answered(payload: Buffer): void {
+    const ping = this.pings.shift();
+    ping?.done(null, (program().kernel.now - ping.since) / 1000, payload);
+  }
+
+  private takeGoaway(payload: Buffer): void {
+    const [last, code] = [payload.readUInt32BE(), payload.readUInt32BE(4)];
+    this.goawayCode = code;
+    this.goawayLastStreamID = last;
+    this.emit('goaway', code, last, payload.length > 8 ? payload.subarray(8) : undefined);
+    // What the other end has not begun with can be asked for again elsewhere.
+    for (const [id, stream] of [...this.streams])
+      if (id > last && id % 2 === this.nextStream % 2) stream.resetByOther(CODE.refused);
+    if (code === CODE.none) this.close();
+    else this.destroy(sessionError(code), CODE.none);
+  }
+
+  private sendGoaway(code: number, lastStream: number, data: Uint8Array): void {
+    const head = Buffer.alloc(8);
+    head.writeUInt32BE(lastStream > 0 ? lastStream : this.lastStream);
+    head.writeUInt32BE(code, 4);
+    this.send(FRAME.goaway, 0, 0, Buffer.concat([head, data]));
+  }
+
+  private destroyIfOver(): void {
+    if (this.closed && this.streams.size === 0 && !this.hasWaiting) this.destroy();
+  }
+
+  /** The connection is closed. */
+  private lost(): void {
+    if (this.destroyed) return;
+    const error = this.connecting ? http2Error('ERR_SOCKET_CLOSED') : undefined;
+    // What has come whole can still be read.
+    for (const [id, stream] of [...this.streams])
+      if (stream.isComplete) this.streams.delete(id);
+      else stream.close(CODE.cancel);
+    this.closed = true;
+    this.destroy(error, CODE.none);
+  }
+
+  /** Closes the connection, and says that the session is over. */
+  private finish(error: Error | undefined): void {
+    const { carrier } = this;
+    const say = (): void => {
+      if (error !== undefined) this.emit('error', error);
+      this.emit('close');
+    };
+    if (carrier.destroyed) {
+      process.nextTick(say);
+      return;
+    }
+    carrier.once('close', say);
+    carrier.resume();
+    carrier.end(() => {
+      if (!this.closed) setImmediate(() => carrier.destroy(error));
+    });
+  }
+}

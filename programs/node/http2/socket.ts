@@ -1,0 +1,69 @@
+import { http2Error } from './protocol/errors.ts';
+import type { Carrier, Http2Session } from './session.ts';
+import type { Http2Stream } from './stream.ts';
+
+/** Those that a program uses of the session when it asks its socket for them. */
+const OF_SESSION: readonly PropertyKey[] = ['ref', 'setTimeout', 'unref'];
+
+/** Those that would come between the session and the other end. */
+const FORBIDDEN: readonly PropertyKey[] = [
+  'destroy',
+  'emit',
+  'end',
+  'pause',
+  'read',
+  'resume',
+  'setEncoding',
+  'setKeepAlive',
+  'setNoDelay',
+  'write',
+];
+
+/** The socket of a session, as a program gets it: it cannot read or write there. */
+export function guarded(carrier: Carrier, session: Http2Session): object {
+  const ownerOf = (name: PropertyKey): object => {
+    if (FORBIDDEN.includes(name)) throw http2Error('ERR_HTTP2_NO_SOCKET_MANIPULATION');
+    return OF_SESSION.includes(name) ? session : carrier;
+  };
+  return new Proxy(carrier, {
+    get(_carrier, name) {
+      const owner = ownerOf(name);
+      const value: unknown = Reflect.get(owner, name);
+      return typeof value === 'function' ? (value.bind(owner) as unknown) : value;
+    },
+    set: (_carrier, name, value) => Reflect.set(ownerOf(name), name, value),
+  });
+}
+
+/** The same for the socket of a request, where they mean the stream. */
+const OF_STREAM: readonly PropertyKey[] = [
+  'destroy',
+  'destroyed',
+  'emit',
+  'end',
+  'on',
+  'once',
+  'readable',
+  'writable',
+];
+const FORBIDDEN_FOR_STREAMS: readonly PropertyKey[] = ['pause', 'read', 'resume', 'write'];
+
+/** The socket of a request or a response, as servers of `node:http` get it. */
+export function socketOf(stream: Http2Stream): object {
+  const ownerOf = (name: PropertyKey): object => {
+    if (FORBIDDEN_FOR_STREAMS.includes(name)) throw http2Error('ERR_HTTP2_NO_SOCKET_MANIPULATION');
+    const { session } = stream;
+    if (session === undefined || OF_STREAM.includes(name)) return stream;
+    return name === 'setTimeout' ? session : session.carrier;
+  };
+  return new Proxy(stream, {
+    get(_stream, name) {
+      const owner = ownerOf(name);
+      const value: unknown = Reflect.get(owner, name);
+      return typeof value === 'function' ? (value.bind(owner) as unknown) : value;
+    },
+    getPrototypeOf: () => Reflect.getPrototypeOf(stream.session?.carrier ?? stream),
+    has: (_stream, name) => name in stream || name in (stream.session?.carrier ?? stream),
+    set: (_stream, name, value) => Reflect.set(ownerOf(name), name, value),
+  });
+}

@@ -1,0 +1,367 @@
+import { Duplex, addAbortSignal } from 'node:stream';
+import { CODE, http2Error, streamError } from './protocol/errors.ts';
+import { END_STREAM, FRAME } from './protocol/frames.ts';
+import { fieldsOf, headersOf, rawHeadersOf } from './protocol/headers.ts';
+import type { Headers } from './protocol/headers.ts';
+import type { Field } from './protocol/header-block.ts';
+import { Allowance } from './protocol/receive-window.ts';
+import { expectFunction, expectInteger, invalidType } from '../internal/argument-errors.ts';
+import type { Http2Session } from './session.ts';
+import { IdleTimeout } from '../net/idle-timeout.ts';
+import { inContextOf } from '../timers/timers.ts';
+
+type Done = (error?: Error | null) => void;
+
+/** The same in each version of Node, whose own differ. */
+const BUFFERED_BYTES = 65_536;
+
+const NOTHING = Buffer.alloc(0);
+
+/** What a program has written, as far as it has not been sent. */
+interface Unsent {
+  readonly data: Buffer;
+  readonly done: Done;
+}
+
+/** `Http2Stream`: a request and its response, at one end. */
+export abstract class Http2Stream extends Duplex {
+  id: number | undefined;
+  /** Undefined once the stream is over. */
+  session: Http2Session | undefined;
+  override closed = false;
+  aborted = false;
+  rstCode: number = CODE.none;
+  headersSent = false;
+  headRequest = false;
+  endAfterHeaders = false;
+  sentHeaders: Headers | undefined;
+  sentTrailers: Headers | undefined;
+  /** How much the other end takes at present. */
+  window = 0;
+  protected waitsForTrailers = false;
+  protected areTrailersReady = false;
+  /** What has been said by each end. */
+  protected hasSentEnd = false;
+  protected hasReceivedEnd = false;
+  private readonly idle = new IdleTimeout(this);
+  private readonly allowance: Allowance;
+  /** So many bytes wait for the program to read them. */
+  private unread = 0;
+  private unsent: Unsent | null = null;
+
+  constructor(session: Http2Session) {
+    super({ allowHalfOpen: true, autoDestroy: false, highWaterMark: BUFFERED_BYTES });
+    this.session = session;
+    this.allowance = new Allowance(session.localSettings.initialWindowSize);
+    this.on('finish', () => this.destroyIfOver());
+    this.on('end', () => this.destroyIfOver());
+  }
+
+  get pending(): boolean {
+    return this.id === undefined;
+  }
+
+  get bufferSize(): number {
+    return this.writableLength;
+  }
+
+  get state(): object {
+    if (this.destroyed || this.pending) return {};
+    const [localClose, remoteClose] = [Number(this.hasSentEnd), Number(this.hasReceivedEnd)];
+    return { localClose, remoteClose, localWindowSize: this.allowance.size };
+  }
+
+  /** Whether all has come that the other end has to say. */
+  get isComplete(): boolean {
+    return this.hasReceivedEnd && this.closed;
+  }
+
+  /** It has a number, and so it can send. */
+  protected opened(id: number, session: Http2Session): void {
+    this.id = id;
+    this.window = session.remoteSettings.initialWindowSize;
+  }
+
+  setTimeout(ms: number, listener?: () => void): this {
+    if (!this.destroyed) this.idle.set(ms, listener);
+    return this;
+  }
+
+  priority(): void {}
+
+  sendTrailers(headers: Headers): void {
+    if (this.destroyed || this.closed) throw http2Error('ERR_HTTP2_INVALID_STREAM');
+    if (this.sentTrailers !== undefined) throw http2Error('ERR_HTTP2_TRAILERS_ALREADY_SENT');
+    if (!this.areTrailersReady) throw http2Error('ERR_HTTP2_TRAILERS_NOT_READY');
+    const fields = fieldsOf(headers, []);
+    this.sentTrailers = headers;
+    this.waitsForTrailers = false;
+    if (fields.length === 0) this.sendEnd();
+    else this.sendHeaders(fields, true);
+    this.destroyIfOver();
+  }
+
+  close(code: number = CODE.none, done?: () => void): void {
+    expectInteger('code', code, 0, 2 ** 32 - 1);
+    if (done !== undefined) expectFunction('callback', done);
+    if (this.closed) return;
+    if (done !== undefined) this.once('close', done);
+    const isUnfinished = this.writableEnded && !this.writableFinished;
+    this.markClosed(code);
+    // What has been written is still sent.
+    if (isUnfinished && code === CODE.none) this.once('finish', () => this.reset(code));
+    else this.reset(code);
+  }
+
+  /** Data has come. */
+  received(data: Buffer, isLast: boolean): void {
+    if (this.destroyed) return;
+    this.touch();
+    if (data.length > 0) {
+      this.unread += data.length;
+      if (this.push(data)) this.allowMore();
+    }
+    if (isLast) this.receivedEnd();
+  }
+
+  /** Headers have come: those of a response, or trailers. */
+  abstract receivedHeaders(fields: readonly Field[], flags: number): void;
+
+  /** Handles what has come for this stream. */
+  within(action: () => void): void {
+    action();
+  }
+
+  /** The other end has given up, or does not take the request. */
+  resetByOther(code: number): void {
+    this.hasSentEnd = true;
+    this.hasReceivedEnd = true;
+    this.over(code, true);
+  }
+
+  /** Sends one frame of what waits. Returns whether there was anything to send, and room for it. */
+  sendNext(): boolean {
+    const { unsent, session, id } = this;
+    if (unsent === null || session === undefined || id === undefined || this.hasSentEnd) return false;
+    const { data, done } = unsent;
+    const size = Math.min(data.length, this.window, session.window, session.remoteSettings.maxFrameSize);
+    if (size <= 0 && data.length > 0) return false;
+    if (size > 0) {
+      this.window -= size;
+      session.window -= size;
+      session.send(FRAME.data, 0, id, data.subarray(0, size));
+    }
+    this.touch();
+    this.unsent = size < data.length ? { data: data.subarray(size), done } : null;
+    if (this.unsent === null) done();
+    return true;
+  }
+
+  override _read(): void {
+    this.allowMore();
+  }
+
+  override _write(data: Buffer, _encoding: BufferEncoding, done: Done): void {
+    if (this.hasSentEnd) {
+      done();
+      return;
+    }
+    this.unsent = { data, done };
+    while (this.sendNext());
+  }
+
+  override _final(done: Done): void {
+    if (this.pending && !this.closed) {
+      this.once('ready', () => this._final(done));
+      return;
+    }
+    done();
+    // One that was closed before it had said all has no end.
+    if (this.hasSentEnd || this.aborted || this.pending) return;
+    if (this.waitsForTrailers) process.nextTick(() => this.askForTrailers());
+    else this.sendEnd();
+  }
+
+  override _destroy(error: Error | null, done: Done): void {
+    const { session, unsent } = this;
+    const sessionCode = session?.endCode ?? CODE.none;
+    const ownCode = error?.name === 'AbortError' ? CODE.cancel : CODE.internal;
+    const code = error !== null ? sessionCode || ownCode : this.closed ? this.rstCode : sessionCode;
+    if (!this.closed) this.markClosed(code);
+    this.sendReset(code);
+    this.push(null);
+    this.session = undefined;
+    this.unsent = null;
+    const isFailure = error === null && code !== CODE.none && code !== CODE.cancel;
+    const reason = isFailure ? streamError(code) : error;
+    unsent?.done(reason);
+    session?.ended(this);
+    done(reason);
+  }
+
+  protected touch(): void {
+    this.idle.touch();
+    this.session?.touch();
+  }
+
+  protected sendHeaders(fields: readonly Field[], isLast: boolean): void {
+    this.touch();
+    this.session?.sendHeaders(this.id ?? 0, fields, isLast);
+    if (isLast) this.sentEnd();
+  }
+
+  /** Has an event emitted with headers that have come. */
+  protected emitHeaders(event: string, fields: readonly Field[], flags: number): void {
+    this.emit(event, headersOf(fields), flags, rawHeadersOf(fields));
+  }
+
+  protected receivedEnd(): void {
+    this.hasReceivedEnd = true;
+    this.push(null);
+    this.closeIfSaid();
+  }
+
+  protected sentEnd(): void {
+    this.hasSentEnd = true;
+    this.closeIfSaid();
+  }
+
+  /** The program has read what has come, so the other end may send more. */
+  private allowMore(): void {
+    if (this.unread === 0) return;
+    const granted = this.allowance.take(this.unread);
+    this.unread = 0;
+    if (granted > 0 && !this.hasReceivedEnd && this.id !== undefined) this.session?.grant(this.id, granted);
+  }
+
+  private askForTrailers(): void {
+    this.areTrailersReady = true;
+    if (!this.destroyed && !this.closed && !this.emit('wantTrailers')) this.sendTrailers({});
+  }
+
+  private sendEnd(): void {
+    this.session?.send(FRAME.data, END_STREAM, this.id ?? 0, NOTHING);
+    this.sentEnd();
+  }
+
+  private closeIfSaid(): void {
+    if (this.hasSentEnd && this.hasReceivedEnd)
+      this.session?.afterwards(() => this.within(() => this.over(CODE.none, false)));
+  }
+
+  /** Nothing more is said by either end. */
+  private over(code: number, isReset: boolean): void {
+    if (this.destroyed) return;
+    if (!this.closed) this.markClosed(code);
+    if (code !== CODE.none) {
+      this.destroy();
+      return;
+    }
+    // What has come can still be read.
+    this.push(null);
+    if (isReset && this.readable) this.once('end', () => this.destroy());
+    else if (isReset) this.destroy();
+    if (this.isUnread) this.resume();
+    else this.read(0);
+    this.destroyIfOver();
+  }
+
+  /** Whether nobody reads the body of a request. */
+  protected abstract get isUnread(): boolean;
+
+  private destroyIfOver(): void {
+    if (this.destroyed || !this.writableFinished) return;
+    if (this.closed && !this.readable) this.destroy();
+    // The response is complete, so nobody needs the rest of the request.
+    else if (this.hasSentEnd && !this.hasReceivedEnd && this.isUnread) this.close();
+  }
+
+  private markClosed(code: number): void {
+    this.closed = true;
+    this.rstCode = code;
+    this.idle.stop();
+    this.removeAllListeners('timeout');
+    if (this.writableEnded) return;
+    this.aborted = true;
+    this.emit('aborted');
+    this.end();
+  }
+
+  private reset(code: number): void {
+    this.sendReset(code);
+    this.session?.afterwards(() => this.within(() => this.over(code, true)));
+  }
+
+  private sendReset(code: number): void {
+    if (this.id === undefined || (this.hasSentEnd && this.hasReceivedEnd)) return;
+    this.hasSentEnd = true;
+    this.hasReceivedEnd = true;
+    const payload = Buffer.alloc(4);
+    payload.writeUInt32BE(code);
+    this.session?.send(FRAME.reset, 0, this.id, payload);
+  }
+}
+
+/** What `request` is given besides headers. */
+export interface RequestOptions {
+  readonly endStream?: boolean;
+  readonly waitForTrailers?: boolean;
+  readonly signal?: AbortSignal;
+}
+
+/** `ClientHttp2Stream`. */
+export class ClientHttp2Stream extends Http2Stream {
+  private readonly fields: readonly Field[];
+  private readonly isEmpty: boolean;
+  private readonly inOwnContext = inContextOf('HTTP2STREAM');
+  private hasResponse = false;
+
+  constructor(session: Http2Session, headers: Headers, fields: readonly Field[], options: RequestOptions) {
+    super(session);
+    const { endStream, waitForTrailers = false, signal } = options;
+    if (Boolean(signal) && (typeof signal !== 'object' || !('aborted' in signal)))
+      throw invalidType('options.signal', 'an instance of AbortSignal', signal);
+    const isWithoutBody = ['GET', 'HEAD', 'DELETE'].includes(String(headers[':method']));
+    this.headersSent = true;
+    this.sentHeaders = headers;
+    this.fields = fields;
+    this.isEmpty = endStream ?? isWithoutBody;
+    this.waitsForTrailers = waitForTrailers;
+    if (this.isEmpty) this.end();
+    if (signal) addAbortSignal(signal, this);
+  }
+
+  /** Sends the request: there is a connection, and the server takes one more. */
+  open(id: number, session: Http2Session): void {
+    this.opened(id, session);
+    this.sendHeaders(this.fields, this.isEmpty && !this.waitsForTrailers);
+    this.emit('ready');
+    while (this.sendNext());
+  }
+
+  /** What comes is handled in the context in which the request was made. */
+  override within(action: () => void): void {
+    this.inOwnContext(action);
+  }
+
+  override receivedHeaders(fields: readonly Field[], flags: number): void {
+    if (this.destroyed) return;
+    this.touch();
+    const isLast = (flags & END_STREAM) !== 0;
+    const status = Number(fields.find(({ name }) => name === ':status')?.value ?? 200);
+    if (status < 200 && !isLast) {
+      if (status === 100) this.emit('continue');
+      this.emitHeaders('headers', fields, flags);
+    } else if (this.hasResponse) {
+      this.emitHeaders('trailers', fields, flags);
+    } else {
+      this.hasResponse = true;
+      this.emitHeaders('response', fields, flags);
+    }
+    if (isLast && !this.destroyed) this.receivedEnd();
+  }
+
+  protected override get isUnread(): boolean {
+    return false;
+  }
+}

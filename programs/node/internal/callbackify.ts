@@ -1,0 +1,53 @@
+import { expectFunction } from './argument-errors.ts';
+import { afterTurn } from '../timers/timers.ts';
+
+/** Errors of those who do the work, and not of those who look at what is given. */
+const isOfWork = (error: unknown): boolean =>
+  !(error instanceof TypeError && !('code' in error)) &&
+  /^(?!ERR_)|^ERR_(?:OSSL|SSL|CRYPTO_OPERATION_FAILED|BUFFER_TOO_LARGE)/.test(
+    String((error as NodeJS.ErrnoException).code),
+  );
+
+/** What Node calls the work of its functions, where it is not named like them. */
+const TYPES: Readonly<Record<string, string>> = {
+  checkPrime: 'CHECKPRIMEREQUEST',
+  generateKey: 'KEYGENREQUEST',
+  generateKeyPair: 'KEYPAIRGENREQUEST',
+  generatePrime: 'RANDOMPRIMEREQUEST',
+  hkdf: 'DERIVEBITSREQUEST',
+  pbkdf2: 'PBKDF2REQUEST',
+  randomBytes: 'RANDOMBYTESREQUEST',
+  scrypt: 'SCRYPTREQUEST',
+  signOneShot: 'SIGNREQUEST',
+  verifyOneShot: 'SIGNREQUEST',
+};
+
+const typeOf = (real: unknown): string => TYPES[(real as { readonly name: string }).name] ?? 'ZLIB';
+
+type Call = (...given: unknown[]) => unknown;
+
+/**
+ * A function with a callback, from the synchronous one. Node has such work done in other threads, whose order no seed decides.
+ * This does it at once, and calls back in the next turn of the event loop. `real`: Node's own, which throws if it is given no function.
+ * `resultsOf`: what the callback is given, after `noError`.
+ */
+export function calledLater<R>(
+  work: (...values: never[]) => R,
+  real: unknown = expectFunction.bind(undefined, 'callback', undefined),
+  resultsOf: (result: R) => readonly unknown[] = (result) => [result],
+  noError: { readonly is: null | undefined } = { is: null },
+): (...given: unknown[]) => void {
+  return (...given) => {
+    if (!given.some((value) => typeof value === 'function')) (real as Call)(...given);
+    const done = typeof given.at(-1) === 'function' ? given.pop() : undefined;
+    expectFunction('callback', done);
+    let outcome: readonly unknown[];
+    try {
+      outcome = [noError.is, ...resultsOf(Reflect.apply(work, undefined, given) as R)];
+    } catch (error) {
+      if (!isOfWork(error)) throw error;
+      outcome = [error];
+    }
+    afterTurn(typeOf(real), () => done(...outcome));
+  };
+}

@@ -1,0 +1,50 @@
+import { program, running } from '../../runtime/current.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { invalidType } from './argument-errors.ts';
+
+/** What Node says of `fs.truncate` with a descriptor. */
+export const TRUNCATE =
+  'Using fs.truncate with a file descriptor is deprecated. Please use fs.ftruncate with a file descriptor instead.';
+
+/** What Node says of `fs.rmdir` of a folder with all that is in it. */
+export const RMDIR =
+  'In future versions of Node.js, fs.rmdir(path, { recursive: true }) will be removed. Use fs.rm(path, { recursive: true }) instead';
+
+/** What each start of a program has been warned of: a code, or a function that has none. */
+const warned = new WeakMap<RunningProgram, Set<unknown>>();
+
+/** Warns a program that what it uses will be gone. */
+export function warnOfDeprecated(message: string, code: string | undefined, what: unknown = code): void {
+  const own = program();
+  const before = warned.get(own) ?? new Set();
+  warned.set(own, before.add(code ?? what));
+  own.process.emitWarning(message, 'DeprecationWarning', code);
+}
+
+/** The same, unless the program has been warned of it, or wants no such warnings. Outside programs it does nothing. */
+export function warnOnce(message: string, code: string | undefined, what: unknown = code): void {
+  const own = running();
+  if (own === null || warned.get(own)?.has(code ?? what) === true) return;
+  const { noDeprecation } = own.process as { readonly noDeprecation?: boolean };
+  if (noDeprecation !== true) warnOfDeprecated(message, code, what);
+}
+
+/** `util.deprecate`: the same function, which warns at its first call. */
+export function deprecate<F extends (...given: never[]) => unknown>(
+  callee: F,
+  message: string,
+  code?: string,
+): F {
+  if (code !== undefined && typeof code !== 'string') throw invalidType('code', 'of type string', code);
+  const warn = (): void => warnOnce(message, code, callee);
+  return new Proxy(callee, {
+    apply(target, self, given) {
+      warn();
+      return Reflect.apply(target, self, given) as unknown;
+    },
+    construct(target, given, made) {
+      warn();
+      return Reflect.construct(target, given, made) as object;
+    },
+  });
+}

@@ -1,0 +1,28 @@
+import util from 'node:util';
+import { program } from '../../runtime/current.ts';
+import { deprecate } from './deprecation.ts';
+
+type Callable = (...values: unknown[]) => unknown;
+
+/** `node:util`, where it would read the arguments or the terminal of the real process, or write to it. */
+export function utilModule(): object {
+  return {
+    ...util,
+    debug: silent,
+    debuglog: silent,
+    deprecate,
+    parseArgs: (config: util.ParseArgsConfig = {}) =>
+      util.parseArgs({ args: program().process.argv.slice(2), ...config }),
+    styleText(style: unknown, text: string, options: { readonly validateStream?: boolean } = {}) {
+      const given = [style, text, { ...options, validateStream: false }];
+      const styled = Reflect.apply(util.styleText as Callable, util, given);
+      const { FORCE_COLOR: forced = '0' } = program().process.env;
+      // No machine has a terminal.
+      return options.validateStream === false || forced !== '0' ? styled : text;
+    },
+  };
+}
+
+function silent(): object {
+  return Object.assign(() => {}, { enabled: false });
+}

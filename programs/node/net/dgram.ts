@@ -1,0 +1,66 @@
+import real from 'node:dgram';
+import { lookup } from '../dns/dns.ts';
+import { refusingAll, unsupported } from '../unsupported/unsupported.ts';
+import { UdpHandle } from './udp-handle.ts';
+
+/** What Node's own class keeps of a socket, under symbols. */
+interface State {
+  handle: object | null;
+}
+
+type Given = object & { readonly lookup?: unknown };
+
+type RealSocket = new (options: Given, listener?: unknown) => real.Socket;
+
+/** A property of Node's own code, by what the symbol says. */
+function inside(owner: object, description: string): symbol | undefined {
+  return Object.getOwnPropertySymbols(owner).find((each) => each.description === description);
+}
+
+/** `dgram.Socket`: Node's own code on a simulated network. */
+export class Socket extends (Reflect.get(real, 'Socket') as RealSocket) {
+  constructor(given: unknown, listener?: unknown) {
+    const options = (typeof given === 'object' && given !== null ? given : { type: given }) as Given;
+    super(options.lookup === undefined ? { ...options, lookup } : options, listener);
+    const state = Reflect.get(this, inside(this, 'state symbol') ?? '') as State;
+    // One of the process, which would be another one in the next run.
+    Reflect.set(this, inside(this, 'async_id_symbol') ?? '', 1);
+    const { handle } = state;
+    if (handle === null) return;
+    state.handle = Object.assign(new UdpHandle(), ownOf(handle));
+    (handle as { close(): void }).close();
+  }
+
+  override bind(...given: unknown[]): this {
+    const { fd } = Object(given[0]) as { fd?: unknown };
+    if (fd !== undefined)
+      unsupported(
+        'dgram.Socket.bind with a descriptor',
+        'Bind it to a port.',
+        Reflect.get(Socket.prototype, 'bind'),
+      );
+    return (super.bind as (...values: unknown[]) => this)(...given);
+  }
+}
+
+const ofReal = Object.entries(Object.getOwnPropertyDescriptors(real.Socket.prototype));
+
+// Programs look for methods here, and replace them for themselves alone.
+Object.defineProperties(Socket.prototype, {
+  ...Object.fromEntries(ofReal.map(([name, form]) => [name, { ...form, configurable: true }])),
+  ...Object.getOwnPropertyDescriptors(Socket.prototype),
+});
+
+/** What Node's own code has noted in the handle of a socket. */
+function ownOf(handle: object): object {
+  const noted = [...Object.getOwnPropertySymbols(handle), 'lookup'];
+  return Object.fromEntries(noted.map((name) => [name, Reflect.get(handle, name) as unknown]));
+}
+
+const REMEDY = 'Programs can send datagrams to each other. Use these functions.';
+
+/** `node:dgram`, on the simulated network. */
+export const dgram = refusingAll('dgram', real, REMEDY, {
+  Socket,
+  createSocket: (...given: ConstructorParameters<typeof Socket>) => new Socket(...given),
+});

@@ -1,0 +1,283 @@
+import type { EventEmitter } from 'node:events';
+import { isIP, isIPv4 } from 'node:net';
+import type { Server } from 'node:net';
+import { nodeOf } from '../../os/tcp/addresses.ts';
+import { program } from '../../runtime/current.ts';
+import type { Connection } from '../../os/tcp/connection.ts';
+import { coded, invalidType, invalidValue } from '../internal/argument-errors.ts';
+import { inContextOf } from '../timers/timers.ts';
+import { member } from '../children/cluster-member.ts';
+import { tellChannel } from '../diagnostics/diagnostics-channel.ts';
+import { Socket } from './socket.ts';
+import { endsOf } from './socket-ends.ts';
+import { normalised } from './socket-options.ts';
+import { expectHost, expectPort, isOwnAddress } from './socket-target.ts';
+import { claimPath, pathIn, portAt, releasePath } from './unix-socket.ts';
+
+/** What the system calls a socket, for those who look whether it is open. */
+const DESCRIPTOR = 19;
+
+interface ListenOptions {
+  readonly port?: unknown;
+  readonly host?: string;
+  /** Of something that is open already. */
+  readonly fd?: number;
+  readonly signal?: AbortSignal;
+  readonly readableAll?: boolean;
+  readonly writableAll?: boolean;
+  /** Of a server whose port is taken over. */
+  readonly _handle?: unknown;
+}
+
+function noSocket(): Error {
+  const details = { errno: -22, code: 'EINVAL', syscall: 'listen' };
+  return Object.assign(new Error('listen EINVAL: invalid argument'), details);
+}
+
+/** Why a server cannot listen at a host; null if it is its own machine. */
+function unownedHost(host: string, port: number): Error | null {
+  if (isOwnAddress(host)) return null;
+  const isKnown = isIP(host) !== 0 || nodeOf(program().kernel, host) !== null;
+  const details = isKnown
+    ? { code: 'EADDRNOTAVAIL', errno: -99, syscall: 'listen', address: host, port }
+    : { errno: -3008, code: 'ENOTFOUND', syscall: 'getaddrinfo', hostname: host };
+  const text = isKnown
+    ? `listen EADDRNOTAVAIL: address not available ${host}:${port}`
+    : `getaddrinfo ENOTFOUND ${host}`;
+  return Object.assign(new Error(text), details);
+}
+
+/** What can be told to `listen`, in the forms that Node takes. */
+function portOf([first]: readonly unknown[]): number {
+  if (typeof first === 'object' && first !== null && 'port' in first) return Number(first.port);
+  return typeof first === 'number' || typeof first === 'string' ? Number(first) : 0;
+}
+
+/** @throws if it does not say where to listen */
+function expectPlace([first, second]: readonly unknown[]): void {
+  if (first === undefined || first === null || typeof first === 'function' || pathIn(first) !== null) return;
+  if (first instanceof ServerHandle) return;
+  const options = (
+    typeof first === 'object' ? first : { port: first, ...(typeof second === 'string' && { host: second }) }
+  ) as ListenOptions;
+  const { port, host, fd, signal } = options;
+  if (signal !== undefined && !(signal instanceof AbortSignal))
+    throw invalidType('options.signal', 'an instance of AbortSignal', signal);
+  const isAny = port === null || (port === undefined && 'port' in options);
+  if (isAny || '_handle' in options || 'handle' in options || (typeof fd === 'number' && fd >= 0)) return;
+  if (typeof port === 'number' || typeof port === 'string') {
+    expectPort('options.port', port);
+    if (typeof first === 'object') expectHost(host);
+    return;
+  }
+  const isMissing = !('port' in options) && !('path' in options);
+  throw invalidValue('options', options, isMissing ? 'must have the property "port" or "path"' : undefined);
+}
+
+type Accept = (connection: Connection, inContext: (action: () => void) => void) => void;
+
+/** What a server does for a connection has the context in which it has begun to listen. */
+function inServersContext(accept: Accept, hasPath: boolean): (connection: Connection) => void {
+  const inServers = inContextOf(hasPath ? 'PIPESERVERWRAP' : 'TCPSERVERWRAP');
+  return (connection, inOwn = inContextOf(hasPath ? 'PIPEWRAP' : 'TCPWRAP')) =>
+    inServers(() => accept(connection, inOwn));
+}
+
+/** What Node notes in a server, where its own methods look. */
+interface Noted extends EventEmitter {
+  _handle: ServerHandle | null;
+  _connections: number;
+  readonly _unref: boolean;
+  /** Node counts it up when the server is closed. */
+  _listeningId: number;
+  readonly noDelay: boolean;
+  readonly keepAlive: boolean;
+  /** In seconds. */
+  readonly keepAliveInitialDelay: number;
+  _connectionKey?: string;
+  _pipeName?: string;
+  readonly allowHalfOpen: boolean;
+  readonly pauseOnConnect: boolean;
+  readonly highWaterMark: number;
+  readonly maxConnections?: number;
+  _emitCloseIfDrained(): void;
+  close(): unknown;
+  address: Server['address'];
+}
+
+/** What is below a server in Node: its own methods ask it. */
+class ServerHandle {
+  readonly port: number | string;
+  readonly host: string;
+  readonly #closed: () => void;
+  #isReferenced = true;
+  readonly fd = DESCRIPTOR;
+  /** Absent where it has a path. */
+  getsockname?: (address: object) => number;
+
+  constructor(port: number | string, host: string, closed: () => void) {
+    this.port = port;
+    this.host = host;
+    this.#closed = closed;
+    if (typeof port === 'number')
+      this.getsockname = (address) => {
+        Object.assign(address, { address: host, family: isIPv4(host) ? 'IPv4' : 'IPv6', port });
+        return 0;
+      };
+  }
+
+  getAsyncId(): number {
+    return 1;
+  }
+
+  hasRef(): boolean {
+    return this.#isReferenced;
+  }
+
+  ref(): void {
+    this.#refer(true);
+  }
+
+  unref(): void {
+    this.#refer(false);
+  }
+
+  close(done?: () => void): void {
+    this.#closed();
+    if (done !== undefined) process.nextTick(done);
+  }
+
+  /** Whether it keeps the program running. */
+  #refer(isReferenced: boolean): void {
+    this.#isReferenced = isReferenced;
+    program().kernel.ports.awaitPort(this.port, isReferenced);
+  }
+}
+
+/** The part of a server that listens on a port: in the place of that of `net.Server`, whose other methods are Node's own. */
+export class Listener {
+  private readonly server: Noted;
+
+  constructor(server: EventEmitter) {
+    this.server = server as Noted;
+  }
+
+  listen(given: readonly unknown[]): void {
+    const { server } = this;
+    if (server._handle !== null)
+      throw coded(
+        new Error('Listen method has been called more than once without closing.'),
+        'ERR_SERVER_ALREADY_LISTEN',
+      );
+    expectPlace(given);
+    const [first, second] = given;
+    const options = (typeof first === 'object' && first !== null ? first : {}) as ListenOptions;
+    tellChannel('tracing:net.server.listen:asyncStart', { server, options: normalised(given)[0] });
+    const listener = given.find((value) => typeof value === 'function');
+    if (listener !== undefined) server.once('listening', listener as () => void);
+    const { signal } = options;
+    const close = (): void => void server.close();
+    if (signal?.aborted === true) process.nextTick(close);
+    else signal?.addEventListener('abort', close, { once: true });
+    const path = pathIn(first);
+    const host = options.host ?? (typeof second === 'string' ? second : undefined);
+    const open = options._handle ?? first;
+    const attempt = (server._listeningId += 1);
+    if (open instanceof ServerHandle) {
+      program().kernel.ports.stopListening(open.port);
+      this.begin(open.port, open.host);
+    } else if (path !== null) this.begin(portAt(path), path, claimPath(path, options));
+    else if (options.fd !== undefined) this.begin(0, '', noSocket());
+    else if (host === undefined || host === '') this.begin(portOf(given), '0.0.0.0');
+    // Node looks its address up first.
+    else
+      process.nextTick(() => {
+        if (Object.is(attempt, server._listeningId))
+          this.begin(portOf(given), host, unownedHost(host, portOf(given)));
+      });
+  }
+
+  private begin(wanted: number | string, host: string, refusal: Error | null = null): void {
+    const { server } = this;
+    const isAsGiven = isIP(host) !== 0 || typeof wanted === 'string';
+    const address = isAsGiven ? host : host === 'localhost' ? '127.0.0.1' : '0.0.0.0';
+    const port = refusal === null ? this.open(wanted) : null;
+    if (port === null) {
+      const error = refusal ?? portTaken(address, wanted);
+      tellChannel('tracing:net.server.listen:error', { server, error });
+      process.nextTick(() => server.emit('error', error));
+      return;
+    }
+    server._handle = new ServerHandle(port, address, () => this.closed(port));
+    if (typeof port === 'string') server._pipeName = host;
+    else server._connectionKey = `${isIP(address)}:${address}:${Number(wanted)}`;
+    if (server._unref) server._handle.unref();
+    tellChannel('tracing:net.server.listen:asyncEnd', { server });
+    program().servers.add(server);
+    const worker = member();
+    worker?.servers.add(server);
+    if (worker !== undefined) server.once('listening', () => worker.listening(server.address()));
+    process.nextTick(() => {
+      // It may be closed by now.
+      if (server._handle !== null) server.emit('listening');
+    });
+  }
+
+  /** Workers of a cluster share their ports. */
+  private open(wanted: number | string): number | string | null {
+    const worker = member();
+    const isAny = worker !== undefined && wanted === 0;
+    const shared = isAny ? worker.anyPorts[worker.asked] : undefined;
+    const accept = inServersContext((each, inOwn) => this.accept(each, inOwn), typeof wanted === 'string');
+    const port = program().kernel.ports.listen(shared ?? wanted, accept, worker !== undefined);
+    if (port === null || !isAny) return port;
+    if (shared === undefined) worker.anyPorts.push(Number(port));
+    worker.asked += 1;
+    return port;
+  }
+
+  private accept(connection: Connection, inOwn: (action: () => void) => void): void {
+    const { server } = this;
+    const { allowHalfOpen, pauseOnConnect, highWaterMark, maxConnections, noDelay, keepAlive } = server;
+    const host = server._handle?.host;
+    if (typeof maxConnections === 'number' && server._connections >= maxConnections) {
+      const { own, peer } = endsOf(program().kernel, connection, host);
+      connection.close();
+      server.emit('drop', {
+        ...{ localAddress: own.address, localPort: own.port, localFamily: own.family },
+        ...{ remoteAddress: peer.address, remotePort: peer.port, remoteFamily: peer.family },
+      });
+      return;
+    }
+    const socket = Socket.accepted(
+      connection,
+      server,
+      {
+        ...{ allowHalfOpen, pauseOnConnect, highWaterMark, host, noDelay, keepAlive },
+        keepAliveInitialDelay: server.keepAliveInitialDelay * 1000,
+      },
+      inOwn,
+    );
+    server._connections += 1;
+    socket.whenClosed.push(() => {
+      server._connections -= 1;
+      server._emitCloseIfDrained();
+    });
+    server.emit('connection', socket);
+    tellChannel('net.server.socket', { socket });
+  }
+
+  /** It takes no more connections. Those that there are go on. */
+  private closed(port: number | string): void {
+    const { server } = this;
+    program().kernel.ports.stopListening(port);
+    if (typeof port === 'string') releasePath(port);
+    program().servers.delete(server);
+    member()?.servers.delete(server);
+  }
+}
+
+function portTaken(address: string, port: number | string): Error {
+  const details = { code: 'EADDRINUSE', errno: -98, syscall: 'listen', address, port };
+  return Object.assign(new Error(`listen EADDRINUSE: address already in use ${address}:${port}`), details);
+}

@@ -1,0 +1,88 @@
+import real, { BlockList, SocketAddress, isIP, isIPv4, isIPv6 } from 'node:net';
+import { program } from '../../runtime/current.ts';
+import { deprecate } from '../internal/deprecation.ts';
+import { Listener } from './listener.ts';
+import { callable } from '../internal/callable-class.ts';
+import { settingOf } from '../internal/settings.ts';
+import { Socket } from './socket.ts';
+import { SocketDetails } from './socket-details.ts';
+import { familySettings } from './socket-target.ts';
+import { normalised } from './socket-options.ts';
+
+/** `net.Server`, on the simulated network. */
+export class Server extends real.Server {
+  readonly #listener: Listener;
+
+  constructor(...given: unknown[]) {
+    // What is wrong with the options, Node says.
+    super(...(given as []));
+    this.#listener = new Listener(this);
+  }
+
+  /** Servers of http are some, too: those extend Node's own. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    const isOne = Function.prototype[Symbol.hasInstance].call(this, value);
+    return isOne || (this.prototype === Server.prototype && value instanceof real.Server);
+  }
+
+  override listen(...given: unknown[]): this {
+    this.#listener.listen(given);
+    return this;
+  }
+}
+
+/** `net.connect`. */
+export function connect(...given: unknown[]): Socket {
+  const all = normalised(given);
+  const [options] = all;
+  const socket = new Socket(options);
+  if (options.timeout) socket.setTimeout(options.timeout);
+  return socket.connect(all);
+}
+
+const SimulatedSocket = callable(Socket, SocketDetails);
+
+/** `node:net`, with settings of the program's own. */
+export function netModule(): object {
+  const [getDefaultAutoSelectFamily, setDefaultAutoSelectFamily] = settingOf(
+    real.getDefaultAutoSelectFamily,
+    real.setDefaultAutoSelectFamily,
+  );
+  const [getDefaultAutoSelectFamilyAttemptTimeout, setDefaultAutoSelectFamilyAttemptTimeout] = settingOf(
+    real.getDefaultAutoSelectFamilyAttemptTimeout,
+    real.setDefaultAutoSelectFamilyAttemptTimeout,
+  );
+  familySettings.set(program(), {
+    selectsFamily: getDefaultAutoSelectFamily,
+    attemptTimeout: getDefaultAutoSelectFamilyAttemptTimeout,
+  });
+  return {
+    ...net,
+    getDefaultAutoSelectFamily,
+    setDefaultAutoSelectFamily,
+    getDefaultAutoSelectFamilyAttemptTimeout,
+    setDefaultAutoSelectFamilyAttemptTimeout,
+  };
+}
+
+const net = {
+  /** It has had no effect for long. */
+  _setSimultaneousAccepts: deprecate(
+    (): void => undefined,
+    'net._setSimultaneousAccepts() is deprecated and will be removed.',
+    'DEP0121',
+  ),
+  /** Packages that stand in for sockets read arguments with it. */
+  _normalizeArgs: Reflect.get(real, '_normalizeArgs') as unknown,
+  Socket: SimulatedSocket,
+  Stream: SimulatedSocket,
+  Server: callable(Server),
+  createServer: (...given: unknown[]): Server => new Server(...given),
+  connect,
+  createConnection: connect,
+  BlockList,
+  SocketAddress,
+  isIP,
+  isIPv4,
+  isIPv6,
+};

@@ -1,0 +1,98 @@
+import { getDefaultAutoSelectFamilyAttemptTimeout, isIP } from 'node:net';
+import { nodeOf } from '../../os/tcp/addresses.ts';
+import { program } from '../../runtime/current.ts';
+import { hostNotFound, systemFailure } from '../../os/tcp/failures.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+import type { Socket } from './socket.ts';
+import { familySettings, findTarget } from './socket-target.ts';
+import type { Target } from './socket-target.ts';
+import { portAt, unreachedPath } from './unix-socket.ts';
+
+/** Node waits at least so long for each address. */
+const LEAST_MS = 10;
+
+/** Connects a socket: tries the addresses of a name one after the other, until one of them answers. */
+export class Attempts {
+  private readonly socket: Socket;
+  private readonly target: Target;
+  private addresses: readonly string[] = [];
+  private readonly tried: string[] = [];
+  private readonly errors: Error[] = [];
+  /** What events say of the attempt that goes on: address, port and family. */
+  private current: readonly unknown[] = [];
+  private timer: Timer | null = null;
+  private isOver = false;
+
+  constructor(socket: Socket, target: Target) {
+    this.socket = socket;
+    this.target = target;
+  }
+
+  /** `path`: of a Unix domain socket. */
+  begin(path: string | null): void {
+    const { socket, target } = this;
+    if (path !== null) {
+      this.current = [path, undefined, undefined];
+      const failure = unreachedPath(path);
+      if (failure === null) socket.open(program().kernel.self, portAt(path), target);
+      else process.nextTick(() => this.failed(failure));
+      return;
+    }
+    if (isIP(target.host ?? '') === 0) socket._host = target.host || 'localhost';
+    findTarget(socket, target, (failure, addresses) => {
+      if (this.isOver) return;
+      this.addresses = addresses;
+      if (addresses.length > 1) Object.assign(socket, { autoSelectFamilyAttemptedAddresses: this.tried });
+      if (failure === null) this.next();
+      else socket.destroy(failure);
+    });
+  }
+
+  /** The attempt that goes on has failed. */
+  failed(error: Error): void {
+    this.socket.emit('connectionAttemptFailed', ...this.current, error);
+    this.goOn(error);
+  }
+
+  /** The socket is connected, or closed. */
+  stop(): void {
+    this.isOver = true;
+    if (this.timer !== null) this.timer.callback = null;
+  }
+
+  private next(): void {
+    const { socket, target, addresses, tried } = this;
+    const { kernel } = program();
+    const [address = '', port] = [addresses[tried.length], Number(target.port)];
+    tried.push(`${address}:${port}`);
+    const peer = nodeOf(kernel, address);
+    if (peer === null) {
+      this.goOn(hostNotFound(address, port));
+      return;
+    }
+    socket.open(peer, port, target, address);
+    // The last one may take as long as the system waits.
+    if (tried.length < addresses.length)
+      this.timer = kernel.after(this.patienceMs * 1000, () => {
+        socket.emit('connectionAttemptTimeout', ...this.current);
+        this.goOn(systemFailure('ETIMEDOUT', true, address, port));
+      });
+    this.current = [socket.ends?.peer.address, port, address.includes(':') ? 6 : 4];
+    socket.emit('connectionAttempt', ...this.current);
+  }
+
+  private get patienceMs(): number {
+    const usual = familySettings.get(program())?.attemptTimeout ?? getDefaultAutoSelectFamilyAttemptTimeout;
+    return Math.max(LEAST_MS, this.target.autoSelectFamilyAttemptTimeout ?? usual());
+  }
+
+  private goOn(error: Error): void {
+    const { socket, errors } = this;
+    if (this.isOver) return;
+    if (this.timer !== null) this.timer.callback = null;
+    errors.push(error);
+    const { code } = errors[0] as NodeJS.ErrnoException;
+    if (errors.length < this.addresses.length) this.next();
+    else socket.destroy(errors.length === 1 ? error : Object.assign(new AggregateError(errors), { code }));
+  }
+}

@@ -1,0 +1,42 @@
+import type { Kernel } from '../../runtime/kernel.ts';
+import { addressOf } from '../../os/tcp/addresses.ts';
+import type { Connection } from '../../os/tcp/connection.ts';
+
+/** An address, as sockets tell it. A Unix domain socket has none. */
+export interface End {
+  readonly address?: string;
+  readonly family?: string;
+  readonly port?: number;
+}
+
+/** The addresses of both ends of a connection. */
+export interface Ends {
+  readonly own: End;
+  readonly peer: End;
+}
+
+/** Where a socket is that has no connection. */
+export const NOWHERE: End = {};
+
+/** An address with its port. */
+export const endAt = (address: string, port: number): End => ({
+  address,
+  family: address.includes(':') ? 'IPv6' : 'IPv4',
+  port,
+});
+
+/**
+ * The addresses of a connection, as its end on this machine sees them. `server`: the address that the client has asked for, or at which
+ * the server listens. Machines reach each other by IPv4, whose addresses a socket of IPv6 shows in its own form.
+ */
+export function endsOf(kernel: Kernel, { side, peer, port, sender }: Connection, server = '0.0.0.0'): Ends {
+  if (typeof port === 'string') return { own: NOWHERE, peer: NOWHERE };
+  const isClient = side === 'client';
+  const isLocal = kernel.host.has(peer);
+  let own = isLocal ? '127.0.0.1' : `10.0.0.${kernel.self + 1}`;
+  let other = addressOf(kernel, peer);
+  if (isLocal && (server === '::1' || (isClient && server === '::'))) [own, other] = ['::1', '::1'];
+  else if (server.includes(':')) [own, other] = [`::ffff:${own}`, `::ffff:${other}`];
+  else if (isLocal && server.startsWith('127.')) [own, other] = isClient ? [own, server] : [server, other];
+  return { own: endAt(own, isClient ? sender : port), peer: endAt(other, isClient ? port : sender) };
+}

@@ -1,0 +1,201 @@
+import type { EventEmitter } from 'node:events';
+import { ADDRCONFIG, ALL, V4MAPPED } from 'node:dns';
+import { getDefaultAutoSelectFamily, isIP } from 'node:net';
+import type { LookupFunction } from 'node:net';
+import { addressOf, nodeOf } from '../../os/tcp/addresses.ts';
+import { program } from '../../runtime/current.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { hostNotFound } from '../../os/tcp/failures.ts';
+import {
+  coded,
+  expectBoolean,
+  expectFunction,
+  expectInteger,
+  expectNumber,
+  expectString,
+  invalidType,
+  invalidValue,
+  received,
+} from '../internal/argument-errors.ts';
+import { lookup as usualLookup } from '../dns/dns.ts';
+import { asReplaced } from '../internal/replaced-functions.ts';
+
+const MOST_PORTS = 65_536;
+const OWN_ADDRESS = /^(?:127\.|0\.0\.0\.0$|::1?$|localhost$)/;
+
+/** Where to connect to. */
+export interface Target {
+  readonly host?: string | undefined;
+  readonly port?: number | string | undefined;
+  /** Finds the address of a host, in the place of `dns.lookup`. */
+  readonly lookup?: LookupFunction | undefined;
+  readonly family?: number | undefined;
+  readonly hints?: number | undefined;
+  /** Of a Unix domain socket. */
+  readonly path?: string | null | undefined;
+  readonly localAddress?: string | undefined;
+  readonly localPort?: number | undefined;
+  readonly autoSelectFamily?: boolean | null | undefined;
+  readonly autoSelectFamilyAttemptTimeout?: number | null | undefined;
+}
+
+/** @throws if a port cannot be one */
+export function expectPort(name: string, port: unknown): void {
+  const isValid =
+    (typeof port === 'number' || (typeof port === 'string' && port.trim() !== '')) &&
+    Number.isInteger(Number(port)) &&
+    Number(port) >= 0 &&
+    Number(port) < MOST_PORTS;
+  if (isValid) return;
+  const message = `${name} should be >= 0 and < 65536. Received ${received(port)}.`;
+  throw coded(new RangeError(message), 'ERR_SOCKET_BAD_PORT');
+}
+
+/** @throws if a host is no text */
+export function expectHost(host: unknown): void {
+  if (Boolean(host)) expectString('hostname', host);
+}
+
+/** @throws if it does not say where to connect to */
+export function expectTarget(target: Target): void {
+  const { port, host, localAddress, localPort, autoSelectFamily, autoSelectFamilyAttemptTimeout } = target;
+  if (port === undefined)
+    throw Object.assign(new TypeError('The "options" or "port" or "path" argument must be specified'), {
+      code: 'ERR_MISSING_ARGS',
+    });
+  if (Boolean(localAddress) && isIP(localAddress ?? '') === 0)
+    throw coded(new TypeError(`Invalid IP address: ${localAddress}`), 'ERR_INVALID_IP_ADDRESS');
+  if (Boolean(localPort)) expectNumber('options.localPort', localPort);
+  if (typeof port !== 'number' && typeof port !== 'string')
+    throw invalidType('options.port', 'one of type number or string', port);
+  expectPort('Port', port);
+  if (autoSelectFamily !== undefined && autoSelectFamily !== null)
+    expectBoolean('options.autoSelectFamily', autoSelectFamily);
+  if (autoSelectFamilyAttemptTimeout !== undefined && autoSelectFamilyAttemptTimeout !== null)
+    expectInteger('options.autoSelectFamilyAttemptTimeout', autoSelectFamilyAttemptTimeout, 1, 2 ** 31 - 1);
+  if (typeof host !== 'string' || isIP(host) === 0) expectLookup(target);
+}
+
+/** What is looked at only if there is an address to be found. */
+function expectLookup({ host, lookup, family, hints }: Target): void {
+  if (lookup !== undefined && lookup !== null) {
+    expectFunction('options.lookup', lookup);
+    return;
+  }
+  expectHost(host);
+  if (family !== undefined && ![0, 4, 6, 'IPv4', 'IPv6'].includes(family))
+    throw invalidValue('options.family', family, 'must be one of: 0, 4, 6');
+  if (hints && (hints & ~(ADDRCONFIG | ALL | V4MAPPED)) !== 0) throw invalidValue('hints', hints);
+}
+
+/** Told why there is no address, or those to try. */
+type Found = (failure: Error | null, addresses: readonly string[]) => void;
+
+/**
+ * Finds the addresses that a socket is to connect to, and has the socket emit what was looked up. It is told at the end of the step, or
+ * when the program's own `lookup` has answered.
+ */
+export function findTarget(socket: EventEmitter, target: Target, found: Found): void {
+  const own = program();
+  const host = target.host || 'localhost';
+  const port = Number(target.port);
+  const taken = takenAddress(target);
+  if (taken !== null || isIP(host) !== 0) {
+    process.nextTick(found, taken, [host]);
+    return;
+  }
+  const lookup = target.lookup ?? asReplaced<LookupFunction>('dns', 'lookup', usualLookup);
+  if (lookup !== usualLookup) {
+    lookUp(socket, { ...target, host, port, lookup }, found);
+    return;
+  }
+  const peer = nodeOf(own.kernel, host);
+  process.nextTick(() => {
+    const failure = peer === null ? hostNotFound(host, port) : null;
+    const address = peer === null ? undefined : addressOf(own.kernel, peer);
+    socket.emit('lookup', failure, address, peer === null ? undefined : 4, host);
+    found(failure, address === undefined ? [] : [address]);
+  });
+}
+
+/** What a program can set for all its sockets. */
+interface FamilySettings {
+  readonly selectsFamily: () => boolean;
+  readonly attemptTimeout: () => number;
+}
+
+/** What programs have set with `net.setDefaultAutoSelectFamily`, and for the time of an attempt. */
+export const familySettings = new WeakMap<RunningProgram, FamilySettings>();
+
+const selectsFamily = (): boolean =>
+  (familySettings.get(program())?.selectsFamily ?? getDefaultAutoSelectFamily)();
+
+/** Has the program find the addresses. */
+function lookUp(
+  socket: EventEmitter,
+  target: Target & { readonly host: string; readonly port: number; readonly lookup: LookupFunction },
+  found: Found,
+): void {
+  const { host, port, lookup, family, hints = 0 } = target;
+  const isEither = family !== 4 && family !== 6;
+  const { localAddress, autoSelectFamily } = target;
+  const triesAll = isEither && !localAddress && (autoSelectFamily ?? selectsFamily());
+  const wanted = {
+    family,
+    hints: isEither && !hints ? ADDRCONFIG : hints,
+    ...(triesAll && { all: true }),
+  };
+  lookup(host, wanted, (error, answer, given) => {
+    const all = triesAll && Array.isArray(answer) ? answer : [{ address: answer as string, family: given }];
+    for (const each of all) socket.emit('lookup', error, each.address, each.family, host);
+    const valid = all.filter((each) => isAddress(each.address) && [4, 6].includes(each.family ?? 0));
+    const [first] = all;
+    if (error) process.nextTick(found, error, []);
+    else if (valid.length > 0) found(null, inTurns(valid.map(({ address }) => address)));
+    else if (isAddress(first?.address)) process.nextTick(found, invalidFamily(first.family, host, port), []);
+    else process.nextTick(found, invalidAddress(first?.address), []);
+  });
+}
+
+const isAddress = (value: unknown): value is string => typeof value === 'string' && isIP(value) !== 0;
+
+/** Each address once, those of the two families in turns. */
+function inTurns(addresses: readonly string[]): readonly string[] {
+  const all = [...new Set(addresses)];
+  const first = all.filter((each) => isIP(each) === isIP(all[0] ?? ''));
+  const others = all.filter((each) => !first.includes(each));
+  return all.flatMap((_each, at) => [first[at] ?? [], others[at] ?? []].flat());
+}
+
+/** Whether a host is the machine of the program itself. */
+export const isOwnAddress = (host: string): boolean =>
+  OWN_ADDRESS.test(host) || nodeOf(program().kernel, host) === program().kernel.self;
+
+/** Why a socket cannot have the address that it is to have on its own machine; null if it can. */
+function takenAddress(target: Target): Error | null {
+  // Some packages give null.
+  const [localAddress, localPort] = [target.localAddress ?? undefined, target.localPort ?? undefined];
+  if (localAddress === undefined && localPort === undefined) return null;
+  const { kernel } = program();
+  const isOwn = localAddress === undefined || isOwnAddress(localAddress);
+  const code = !isOwn
+    ? 'EADDRNOTAVAIL'
+    : localPort !== undefined && kernel.ports.isTaken(localPort)
+      ? 'EADDRINUSE'
+      : null;
+  if (code === null) return null;
+  const details = { errno: isOwn ? -98 : -99, code, syscall: 'bind', address: localAddress, port: localPort };
+  return Object.assign(new Error(`bind ${code} ${localAddress}:${localPort ?? 0}`), details);
+}
+
+/** The program has found an address of no family. */
+function invalidFamily(family: unknown, host: string, port: number): Error {
+  const error = new RangeError(`Invalid address family: ${String(family)} ${host}:${port}`);
+  return Object.assign(error, { code: 'ERR_INVALID_ADDRESS_FAMILY', host, port });
+}
+
+/** The program has found what is no address. */
+function invalidAddress(address: unknown): Error {
+  const error = new TypeError(`Invalid IP address: ${String(address)}`);
+  return coded(error, 'ERR_INVALID_IP_ADDRESS');
+}

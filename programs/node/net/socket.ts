@@ -1,0 +1,483 @@
+import { addAbortSignal } from 'node:stream';
+import type { NodeIndex } from '../../../sim/index.ts';
+import { program } from '../../runtime/current.ts';
+import type { Connection, FailureCode, Transport, User } from '../../os/tcp/connection.ts';
+import type { Reader } from '../../os/tcp/receiver.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { systemFailure } from '../../os/tcp/failures.ts';
+import { LOOP_TURN_MICROS, inContextOf } from '../timers/timers.ts';
+import { tellChannel } from '../diagnostics/diagnostics-channel.ts';
+import { IdleTimeout } from './idle-timeout.ts';
+import { expectString } from '../internal/argument-errors.ts';
+import { inOwnContext } from './socket-context.ts';
+import { OwnBuffer } from './onread-buffer.ts';
+import { Attempts } from './socket-attempts.ts';
+import { SocketDetails } from './socket-details.ts';
+import { NOWHERE, endAt, endsOf } from './socket-ends.ts';
+import { Handle } from './socket-handle.ts';
+import {
+  brokenPipe,
+  closedEarly,
+  connectedTwice,
+  notOpen,
+  notResettable,
+  writeFailure,
+} from './socket-errors.ts';
+import { connectArguments, socketOptions } from './socket-options.ts';
+import type { SocketOptions } from './socket-options.ts';
+import { expectTarget } from './socket-target.ts';
+import type { Target } from './socket-target.ts';
+import { pathIn } from './unix-socket.ts';
+import { bytesOf } from './written-bytes.ts';
+
+type Done = (error?: Error | null) => void;
+
+/** `net.Socket`, on the simulated network. */
+export class Socket extends SocketDetails implements User {
+  bytesRead = 0;
+  /** The event in which data has come last. */
+  #readIn = 0;
+  /** What has been handed to the connection; and what waits for it. */
+  #sentBytes = 0;
+  #waitingBytes = 0;
+  declare timeout?: number;
+  readonly #whenClosed: (() => void)[] = [];
+  /** In the place of the stream, if the program has said so. */
+  readonly #ownBuffer: OwnBuffer | null;
+  /** Paused before anything was read, or full: nobody hears of what comes. */
+  #isHeld = false;
+  /** Whether the stream has ever asked for data. */
+  #isAsked = false;
+  readonly #program: RunningProgram;
+  #connection: Transport | null = null;
+  /** Written while the other end has no room. */
+  #waiting: Done | null = null;
+  readonly #idle = new IdleTimeout(this);
+  #referenced = true;
+  #hasSeenEnd = false;
+  /** The other end has said all, and wants to hear nothing either. */
+  #isBroken = false;
+  #hasRead: (() => void) | null = null;
+  /** Who reads in the place of the stream. */
+  #reader: Reader | null = null;
+  #attempts: Attempts | null = null;
+  #hasPath = false;
+  /** So many bytes of what waits for room had not arrived when that was last looked at. */
+  #lastQueued = 0;
+
+  constructor(given?: SocketOptions | number | null) {
+    const { signal, onread, ...others } = socketOptions(given);
+    // Texts are taken as they are, as Node's sockets do.
+    super({ allowHalfOpen: false, ...others, autoDestroy: true, decodeStrings: false, emitClose: false });
+    this.#program = program();
+    this.#program.sockets.add(this);
+    this.#ownBuffer = typeof onread?.callback === 'function' ? new OwnBuffer(this, onread) : null;
+    this.on('end', () => this.endedByOther());
+    if (signal !== undefined && signal !== null) addAbortSignal(signal, this);
+  }
+
+  static {
+    // Undefined for what is no socket, such as the prototype.
+    Object.defineProperty(this.prototype, 'bytesWritten', {
+      get(this: Socket): number | undefined {
+        return #sentBytes in this ? this.allWritten() : undefined;
+      },
+    });
+  }
+  declare readonly bytesWritten: number;
+
+  /** Called before the event 'close', as soon as it is known. */
+  get whenClosed(): (() => void)[] {
+    return this.#whenClosed;
+  }
+
+  /** Called when data has come, and has been handed over. */
+  set hasRead(action: () => void) {
+    this.#hasRead = action;
+  }
+
+  get _bytesDispatched(): number {
+    return this.#sentBytes;
+  }
+
+  /** So many bytes wait for room at the other end. */
+  get queued(): number {
+    return this.#waiting === null ? 0 : (this.#connection?.queued ?? 0);
+  }
+
+  get isReading(): boolean {
+    return !this.#isHeld;
+  }
+
+  /** Whether the program wants to go on for it. */
+  get isReferenced(): boolean {
+    return this.#referenced;
+  }
+
+  /** From now on, what comes goes to this reader, and the stream hears of nothing: it is encrypted. Returns what has come before. */
+  divertTo(reader: Reader): Buffer {
+    const parts: Buffer[] = [];
+    while (this.readableLength > 0) parts.push(Buffer.from(this.read() as Buffer | string));
+    this.#reader = reader;
+    if (this.#hasSeenEnd) process.nextTick(() => reader.ended());
+    else process.nextTick(() => this._read());
+    return Buffer.concat(parts);
+  }
+
+  /** What data goes over. */
+  protected set connection(connection: Transport) {
+    this.#connection = connection;
+  }
+
+  private allWritten(): number {
+    const { writableBuffer = [] } = this as {
+      writableBuffer?: readonly { chunk: Buffer | string; encoding: BufferEncoding }[];
+    };
+    let bytes = this.#sentBytes + this.#waitingBytes;
+    for (const { chunk, encoding } of writableBuffer)
+      bytes += typeof chunk === 'string' ? Buffer.byteLength(chunk, encoding) : chunk.length;
+    return bytes;
+  }
+
+  /** Whatever the program writes after both ends have said all is an error, which has words of its own. */
+  private endedByOther(): void {
+    if (this.allowHalfOpen) return;
+    const write = this.write.bind(this) as (...given: unknown[]) => boolean;
+    this.write = (...given: unknown[]): boolean => {
+      if (!this.writableEnded) return write(...given);
+      const message = 'This socket has been ended by the other party';
+      const error = Object.assign(new Error(message), { code: 'EPIPE' });
+      const done = given.find((value) => typeof value === 'function') as Done | undefined;
+      if (done !== undefined) process.nextTick(done, error);
+      this.destroy(error);
+      return false;
+    };
+  }
+
+  /** A socket for a connection that a client has opened. */
+  static accepted(
+    connection: Connection,
+    server: object,
+    options: SocketOptions & { readonly pauseOnConnect?: boolean; readonly host?: string | undefined },
+    inContext: (action: () => void) => void,
+  ): Socket {
+    const { pauseOnConnect = false, host, ...others } = options;
+    const socket = new Socket(others);
+    socket.server = server;
+    socket._server = server;
+    if (pauseOnConnect) socket.pause();
+    socket.attach(connection, host, inContext);
+    return socket;
+  }
+
+  get bufferSize(): number | undefined {
+    return this.pending && !this.connecting ? undefined : this.writableLength;
+  }
+
+  get pending(): boolean {
+    return this.#connection === null || this.connecting;
+  }
+
+  get readyState(): string {
+    if (this.connecting) return 'opening';
+    if (this.readable) return this.writable ? 'open' : 'readOnly';
+    return this.writable ? 'writeOnly' : 'closed';
+  }
+
+  connect(...given: unknown[]): this {
+    const [target, listener] = connectArguments(given);
+    if (Boolean(target.path)) expectString('options.path', target.path);
+    const path = pathIn(target);
+    if (path === null) expectTarget(target);
+    if (this.destroyed) this.reopen();
+    if (listener !== null) this.once('connect', listener);
+    if (this.#connection !== null || this.connecting) {
+      const failure = connectedTwice(this.connecting);
+      process.nextTick(() => this.destroy(failure));
+      return this;
+    }
+    this.connecting = true;
+    this.#hasPath = path !== null;
+    this._handle = this.newHandle();
+    tellChannel('net.client.socket', { socket: this });
+    this.#attempts = new Attempts(this, target);
+    this.#attempts.begin(path);
+    return this;
+  }
+
+  /** A socket that is closed can be connected again. */
+  private reopen(): void {
+    (Reflect.get(this, '_undestroy') as () => void).call(this);
+    this.#program.sockets.add(this);
+    this.#hasSeenEnd = false;
+    this.#isAsked = false;
+    this.#sentBytes = 0;
+    this.#waitingBytes = 0;
+    this.bytesRead = 0;
+    Reflect.deleteProperty(this, 'write');
+  }
+
+  protected newHandle(): Handle {
+    return new Handle(this, () => {
+      this.#connection?.close();
+      this.#connection = null;
+    });
+  }
+
+  /** Gives up the attempt that goes on, if any, and begins one. */
+  open(peer: NodeIndex, port: number | string, target: Target, address?: string): void {
+    const { kernel } = program();
+    const { localAddress = '', localPort } = target;
+    inContextOf(typeof port === 'string' ? 'PIPECONNECTWRAP' : 'TCPCONNECTWRAP');
+    this.#connection?.close();
+    const connection = kernel.ports.connect(peer, port, localPort ?? undefined);
+    this.#connection = connection;
+    const ends = endsOf(kernel, connection, address);
+    const isBound = kernel.host.has(peer) && /^127\./.test(localAddress);
+    this.ends = isBound ? { ...ends, own: endAt(localAddress, connection.sender) } : ends;
+    connection.use(inOwnContext(this, 'TCPWRAP'));
+  }
+
+  connected(): void {
+    this.connecting = false;
+    this.#attempts?.stop();
+    this.tune();
+    this._unrefTimer();
+    this.begin();
+    this.emit('connect');
+    this.emit('ready');
+  }
+
+  received(data: Buffer): boolean {
+    this.bytesRead += data.length;
+    this.#readIn = program().kernel.event;
+    this._unrefTimer();
+    const hasRoom = this.#reader?.received(data) ?? this.#ownBuffer?.take(data) ?? this.push(data);
+    if (!hasRoom) this.#isHeld = true;
+    this.#hasRead?.();
+    return hasRoom;
+  }
+
+  /** There is a connection: it is read, unless the program has paused the socket before. */
+  private begin(): void {
+    if (!this.isPaused()) {
+      this.read(0);
+      return;
+    }
+    if (this.#isAsked || this.#connection?.hold === undefined) return;
+    this.#isHeld = true;
+    this.#connection.hold();
+  }
+
+  ended(): void {
+    const { kernel } = program();
+    // Node reads the end by itself, after the program has taken the data before it.
+    if (this.#readIn === kernel.event) kernel.after(LOOP_TURN_MICROS, () => this.readEnd(), this);
+    else this.readEnd();
+  }
+
+  private readEnd(): void {
+    this.#hasSeenEnd = true;
+    const end = (): void => {
+      if (this.destroyed) return;
+      this.push(null);
+      // A socket that is not read would never notice.
+      this.read(0);
+    };
+    if (this.#reader !== null) this.#reader.ended();
+    else if (this.#ownBuffer === null) end();
+    else this.#ownBuffer.end(end);
+  }
+
+  override pause(): this {
+    this.#ownBuffer?.pause();
+    return super.pause();
+  }
+
+  override resume(): this {
+    this.#ownBuffer?.resume();
+    return super.resume();
+  }
+
+  drained(): void {
+    this.#written(null);
+  }
+
+  /** There is room again, or never will be. */
+  #written(error: Error | null): void {
+    const waiting = this.#waiting;
+    this.#waiting = null;
+    if (waiting !== null) this._unrefTimer();
+    waiting?.(error);
+  }
+
+  failed(code: FailureCode): void {
+    this.#connection = null;
+    if (this.#hasSeenEnd && code === 'ECONNRESET') {
+      // Nobody reads any more: only who writes hears of it.
+      this.#isBroken = true;
+      this.#written(brokenPipe());
+      return;
+    }
+    const { address, port } = this.ends?.peer ?? NOWHERE;
+    const error = systemFailure(code, this.connecting, address, port);
+    if (this.connecting) this.#attempts?.failed(error);
+    else this.destroy(error);
+  }
+
+  setTimeout(given: number, listener?: () => void): this {
+    if (this.destroyed) return this;
+    this.timeout = given;
+    this.#idle.set(given, listener);
+    return this;
+  }
+
+  /** Gives back what Node keeps for it. Nothing may be done with it any more. */
+  dispose(): void {
+    const parser = Reflect.get(this, 'parser') as { close?(): void } | null | undefined;
+    parser?.close?.();
+  }
+
+  ref(): this {
+    this.#referenced = true;
+    return this;
+  }
+
+  unref(): this {
+    this.#referenced = false;
+    return this;
+  }
+
+  /** Whether it keeps the program running: not while nothing is read or on its way to the other end. */
+  hasRef(): boolean {
+    const isActive = this.connecting || this.writableLength > 0 || !(this.#hasSeenEnd || this.#isHeld);
+    return this.#referenced && isActive;
+  }
+
+  destroySoon(): void {
+    if (this.writable) this.end();
+    if (this.writableFinished) this.destroy();
+    else this.once('finish', () => this.destroy());
+  }
+
+  resetAndDestroy(): this {
+    if (this._handle !== null && (this.#hasPath || 'encrypted' in this)) throw notResettable();
+    return this._reset();
+  }
+
+  _reset(): this {
+    if (this.connecting) this.once('connect', () => this._reset());
+    else if (this._handle === null) this.destroy(notOpen());
+    else {
+      this.#connection?.reset();
+      this.#connection = null;
+      this.destroy();
+    }
+    return this;
+  }
+
+  override _read(): void {
+    this.#isAsked = true;
+    this.#isHeld = false;
+    this.#connection?.resume();
+  }
+
+  override _write(chunk: Buffer | string, encoding: BufferEncoding, done: Done): void {
+    if (this.connecting) {
+      this.#waitingBytes = typeof chunk === 'string' ? Buffer.byteLength(chunk, encoding) : chunk.length;
+      const failed = (): void => done(closedEarly());
+      this.once('close', failed);
+      this.once('connect', () => {
+        this.off('close', failed);
+        this.#waitingBytes = 0;
+        this._write(chunk, encoding, done);
+      });
+      return;
+    }
+    if (this.#connection === null || this._handle === null) {
+      const failure = this.#isBroken ? brokenPipe() : writeFailure('EBADF', -9);
+      done(this._handle === null ? notOpen() : failure);
+      return;
+    }
+    const data = bytesOf(chunk, encoding);
+    this.#sentBytes += data.length;
+    this._unrefTimer();
+    if (this.#connection.write(data)) {
+      done();
+      return;
+    }
+    this.#waiting = done;
+    this.#lastQueued = this.queued;
+  }
+
+  /** What was written in one go travels together, as from a real machine. */
+  override _writev(chunks: { chunk: Buffer | string; encoding: BufferEncoding }[], done: Done): void {
+    const parts = chunks.map(({ chunk, encoding }) => bytesOf(chunk, encoding));
+    const whole = parts.every((part) => typeof part === 'string')
+      ? parts.join('')
+      : Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part, 'latin1') : part)));
+    this._write(whole, 'latin1', done);
+  }
+
+  override _final(done: Done): void {
+    if (this.pending) {
+      this.once('connect', () => this._final(done));
+      return;
+    }
+    inContextOf('SHUTDOWNWRAP');
+    this.#connection?.end();
+    afterTurn(done);
+  }
+
+  override _destroy(error: Error | null, done: Done): void {
+    const waiting = this.#waiting;
+    // What is on its way still arrives, and its callback is called.
+    if (waiting !== null) process.nextTick(waiting);
+    this.#waiting = null;
+    const wasOpened = this._handle !== null;
+    this.#program.sockets.delete(this);
+    this.connecting = false;
+    this.#idle.stop();
+    this.#attempts?.stop();
+    this.#connection?.close();
+    this.#connection = null;
+    this._handle = null;
+    this.ends = null;
+    done(error);
+    for (const each of this.#whenClosed.splice(0)) each();
+    if (wasOpened) afterTurn(() => this.emit('close', error !== null));
+    else process.nextTick(() => this.emit('close'));
+  }
+
+  private attach(
+    connection: Connection,
+    host: string | undefined,
+    inContext: (action: () => void) => void,
+  ): void {
+    this.#connection = connection;
+    this._handle = this.newHandle();
+    this.#hasPath = typeof connection.port === 'string';
+    this.ends = endsOf(program().kernel, connection, host);
+    connection.use(inOwnContext(this, 'TCPWRAP', inContext));
+    this.begin();
+  }
+
+  /** A write that takes long is no reason, as long as it gets on. */
+  _onTimeout(): void {
+    const { queued } = this;
+    if (queued > 0 && queued !== this.#lastQueued) {
+      this.#lastQueued = queued;
+      this._unrefTimer();
+    } else this.emit('timeout');
+  }
+
+  /** Something has happened. */
+  _unrefTimer(): void {
+    this.#idle.touch();
+  }
+}
+
+/** What the system has done is told at the end of a turn of Node's loop, after what else was to be done in it. */
+function afterTurn(tell: () => void): void {
+  void Promise.resolve().then(() => process.nextTick(tell));
+}

@@ -1,0 +1,104 @@
+import { Console } from 'node:console';
+import type { Writable } from 'node:stream';
+import { program } from '../../runtime/current.ts';
+import { entriesIn } from '../../runtime/labels/log-lines.ts';
+
+/** A line that a program has written. */
+export interface LogNote {
+  readonly kind: 'log';
+  readonly level: 'debug' | 'info' | 'warn' | 'error';
+  readonly text: string;
+}
+
+/** What the trace calls the lines of these functions. The others write to a stream, which says it. */
+const LEVELS = { debug: 'debug', trace: 'debug', warn: 'warn' } as const;
+
+/** Of the function of a console that writes. */
+let current: LogNote['level'] | null = null;
+
+/** Writes a line to the trace. */
+export function log(level: LogNote['level'], text: string): void {
+  const { kernel, places } = program();
+  for (const [own, entry] of entriesIn(text, current ?? level))
+    kernel.note({ kind: 'log', level: own, text: places?.inLog(entry) ?? entry } satisfies LogNote);
+}
+
+/** Writes a line to a stream of the program, which the trace calls by this level. */
+function writeAs(level: LogNote['level'], write: () => void): void {
+  current = level;
+  try {
+    write();
+  } finally {
+    current = null;
+  }
+}
+
+/** Writes a warning where the program has its errors. */
+export function logWarning(stderr: Writable, warning: Error): void {
+  writeAs('warn', () => stderr.write(`${String(warning)}\n`));
+}
+
+const SECOND_MS = 1000;
+
+/** `console`, for one start of a program: Node's own, on the program's streams and its clock. */
+export function consoleOn(stdout: Writable, stderr: Writable): Console {
+  const made = new Console({ stdout, stderr });
+  for (const [name, level] of Object.entries(LEVELS) as [keyof typeof LEVELS, LogNote['level']][]) {
+    const write = Reflect.get(made, name) as (...values: unknown[]) => void;
+    const leveled = (...values: unknown[]): void => writeAs(level, () => write(...values));
+    made[name] = Object.defineProperty(leveled, 'name', { value: name });
+  }
+  const started = new Map<string, number>();
+  const counts = new Map<string, number>();
+  const warn = (text: string): void => program().process.emitWarning(text);
+  const logTime = (caller: string, label: unknown = 'default', values: unknown[] = []): void => {
+    const from = started.get(`${label as string}`);
+    if (from === undefined) {
+      warn(`No such label '${String(label)}' for console.${caller}()`);
+      return;
+    }
+    const ms = program().kernel.read() / 1000 - from;
+    const text = ms < SECOND_MS ? `${Number(ms.toFixed(3))}ms` : `${(ms / SECOND_MS).toFixed(3)}s`;
+    made.log(`${String(label)}: ${text}`, ...values);
+  };
+  return likeGlobal(
+    Object.assign(made, {
+      Console,
+      count(given: unknown = 'default') {
+        const label = `${given as string}`;
+        counts.set(label, (counts.get(label) ?? 0) + 1);
+        made.log(`${label}: ${counts.get(label)}`);
+      },
+      countReset(given: unknown = 'default') {
+        const label = `${given as string}`;
+        if (!counts.delete(label)) warn(`Count for '${label}' does not exist`);
+      },
+      time(given: unknown = 'default') {
+        const label = `${given as string}`;
+        if (started.has(label)) warn(`Label '${label}' already exists for console.time()`);
+        else started.set(label, program().kernel.read() / 1000);
+      },
+      timeLog: (label?: unknown, ...values: unknown[]) => logTime('timeLog', label, values),
+      timeEnd(label: unknown = 'default') {
+        logTime('timeEnd', label);
+        started.delete(`${label as string}`);
+      },
+    }),
+  );
+}
+
+/** What an inspector would hear of: there is none. */
+const INSPECTED = {
+  profile() {},
+  profileEnd() {},
+  timeStamp() {},
+  context: (): object => ({ ...INSPECTED }),
+  createTask: () => ({ run: <R>(action: () => R): R => action() }),
+};
+
+/** `console` has the methods of its class itself, and those by which it is inspected. */
+function likeGlobal(made: Console): Console {
+  for (const key of Object.getOwnPropertySymbols(Console.prototype))
+    Object.defineProperty(made, key, Object.getOwnPropertyDescriptor(Console.prototype, key) ?? {});
+  return Object.assign(Object.setPrototypeOf(made, {}) as Console, INSPECTED);
+}

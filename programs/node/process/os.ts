@@ -1,0 +1,67 @@
+import { constants } from 'node:os';
+import { program } from '../../runtime/current.ts';
+import { expectInteger } from '../internal/argument-errors.ts';
+import { USER_ID } from './process-users.ts';
+
+const GIB = 2 ** 30;
+const PROCESSOR = { model: 'simulated', speed: 2000, times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 } };
+const USER = { uid: USER_ID, gid: USER_ID, username: 'node', homedir: '/home/node', shell: '/bin/sh' };
+
+function interfaceOf(address: string, internal: boolean): object {
+  const netmask = internal ? '255.0.0.0' : '255.255.255.0';
+  const cidr = `${address}/${internal ? 8 : 24}`;
+  return { address, netmask, family: 'IPv4', mac: '00:00:00:00:00:00', internal, cidr };
+}
+
+/** Those that programs have set for themselves. */
+const priorities = new WeakMap<object, number>();
+const [LEAST_PID, MOST_PID] = [-(2 ** 31), 2 ** 31 - 1];
+
+function getPriority(pid: unknown = 0): number {
+  expectInteger('pid', pid, LEAST_PID, MOST_PID);
+  return priorities.get(program()) ?? 0;
+}
+
+function setPriority(...given: unknown[]): void {
+  const [pid, priority] = given[1] === undefined ? [0, given[0]] : given;
+  expectInteger('pid', pid, LEAST_PID, MOST_PID);
+  expectInteger('priority', priority, -20, 19);
+  priorities.set(program(), priority);
+}
+
+/** With the option `buffer`, as bytes. */
+function userInfo({ encoding }: { readonly encoding?: unknown } = {}): object {
+  const told = (value: string | number): unknown =>
+    encoding === 'buffer' && typeof value === 'string' ? Buffer.from(value) : value;
+  return Object.fromEntries(Object.entries(USER).map(([name, value]) => [name, told(value)]));
+}
+
+/** `node:os`: all machines are alike, but for their names and addresses. */
+export const os = {
+  EOL: '\n',
+  devNull: '/dev/null',
+  constants,
+  arch: (): string => 'x64',
+  availableParallelism: (): number => 1,
+  cpus: (): object[] => [PROCESSOR],
+  endianness: (): string => 'LE',
+  freemem: (): number => GIB,
+  getPriority,
+  homedir: (): string => USER.homedir,
+  hostname: (): string => program().kernel.host.sharedAs ?? program().name,
+  loadavg: (): number[] => [0, 0, 0],
+  machine: (): string => 'x86_64',
+  networkInterfaces: (): object => ({
+    lo: [interfaceOf('127.0.0.1', true)],
+    eth0: [interfaceOf(`10.0.0.${program().kernel.self + 1}`, false)],
+  }),
+  platform: (): string => 'linux',
+  release: (): string => '6.1.0',
+  setPriority,
+  tmpdir: (): string => '/tmp',
+  totalmem: (): number => 2 * GIB,
+  type: (): string => 'Linux',
+  uptime: (): number => Math.floor(program().kernel.now / 1e6),
+  userInfo,
+  version: (): string => '#1 SMP',
+};

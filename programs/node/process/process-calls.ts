@@ -1,0 +1,226 @@
+import { Readable } from 'node:stream';
+import { format, parseEnv } from 'node:util';
+import { tell } from '../../os/processes/notify.ts';
+import { ExitError, program } from '../../runtime/current.ts';
+import { HARMLESS, SIGNAL_NUMBERS, STOPPING, signalNamed } from '../../runtime/signals.ts';
+import { refusing, unsupported } from '../unsupported/unsupported.ts';
+import { systemError } from '../../os/disk/system-error.ts';
+import { expectBoolean, invalidType, unknownSignal } from '../internal/argument-errors.ts';
+import { log, logWarning } from './console.ts';
+import { deprecate } from '../internal/deprecation.ts';
+import { getActiveHandles, getActiveResourcesInfo } from './active-resources.ts';
+import { withDetailsOf } from '../internal/function-details.ts';
+import { binding } from './process-bindings.ts';
+import { processUsers } from './process-users.ts';
+import { bitsOf, pathOf } from '../fs/arguments.ts';
+import { sync } from '../fs/sync.ts';
+
+const NATIVE = 'Use a package in plain JavaScript.';
+
+const REFUSED: Readonly<Record<string, string>> = {
+  abort: 'Use process.exit.',
+  dlopen: NATIVE,
+  execve: "Start the other program as a node of its own: program('./other.ts').",
+};
+
+/** The numbers of errors of the system that `kill` can have. */
+const KILL_ERRORS: Readonly<Record<number, string>> = { [-3]: 'ESRCH', [-22]: 'EINVAL' };
+const [NO_SUCH_PROCESS, INVALID] = [-3, -22];
+
+/** `process._kill`: sends a signal by its number to the program itself, or to another one on its machine. Returns 0, or that of an error. */
+function sendSignal(pid: number, number: number): number {
+  const signal = number === 0 ? null : signalNamed(number);
+  if (signal === undefined) return INVALID;
+  const own = program();
+  // 0 is the group of processes that this one is in.
+  const found = pid === 0 || pid === own.process.pid ? own : own.kernel.host.processWith(pid);
+  if (found === undefined) {
+    // A process is not gone before all that it has done with files can be seen.
+    own.kernel.spend(own.files.disk.timeline?.waitAt(own.kernel.now) ?? 0);
+    return NO_SUCH_PROCESS;
+  }
+  if (signal === null) return 0;
+  if (STOPPING.includes(signal))
+    return unsupported(`process.kill with ${signal}`, 'Use SIGTERM or SIGKILL.', kill);
+  const end = (): void => found.termination.signal(found.process, signal);
+  if (found === own && own.process.listenerCount(signal) === 0 && !HARMLESS.includes(signal)) {
+    end();
+    throw new ExitError();
+  }
+  tell(found, end, 0);
+  return 0;
+}
+
+/** `process.kill`, which asks the function that some replace. */
+function kill(this: unknown, pid: unknown, given?: unknown): true {
+  const isNumber = pid !== null && Number(pid) === (Number(pid) | 0);
+  if (!isNumber) throw invalidType('pid', 'of type number', pid);
+  const isCode = typeof given === 'number';
+  const name = isCode ? undefined : signalNamed(given || 'SIGTERM');
+  if (!isCode && name === undefined) throw unknownSignal(given);
+  const send = Reflect.get(program().process, '_kill') as typeof sendSignal;
+  const errno = send(Number(pid), isCode ? given : (SIGNAL_NUMBERS[name ?? ''] ?? 0));
+  if (errno === 0) return true;
+  const code = KILL_ERRORS[errno] ?? 'UNKNOWN';
+  throw Object.assign(new Error(`kill ${code}`), { errno, code, syscall: 'kill' });
+}
+
+/** Reads variables from a file. Those that are set stay as they are. */
+export function loadEnvFile(path: unknown = '.env'): void {
+  const { env } = program().process;
+  for (const [name, value] of Object.entries(parseEnv(String(sync.readFileSync(pathOf(path))))))
+    if (!(name in env)) Object.assign(env, { [name]: value });
+}
+
+function chdir(directory: unknown): void {
+  if (typeof directory !== 'string') throw invalidType('directory', 'of type string', directory);
+  const { files } = program();
+  const kind = sync.statSync(directory, { throwIfNoEntry: false })?.isDirectory();
+  if (kind !== true)
+    throw systemError(kind === undefined ? 'ENOENT' : 'ENOTDIR', 'chdir', files.directory, directory);
+  files.directory = files.resolved(directory);
+}
+
+const ALL_PERMISSIONS = 0o777;
+
+function umask(mask?: unknown): number {
+  const { files } = program();
+  const before = files.withheld;
+  if (mask !== undefined) files.withheld = bitsOf(mask, 'mask') & ALL_PERMISSIONS;
+  return before;
+}
+
+interface WarningOptions {
+  readonly type?: unknown;
+  readonly code?: unknown;
+  readonly detail?: unknown;
+  readonly ctor?: unknown;
+}
+
+type Callee = (...given: never[]) => unknown;
+
+const isFunction = (value: unknown): value is Callee => typeof value === 'function';
+
+/** What a warning is told in one of the forms that it has. @throws if it has none */
+function warningOptions(given: readonly unknown[]): WarningOptions {
+  const [type, code, ctor] = given;
+  if (typeof type === 'object' && type !== null && !Array.isArray(type)) {
+    const options = type as WarningOptions;
+    return { ...options, type: options.type || 'Warning' };
+  }
+  if (isFunction(type)) return { type: 'Warning', ctor: type };
+  return isFunction(code) ? { type, ctor: code } : { type, code, ctor };
+}
+
+/** Makes a warning, logs it, and tells the program of it in the next tick. */
+function emitWarning(warning: unknown, ...given: unknown[]): void {
+  const { process: own } = program();
+  const { noDeprecation, throwDeprecation } = own as { noDeprecation?: boolean; throwDeprecation?: boolean };
+  if (noDeprecation && given[0] === 'DeprecationWarning') return;
+  const { type, code, detail, ctor } = warningOptions(given);
+  for (const [name, value] of Object.entries({ type, code }))
+    if (value !== undefined && typeof value !== 'string') throw invalidType(name, 'of type string', value);
+  if (typeof warning !== 'string' && !(warning instanceof Error))
+    throw invalidType('warning', 'of type string or an instance of Error', warning);
+  const made = typeof warning === 'string' ? new Error(warning) : warning;
+  if (typeof warning === 'string') {
+    made.name = (type as string | undefined) || 'Warning';
+    if (code !== undefined) Object.assign(made, { code });
+    if (typeof detail === 'string') Object.assign(made, { detail });
+    Error.captureStackTrace(made, isFunction(ctor) ? ctor : emitWarning);
+  }
+  if (made.name === 'DeprecationWarning') {
+    if (noDeprecation) return;
+    if (throwDeprecation) {
+      process.nextTick(() => {
+        throw made;
+      });
+      return;
+    }
+  }
+  process.nextTick(() => {
+    if (own.env['NODE_NO_WARNINGS'] !== '1') logWarning(own.stderr, made);
+    own.emit('warning', made);
+  });
+}
+
+function setUncaughtExceptionCaptureCallback(capture: unknown): void {
+  const { termination } = program();
+  if (capture !== null && typeof capture !== 'function')
+    throw invalidType('fn', 'of type function or null', capture);
+  if (capture !== null && termination.capture !== null)
+    throw Object.assign(
+      new Error(
+        '`process.setupUncaughtExceptionCapture()` was called while a capture callback was already active',
+      ),
+      { code: 'ERR_UNCAUGHT_EXCEPTION_CAPTURE_ALREADY_SET' },
+    );
+  termination.capture = capture as (error: unknown) => void;
+}
+
+function assert(value: unknown, message?: string): void {
+  if (!value) throw Object.assign(new Error(message ?? 'assertion error'), { code: 'ERR_ASSERTION' });
+}
+
+/** What the system counts for a process, by the names that Node has for it. */
+const NO_USAGE = Object.fromEntries(
+  `userCPUTime systemCPUTime maxRSS sharedMemorySize unsharedDataSize unsharedStackSize minorPageFault majorPageFault swappedOut
+  fsRead fsWrite ipcSent ipcReceived signalsCount voluntaryContextSwitches involuntaryContextSwitches`
+    .split(/\s+/)
+    .map((name) => [name, 0]),
+);
+
+/** Functions of `process` that are the same for each program. */
+export const processCalls = withDetailsOf(process, {
+  ...processUsers,
+  ...Object.fromEntries(
+    Object.entries(REFUSED)
+      .filter(([name]) => name in process)
+      .map(([name, remedy]) => [name, refusing(`process.${name}`, remedy)]),
+  ),
+  assert: deprecate(
+    assert,
+    'process.assert() is deprecated. Please use the `assert` module instead.',
+    'DEP0100',
+  ),
+  binding,
+  availableMemory: (): number => 2 ** 30,
+  chdir,
+  constrainedMemory: (): number => 2 ** 31,
+  cwd: (): string => program().files.directory,
+  emitWarning,
+  _getActiveHandles: getActiveHandles,
+  _getActiveRequests: (): unknown[] => [],
+  getActiveResourcesInfo,
+  hasUncaughtExceptionCaptureCallback: (): boolean => program().termination.capture !== null,
+  kill,
+  _kill: sendSignal,
+  loadEnvFile,
+  resourceUsage: (): object => ({ ...NO_USAGE, maxRSS: 64_000 }),
+  _rawDebug: (...values: unknown[]): void => log('error', format(...values)),
+  openStdin(): unknown {
+    const { stdin } = program().process;
+    return stdin.resume();
+  },
+  setSourceMapsEnabled(isEnabled: unknown): void {
+    expectBoolean('val', isEnabled);
+    Reflect.defineProperty(program().process, 'sourceMapsEnabled', { value: isEnabled });
+  },
+  setUncaughtExceptionCaptureCallback,
+  umask,
+});
+
+/** `ref` and `unref` of the standard streams, which keep no program running. */
+export function itself<T>(this: T): T {
+  return this;
+}
+
+/** `process.stdin`: nobody types anything. */
+export function emptyInput(): Readable {
+  const input = new Readable({
+    read() {
+      this.push(null);
+    },
+  });
+  return Object.assign(input, { fd: 0, ref: itself, unref: itself });
+}

@@ -1,0 +1,109 @@
+import { join } from 'node:path';
+import { program } from '../../runtime/current.ts';
+import { signalNamed } from '../../runtime/signals.ts';
+import {
+  expectBoolean,
+  expectObjectIfGiven,
+  expectString,
+  unknownSignal,
+} from '../internal/argument-errors.ts';
+import { sync } from '../fs/sync.ts';
+
+const expectSignal = (name: string, value: unknown): void => {
+  expectString(name, value);
+  if (signalNamed(value) === undefined) throw unknownSignal(value);
+};
+
+/** What can be set, to what at first, and what Node calls it where it complains of a wrong value. */
+const SETTINGS = [
+  ['compact', false, expectBoolean],
+  ['directory', '', expectString],
+  ['excludeNetwork', false, expectBoolean],
+  ['filename', '', expectString],
+  ['reportOnFatalError', false, expectBoolean, 'trigger'],
+  ['reportOnSignal', false, expectBoolean, 'trigger'],
+  ['reportOnUncaughtException', false, expectBoolean, 'trigger'],
+  ['signal', 'SIGUSR2', expectSignal],
+] as const;
+
+/** What a report says of an error, or of the place that asks for it. */
+function stackOf(error: Error): object {
+  const [message, ...stack] = String(error.stack).split('\n');
+  return { message, stack: stack.map((line) => line.trim()), errorProperties: {} };
+}
+
+/** What there is to say: a simulated process uses nothing of a real machine. */
+function reportOf(
+  trigger: string,
+  filename: string | null,
+  error = new Error('JavaScript Callstack'),
+): object {
+  const { process: own, kernel } = program();
+  const { argv, pid, env } = own;
+  const header = {
+    reportVersion: 3,
+    event: 'JavaScript API',
+    trigger,
+    filename,
+    dumpEventTime: new Date(kernel.milliseconds).toISOString().replace(/\.\d+/, ''),
+    dumpEventTimeStamp: String(Math.trunc(kernel.milliseconds)),
+    processId: pid,
+    threadId: 0,
+    cwd: program().files.directory,
+    commandLine: argv,
+    nodejsVersion: process.version,
+    // Packages with native modules ask which library of C there is.
+    glibcVersionRuntime: '2.36',
+    ...{ wordSize: 64, arch: 'x64', platform: 'linux', componentVersions: process.versions },
+    ...{ release: process.release, osName: 'Linux', host: program().name },
+  };
+  return {
+    header,
+    javascriptStack: stackOf(error),
+    ...{ javascriptHeap: {}, nativeStack: [], resourceUsage: {}, uvthreadResourceUsage: {} },
+    ...{ libuv: [], workers: [], environmentVariables: { ...env }, userLimits: {}, sharedObjects: [] },
+  };
+}
+
+/** `process.report`, for one start of a program. Only the program itself has reports written. */
+export function processReport(): object {
+  let written = 0;
+  const settings = new Map<string, string | boolean>();
+  const report = {
+    getReport(error?: Error): object {
+      expectObjectIfGiven('err', error);
+      return reportOf('GetReport', null, error);
+    },
+    writeReport(file?: unknown, given?: Error): string {
+      const isError = typeof file === 'object' && file !== null;
+      const error = isError ? (file as Error) : given;
+      if (!isError && file !== undefined) expectString('file', file);
+      expectObjectIfGiven('err', error);
+      written += 1;
+      const { kernel, process: own } = program();
+      const time = new Date(kernel.milliseconds)
+        .toISOString()
+        .replace(/[-:]|\..*/g, '')
+        .replace('T', '.');
+      const usual = `report.${time}.${own.pid}.0.${String(written).padStart(3, '0')}.json`;
+      const name = (isError ? '' : file) || String(settings.get('filename')) || usual;
+      try {
+        const text = JSON.stringify(reportOf('API', name, error), null, 2);
+        sync.writeFileSync(join(String(settings.get('directory')), name), text);
+        return name;
+      } catch {
+        return '';
+      }
+    },
+  };
+  for (const [name, first, expect, called = name] of SETTINGS) {
+    settings.set(name, first);
+    const set = (value: unknown): void => {
+      expect(called, value);
+      settings.set(name, value as string | boolean);
+    };
+    const get = (): unknown => settings.get(name);
+    Object.defineProperty(report, name, { get, set, enumerable: true, configurable: true });
+  }
+  return report;
+}

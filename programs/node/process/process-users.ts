@@ -1,0 +1,58 @@
+import { coded, expectInteger, invalidType } from '../internal/argument-errors.ts';
+
+/** The user of all programs, whose group has the same id. */
+export const USER_ID = 1000;
+/** Those that a machine has, each with a group of the same name. */
+const IDS: Readonly<Record<string, number>> = { root: 0, node: USER_ID, nobody: 65_534 };
+
+const MOST = 2 ** 32 - 1;
+
+/** @throws if it can be no id, nor the name of something that has one */
+function expectId(name: string, given: unknown): void {
+  if (typeof given === 'number') expectInteger(name, given, 0, MOST);
+  else if (typeof given !== 'string') throw invalidType(name, 'one of type number or string', given);
+}
+
+/** The id that is meant. @throws if the machine knows nobody of this name */
+function idOf(name: string, kind: 'User' | 'Group', given: unknown): number {
+  expectId(name, given);
+  const id = typeof given === 'string' ? IDS[given] : Number(given);
+  if (id !== undefined) return id;
+  throw coded(new Error(`${kind} identifier does not exist: ${String(given)}`), 'ERR_UNKNOWN_CREDENTIAL');
+}
+
+/** An ordinary user may only remain who he is. */
+function remain(syscall: string, id: number): void {
+  if (id === USER_ID) return;
+  const details = { errno: -1, code: 'EPERM', syscall };
+  throw Object.assign(new Error('EPERM, Operation not permitted'), details);
+}
+
+const setting =
+  (syscall: string, kind: 'User' | 'Group') =>
+  (id: unknown): void =>
+    remain(syscall, idOf('id', kind, id));
+
+/** The functions of `process` by which a program asks who its user is, and wants to be another one. */
+export const processUsers = {
+  getuid: (): number => USER_ID,
+  geteuid: (): number => USER_ID,
+  getgid: (): number => USER_ID,
+  getegid: (): number => USER_ID,
+  getgroups: (): number[] => [USER_ID],
+  setuid: setting('setuid', 'User'),
+  seteuid: setting('seteuid', 'User'),
+  setgid: setting('setgid', 'Group'),
+  setegid: setting('setegid', 'Group'),
+  setgroups(groups: unknown): void {
+    if (!Array.isArray(groups)) throw invalidType('groups', 'an instance of Array', groups);
+    const ids = groups.map((each, at) => idOf(`groups[${at}]`, 'Group', each));
+    for (const id of [...ids, 0]) remain('setgroups', id);
+  },
+  initgroups(user: unknown, extraGroup: unknown): void {
+    expectId('user', user);
+    const group = idOf('extraGroup', 'Group', extraGroup);
+    const ids = [idOf('user', 'User', user), group];
+    for (const id of [...ids, 0]) remain('initgroups', id);
+  },
+};

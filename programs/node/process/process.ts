@@ -1,0 +1,250 @@
+import { EventEmitter } from 'node:events';
+import { Writable } from 'node:stream';
+import type { Readable } from 'node:stream';
+import { ExitError } from '../../runtime/current.ts';
+import type { InitialFiles } from '../../os/disk/initial-files.ts';
+import type { Kernel } from '../../runtime/kernel.ts';
+import type { Restart } from '../../runtime/restart.ts';
+import type { Termination } from '../../runtime/termination.ts';
+import { coded, expectObject, invalidType, invalidValue, outOfRange } from '../internal/argument-errors.ts';
+import { log } from './console.ts';
+import { likeOwn } from '../internal/function-details.ts';
+import type { LogNote } from './console.ts';
+import { processReport } from './process-report.ts';
+import { emptyInput, itself, processCalls } from './process-calls.ts';
+
+/** What a program is started with. */
+export interface Invocation {
+  readonly file: string;
+  /** What the program finds as the name of Node. Absent: the usual one. */
+  readonly argv0?: string;
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  /** Files with more variables. */
+  readonly envFiles?: readonly string[];
+  /** What is on its disk at the first start. */
+  readonly files: InitialFiles;
+  readonly restart?: Restart;
+  /** Those of a child process, or of the process that a thread belongs to. */
+  readonly pid?: number;
+  readonly ppid?: number;
+  /** Takes what is written to the output (1) or the errors (2). Returns false if it is to be logged. */
+  readonly output?: (descriptor: number, text: string) => boolean;
+}
+
+/** What the simulator itself uses of a program's `process`. */
+export type SimulatedProcess = EventEmitter & {
+  readonly argv: readonly string[];
+  readonly pid: number;
+  /** The program may change it. */
+  readonly env: Readonly<Record<string, string>>;
+  readonly stdin: Readable;
+  readonly stdout: Writable;
+  readonly stderr: Writable;
+  exitCode: number | string | null | undefined;
+  exit(code?: number): never;
+  reallyExit(code: number): never;
+  emitWarning(warning: unknown, type?: string, code?: string): void;
+};
+
+const ONLY_PLAIN = "'process.env' only accepts a configurable, writable, and enumerable data descriptor";
+
+const NO_ACCESSOR = "'process.env' does not accept an accessor(getter/setter) descriptor";
+
+/** `process.env`, whose values are texts. */
+function environmentOf(variables: Readonly<Record<string, string>>): Record<string, string> {
+  return new Proxy(Object.assign(Object.create({}) as Record<string, string>, variables), {
+    set: (env, name, value) =>
+      name === '' ? true : Reflect.set(env, `${name as string}`, `${value as string}`),
+    defineProperty(env, name, property) {
+      const { configurable, writable, enumerable } = property;
+      const value: unknown = property.value;
+      if (property.get !== undefined || property.set !== undefined)
+        throw coded(new TypeError(NO_ACCESSOR), 'ERR_INVALID_OBJECT_DEFINE_PROPERTY');
+      const isPlain = configurable === true && writable === true && enumerable === true;
+      if (!isPlain) throw coded(new TypeError(ONLY_PLAIN), 'ERR_INVALID_OBJECT_DEFINE_PROPERTY');
+      return Reflect.defineProperty(env, name, { ...property, value: `${value as string}` });
+    },
+  });
+}
+
+/** How Node was built: alike on all machines. */
+const CONFIG = Object.freeze({
+  target_defaults: Object.freeze({}),
+  variables: Object.freeze({ napi_build_version: '9', openssl_is_fips: false }),
+});
+
+const MEMORY = { rss: 64e6, heapTotal: 32e6, heapUsed: 16e6, external: 1e6, arrayBuffers: 1e5 };
+
+function cpuUsage(before?: unknown): object {
+  if (before !== undefined) {
+    expectObject('prevValue', before);
+    for (const name of ['user', 'system']) {
+      const value: unknown = Reflect.get(before, name);
+      if (typeof value !== 'number') throw invalidType(`prevValue.${name}`, 'of type number', value);
+      if (!(value >= 0 && value <= Number.MAX_SAFE_INTEGER))
+        throw coded(
+          new RangeError(invalidValue(`prevValue.${name}`, value).message),
+          'ERR_INVALID_ARG_VALUE',
+        );
+    }
+  }
+  return { user: 0, system: 0 };
+}
+
+/** What Node makes of a code. @throws if it is none */
+function exitCodeIn(code: unknown): unknown {
+  const before = process.exitCode;
+  try {
+    Reflect.set(process, 'exitCode', code);
+    return process.exitCode;
+  } finally {
+    process.exitCode = before;
+  }
+}
+
+/** `process.exitCode`. */
+function ownExitCode(): PropertyDescriptor {
+  let current: unknown;
+  return {
+    get: () => current,
+    set(code) {
+      current = exitCodeIn(code);
+    },
+    enumerable: true,
+  };
+}
+
+/** `process.title`, which is a text. */
+function ownTitle(): PropertyDescriptor {
+  let current = 'node';
+  return {
+    get: () => current,
+    set(title) {
+      current = `${title as string}`;
+    },
+    enumerable: true,
+    configurable: true,
+  };
+}
+
+/** The class of `process`, which nobody can make another one of. */
+const OWN_CLASS = Object.defineProperty(() => undefined, 'name', { value: 'process' });
+const PROTOTYPE = Object.create(EventEmitter.prototype, {
+  constructor: { value: OWN_CLASS, writable: true, configurable: true },
+}) as EventEmitter;
+Object.defineProperty(OWN_CLASS, 'prototype', { value: PROTOTYPE });
+
+interface StandardStream extends Writable {
+  _undestroy(): void;
+}
+
+/** The output of a process is never closed, whatever it is told. */
+function stayOpen(this: StandardStream, error: Error | null, done: (error: Error | null) => void): void {
+  done(error);
+  this._undestroy();
+}
+
+function endsNever(this: Writable): void {
+  this.destroy();
+}
+
+/** Whether a property of Node's `process` has the form that an assignment gives it. */
+function isUsual(name: string): boolean {
+  const { writable, enumerable, configurable } = Reflect.getOwnPropertyDescriptor(process, name) ?? {};
+  return writable === true && enumerable === true && configurable === true;
+}
+
+/** The other properties: always the same, and programs start often. */
+let unusual: readonly string[] | undefined;
+
+/** `process`, for one start of a program. */
+export function processOf(
+  kernel: Kernel,
+  { file, argv0 = 'node', args, env, pid = 100 + kernel.self, ppid = 1, output: takes }: Invocation,
+  termination: Pick<Termination, 'exit' | 'stop'>,
+): SimulatedProcess {
+  const uptime = (): number => (kernel.read() - kernel.startedAt) / 1e6;
+  const hrtime = (given?: readonly [number, number]): [number, number] => {
+    const since = given ?? [0, 0];
+    if (given === null) throw invalidType('time', 'an instance of Array', given);
+    if (!Array.isArray(since)) throw invalidType('time', 'an instance of Array', since);
+    if (since.length !== 2) throw outOfRange('time', '2', since.length);
+    const nanoseconds = kernel.read() * 1000 - since[0] * 1e9 - since[1];
+    return [Math.floor(nanoseconds / 1e9), nanoseconds % 1e9];
+  };
+  const output = (fd: number, level: LogNote['level']): Writable =>
+    Object.assign(
+      new Writable({
+        decodeStrings: false,
+        write(chunk: string | Buffer, encoding, done) {
+          const isText = typeof chunk !== 'string' || encoding === 'utf8';
+          const text = String(isText ? chunk : Buffer.from(chunk, encoding));
+          if (text !== '' && takes?.(fd, text) !== true) log(level, text.replace(/\n$/, ''));
+          done();
+        },
+      }),
+      { fd, _type: 'pipe', _isStdio: true, destroySoon: endsNever, ref: itself, unref: itself },
+      { _destroy: stayOpen },
+    );
+  const simulated: SimulatedProcess = Object.assign(
+    Object.setPrototypeOf(new EventEmitter(), PROTOTYPE) as EventEmitter,
+    processCalls,
+    {
+      argv: ['/usr/bin/node', file, ...args],
+      argv0,
+      execArgv: [],
+      execPath: '/usr/bin/node',
+      env: environmentOf(env),
+      exitCode: undefined as SimulatedProcess['exitCode'],
+      title: 'node',
+      debugPort: 9229,
+      domain: null,
+      _exiting: false,
+      pid,
+      ppid,
+      platform: 'linux',
+      arch: 'x64',
+      version: process.version,
+      versions: process.versions,
+      release: process.release,
+      features: process.features,
+      config: CONFIG,
+      allowedNodeEnvironmentFlags: process.allowedNodeEnvironmentFlags,
+      report: processReport(),
+      sourceMapsEnabled: false,
+      stdin: emptyInput(),
+      stdout: output(1, 'info'),
+      stderr: output(2, 'error'),
+      nextTick: (callback: () => void, ...given: unknown[]) => process.nextTick(callback, ...given),
+      uptime,
+      hrtime: Object.assign(hrtime, { bigint: () => BigInt(kernel.read()) * 1000n }),
+      memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
+      cpuUsage,
+      exit(code?: number): never {
+        exitCodeIn(code);
+        // Packages that clean up at the end replace `reallyExit`.
+        termination.exit(simulated, code, (last) => simulated.reallyExit(last));
+        throw new ExitError();
+      },
+      reallyExit(code: number): never {
+        termination.stop(code);
+        throw new ExitError();
+      },
+      moduleLoadList: [],
+    },
+  );
+  const checked: Readonly<Record<string, PropertyDescriptor>> = {
+    exitCode: ownExitCode(),
+    title: ownTitle(),
+  };
+  unusual ??= Object.keys(simulated).filter(
+    (name) => name in process && !name.startsWith('_') && !isUsual(name),
+  );
+  for (const name of unusual) {
+    const value: unknown = Reflect.get(simulated, name);
+    Object.defineProperty(simulated, name, checked[name] ?? likeOwn(process, name, value));
+  }
+  // Packages tell Node from a browser by it.
+  return Object.defineProperty(simulated, Symbol.toStringTag, { value: 'process', configurable: true });
+}

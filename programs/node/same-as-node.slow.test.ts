@@ -1,0 +1,53 @@
+import { spawnSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, it } from 'vitest';
+import { program } from '../runtime/program.ts';
+import { simulate } from '../script/simulate.ts';
+
+const FOLDER = new URL('../testing/same-as-node/', import.meta.url);
+/** Files that others import have a name of two parts. */
+const programs = readdirSync(FOLDER).filter((name) => /^[^.]+\.[cm]?[jt]s$/.test(name));
+
+/** What a program prints, and how it ends. */
+interface Outcome {
+  readonly text: string;
+  readonly exitCode: number | null;
+}
+
+/** Warnings are written to another stream. */
+const env = { NODE_NO_WARNINGS: '1' };
+
+function onRealMachine(file: string): Outcome {
+  const own = { ...env, PATH: process.env['PATH'] };
+  const { stdout, status } = spawnSync(process.execPath, [file], {
+    encoding: 'utf8',
+    env: own,
+    timeout: 20_000,
+  });
+  return { text: stdout.trim(), exitCode: status };
+}
+
+async function simulated(file: string): Promise<Outcome> {
+  let outcome: Outcome = { text: '', exitCode: null };
+  await simulate(1, async (world) => {
+    await Promise.race([world.start('machine', program(file, { env, restart: false })), world.sleep('1s')]);
+    await world.sleep('20s');
+    const { exitCode } = world.state('machine') as { exitCode: number };
+    outcome = { text: world.logs('machine').join('\n'), exitCode };
+  });
+  return outcome;
+}
+
+it.each(programs)('%s does the same in a simulation as on a real machine', async (name) => {
+  const file = fileURLToPath(new URL(name, FOLDER));
+  const real = onRealMachine(file);
+  expect(real.text).not.toBe('');
+  expect(await simulated(file)).toEqual(real);
+});
+
+it('each start of a program hears what Node says once in a process', async () => {
+  const file = fileURLToPath(new URL('warnings.mjs', FOLDER));
+  const first = await simulated(file);
+  expect(await simulated(file)).toEqual(first);
+});

@@ -1,0 +1,193 @@
+import real from 'node:perf_hooks';
+import { program, running } from '../../runtime/current.ts';
+import { coded } from '../internal/argument-errors.ts';
+import { BOOT_MS, elapsed, eventLoopUtilization, nodeTiming } from '../diagnostics/event-loop-load.ts';
+import { PerformanceMark, newMeasure, timed } from '../diagnostics/performance-entries.ts';
+import type { Measured } from '../diagnostics/performance-entries.ts';
+import { remember, setCount, setLimit } from '../diagnostics/resource-timing.ts';
+import { dateWith } from '../../os/locale/locale-date.ts';
+
+/** What each program has put into `Date`, such as a `now` of its own. */
+const dateChanges = new WeakMap<object, object>();
+
+/** `Date`, with the time of the program's machine. It is one for all programs, as the constructor of dates is. */
+export const SimulatedDate: DateConstructor = new Proxy(
+  dateWith(() => Math.floor(program().kernel.readMilliseconds())),
+  {
+    get(shared, key) {
+      const changes = dateChanges.get(running() ?? shared);
+      return Reflect.get(changes !== undefined && key in changes ? changes : shared, key) as unknown;
+    },
+    // An assignment ends here, too.
+    defineProperty(_shared, key, descriptor) {
+      const changes = dateChanges.get(program()) ?? (Object.create(null) as object);
+      dateChanges.set(program(), changes);
+      return Reflect.defineProperty(changes, key, { ...descriptor, configurable: true });
+    },
+  },
+);
+
+type Call = (...given: unknown[]) => unknown;
+
+/** What `performance` remembers. */
+export type Entry = Measured;
+
+/** What it can be told besides a name. */
+export interface EntryOptions {
+  readonly detail?: unknown;
+  readonly startTime?: number;
+  readonly start?: string | number;
+  readonly end?: string | number;
+  readonly duration?: number;
+}
+
+const timeOrigin = (): number => {
+  const { kernel } = program();
+  return kernel.milliseconds - (kernel.now - kernel.startedAt) / 1000 - BOOT_MS;
+};
+
+/** Has Node look at what a measure is made of: the names of marks, it does not know. */
+function expectMeasure(given: readonly unknown[]): void {
+  const [name, from, ...others] = given;
+  const known = (at: unknown): unknown => (typeof at === 'string' ? 0 : at);
+  const options =
+    typeof from === 'object' && from !== null
+      ? Object.fromEntries(
+          Object.entries(from).map(([key, value]) => [key, key === 'detail' ? null : known(value)]),
+        )
+      : undefined;
+  const checked = options === undefined ? given.slice(0, 1) : [name, options, ...others];
+  Reflect.apply(Reflect.get(real.performance, 'measure') as Call, real.performance, checked);
+  real.performance.clearMeasures(name as string);
+}
+
+function measure(...given: [name: string, from?: string | EntryOptions, to?: string]): Entry {
+  expectMeasure(given);
+  const [name, from = {}, to] = given;
+  const named = typeof from === 'string' ? { start: from } : {};
+  const options: EntryOptions =
+    typeof from === 'object' ? from : { ...named, ...(to === undefined ? {} : { end: to }) };
+  const { start, duration, detail = null } = options;
+  const until =
+    start === undefined || duration === undefined ? (options.end ?? elapsed()) : timeOf(start) + duration;
+  const end = timeOf(until);
+  const before = duration === undefined || options.end === undefined ? 0 : end - duration;
+  const startTime = start === undefined ? before : timeOf(start);
+  return entered(newMeasure(name, startTime, end - startTime, detail));
+}
+
+const missing = (name: string): Error =>
+  coded(new TypeError(`The "${name}" argument must be specified`), 'ERR_MISSING_ARGS');
+
+/** In the order of their times. */
+const entries = (): Entry[] => [...program().measured].sort((a, b) => a.startTime - b.startTime);
+
+/** What each program listens to. */
+const targets = new WeakMap<object, EventTarget>();
+
+function target(): EventTarget {
+  const own = program();
+  const known = targets.get(own) ?? new EventTarget();
+  targets.set(own, known);
+  return known;
+}
+
+function onTarget(name: 'addEventListener' | 'removeEventListener', given: readonly unknown[]): void {
+  Reflect.apply(Reflect.get(target(), name) as Call, target(), given);
+}
+
+const methods = {
+  get timeOrigin(): number {
+    return timeOrigin();
+  },
+  now: elapsed,
+  mark(...given: [name: string, options?: EntryOptions]): Entry {
+    return entered(new PerformanceMark(...given));
+  },
+  measure,
+  getEntries: entries,
+  getEntriesByName(...given: [name: string, type?: string]): readonly Entry[] {
+    if ((given.length as number) === 0) throw missing('name');
+    const [name, type = null] = given;
+    return entries().filter((entry) => entry.name === name && (type === null || entry.entryType === type));
+  },
+  getEntriesByType(...given: [type: string]): readonly Entry[] {
+    if ((given.length as number) === 0) throw missing('type');
+    return entries().filter(({ entryType }) => entryType === given[0]);
+  },
+  clearMarks: (name?: string): void => clear('mark', name),
+  clearMeasures: (name?: string): void => clear('measure', name),
+  clearResourceTimings(name?: string): void {
+    clear('resource', name);
+    setCount(program().measured.filter(({ entryType }) => entryType === 'resource').length);
+  },
+  /** Node makes the entry, and remembers it, which is undone. */
+  markResourceTiming(...given: unknown[]): Entry {
+    const make = Reflect.get(real.performance, 'markResourceTiming') as Call;
+    const made = Reflect.apply(make, real.performance, given) as Entry;
+    real.performance.clearResourceTimings();
+    remember(made, () => target().dispatchEvent(new Event('resourcetimingbufferfull')));
+    return made;
+  },
+  eventLoopUtilization,
+  nodeTiming,
+  setResourceTimingBufferSize(...given: [limit: number]): void {
+    if ((given.length as number) === 0) throw missing('maxSize');
+    setLimit(given[0]);
+  },
+  timerify: (callee: unknown, options?: Parameters<typeof timed>[2]): ((...values: unknown[]) => unknown) =>
+    timed(callee, elapsed, options),
+  toJSON: (): object => ({
+    nodeTiming,
+    timeOrigin: timeOrigin(),
+    eventLoopUtilization: eventLoopUtilization(),
+  }),
+  addEventListener: (...given: readonly unknown[]): void => onTarget('addEventListener', given),
+  removeEventListener: (...given: readonly unknown[]): void => onTarget('removeEventListener', given),
+  dispatchEvent: (event: Event): boolean => target().dispatchEvent(event),
+};
+
+/** `performance`, by the clock of the program's machine. */
+export const performance = Object.create(
+  Object.create(
+    Object.getPrototypeOf(real.performance) as object,
+    Object.fromEntries(
+      Object.entries(Object.getOwnPropertyDescriptors(methods)).map(([name, property]) => [
+        name,
+        { ...property, enumerable: false },
+      ]),
+    ),
+  ) as object,
+) as typeof methods;
+
+function entered(entry: Entry): Entry {
+  const { measured, observers } = program();
+  measured.push(entry);
+  for (const each of observers) each.notice(entry);
+  return entry;
+}
+
+/** A time, or that of a mark. */
+function timeOf(at: string | number): number {
+  if (typeof at === 'number') return at;
+  const ofNode: unknown = Reflect.get(nodeTiming, at);
+  if (typeof ofNode === 'number') return ofNode;
+  const mark = program().measured.findLast(({ name, entryType }) => name === at && entryType === 'mark');
+  if (mark === undefined)
+    throw new DOMException(`The "${at}" performance mark has not been set`, 'SyntaxError');
+  return mark.startTime;
+}
+
+function clear(type: Entry['entryType'], given?: unknown): void {
+  const { measured } = program();
+  const name = given === undefined ? undefined : `${given as string}`;
+  const kept = measured.filter(
+    (entry) => entry.entryType !== type || (name !== undefined && entry.name !== name),
+  );
+  measured.splice(0, measured.length, ...kept);
+}
+
+/** `Math`, with the random numbers of the program. */
+export const SimulatedMath: typeof Math = Object.create(Math, {
+  random: { value: () => program().kernel.fraction(), writable: true, configurable: true },
+}) as typeof Math;

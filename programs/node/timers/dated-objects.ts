@@ -1,0 +1,40 @@
+import { running } from '../../runtime/current.ts';
+import { SimulatedDate } from './date.ts';
+import { elapsed } from '../diagnostics/event-loop-load.ts';
+
+/** `File`, which is dated by the program's clock. */
+export const SimulatedFile = new Proxy(File, {
+  construct(real, given: unknown[], made) {
+    const [parts, name, options] = given;
+    const isDated = (options as FilePropertyBag | null | undefined)?.lastModified !== undefined;
+    const isValid = given.length >= 2 && typeof (options ?? {}) === 'object';
+    if (isDated || !isValid) return Reflect.construct(real, given, made) as object;
+    const dated = Object.create(options ?? null, {
+      lastModified: { value: SimulatedDate.now() },
+    }) as object;
+    return Reflect.construct(real, [parts, name, dated], made) as object;
+  },
+});
+
+interface FilePropertyBag {
+  readonly lastModified?: number;
+}
+
+let areEventsGuarded = false;
+
+/** Node notes the real time in each event. A program gets the time at which it first asks instead. */
+export function guardEvents(): void {
+  if (areEventsGuarded) return;
+  areEventsGuarded = true;
+  const form = Object.getOwnPropertyDescriptor(Event.prototype, 'timeStamp') as { get: () => number };
+  const times = new WeakMap<Event, number>();
+  Object.defineProperty(Event.prototype, 'timeStamp', {
+    get(this: Event): number {
+      const real = Reflect.apply(form.get, this, []);
+      if (running() === null) return real;
+      const time = times.get(this) ?? elapsed();
+      times.set(this, time);
+      return time;
+    },
+  });
+}

@@ -1,0 +1,417 @@
+import { inspect, promisify } from 'node:util';
+import type { Micros } from '../../../sim/index.ts';
+import { program } from '../../runtime/current.ts';
+import { CALL } from '../../runtime/timer-queue.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+import { abortError } from '../internal/abort-error.ts';
+import { coded, expectBoolean, expectObject, invalidType } from '../internal/argument-errors.ts';
+import { isEnrolled, unenroll } from './legacy-timers.ts';
+import { LaterResource } from '../diagnostics/resources.ts';
+
+type Callback = (...values: unknown[]) => void;
+
+/** Node notes by it whether a timer keeps its program running. */
+const REFED = Symbol('refed');
+
+const NO_VALUES: readonly unknown[] = [];
+
+/** The longest delay that Node allows; a longer one becomes 1 ms there. */
+const MOST_MS = 2 ** 31 - 1;
+/** A turn of the event loop takes some time, or a program that waits for one after the other would stop the clock. */
+export const LOOP_TURN_MICROS = 5;
+
+/** The timer that is being called now. */
+let called: Timeout | null = null;
+
+function setCalled(timer: Timeout | null): void {
+  called = timer;
+}
+
+/** Whether a timer is being called that keeps its program running: it is not over yet, unless the program has cancelled it. */
+export const isTimerCalled = (): boolean => called?.hasRef() === true && !called._destroyed;
+
+/** What `setTimeout` and `setInterval` return. Packages look at what has an underscore. */
+export class Timeout {
+  /** Its delay; -1: it has been cancelled. */
+  _idleTimeout: number;
+  _onTimeout: Callback | null;
+  readonly _timerArgs: readonly unknown[] | undefined;
+  /** Programs make an interval of a timeout by it, and the other way round. */
+  _repeat: number | null;
+  /** Whether it does not fire any more. */
+  _destroyed = false;
+  #timer: Timer | null = null;
+  [REFED] = true;
+
+  constructor(callback: Callback, delay: unknown, values: readonly unknown[], repeats: boolean) {
+    if (typeof callback !== 'function') throw invalidCallback(callback);
+    const ms = (delay as number) * 1;
+    this._idleTimeout = ms >= 1 && ms <= MOST_MS ? ms : 1;
+    if (ms > MOST_MS) warnOfOverflow(ms);
+    this._onTimeout = inContext(callback, 'Timeout', repeats, this);
+    this._timerArgs = values.length === 0 ? undefined : values;
+    this._repeat = repeats ? this._idleTimeout : null;
+    this.refresh();
+  }
+
+  refresh(): this {
+    return this.begin(0);
+  }
+
+  /** `passed`: how long ago its wait began. */
+  private begin(passed: Micros): this {
+    this.stop();
+    if (this._idleTimeout < 0) return this;
+    this._destroyed = false;
+    this.#timer = program().kernel.after(this.wait() - passed, () => this.fire(), this);
+    return this;
+  }
+
+  private fire(): void {
+    this.#timer = null;
+    const { kernel } = program();
+    const start = kernel.now;
+    setCalled(this);
+    try {
+      if (this._onTimeout) Reflect.apply(this._onTimeout, this, this._timerArgs ?? NO_VALUES);
+    } finally {
+      setCalled(null);
+      if (this._repeat && this._idleTimeout !== -1) {
+        this._idleTimeout = this._repeat;
+        this.begin(kernel.now - start);
+      } else if (this.#timer === null) this._destroyed = true;
+    }
+  }
+
+  close(): this {
+    this._onTimeout = null;
+    if (this._destroyed) return this;
+    this.stop();
+    this._destroyed = true;
+    this._idleTimeout = -1;
+    return this;
+  }
+
+  private stop(): void {
+    if (this.#timer !== null) this.#timer.callback = null;
+    this.#timer = null;
+  }
+
+  ref(): this {
+    this[REFED] = true;
+    return this;
+  }
+
+  unref(): this {
+    this[REFED] = false;
+    return this;
+  }
+
+  hasRef(): boolean {
+    return this[REFED];
+  }
+
+  /** Node keeps timers in lists. What has no neighbour there is not set. */
+  get _idleNext(): object | null {
+    return this.#timer;
+  }
+
+  get _idlePrev(): object | null {
+    return this.#timer;
+  }
+
+  /** When it was set, in milliseconds since the start of the program. */
+  get _idleStart(): number {
+    const { kernel } = program();
+    const set = this.#timer === null ? kernel.now : this.#timer.due - this._idleTimeout * 1000;
+    return Math.max(0, Math.trunc((set - kernel.startedAt) / 1000));
+  }
+
+  [Symbol.toPrimitive](): number {
+    return program().timerIds.idOf(this);
+  }
+
+  /** After how long it fires. */
+  protected wait(): Micros {
+    return program().timerLists.waitFor(Math.trunc(this._idleTimeout));
+  }
+
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
+  /** What Node's own has. */
+  [inspect.custom](_depth: number, options: object, show: typeof inspect): string {
+    const { _idleTimeout, _idleStart, _onTimeout, _timerArgs, _repeat, _destroyed } = this;
+    const near = this.#timer === null ? null : new TimersList();
+    const seen = {
+      ...{ _idleTimeout, _idlePrev: near, _idleNext: near, _idleStart },
+      ...{ _onTimeout, _timerArgs, _repeat, _destroyed, [REFED]: this[REFED] },
+    };
+    return shownAs('Timeout', seen, options, show);
+  }
+}
+
+function warnOfOverflow(ms: number): void {
+  const message = `${ms} does not fit into a 32-bit signed integer.\nTimeout duration was set to 1.`;
+  program().process.emitWarning(message, 'TimeoutOverflowWarning');
+}
+
+/** Node's names for a timer and its neighbours, in what is shown of it. */
+const SHOWN = { Timeout: shownClass('Timeout'), Immediate: shownClass('Immediate') };
+
+/** Bundlers would give another name to one of two classes with the same. */
+function shownClass(name: string): new () => object {
+  return Object.defineProperty(class {}, 'name', { value: name });
+}
+
+class TimersList {
+  readonly priorityQueuePosition = 1;
+}
+
+function shownAs(name: keyof typeof SHOWN, seen: object, options: object, show: typeof inspect): string {
+  return show(Object.assign(new SHOWN[name](), seen), { ...options, depth: 0 });
+}
+
+/** What `setImmediate` returns. */
+export class Immediate {
+  _onImmediate: Callback | null;
+  readonly _argv: readonly unknown[] | undefined;
+  readonly #timer: Timer;
+  [REFED] = true;
+
+  constructor(callback: Callback, values: readonly unknown[]) {
+    if (typeof callback !== 'function') throw invalidCallback(callback);
+    this._onImmediate = inContext(callback, 'Immediate', false, this);
+    this._argv = values.length === 0 ? undefined : values;
+    this.#timer = program().kernel.after(LOOP_TURN_MICROS, () => this.call(), this);
+  }
+
+  private call(): void {
+    const { _onImmediate: callback, _argv: values } = this;
+    try {
+      if (callback) Reflect.apply(callback, this, values ?? NO_VALUES);
+    } finally {
+      this._onImmediate = null;
+    }
+  }
+
+  close(): void {
+    this.#timer.callback = null;
+    this._onImmediate = null;
+  }
+
+  /** Whether it is not called any more. */
+  get _destroyed(): boolean {
+    return this.#timer.callback === null;
+  }
+
+  ref(): this {
+    this[REFED] = true;
+    return this;
+  }
+
+  unref(): this {
+    this[REFED] = false;
+    return this;
+  }
+
+  hasRef(): boolean {
+    return this[REFED] && !this._destroyed;
+  }
+
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
+  /** What Node's own has. */
+  [inspect.custom](_depth: number, options: object, show: typeof inspect): string {
+    const { _onImmediate, _argv, _destroyed } = this;
+    const seen = { _idleNext: null, _idlePrev: null, _onImmediate, _argv, _destroyed };
+    return shownAs('Immediate', { ...seen, [REFED]: _destroyed ? null : this[REFED] }, options, show);
+  }
+}
+
+/**
+ * The callback, with the values that `AsyncLocalStorage` has now. `type`: what Node calls such a resource. `shown`: what programs see of
+ * it, if that is something of theirs.
+ */
+export function inContext(
+  callback: Callback,
+  type = 'FSREQCALLBACK',
+  repeats = false,
+  shown?: object,
+): Callback {
+  const { keepsContext, inDomain } = program();
+  if (!keepsContext) return callback;
+  const resource = new LaterResource(type, repeats, shown);
+  const called = inDomain?.(callback) ?? callback;
+  const guarded = function (this: unknown, ...values: unknown[]): void {
+    try {
+      Reflect.apply(called, this, values);
+    } catch (error) {
+      program().failHere(error);
+      throw error;
+    }
+  };
+  return function (this: unknown, ...values) {
+    resource.runInAsyncScope(guarded, this, ...values);
+  };
+}
+
+/** Does what it is given with the values that `AsyncLocalStorage` has now: what happens to a resource of this type, as often as it does. */
+export function inContextOf(type: string): (action: () => void) => void {
+  return inContext((action) => (action as () => void)(), type, true);
+}
+
+/** Calls back in the next turn of the event loop, for something that Node has done in another thread. `type`: what Node calls it. */
+export function afterTurn(type: string, callback: Callback): void {
+  program().kernel.after(LOOP_TURN_MICROS, inContext(callback, type), CALL);
+}
+
+function invalidCallback(callback: unknown): TypeError {
+  return invalidType('callback', 'of type function', callback);
+}
+
+/** `setTimeout`, on the clock of the program. */
+export function setTimeout(callback: Callback, delay?: number, ...values: unknown[]): Timeout {
+  return new Timeout(callback, delay, values, false);
+}
+
+/** `setInterval`, on the clock of the program. */
+export function setInterval(callback: Callback, delay?: number, ...values: unknown[]): Timeout {
+  return new Timeout(callback, delay, values, true);
+}
+
+/** `setImmediate`, which takes a turn of the event loop. */
+export function setImmediate(callback: Callback, ...values: unknown[]): Immediate {
+  return new Immediate(callback, values);
+}
+
+/** `clearTimeout`, for timers and what Node takes for one: their numbers, and objects that have been enrolled. */
+export function clearTimeout(timer: unknown): void {
+  if (timer instanceof Timeout) timer.close();
+  else if (typeof timer === 'number' || typeof timer === 'string')
+    program().timerIds.timerOf(Number(timer))?.close();
+  else if (isEnrolled(timer)) unenroll(timer);
+}
+
+/** The same, by a name of its own. */
+export const clearInterval = (timer: unknown): void => clearTimeout(timer);
+
+/** `clearImmediate`. */
+export function clearImmediate(immediate: unknown): void {
+  if (immediate instanceof Immediate) immediate.close();
+}
+
+export { active, active as _unrefActive, enroll, unenroll } from './legacy-timers.ts';
+
+interface WaitOptions {
+  readonly signal?: AbortSignal;
+  readonly ref?: boolean;
+}
+
+/** @throws what Node says of them */
+function expectWait(options: unknown, delay?: unknown): asserts options is WaitOptions {
+  if (delay !== undefined && typeof delay !== 'number') throw invalidType('delay', 'of type number', delay);
+  expectObject('options', options);
+  const { signal, ref } = options as Record<string, unknown>;
+  if (signal !== undefined && !(typeof signal === 'object' && signal !== null && 'aborted' in signal))
+    throw invalidType('options.signal', 'an instance of AbortSignal', signal);
+  if (ref !== undefined) expectBoolean('options.ref', ref);
+}
+
+/** Waits for what `start` starts. */
+function waited<V>(
+  start: (done: () => void) => Timeout | Immediate,
+  value: V,
+  options: unknown = {},
+  delay?: unknown,
+): Promise<V> {
+  return new Promise((resolve, reject) => {
+    expectWait(options, delay);
+    const { signal, ref = true } = options;
+    if (signal?.aborted === true) {
+      reject(abortError(signal));
+      return;
+    }
+    const abort = (): void => {
+      timer.close();
+      reject(abortError(signal));
+    };
+    const timer = start(() => {
+      signal?.removeEventListener('abort', abort);
+      resolve(value);
+    });
+    if (!ref) timer.unref();
+    signal?.addEventListener('abort', abort, { once: true });
+  });
+}
+
+/** `setInterval` of `timers/promises`: what fires while nobody waits for it is given later. */
+async function* intervals<V>(delay?: number, value?: V, options: unknown = {}): AsyncGenerator<V> {
+  expectWait(options, delay);
+  const { signal, ref = true } = options;
+  if (signal?.aborted === true) throw abortError(signal);
+  let count = 0;
+  let wake = (): void => undefined;
+  const timer = setInterval(() => {
+    count += 1;
+    wake();
+  }, delay);
+  if (!ref) timer.unref();
+  const abort = (): void => {
+    timer.close();
+    wake();
+  };
+  signal?.addEventListener('abort', abort, { once: true });
+  try {
+    const isAborted = (): boolean => signal?.aborted ?? false;
+    while (!isAborted()) {
+      if (count === 0)
+        await new Promise<void>((resolve) => {
+          wake = resolve;
+        });
+      for (; count > 0; count -= 1) yield value as V;
+    }
+    throw abortError(signal);
+  } finally {
+    timer.close();
+    signal?.removeEventListener('abort', abort);
+  }
+}
+
+function expectScheduler(self: unknown): void {
+  if (!(self instanceof Scheduler))
+    throw coded(new TypeError('Value of "this" must be of type Scheduler'), 'ERR_INVALID_THIS');
+}
+
+/** `timers.promises.scheduler`. */
+class Scheduler {
+  constructor() {
+    throw coded(new TypeError('Illegal constructor'), 'ERR_ILLEGAL_CONSTRUCTOR');
+  }
+
+  wait(delay: number, options?: WaitOptions): Promise<void> {
+    expectScheduler(this);
+    return promises.setTimeout(delay, undefined, options);
+  }
+
+  yield(): Promise<void> {
+    expectScheduler(this);
+    return promises.setImmediate(undefined);
+  }
+}
+
+/** `timers/promises`. */
+export const promises = {
+  setTimeout: <V>(delay?: number, value?: V, options?: WaitOptions): Promise<V> =>
+    waited((done) => setTimeout(done, delay), value as V, options, delay),
+  setImmediate: <V>(value?: V, options?: WaitOptions): Promise<V> =>
+    waited((done) => setImmediate(done), value as V, options),
+  setInterval: intervals,
+  scheduler: Object.create(Scheduler.prototype) as Scheduler,
+};
+
+Object.defineProperty(setTimeout, promisify.custom, { value: promises.setTimeout, enumerable: true });
+Object.defineProperty(setImmediate, promisify.custom, { value: promises.setImmediate, enumerable: true });

@@ -1,0 +1,38 @@
+import type { X509Certificate } from 'node:crypto';
+import { program } from '../../runtime/current.ts';
+import { log } from '../process/console.ts';
+import { sync } from '../fs/sync.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { certificatesIn } from './certificate-chain.ts';
+
+/** The authorities that each program trusts where it does not say so itself. */
+const trusted = new WeakMap<RunningProgram, readonly X509Certificate[]>();
+
+/** How to trust more, since the machines of a simulation are all the same: they trust nobody. */
+export const TRUST_REMEDY =
+  ": a simulated machine trusts no authority of its own accord: set the option ca, or env: { NODE_EXTRA_CA_CERTS: 'ca.pem' } and files: { 'ca.pem': … }";
+
+/** Those of the file that `NODE_EXTRA_CA_CERTS` names at the start of the program. */
+export function machineAuthorities(): readonly X509Certificate[] {
+  const own = program();
+  const known = trusted.get(own);
+  if (known !== undefined) return known;
+  const found = extraAuthorities(own.invocation.env['NODE_EXTRA_CA_CERTS']);
+  trusted.set(own, found);
+  return found;
+}
+
+/** `tls.setDefaultCACertificates`. */
+export function trustByDefault(authorities: readonly X509Certificate[]): void {
+  trusted.set(program(), authorities);
+}
+
+function extraAuthorities(file: string | undefined): readonly X509Certificate[] {
+  if (file === undefined || file === '') return [];
+  try {
+    return certificatesIn(String(sync.readFileSync(file)));
+  } catch (error) {
+    log('warn', `Warning: Ignoring extra certs from \`${file}\`, load failed: ${String(error)}`);
+    return [];
+  }
+}

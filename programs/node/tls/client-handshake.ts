@@ -1,0 +1,117 @@
+import type { X509Certificate } from 'node:crypto';
+import { program } from '../../runtime/current.ts';
+import type { Agreement, SecureEnd } from './agreement.ts';
+import { TRUST_REMEDY } from './authorities.ts';
+import { chainError, chainProblem, sentCertificate } from './certificate-chain.ts';
+import type { Channel, Negotiator } from './channel.ts';
+import { sslError, writeError } from './errors.ts';
+import type { Handshake, SharedKey } from './handshake.ts';
+import { PROVIDED_CERTIFICATE } from './provided-certificate.ts';
+import { NEWEST, sentCertificates } from './secure-context.ts';
+import type { SecureContext } from './secure-context.ts';
+
+type ServerHello = Handshake & { readonly kind: 'server-hello' };
+
+/** What the client asks for. */
+export interface ClientOptions {
+  /** Null: it names no server. */
+  readonly servername: string | null;
+  readonly protocols: readonly string[];
+  /** Of a session to continue. */
+  readonly session: Buffer | null;
+  readonly wantsStatus: boolean;
+  /** Finds a key that the server has, too. Null: there is none, or the client has given up. */
+  readonly sharedKey: ((hint: string | null) => SharedKey | null) | null;
+}
+
+/** The client's part of a handshake. */
+export class ClientHandshake implements Negotiator {
+  private readonly end: SecureEnd;
+  private readonly context: SecureContext;
+  private readonly options: ClientOptions;
+  /** What waits until the server is content, too. */
+  private agreement: Agreement | null = null;
+
+  constructor(end: SecureEnd, context: SecureContext, options: ClientOptions) {
+    this.end = end;
+    this.context = context;
+    this.options = options;
+  }
+
+  greet(channel: Channel): void {
+    const { servername, protocols, session, wantsStatus, sharedKey } = this.options;
+    const { versions, ciphers, curves } = this.context;
+    const ticket = session === null ? null : session.toString('base64');
+    const shared = versions[1] === NEWEST && sharedKey !== null ? sharedKey(null) : null;
+    if (this.end.destroyed) return;
+    if (versions[0] > versions[1]) {
+      this.end.refused(sslError('no protocols available'));
+      return;
+    }
+    const wants = { servername, protocols, ticket, wantsStatus, shared };
+    channel.send({ kind: 'client-hello', versions, ciphers, curves, ...wants });
+  }
+
+  take(message: Handshake, channel: Channel): void {
+    if (message.kind === 'server-hello') {
+      const agreement = this.agreementOn(message);
+      const shared = message.wantsShared ? (this.options.sharedKey?.(message.hint) ?? null) : null;
+      if (this.end.destroyed) return;
+      if (message.wantsShared && shared === null) {
+        channel.send({ kind: 'alert', alert: 'sslv3 alert handshake failure' });
+        this.end.refused(sslError('psk identity not found'));
+        return;
+      }
+      const certificates = message.wantsCertificate ? sentCertificates(this.context) : [];
+      const answer = (): void => channel.send({ kind: 'client-finished', certificates, shared });
+      this.agreement = agreement;
+      // In TLS 1.3, the client knows all by now. A server that wants another certificate says so later.
+      if (message.version === 'TLSv1.3') this.secure(agreement, channel, answer);
+      else {
+        this.end.agreed?.(agreement);
+        if (!this.end.destroyed) answer();
+      }
+    } else if (message.kind === 'server-finished') {
+      channel.open();
+      this.end.given?.(message.tickets);
+      if (this.agreement === null || this.agreement.version === 'TLSv1.3') return;
+      this.secure(this.agreement, channel, () => {});
+    } else if (message.kind === 'alert') {
+      this.end.refused(channel.hasWaiting ? writeError(message.alert) : sslError(message.alert));
+    }
+  }
+
+  foreign(_data: Buffer, channel: Channel): void {
+    const reason = 'wrong version number';
+    this.end.refused(channel.hasWaiting ? writeError(reason) : sslError(reason));
+  }
+
+  /** If this end does not want the connection, the server learns only that it has ended. */
+  private secure(agreement: Agreement, channel: Channel, answer: () => void): void {
+    channel.saysLast(answer);
+    this.end.secured(agreement);
+    if (!this.end.destroyed) channel.secure();
+  }
+
+  private agreementOn(hello: ServerHello): Agreement {
+    const { version, cipher, keyExchange, isContinued, text, protocol, status, wantsShared } = hello;
+    const certificates = hello.certificates.map(sentCertificate);
+    const isProvided = hello.certificates[0] === PROVIDED_CERTIFICATE;
+    const isKnown = isProvided || wantsShared || (isContinued && certificates.length === 0);
+    return {
+      ...{ version, cipher, keyExchange, isContinued, text, certificates, isProvided },
+      servername: this.options.servername ?? false,
+      protocol: protocol ?? false,
+      status: status === null ? null : Buffer.from(status, 'base64'),
+      problem: isKnown ? null : this.problemOf(certificates),
+    };
+  }
+
+  private problemOf([own, ...issuers]: readonly X509Certificate[]): Error | null {
+    if (own === undefined) return chainError('UNABLE_TO_GET_ISSUER_CERT');
+    const problem = chainProblem([own, ...issuers], this.context, 'server', program().kernel.milliseconds);
+    return problem === null
+      ? null
+      : chainError(problem, this.context.trusted.length === 0 ? TRUST_REMEDY : '');
+  }
+}

@@ -1,0 +1,41 @@
+import tls from 'node:tls';
+import { program } from '../../runtime/current.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+
+type Name = 'DEFAULT_CIPHERS' | 'DEFAULT_ECDH_CURVE' | 'DEFAULT_MAX_VERSION' | 'DEFAULT_MIN_VERSION';
+
+/** What holds for secure connections for which a program says nothing else. It can change these properties of `node:tls`. */
+export type Defaults = Record<Name, unknown>;
+
+const changed = new WeakMap<RunningProgram, Defaults>();
+
+/** Those of the program. */
+export function defaults(): Defaults {
+  const own = program();
+  const before = changed.get(own);
+  if (before !== undefined) return before;
+  const { DEFAULT_CIPHERS, DEFAULT_ECDH_CURVE, DEFAULT_MAX_VERSION, DEFAULT_MIN_VERSION } = tls;
+  const first = { DEFAULT_CIPHERS, DEFAULT_ECDH_CURVE, DEFAULT_MAX_VERSION, DEFAULT_MIN_VERSION };
+  changed.set(own, first);
+  return first;
+}
+
+/** The same as properties of a module, which read and change them. */
+export const defaultProperties: object = Object.defineProperties(
+  {},
+  Object.fromEntries(
+    (['DEFAULT_CIPHERS', 'DEFAULT_ECDH_CURVE', 'DEFAULT_MAX_VERSION', 'DEFAULT_MIN_VERSION'] as const).map(
+      (name) => [
+        name,
+        {
+          get: () => defaults()[name],
+          set(value: unknown) {
+            defaults()[name] = value;
+          },
+          configurable: true,
+          enumerable: true,
+        },
+      ],
+    ),
+  ),
+);

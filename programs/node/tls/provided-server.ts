@@ -1,0 +1,27 @@
+import type { Socket } from '../net/socket.ts';
+import { TLSSocket } from './tls-socket.ts';
+import { sentCertificate } from './certificate-chain.ts';
+import { isHandshake } from './handshake.ts';
+import { PROVIDED_CERTIFICATE } from './provided-certificate.ts';
+import { SecureContext } from './secure-context.ts';
+
+/**
+ * The connection of a client to a server that Lockstep provides, such as a database. Calls back with the end that hears what the
+ * client says, when it begins to: it may encrypt the connection from there on. A connection that breaks is only closed.
+ */
+export function whenItSpeaks(socket: Socket, hear: (end: Socket) => void): void {
+  socket.on('error', () => {});
+  socket.once('data', (data: Buffer) => {
+    const isSecure = isHandshake(data);
+    if (isSecure) socket.unshift(data);
+    const end = isSecure ? encrypted(socket) : socket;
+    end.on('error', () => {});
+    hear(end);
+    if (!isSecure) socket.emit('data', data);
+  });
+}
+
+function encrypted(socket: Socket): Socket {
+  const certificates = [sentCertificate(PROVIDED_CERTIFICATE)];
+  return new TLSSocket(socket, { isServer: true, secureContext: new SecureContext().showing(certificates) });
+}

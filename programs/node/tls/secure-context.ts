@@ -1,0 +1,252 @@
+import { constants } from 'node:crypto';
+import type { X509Certificate } from 'node:crypto';
+import tls from 'node:tls';
+import type { SecureContextOptions, SecureVersion } from 'node:tls';
+import { invalidType } from '../internal/argument-errors.ts';
+import { unsupported } from '../unsupported/unsupported.ts';
+import { machineAuthorities } from './authorities.ts';
+import { certificatesIn, sentCertificate, withIssuers } from './certificate-chain.ts';
+import { ciphersIn } from './ciphers.ts';
+import { defaults } from './defaults.ts';
+import { bitsOfPrime, curvesIn } from './key-exchange.ts';
+import { revocationListsIn } from './revocation.ts';
+import type { RevocationList } from './revocation.ts';
+
+/** From the oldest to the newest. */
+const VERSIONS = ['TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3'] as const satisfies readonly SecureVersion[];
+
+/** The number of the last one. */
+export const NEWEST = VERSIONS.length - 1;
+
+/** What forbids each of them. */
+const FORBIDDING = [
+  constants.SSL_OP_NO_TLSv1,
+  constants.SSL_OP_NO_TLSv1_1,
+  constants.SSL_OP_NO_TLSv1_2,
+  constants.SSL_OP_NO_TLSv1_3,
+];
+
+/** In seconds. */
+const SESSION_TIMEOUT = 7200;
+
+/** Software of the real machine, which a context would load. */
+const ENGINES: Readonly<Record<string, string>> = {
+  clientCertEngine: 'Give the certificate as text: cert.',
+  privateKeyIdentifier: 'Give the key as text: key.',
+};
+
+/** Node's own context, which a program can reach below `context`. */
+interface Native {
+  getCertificate(): Buffer | null;
+  getIssuer(): Buffer | null;
+  addCACert(certificate: unknown): void;
+}
+
+const byNative = new WeakMap<object, SecureContext>();
+
+/** `tls.SecureContext`: who an end says that it is, and whom it trusts. */
+export class SecureContext {
+  /** The end's own certificate, and those of authorities that it sends with it. */
+  readonly certificates: readonly X509Certificate[];
+  /** The same for keys of other kinds: the cipher decides which are shown. */
+  readonly others: readonly (readonly X509Certificate[])[];
+  /** Null: the machine's own. */
+  authorities: readonly X509Certificate[] | null;
+  readonly revocations: readonly RevocationList[];
+  /** Whether a server needs no memory for clients to continue their sessions. */
+  readonly hasTickets: boolean;
+  /** The oldest and the newest version that it speaks, by their number. */
+  readonly versions: readonly [oldest: number, newest: number];
+  /** Those that it speaks. Null: all. */
+  readonly ciphers: readonly string[] | null;
+  /** Whether a server follows its own order of ciphers, and not that of the client. */
+  readonly hasOwnOrder: boolean;
+  /** For the exchange of keys. Null: all. */
+  readonly curves: readonly string[] | null;
+  /** How large the prime is for the other way to exchange keys; 0: it cannot. */
+  readonly primeBits: number;
+  /** For how many seconds a client can continue a session. */
+  readonly sessionTimeout: number;
+  private readonly options: SecureContextOptions;
+  private native: Native | null;
+
+  /** @param made Node's own context for these options */
+  constructor(options: SecureContextOptions = {}, made: Native | null = null) {
+    const { ca, cert, ciphers, ecdhCurve, pfx, sessionTimeout } = options;
+    this.options = options;
+    for (const [name, remedy] of Object.entries(ENGINES))
+      if (typeof Reflect.get(options, name) === 'string' && isNamed(options))
+        unsupported(`the option ${name} of tls`, remedy, createSecureContext);
+    // Node's own finds what is wrong. To make one takes time.
+    const isChecked = made !== null || !Object.keys(options).some((name) => isGiven(options, name));
+    this.native = isChecked ? made : nativeOf(options);
+    for (const each of [ca].flat())
+      if (Boolean(ca) && typeof each !== 'string' && !ArrayBuffer.isView(each))
+        throw invalidType(
+          'options.ca',
+          'of type string or an instance of Buffer, TypedArray, or DataView',
+          each,
+        );
+    const given: readonly unknown[] = [pfx ?? cert].flat();
+    const [own = [], ...others] = given.map((each) =>
+      pfx === undefined || pfx === null ? givenCertificates(each) : certificatesInPfx(each, options),
+    );
+    this.certificates = own;
+    this.others = others;
+    const usual = defaults().DEFAULT_CIPHERS;
+    this.ciphers = ciphersIn(ciphers ?? (usual === tls.DEFAULT_CIPHERS ? null : String(usual)));
+    this.hasOwnOrder = options.honorCipherOrder === true;
+    this.curves = curvesIn(ecdhCurve ?? String(defaults().DEFAULT_ECDH_CURVE));
+    this.primeBits = bitsOfPrime(options.dhparam);
+    this.authorities = Boolean(ca) ? givenCertificates(ca) : null;
+    if (Boolean(pfx)) this.trust([own, ...others].flatMap((chain) => chain.slice(1)));
+    this.revocations = Boolean(options.crl) ? revocationListsIn(options.crl) : [];
+    this.hasTickets = ((options.secureOptions ?? 0) & constants.SSL_OP_NO_TICKET) === 0;
+    this.versions = versionsIn(options);
+    this.sessionTimeout = sessionTimeout ?? SESSION_TIMEOUT;
+    if (this.native !== null) this.adopt(this.native);
+  }
+
+  /** The authorities that count. */
+  get trusted(): readonly X509Certificate[] {
+    return this.authorities ?? machineAuthorities();
+  }
+
+  private trust(more: readonly X509Certificate[]): void {
+    if (more.length > 0) this.authorities = [...this.trusted, ...more];
+  }
+
+  /** Programs give Node's own in the place of this one, and add authorities there. */
+  private adopt(native: Native): void {
+    byNative.set(native, this);
+    native.addCACert = (certificate) => this.trust(givenCertificates(certificate));
+  }
+
+  get context(): object {
+    if (this.native === null) {
+      this.native = nativeOf(this.options);
+      this.adopt(this.native);
+    }
+    return this.native;
+  }
+
+  /** The same, but it shows these certificates. */
+  showing(certificates: readonly X509Certificate[]): SecureContext {
+    return Object.assign(Object.create(SecureContext.prototype) as SecureContext, this, { certificates });
+  }
+}
+
+/** What a program has given as a context, in one of the forms that Node takes. */
+export function givenContext(given: unknown): SecureContext | null {
+  if (given instanceof SecureContext) return given;
+  return typeof given === 'object' && given !== null ? (byNative.get(given) ?? null) : null;
+}
+
+/** What Node's own context is asked about. */
+const CHECKED: ReadonlySet<string> = new Set([
+  'cert',
+  'ciphers',
+  'clientCertEngine',
+  'crl',
+  'dhparam',
+  'ecdhCurve',
+  'key',
+  'maxVersion',
+  'minVersion',
+  'pfx',
+  'privateKeyEngine',
+  'privateKeyIdentifier',
+  'secureOptions',
+  'secureProtocol',
+  'sessionIdContext',
+  'sessionTimeout',
+  'sigalgs',
+  'ticketKeys',
+]);
+
+function isGiven(options: SecureContextOptions, name: string): boolean {
+  const value: unknown = Reflect.get(options, name);
+  return CHECKED.has(name) && value !== undefined && value !== null;
+}
+
+/** Without the name of an engine, Node says what is wrong with the key's. */
+function isNamed({ clientCertEngine, privateKeyEngine }: SecureContextOptions): boolean {
+  return typeof clientCertEngine === 'string' || typeof privateKeyEngine === 'string';
+}
+
+/** With `ca`, it loads no authorities of the machine. */
+function nativeOf(options: SecureContextOptions): Native {
+  return tls.createSecureContext({ ...options, ca: [] }).context as Native;
+}
+
+/** The certificate in a file of PKCS #12, and that of its issuer, as Node's own context has read them. */
+function certificatesInPfx(given: unknown, options: SecureContextOptions): readonly X509Certificate[] {
+  const pfx = [given] as NonNullable<SecureContextOptions['pfx']>;
+  const native = nativeOf({ ...options, pfx });
+  return [native.getCertificate(), native.getIssuer()].flatMap((der) =>
+    der === null ? [] : sentCertificate(der.toString('base64')),
+  );
+}
+
+/** `tls.createSecureContext`. */
+export function createSecureContext(options?: SecureContextOptions | null): SecureContext {
+  if (Boolean(options) && typeof options !== 'object')
+    throw invalidType('options', 'of type object', options);
+  return new SecureContext(options ?? {});
+}
+
+const versionOf = (name: unknown): number => VERSIONS.findIndex((version) => version === name);
+
+function versionsIn({
+  secureProtocol,
+  secureOptions = 0,
+  minVersion,
+  maxVersion,
+}: SecureContextOptions): SecureContext['versions'] {
+  const [isOne = false, minor = ''] = /^TLSv1(_\d)?_/.exec(secureProtocol ?? '') ?? [];
+  if (isOne !== false) {
+    const only = versionOf(`TLSv1${minor.replace('_', '.')}`);
+    return [only, only];
+  }
+  const isAny = /^TLS_/.test(secureProtocol ?? '');
+  const isOlder = /^SSLv23_/.test(secureProtocol ?? '');
+  const isForbidden = (version: number): boolean => (secureOptions & (FORBIDDING[version] ?? 0)) !== 0;
+  let oldest = isAny ? 0 : versionOf(minVersion ?? defaults().DEFAULT_MIN_VERSION);
+  let newest = isAny
+    ? NEWEST
+    : isOlder
+      ? NEWEST - 1
+      : versionOf(maxVersion ?? defaults().DEFAULT_MAX_VERSION);
+  while (oldest <= newest && isForbidden(oldest)) oldest += 1;
+  while (oldest <= newest && isForbidden(newest)) newest -= 1;
+  return [oldest, newest];
+}
+
+/** The newest version that both ends speak; null if there is none. */
+export function commonVersion(
+  one: SecureContext['versions'],
+  other: SecureContext['versions'],
+): SecureVersion | null {
+  const newest = Math.min(one[1], other[1]);
+  return newest < Math.max(one[0], other[0]) ? null : (VERSIONS[newest] ?? null);
+}
+
+/** Certificates in the forms in which they can be given. */
+export function givenCertificates(given: unknown): readonly X509Certificate[] {
+  if (Array.isArray(given)) return given.flatMap(givenCertificates);
+  if (ArrayBuffer.isView(given))
+    return certificatesIn(Buffer.from(given.buffer, given.byteOffset, given.byteLength).toString());
+  return typeof given === 'string' ? certificatesIn(given) : [];
+}
+
+/**
+ * The certificates that an end shows, as they are sent. To one that stands alone, OpenSSL adds its issuers, as far as they are among
+ * the authorities of the same context.
+ */
+export function sentCertificates(
+  { certificates: own, authorities }: SecureContext,
+  certificates = own,
+): readonly string[] {
+  const sent = withIssuers(certificates, certificates.length === 1 ? (authorities ?? []) : []);
+  return sent.map(({ raw }) => raw.toString('base64'));
+}

@@ -1,0 +1,181 @@
+import { createHash } from 'node:crypto';
+import type { EventEmitter } from 'node:events';
+import type { Duplex } from 'node:stream';
+import tls from 'node:tls';
+import type { SecureContextOptions, TlsOptions } from 'node:tls';
+import { program } from '../../runtime/current.ts';
+import { disconnected } from './errors.ts';
+import { convertALPNProtocols } from './protocol-names.ts';
+import { SecureContext, createSecureContext } from './secure-context.ts';
+import { secretOf, uniqueText } from './secrets.ts';
+import { coded, expectFunction, expectString, invalidType } from '../internal/argument-errors.ts';
+import { deprecate } from '../internal/deprecation.ts';
+import type { TlsCallbacks } from './tls-callbacks.ts';
+import { TLSSocket } from './tls-socket.ts';
+
+/** What servers for TLS are made with. */
+export type SecureServerOptions = Omit<TlsOptions, keyof TlsCallbacks> & TlsCallbacks;
+
+/** Node's own context, which keeps the keys of a server's tickets. */
+interface Native {
+  getTicketKeys(): Buffer;
+  setTicketKeys(keys: Buffer): void;
+}
+
+/** What Node notes in a server, where programs can read it, and some change it. */
+interface Noted extends EventEmitter {
+  ALPNCallback?: TlsCallbacks['ALPNCallback'];
+  ALPNProtocols?: unknown;
+  requestCert: boolean;
+  rejectUnauthorized: boolean;
+  pauseOnConnect?: boolean;
+  _contexts: (readonly [pattern: RegExp, context: object])[];
+  _sharedCreds: { readonly context: Native };
+  ca?: unknown;
+  sessionIdContext?: string;
+}
+
+/** Options that only count when connections are accepted. */
+interface Accepting extends Pick<TlsCallbacks, 'SNICallback' | 'pskCallback' | 'pskIdentityHint'> {
+  readonly handshakeTimeout: number;
+  readonly enableTrace: boolean | undefined;
+}
+
+const HANDSHAKE_TIMEOUT_MS = 120_000;
+
+const accepting = new WeakMap<object, Accepting>();
+const contexts = new WeakMap<object, SecureContext>();
+
+/** What `tls.Server` does with a server that is new. */
+export function makeSecure(server: EventEmitter, options: SecureServerOptions): void {
+  const noted = server as Noted;
+  const { ALPNCallback, ALPNProtocols, SNICallback, pskCallback, pskIdentityHint, enableTrace } = options;
+  const handshakeTimeout = options.handshakeTimeout || HANDSHAKE_TIMEOUT_MS;
+  noted._contexts = [];
+  noted.requestCert = options.requestCert === true;
+  noted.rejectUnauthorized = options.rejectUnauthorized !== false;
+  noted.ALPNCallback = ALPNCallback;
+  if (Boolean(ALPNCallback) && Boolean(ALPNProtocols))
+    throw coded(
+      new TypeError('The ALPNCallback and ALPNProtocols TLS options are mutually exclusive'),
+      'ERR_TLS_ALPN_CALLBACK_WITH_PROTOCOLS',
+    );
+  if (Boolean(ALPNProtocols)) convertALPNProtocols(ALPNProtocols, noted);
+  setSecureContext.call(noted, options as SecureContextOptions);
+  if (typeof handshakeTimeout !== 'number')
+    throw invalidType('options.handshakeTimeout', 'of type number', handshakeTimeout);
+  if (Boolean(SNICallback)) expectFunction('options.SNICallback', SNICallback);
+  if (Boolean(pskCallback)) expectFunction('options.pskCallback', pskCallback);
+  if (Boolean(pskIdentityHint)) expectString('options.pskIdentityHint', pskIdentityHint);
+  accepting.set(server, { handshakeTimeout, SNICallback, pskCallback, pskIdentityHint, enableTrace });
+  server.on('connection', (stream: Duplex) => accept(noted, stream));
+}
+
+/** Whether it is a server for TLS, of any kind. */
+export function isSecure(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && accepting.has(value);
+}
+
+/** Finds the certificate for a name among those that `addContext` was given. */
+function findAdded(this: TLSSocket, servername: string, done: (error: null, context?: object) => void): void {
+  const { _contexts: added } = this.server as Noted;
+  done(null, added.findLast(([pattern]) => pattern.test(servername))?.[1]);
+}
+
+/** Makes a connection to the server secure, and hands it over. */
+function accept(server: Noted, stream: Duplex): void {
+  const { SNICallback, ...others } = accepting.get(server) ?? {};
+  const socket = new TLSSocket(stream, {
+    ...others,
+    secureContext: contexts.get(server),
+    isServer: true,
+    server,
+    requestCert: server.requestCert,
+    rejectUnauthorized: server.rejectUnauthorized,
+    ALPNProtocols: server.ALPNProtocols,
+    ALPNCallback: server.ALPNCallback,
+    SNICallback: SNICallback ?? (server._contexts.length > 0 ? (findAdded as () => void) : undefined),
+    pauseOnConnect: server.pauseOnConnect,
+    ticketKeys: server._sharedCreds.context.getTicketKeys(),
+  });
+  socket.on('secure', () => welcome(server, socket));
+  if (server.listenerCount('keylog') > 0)
+    socket.on('keylog', (line: Buffer) => server.emit('keylog', line, socket));
+  let hasFailed = false;
+  const fail = (error: Error): void => {
+    if (socket._controlReleased || hasFailed) return;
+    hasFailed = true;
+    server.emit('tlsClientError', error, socket);
+  };
+  socket.on('close', (isFailure: boolean) => {
+    if (!isFailure) fail(disconnected('socket hang up'));
+  });
+  socket.on('_tlsError', fail);
+  socket.on('error', fail);
+}
+
+/** Looks at the client, of whom all is known now. */
+function welcome(server: Noted, socket: TLSSocket): void {
+  if (socket._requestCert) {
+    const { problem } = socket;
+    socket.authorized = problem === null;
+    if (problem !== null) {
+      socket.authorizationError = (problem as { code?: string }).code;
+      if (socket._rejectUnauthorized) socket.destroy();
+    }
+  }
+  if (socket.destroyed || !socket._releaseControl()) return;
+  socket.secureConnecting = false;
+  server.emit('secureConnection', socket);
+}
+
+type Method = (this: object, ...given: unknown[]) => unknown;
+
+/** A method of Node's own servers. */
+const real = (name: string): Method => Reflect.get(tls.Server.prototype, name) as Method;
+
+function setSecureContext(this: Noted, options: SecureContextOptions): void {
+  // With `ca`, Node loads no authorities of the machine.
+  const given = typeof options === 'object' && Boolean(options) ? { ...options, ca: [] } : options;
+  Reflect.apply(real('setSecureContext'), this, [given]);
+  const { context } = this._sharedCreds;
+  this.ca = options.ca || undefined;
+  this.sessionIdContext = options.sessionIdContext ?? ownIdentity();
+  if (!options.ticketKeys) context.setTicketKeys(secretOf(uniqueText(), 'ticket keys'));
+  contexts.set(this, new SecureContext(this as object, context as never));
+}
+
+function setOptions(this: Noted, options: TlsOptions): void {
+  const { ALPNProtocols, requestCert, rejectUnauthorized, ...others } = options;
+  this.requestCert = requestCert === true;
+  this.rejectUnauthorized = rejectUnauthorized !== false;
+  for (const [name, value] of Object.entries(others)) if (Boolean(value)) Reflect.set(this, name, value);
+  if (Boolean(ALPNProtocols)) convertALPNProtocols(ALPNProtocols, this);
+}
+
+/** Methods that `tls.Server` and `https.Server` have. Node's own are used where they only look at what is noted. */
+export const secureMethods = {
+  _getServerData: real('_getServerData'),
+  _setServerData: real('_setServerData'),
+  getTicketKeys: real('getTicketKeys'),
+  setTicketKeys: real('setTicketKeys'),
+  setSecureContext,
+
+  setOptions: deprecate(setOptions, 'Server.prototype.setOptions() is deprecated', 'DEP0122'),
+
+  addContext(this: Noted, servername: string, given: unknown): void {
+    if (!servername)
+      throw coded(
+        new Error('"servername" is required parameter for Server.addContext'),
+        'ERR_TLS_REQUIRED_SERVER_NAME',
+      );
+    const pattern = servername.replace(/([.^$+?\-\\[\]{}])/g, '\\$1').replaceAll('*', '[^.]*');
+    const context = given instanceof SecureContext ? given : createSecureContext(given as object);
+    this._contexts.push([new RegExp(`^${pattern}$`), context.context]);
+  },
+};
+
+/** Sessions belong to servers that are started alike. */
+function ownIdentity(): string {
+  return createHash('sha1').update(program().process.argv.join(' ')).digest('hex').slice(0, 32);
+}

@@ -1,0 +1,299 @@
+import type { X509Certificate } from 'node:crypto';
+import type { SecureVersion } from 'node:tls';
+import { program } from '../../runtime/current.ts';
+import type { SecureEnd } from './agreement.ts';
+import { chainError, chainProblem, sentCertificate } from './certificate-chain.ts';
+import type { Channel, Negotiator } from './channel.ts';
+import { commonCipher, suits } from './ciphers.ts';
+import { sslError } from './errors.ts';
+import type { Reason } from './errors.ts';
+import type { Alert, Handshake, SharedKey } from './handshake.ts';
+import { commonCurve } from './key-exchange.ts';
+import type { KeyExchange } from './key-exchange.ts';
+import { proofOf, secretOf, uniqueText } from './secrets.ts';
+import { NEWEST, commonVersion, sentCertificates } from './secure-context.ts';
+import type { SecureContext } from './secure-context.ts';
+import { isContinued, newTicket } from './tickets.ts';
+
+type ClientHello = Handshake & { readonly kind: 'client-hello' };
+
+/** What a server decides in its part of a handshake. */
+export interface ServerOptions {
+  /** The key of the server's tickets, 48 bytes; null: it gives none. */
+  readonly ticketKeys: Buffer | null;
+  readonly requestCert: boolean;
+  readonly rejectUnauthorized: boolean;
+  /** What people call the keys that clients have to know; null: nothing. */
+  readonly hint: string | null;
+  /** Finds the certificate for the name that the client has asked for. */
+  findContext(servername: string, found: (context: SecureContext | null) => void): void;
+  /** What is spoken above TLS. Null: that is left open. Undefined: the two ends have nothing in common. */
+  chooseProtocol(offered: readonly string[], servername: string | false): string | null | undefined;
+  /** What the server can say of its certificate. */
+  findStatus(context: SecureContext, found: (status: Buffer | null) => void): void;
+  /** Where the program keeps sessions; null: it does not. */
+  readonly sessions: {
+    keep(id: Buffer, session: Buffer, kept: () => void): void;
+    find(id: Buffer, found: (session: Buffer | null) => void): void;
+  } | null;
+  /** The key of a client; null: the server knows none. Absent: clients need none. */
+  readonly keyOf: ((identity: string) => Uint8Array | null) | null;
+}
+
+/** What has been settled when the server waits for the client's certificate. */
+interface Settled {
+  readonly version: SecureVersion;
+  readonly cipher: string;
+  readonly keyExchange: KeyExchange | null;
+  readonly isContinued: boolean;
+  readonly text: string;
+  readonly protocol: string | null;
+  readonly servername: string | null;
+  readonly wantsShared: boolean;
+  /** Whether both ends have a key, so that nobody shows a certificate. */
+  readonly isAnonymous: boolean;
+}
+
+/** The ciphers of ends that have a key in common. */
+const SHARED = 'ECDHE-PSK-CHACHA20-POLY1305';
+const SHARED_NEWEST = 'TLS_CHACHA20_POLY1305_SHA256';
+
+/** By which a server finds the session of a ticket. */
+const idOf = (ticket: string): Buffer => secretOf(ticket, 'session id', 32);
+
+/** The certificate of a key, and those of its issuers. */
+type Chain = readonly X509Certificate[];
+
+const kindOf = ([own]: Chain): string | undefined => own?.publicKey.asymmetricKeyType;
+const isRsa = (chain: Chain): boolean => kindOf(chain)?.startsWith('rsa') === true;
+
+const chainsOf = ({ certificates, others }: SecureContext): readonly Chain[] =>
+  [certificates, ...others].filter((chain) => chain.length > 0);
+
+/** Why the server ends the handshake: what it says itself, and what the client hears. */
+type Refusal = readonly [reason: Reason, alert: Alert];
+
+/** The server's part of a handshake. */
+export class ServerHandshake implements Negotiator {
+  private readonly end: SecureEnd;
+  private readonly options: ServerOptions;
+  private context: SecureContext;
+  /** What it can show, by kinds of keys. */
+  private chains: readonly Chain[];
+  private settled: Settled | null = null;
+
+  constructor(end: SecureEnd, context: SecureContext, options: ServerOptions) {
+    this.end = end;
+    this.context = context;
+    this.chains = chainsOf(context);
+    this.options = options;
+  }
+
+  take(message: Handshake, channel: Channel): void {
+    if (message.kind === 'client-hello') {
+      const version = commonVersion(message.versions, this.context.versions);
+      if (version === null) this.refuse(['unsupported protocol', 'tlsv1 alert protocol version'], channel);
+      else
+        this.recall(message, version, (hello) =>
+          this.choose(hello, () => this.answer(hello, version, channel)),
+        );
+    } else if (message.kind === 'client-finished' && this.settled !== null) {
+      this.finish(this.settled, message.certificates.map(sentCertificate), message.shared, channel);
+    } else if (message.kind === 'alert') {
+      this.end.refused(sslError(message.alert));
+    }
+  }
+
+  foreign(data: Buffer): void {
+    const isRequest = /^[A-Z]{3,7} /.test(data.toString('latin1', 0, 8));
+    this.end.refused(sslError(isRequest ? 'http request' : 'wrong version number'));
+  }
+
+  /** A server that gives no tickets continues only the sessions that its program finds. It asks for whatever id a client has sent. */
+  private recall(hello: ClientHello, version: SecureVersion, goOn: (hello: ClientHello) => void): void {
+    const { ticket, versions } = hello;
+    const { sessions } = this.options;
+    const isTicket = ticket !== null && version !== 'TLSv1.3' && this.context.hasTickets;
+    const told = (session: Buffer | null): void => {
+      const isKnown = this.context.hasTickets || session?.toString('base64') === ticket;
+      goOn(isKnown ? hello : { ...hello, ticket: null });
+    };
+    if (sessions === null || isTicket || (ticket === null && versions[1] < NEWEST)) told(null);
+    else sessions.find(idOf(ticket ?? uniqueText()), told);
+  }
+
+  /** Has the program keep the sessions that are new, and goes on when it has done so. */
+  private keep(tickets: readonly string[], version: SecureVersion, goOn: () => void): void {
+    const { sessions } = this.options;
+    const [first, ...others] = tickets;
+    if (sessions === null || first === undefined || (version !== 'TLSv1.3' && this.context.hasTickets))
+      goOn();
+    else sessions.keep(idOf(first), Buffer.from(first, 'base64'), () => this.keep(others, version, goOn));
+  }
+
+  /** Finds the certificate for the name that the client has asked for. */
+  private choose({ servername }: ClientHello, chosen: () => void): void {
+    if (servername === null) {
+      chosen();
+      return;
+    }
+    this.end.asked?.(servername);
+    this.options.findContext(servername, (context) => {
+      if (context !== null) this.change(context);
+      chosen();
+    });
+  }
+
+  /** Certificates for keys of other kinds stay. */
+  private change(context: SecureContext): void {
+    const found = chainsOf(context);
+    const kinds = new Set(found.map(kindOf));
+    this.chains = [...found, ...this.chains.filter((chain) => !kinds.has(kindOf(chain)))];
+    this.context = context;
+  }
+
+  private answer(hello: ClientHello, version: SecureVersion, channel: Channel): void {
+    const { servername, shared, wantsStatus } = hello;
+    const { context, options } = this;
+    const isOlder = version !== 'TLSv1.3';
+    // Older versions ask for it later.
+    const isTold = shared !== null && options.keyOf !== null && !isOlder;
+    const key = isTold ? options.keyOf(shared.identity) : null;
+    if (this.end.destroyed) return;
+    const isProven = shared !== null && key !== null && proofOf(key) === shared.proof;
+    if (key !== null && !isProven) {
+      this.refuse(['binder does not verify', 'sslv3 alert illegal parameter'], channel);
+      return;
+    }
+    const wantsShared = isOlder && options.keyOf !== null && this.chains.length === 0;
+    // Clients like keys on curves better.
+    const chains = this.chains.toSorted((one, other) => Number(isRsa(one)) - Number(isRsa(other)));
+    const isAnonymous = isProven || wantsShared;
+    const keyTypes = chains.map(kindOf);
+    const chosen = this.chooseCipher(version, hello, keyTypes, isAnonymous);
+    if (!('cipher' in chosen)) {
+      this.refuse(chosen, channel);
+      return;
+    }
+    const protocol =
+      hello.protocols.length === 0 ? null : options.chooseProtocol(hello.protocols, servername ?? false);
+    if (this.end.destroyed) return;
+    if (protocol === undefined) {
+      this.refuse(['no application protocol', 'tlsv1 alert no application protocol'], channel);
+      return;
+    }
+    const own = chains[keyTypes.findIndex((each) => suits(chosen.cipher, each))];
+    const isTicketKnown =
+      hello.ticket !== null &&
+      options.ticketKeys !== null &&
+      isContinued(hello.ticket, options.ticketKeys, version);
+    const settled = {
+      ...{ version, protocol, servername, ...chosen, wantsShared, isAnonymous },
+      isContinued: isTicketKnown || isProven,
+      text: uniqueText(),
+    };
+    const send = (status: Buffer | null): void => {
+      if (this.end.destroyed) return;
+      this.settled = settled;
+      channel.send({
+        kind: 'server-hello',
+        ...settled,
+        certificates: isAnonymous ? [] : sentCertificates(context, own),
+        wantsCertificate: options.requestCert && !isAnonymous,
+        status: status?.toString('base64') ?? null,
+        hint: options.hint,
+      });
+    };
+    if (wantsStatus) options.findStatus(context, send);
+    else send(null);
+  }
+
+  private refuse([reason, alert]: Refusal, channel: Channel): void {
+    channel.send({ kind: 'alert', alert });
+    this.end.refused(sslError(reason));
+  }
+
+  private chooseCipher(
+    version: SecureVersion,
+    { ciphers, curves }: ClientHello,
+    keyTypes: readonly (string | undefined)[],
+    isAnonymous: boolean,
+  ): { readonly cipher: string; readonly keyExchange: KeyExchange | null } | Refusal {
+    const { context } = this;
+    const isNewest = version === 'TLSv1.3';
+    const alert = 'sslv3 alert handshake failure';
+    if (this.chains.length === 0 && !isAnonymous)
+      return [isNewest ? 'no suitable signature algorithm' : 'no shared cipher', alert];
+    const curve = commonCurve(context.curves, curves);
+    if (isAnonymous) return { cipher: isNewest ? SHARED_NEWEST : SHARED, keyExchange: curve };
+    if (isNewest && curve === null) return ['no suitable key share', alert];
+    const cipher = commonCipher(version, context, ciphers, keyTypes, curve !== null);
+    if (cipher === null) return ['no shared cipher', alert];
+    const isOverPrime = cipher.startsWith('DHE-');
+    const isExchanged = isNewest || /^(?:EC)?DHE-/.test(cipher);
+    const keyExchange = isOverPrime ? ({ type: 'DH', size: context.primeBits } as const) : curve;
+    return { cipher, keyExchange: isExchanged ? keyExchange : null };
+  }
+
+  private finish(
+    settled: Settled,
+    certificates: readonly X509Certificate[],
+    shared: SharedKey | null,
+    channel: Channel,
+  ): void {
+    const { requestCert, rejectUnauthorized, keyOf } = this.options;
+    const isNewest = settled.version === 'TLSv1.3';
+    if (settled.wantsShared) {
+      const key = shared === null ? null : (keyOf?.(shared.identity) ?? null);
+      if (this.end.destroyed) return;
+      if (key === null) {
+        this.refuse(['psk identity not found', 'tlsv1 alert unknown psk identity'], channel);
+        return;
+      }
+      if (proofOf(key) !== shared?.proof) {
+        this.refuse(['decryption failed or bad record mac', 'sslv3 alert bad record mac'], channel);
+        return;
+      }
+    }
+    const isChecked = requestCert && !settled.isAnonymous;
+    if (isChecked && rejectUnauthorized && certificates.length === 0) {
+      const alert = isNewest ? 'tlsv13 alert certificate required' : 'sslv3 alert handshake failure';
+      this.refuse(['peer did not return a certificate', alert], channel);
+      return;
+    }
+    const tickets = this.newTickets(settled);
+    const secure = (): void => {
+      channel.open();
+      channel.saysLast(() => channel.send({ kind: 'server-finished', tickets }));
+      this.end.secured({
+        ...settled,
+        protocol: settled.protocol ?? false,
+        servername: settled.servername ?? false,
+        certificates,
+        problem: isChecked ? this.problemOf(certificates) : null,
+        status: null,
+      });
+      // The client learns only that the connection has ended.
+      if (!this.end.destroyed) channel.secure();
+    };
+    // In the newest version, the client may have sent data by now.
+    if (isNewest) secure();
+    this.keep(tickets, settled.version, isNewest ? () => {} : secure);
+  }
+
+  /** As many as OpenSSL gives. */
+  private newTickets({ version, isContinued: isKnown }: Settled): readonly string[] {
+    const { ticketKeys } = this.options;
+    const count = isKnown ? 0 : version === 'TLSv1.3' ? 2 : 1;
+    const { sessionTimeout } = this.context;
+    return ticketKeys === null
+      ? []
+      : Array.from({ length: count }, () => newTicket(ticketKeys, version, sessionTimeout));
+  }
+
+  private problemOf([own, ...issuers]: readonly X509Certificate[]): Error | null {
+    if (own === undefined) return chainError('UNABLE_TO_GET_ISSUER_CERT');
+    const problem = chainProblem([own, ...issuers], this.context, 'client', program().kernel.milliseconds);
+    return problem === null ? null : chainError(problem);
+  }
+}

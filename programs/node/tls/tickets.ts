@@ -1,0 +1,34 @@
+import { createHash } from 'node:crypto';
+import type { SecureVersion } from 'node:tls';
+import { program } from '../../runtime/current.ts';
+import { uniqueText } from './secrets.ts';
+
+/** What a server gives to a client, which can continue the session with it. Real ones are encrypted with the server's keys. */
+interface Ticket {
+  /** A digest of these keys. */
+  readonly keys: string;
+  readonly version: SecureVersion;
+  readonly text: string;
+  /** In milliseconds since 1970, by the clock of the server. */
+  readonly until: number;
+}
+
+const digestOf = (keys: Buffer): string => createHash('sha256').update(keys).digest('hex').slice(0, 32);
+
+/** A ticket, as it is sent. It counts for so many seconds. */
+export function newTicket(keys: Buffer, version: SecureVersion, seconds: number): string {
+  const until = program().kernel.milliseconds + seconds * 1000;
+  const ticket: Ticket = { keys: digestOf(keys), version, text: uniqueText(), until };
+  return Buffer.from(JSON.stringify(ticket)).toString('base64');
+}
+
+/** Whether a server with these keys continues the session. */
+export function isContinued(ticket: string, keys: Buffer, version: SecureVersion): boolean {
+  try {
+    const found = JSON.parse(Buffer.from(ticket, 'base64').toString()) as Partial<Ticket> | null;
+    const isOurs = found?.keys === digestOf(keys) && found.version === version;
+    return isOurs && program().kernel.milliseconds < (found.until ?? 0);
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,187 @@
+import type { X509Certificate } from 'node:crypto';
+import type { EventEmitter } from 'node:events';
+import type { SecureEnd } from './agreement.ts';
+import type { SharedKey } from './handshake.ts';
+import { givenContext } from './secure-context.ts';
+import type { SecureContext } from './secure-context.ts';
+import { proofOf } from './secrets.ts';
+import type { ServerOptions } from './server-handshake.ts';
+import {
+  coded,
+  expectBuffer,
+  expectObject,
+  expectString,
+  invalidType,
+  invalidValue,
+} from '../internal/argument-errors.ts';
+import type { Socket } from '../net/socket.ts';
+
+type Callback = (...given: unknown[]) => unknown;
+
+/** Options with which a program takes part in a handshake. */
+export interface TlsCallbacks {
+  readonly ALPNProtocols?: unknown;
+  readonly ALPNCallback?: Callback | undefined;
+  readonly SNICallback?: Callback | undefined;
+  readonly pskCallback?: Callback | undefined;
+  readonly pskIdentityHint?: string | undefined;
+}
+
+/** Takes one answer of a program. An error, or a second answer, ends the connection. */
+function onceFor(socket: Socket, take: (value: unknown) => void): Callback {
+  let isAnswered = false;
+  return (error, value) => {
+    const problem = isAnswered
+      ? coded(new Error('Callback called multiple times'), 'ERR_MULTIPLE_CALLBACK')
+      : Boolean(error)
+        ? (error as Error)
+        : socket._handle === null
+          ? coded(new Error('Socket is closed'), 'ERR_SOCKET_CLOSED')
+          : null;
+    isAnswered = true;
+    if (problem === null) take(value);
+    else socket.destroy(problem);
+  };
+}
+
+/** Finds the certificate for a name, as the program says. */
+export function contextFinder(
+  socket: Socket & SecureEnd,
+  { SNICallback }: TlsCallbacks,
+): ServerOptions['findContext'] {
+  return (servername, found) => {
+    if (SNICallback === undefined) {
+      found(null);
+      return;
+    }
+    const take = (value: unknown): void => {
+      const context = givenContext(value);
+      const isWrong = typeof value === 'object' && value !== null && context === null;
+      if (isWrong) socket.refused(new TypeError('Invalid SNI context'));
+      else found(context);
+    };
+    try {
+      Reflect.apply(SNICallback, socket, [servername, onceFor(socket, take)]);
+    } catch (error) {
+      socket.destroy(error as Error);
+    }
+  };
+}
+
+/** Chooses what is spoken above TLS: by the server's preference, or as the program says. */
+export function protocolChooser(
+  socket: Socket,
+  { ALPNCallback }: TlsCallbacks,
+  known: readonly string[],
+): ServerOptions['chooseProtocol'] {
+  return (protocols, servername) => {
+    if (ALPNCallback === undefined)
+      return known.length === 0 ? null : known.find((each) => protocols.includes(each));
+    try {
+      const offer = { servername, protocols: [...protocols] };
+      const chosen = Reflect.apply(ALPNCallback, socket, [offer]) as string | undefined;
+      if (chosen === undefined || protocols.includes(chosen)) return chosen;
+      throw coded(
+        new TypeError(
+          `ALPN callback returned a value (${chosen}) that did not match any of the client's offered protocols (${protocols.join(', ')})`,
+        ),
+        'ERR_TLS_ALPN_CALLBACK_INVALID_RESULT',
+      );
+    } catch (error) {
+      socket.destroy(error as Error);
+      return undefined;
+    }
+  };
+}
+
+/** Asks those who listen to the server what it can say of its certificate. */
+export function statusFinder(socket: Socket, server: EventEmitter | undefined): ServerOptions['findStatus'] {
+  return (context, found) => {
+    const take = (value: unknown): void => found(Boolean(value) ? Buffer.from(value as Uint8Array) : null);
+    const [own, issuer] = withIssuer(context);
+    const answer = onceFor(socket, take);
+    if (server?.emit('OCSPRequest', own?.raw ?? null, issuer?.raw ?? null, answer) !== true) found(null);
+  };
+}
+
+/** Asks those who listen to the server to keep sessions, and to find them again. Null: nobody does. */
+export function sessionStore(socket: Socket, server: EventEmitter | undefined): ServerOptions['sessions'] {
+  if (
+    server === undefined ||
+    server.listenerCount('newSession') + server.listenerCount('resumeSession') === 0
+  )
+    return null;
+  return {
+    keep(id, session, kept) {
+      let isKept = false;
+      const done = (): void => {
+        if (isKept) return;
+        isKept = true;
+        if (!socket.destroyed) kept();
+      };
+      if (!server.emit('newSession', id, session, done)) done();
+    },
+    find(id, found) {
+      const take = (value: unknown): void => found(Buffer.isBuffer(value) ? value : null);
+      if (!server.emit('resumeSession', id, onceFor(socket, take))) found(null);
+    },
+  };
+}
+
+function withIssuer({ certificates, authorities }: SecureContext): readonly (X509Certificate | undefined)[] {
+  const [own, ...others] = certificates;
+  return [own, [...others, ...(authorities ?? [])].find((each) => own?.checkIssued(each))];
+}
+
+/** What OpenSSL takes. */
+const MOST_KEY_BYTES = 512;
+const MOST_IDENTITY_BYTES = 256;
+
+function expectKey(key: unknown): asserts key is Uint8Array {
+  expectBuffer('psk', key);
+  if (key.length > MOST_KEY_BYTES)
+    throw invalidValue('psk', key, `Pre-shared key exceeds ${MOST_KEY_BYTES} bytes`);
+}
+
+/** Has the program say which key it has in common with the server. What is wrong with it ends the connection. */
+export function clientKeys(
+  socket: Socket,
+  { pskCallback }: TlsCallbacks,
+): ((hint: string | null) => SharedKey | null) | null {
+  if (pskCallback === undefined) return null;
+  return (hint) => {
+    try {
+      const found = Reflect.apply(pskCallback, socket, [hint]);
+      if (found === undefined || found === null) return null;
+      expectObject('ret', found);
+      const { psk, identity } = found as { psk?: unknown; identity?: unknown };
+      expectKey(psk);
+      expectString('identity', identity);
+      if (Buffer.byteLength(identity) > MOST_IDENTITY_BYTES)
+        throw invalidValue('identity', identity, `PSK identity exceeds ${MOST_IDENTITY_BYTES} bytes`);
+      return { identity, proof: proofOf(psk) };
+    } catch (error) {
+      socket.destroy(error as Error);
+      return null;
+    }
+  };
+}
+
+/** Has the program say which key a client has. */
+export function serverKeys(socket: Socket, { pskCallback }: TlsCallbacks): ServerOptions['keyOf'] {
+  if (pskCallback === undefined) return null;
+  return (identity) => {
+    try {
+      const found = Reflect.apply(pskCallback, socket, [socket, identity]);
+      if (found === undefined || found === null) return null;
+      if (typeof found !== 'object')
+        throw invalidType('ret', 'an instance of Buffer, TypedArray, DataView, or Object', found);
+      const key = ArrayBuffer.isView(found) ? found : (found as { psk?: unknown }).psk;
+      expectKey(key);
+      return key;
+    } catch (error) {
+      socket.destroy(error as Error);
+      return null;
+    }
+  };
+}

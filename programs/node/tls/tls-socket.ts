@@ -1,0 +1,485 @@
+import type { X509Certificate } from 'node:crypto';
+import type { EventEmitter } from 'node:events';
+import type { Duplex } from 'node:stream';
+import type { PeerCertificate } from 'node:tls';
+import type { Agreement, SecureEnd } from './agreement.ts';
+import { certificateOf, withIssuers } from './certificate-chain.ts';
+import { Channel } from './channel.ts';
+import { describedCipher } from './ciphers.ts';
+import { ClientHandshake } from './client-handshake.ts';
+import { sslError } from './errors.ts';
+import { convertALPNProtocols, namesIn } from './protocol-names.ts';
+import { createSecureContext, givenContext } from './secure-context.ts';
+import type { SecureContext } from './secure-context.ts';
+import { keyLines, secretOf } from './secrets.ts';
+import { ServerHandshake } from './server-handshake.ts';
+import { unsupported } from '../unsupported/unsupported.ts';
+import {
+  coded,
+  expectBoolean,
+  expectBuffer,
+  expectFunction,
+  expectInteger,
+  expectObject,
+  expectString,
+} from '../internal/argument-errors.ts';
+import { Socket } from '../net/socket.ts';
+import type { Handle } from '../net/socket-handle.ts';
+import type { ConnectOptions } from '../net/socket-options.ts';
+import {
+  clientKeys,
+  contextFinder,
+  protocolChooser,
+  serverKeys,
+  sessionStore,
+  statusFinder,
+} from './tls-callbacks.ts';
+import type { TlsCallbacks } from './tls-callbacks.ts';
+
+/** What a socket is made with, as `tls.connect` and servers take it. */
+export interface SecureOptions extends TlsCallbacks {
+  readonly isServer?: boolean;
+  readonly server?: EventEmitter;
+  readonly secureContext?: unknown;
+  readonly requestCert?: boolean | undefined;
+  readonly rejectUnauthorized?: boolean | undefined;
+  readonly session?: unknown;
+  readonly requestOCSP?: boolean | undefined;
+  readonly enableTrace?: boolean | undefined;
+  readonly allowHalfOpen?: boolean | undefined;
+  readonly pauseOnConnect?: boolean | undefined;
+  readonly highWaterMark?: number | undefined;
+  readonly signal?: AbortSignal | undefined;
+  readonly onread?: ConnectOptions['onread'];
+  readonly handshakeTimeout?: number | undefined;
+  /** The key of the tickets of a server. */
+  readonly ticketKeys?: Buffer | undefined;
+}
+
+type Writable = { -readonly [name in keyof SecureOptions]: SecureOptions[name] };
+
+const MOST = 2 ** 32 - 1;
+const MOST_HINT_BYTES = 256;
+const LEAST_FRAGMENT = 512;
+const MOST_FRAGMENT = 16_384;
+
+/** What happens to the socket that is connected below, and to this one. */
+const OF_BOTH = ['lookup', 'connectionAttempt', 'connectionAttemptFailed', 'connectionAttemptTimeout'];
+
+/** Of a handshake, as servers list them for both ends. */
+const SIGNATURES = [
+  ...['ECDSA+SHA256', 'ECDSA+SHA384', 'ECDSA+SHA512', 'Ed25519+UNDEF'],
+  ...['RSA-PSS+SHA256', 'RSA-PSS+SHA384', 'RSA-PSS+SHA512', 'RSA-PSS+SHA256', 'RSA-PSS+SHA384'],
+  ...['RSA-PSS+SHA512', 'RSA+SHA256', 'RSA+SHA384', 'RSA+SHA512'],
+];
+
+/**
+ * `tls.TLSSocket`. The two ends find out who the other one is as real ones do. Then the data goes over the network as it is, since
+ * real encryption would make it another one each time. What has an underscore here has one in Node, where packages look for it.
+ */
+export class TLSSocket extends Socket implements SecureEnd {
+  _tlsOptions: SecureOptions;
+  _secureEstablished = false;
+  /** Whether the program hears of errors, and not only who makes the connection secure. */
+  _controlReleased = false;
+  _requestCert: boolean;
+  _rejectUnauthorized: boolean;
+  override _hadError = false;
+  secureConnecting = true;
+  servername: string | false | null = null;
+  alpnProtocol: string | false | null = null;
+  authorized = false;
+  authorizationError: unknown = null;
+  readonly encrypted = true;
+  declare readonly server: EventEmitter | undefined;
+  #context: SecureContext;
+  #stream: Duplex | null = null;
+  #channel: Channel | null = null;
+  #agreement: Agreement | null = null;
+  /** What the client asks for, until it has done so. */
+  #askedName: string | null = null;
+  #session: Buffer | null = null;
+  #ticket: Buffer | undefined;
+  #hasGreeted = false;
+  /** Whether the program hears of sessions: not before it knows the server. */
+  #isVerified = false;
+  #pendingSession: Buffer | null = null;
+
+  constructor(stream?: Duplex | null, given: SecureOptions = {}) {
+    const { enableTrace, highWaterMark, signal, onread, secureContext, isServer } = given;
+    if (enableTrace !== undefined && enableTrace !== null) expectBoolean('options.enableTrace', enableTrace);
+    const options: Writable = { ...given };
+    if (Boolean(options.ALPNProtocols)) convertALPNProtocols(options.ALPNProtocols, options);
+    const context = Boolean(secureContext)
+      ? givenContext(secureContext)
+      : createSecureContext(options as object);
+    if (context === null)
+      throw coded(new TypeError('context must be a SecureContext'), 'ERR_TLS_INVALID_CONTEXT');
+    super({
+      allowHalfOpen: stream?.allowHalfOpen ?? options.allowHalfOpen ?? false,
+      ...(highWaterMark !== undefined && { highWaterMark }),
+      ...(signal !== undefined && { signal }),
+      ...(!stream && { onread }),
+    });
+    this._tlsOptions = options;
+    this._handle = this.newHandle();
+    this.#context = context;
+    this.server = options.server;
+    this._requestCert = isServer !== true || Boolean(options.requestCert);
+    this._rejectUnauthorized = Boolean(options.rejectUnauthorized);
+    this.on('error', this.own('_tlsError'));
+    if (isServer !== true && Boolean(options.session)) this.setSession(options.session);
+    if (Boolean(options.pskCallback)) expectFunction('pskCallback', options.pskCallback);
+    if (options.pauseOnConnect === true) this.pause();
+    if (stream !== undefined && stream !== null) this.over(stream);
+    if (stream instanceof Socket) this.connectWith(stream);
+    const { handshakeTimeout = 0, pskIdentityHint } = options;
+    if (isServer === true && Boolean(pskIdentityHint)) this.expectHint(pskIdentityHint);
+    if (handshakeTimeout > 0) this.setTimeout(handshakeTimeout, this.own('_handleTimeout'));
+  }
+
+  override get pending(): boolean {
+    return this._handle === null || this.connecting;
+  }
+
+  /** A method that is itself a listener, and can be taken away. */
+  private own(name: '_handleTimeout' | '_tlsError' | 'renegotiate'): () => void {
+    return Reflect.get(this, name) as () => void;
+  }
+
+  protected override newHandle(): Handle {
+    return Object.assign(super.newHandle(), {
+      verifyError: () => this.problem,
+      getServername: () => this.#agreement?.servername ?? this.#askedName ?? false,
+    });
+  }
+
+  /** What is below, which packages look at. */
+  get ssl(): object | null {
+    return this._handle;
+  }
+
+  override connect(...given: unknown[]): this {
+    const socket = new Socket();
+    const listener = given.find((value) => typeof value === 'function');
+    if (listener !== undefined) this.once('connect', listener as () => void);
+    for (const event of OF_BOTH) socket.on(event, (...values: unknown[]) => this.emit(event, ...values));
+    socket.connect(...given.filter((value) => typeof value !== 'function'));
+    this.connecting = true;
+    this._host = socket._host;
+    this.over(socket);
+    socket.once('connect', () => {
+      this.ends = socket.ends;
+      this.connected();
+    });
+    return this;
+  }
+
+  /** The program connects the socket below itself. */
+  private connectWith(socket: Socket): void {
+    this.connecting = socket.pending;
+    socket.once('connect', () => {
+      this.ends = socket.ends;
+      this.connecting = false;
+      this.emit('connect');
+    });
+  }
+
+  private expectHint(hint: unknown): void {
+    expectString('options.pskIdentityHint', hint);
+    if (Buffer.byteLength(hint) > MOST_HINT_BYTES)
+      this.refused(
+        coded(new Error('Failed to set PSK identity hint'), 'ERR_TLS_PSK_SET_IDENTIY_HINT_FAILED'),
+      );
+  }
+
+  /** Greets the server as soon as there is a connection to it. */
+  _start(): void {
+    if (this.connecting) this.once('connect', () => this.greet());
+    else this.greet();
+  }
+
+  private greet(): void {
+    const { _tlsOptions: options } = this;
+    const channel = this.#channel;
+    if (channel === null || this.#hasGreeted || this.destroyed || options.isServer === true) return;
+    this.#hasGreeted = true;
+    const client = new ClientHandshake(this, this.#context, {
+      servername: this.#askedName,
+      protocols: namesIn(options.ALPNProtocols),
+      session: this.#session,
+      wantsStatus: options.requestOCSP === true,
+      sharedKey: clientKeys(this, options),
+    });
+    client.greet(channel);
+    channel.begin(client);
+  }
+
+  agreed(agreement: Agreement): void {
+    this.#agreement = agreement;
+  }
+
+  secured(agreement: Agreement): void {
+    const { _tlsOptions: options } = this;
+    this.#agreement = agreement;
+    if (!agreement.isContinued) this.#session = this.#ticket ?? null;
+    if (this.listenerCount('keylog') > 0)
+      for (const line of keyLines(agreement.text, agreement.version)) this.emit('keylog', line);
+    if (options.requestOCSP === true) this.emit('OCSPResponse', agreement.status);
+    this._finishInit();
+  }
+
+  _finishInit(): void {
+    const { _tlsOptions: options } = this;
+    const agreement = this.#agreement;
+    if (this._handle === null || agreement === null) return;
+    this.alpnProtocol = agreement.protocol;
+    this.servername ??= agreement.servername;
+    this._secureEstablished = true;
+    if ((options.handshakeTimeout ?? 0) > 0) this.setTimeout(0, this.own('_handleTimeout'));
+    this.emit('secure');
+  }
+
+  asked(servername: string): void {
+    this.servername = servername;
+  }
+
+  given(tickets: readonly string[]): void {
+    for (const ticket of tickets) {
+      const session = Buffer.from(ticket, 'base64');
+      this.#session = session;
+      this.#ticket = session;
+      if (!this.#isVerified) this.#pendingSession = session;
+      else if (this.listenerCount('session') > 0) this.emit('session', session);
+    }
+  }
+
+  /** The program knows the other end, and hears of sessions from now on. */
+  verified(): void {
+    const pendingSession = this.#pendingSession;
+    this.#isVerified = true;
+    this.#pendingSession = null;
+    if (pendingSession !== null && this.listenerCount('session') > 0) this.emit('session', pendingSession);
+  }
+
+  refused(error?: Error): void {
+    if (this._hadError) return;
+    this._hadError = true;
+    if (this._secureEstablished && error !== undefined) this._emitTLSError(error);
+    else this.destroy(error);
+  }
+
+  /** Why the other end is not trusted. */
+  get problem(): Error | null {
+    return this.#agreement?.problem ?? null;
+  }
+
+  /** Whether the name of the server does not matter. */
+  get isKnown(): boolean {
+    return this.#agreement?.isProvided === true || this.isSessionReused() === true;
+  }
+
+  _handleTimeout(): void {
+    this._emitTLSError(coded(new Error('TLS handshake timeout'), 'ERR_TLS_HANDSHAKE_TIMEOUT'));
+  }
+
+  _emitTLSError(error: Error): void {
+    const told = this._tlsError(error);
+    if (told !== null) this.emit('error', told);
+  }
+
+  _tlsError(error: Error): Error | null {
+    this.emit('_tlsError', error);
+    return this._controlReleased ? error : null;
+  }
+
+  _releaseControl(): boolean {
+    if (this._controlReleased) return false;
+    this._controlReleased = true;
+    this.removeListener('error', this.own('_tlsError'));
+    return true;
+  }
+
+  setServername(name: unknown): void {
+    expectString('name', name);
+    if (this._tlsOptions.isServer === true)
+      throw coded(new Error('Cannot issue SNI from a TLS server-side socket'), 'ERR_TLS_SNI_FROM_SERVER');
+    this.#askedName = name;
+  }
+
+  setSession(given: unknown): void {
+    const session = typeof given === 'string' ? Buffer.from(given, 'latin1') : given;
+    if (!ArrayBuffer.isView(session))
+      throw coded(new TypeError('Session must be a buffer'), 'ERR_INVALID_ARG_TYPE');
+    this.#session = Buffer.from(session.buffer, session.byteOffset, session.byteLength);
+  }
+
+  setKeyCert(given: unknown): void {
+    if (this._handle !== null) this.#context = givenContext(given) ?? createSecureContext(given as object);
+  }
+
+  /** TLS 1.3 has no such thing. */
+  renegotiate(options: unknown, done?: unknown): boolean | undefined {
+    expectObject('options', options);
+    if (done !== undefined) expectFunction('callback', done);
+    if (this.destroyed) return undefined;
+    if (this.#agreement?.version !== 'TLSv1.3')
+      unsupported('tls.TLSSocket.renegotiate', 'Open another connection.', this.own('renegotiate'));
+    if (done !== undefined) process.nextTick(done, sslError('wrong ssl version'));
+    return false;
+  }
+
+  disableRenegotiation(): void {}
+
+  /** There is nothing to give back. */
+  _destroySSL(): void {}
+
+  getPeerCertificate(isDetailed = false): PeerCertificate | object | null {
+    if (this._handle === null) return null;
+    const [own, ...issuers] = this.#agreement?.certificates ?? [];
+    if (own === undefined) return {};
+    if (!isDetailed) return own.toLegacyObject();
+    return certificateOf(own, withIssuers([own, ...issuers], this.#context.trusted).slice(1));
+  }
+
+  getPeerX509Certificate(): X509Certificate | undefined {
+    return this._handle === null ? undefined : this.#agreement?.certificates[0];
+  }
+
+  getCertificate(): PeerCertificate | object | null {
+    return this._handle === null ? null : (this.#context.certificates[0]?.toLegacyObject() ?? {});
+  }
+
+  getX509Certificate(): X509Certificate | undefined {
+    return this._handle === null ? undefined : this.#context.certificates[0];
+  }
+
+  getProtocol(): string | null {
+    return this._handle === null ? null : (this.#agreement?.version ?? 'TLSv1.3');
+  }
+
+  getCipher(): object | null | undefined {
+    if (this._handle === null) return null;
+    return this.#agreement === null ? undefined : describedCipher(this.#agreement.cipher);
+  }
+
+  getSharedSigalgs(): readonly string[] | null {
+    if (this._handle === null) return null;
+    return this._tlsOptions.isServer === true && this.#agreement !== null ? [...SIGNATURES] : [];
+  }
+
+  getEphemeralKeyInfo(): object | null {
+    if (this._handle === null || this._tlsOptions.isServer === true) return null;
+    return { ...this.#agreement?.keyExchange };
+  }
+
+  getFinished(): Buffer | null | undefined {
+    return this.secret(this._tlsOptions.isServer === true ? 'server finished' : 'client finished');
+  }
+
+  getPeerFinished(): Buffer | null | undefined {
+    return this.secret(this._tlsOptions.isServer === true ? 'client finished' : 'server finished');
+  }
+
+  getSession(): Buffer | null | undefined {
+    return this._handle === null ? null : (this.#session ?? this.secret('session'));
+  }
+
+  getTLSTicket(): Buffer | null | undefined {
+    return this._handle === null ? null : this.#ticket;
+  }
+
+  isSessionReused(): boolean | null {
+    return this._handle === null ? null : (this.#agreement?.isContinued ?? false);
+  }
+
+  enableTrace(): null | undefined {
+    return this._handle === null ? null : undefined;
+  }
+
+  private secret(label: string): Buffer | null | undefined {
+    const agreement = this.#agreement;
+    if (this._handle === null) return null;
+    if (agreement === null) return undefined;
+    const digestBytes = agreement.cipher.endsWith('384') ? 48 : 32;
+    return secretOf(agreement.text, label, agreement.version === 'TLSv1.3' ? digestBytes : 12);
+  }
+
+  exportKeyingMaterial(length: unknown, label: unknown, context?: Uint8Array): Buffer {
+    expectInteger('length', length, 1, MOST);
+    expectString('label', label);
+    if (context !== undefined) expectBuffer('context', context);
+    if (this.#agreement === null || !this._secureEstablished)
+      throw coded(new Error('TLS socket connection must be securely established'), 'ERR_TLS_INVALID_STATE');
+    const text = context === undefined ? undefined : Buffer.from(context).toString('latin1');
+    return secretOf(this.#agreement.text, label, length, text);
+  }
+
+  setMaxSendFragment(size: unknown): boolean {
+    expectInteger('size', size, -(2 ** 31), 2 ** 31 - 1);
+    return size >= LEAST_FRAGMENT && size <= MOST_FRAGMENT;
+  }
+
+  override _write(...given: Parameters<Socket['_write']>): void {
+    if (!this.connecting) this.greet();
+    super._write(...given);
+  }
+
+  override _destroy(...given: Parameters<Socket['_destroy']>): void {
+    const { ends, _handle, _hadError } = this;
+    super._destroy(...given);
+    // Who hears of an error in the handshake can still look at the socket.
+    if (!_hadError || this._secureEstablished) return;
+    this.ends = ends;
+    this._handle = _handle;
+    queueMicrotask(() => {
+      this.ends = null;
+      this._handle = null;
+    });
+  }
+
+  override ref(): this {
+    if (this.#stream instanceof Socket) this.#stream.ref();
+    return super.ref();
+  }
+
+  override unref(): this {
+    if (this.#stream instanceof Socket) this.#stream.unref();
+    return super.unref();
+  }
+
+  private over(stream: Duplex): void {
+    this.#stream = stream;
+    if (stream instanceof Socket) {
+      this.ends = stream.ends;
+      this._parent = stream;
+    }
+    // Some packages look for the class of what is below.
+    Object.assign(this._handle ?? {}, {
+      _parentWrap: stream,
+      _parent: Reflect.get(stream, '_handle') as unknown,
+    });
+    this.#channel = new Channel(stream, (error) => {
+      if (error !== undefined && !(stream instanceof Socket)) this._emitTLSError(error);
+      else this.destroy(error);
+    });
+    this.connection = this.#channel;
+    this.#channel.use(this);
+    if (this._tlsOptions.isServer === true) this.#channel.begin(this.newServer());
+  }
+
+  private newServer(): ServerHandshake {
+    const { _tlsOptions: options } = this;
+    return new ServerHandshake(this, this.#context, {
+      ticketKeys: options.ticketKeys ?? null,
+      requestCert: this._requestCert,
+      rejectUnauthorized: this._rejectUnauthorized,
+      hint: options.pskIdentityHint ?? null,
+      findContext: contextFinder(this, options),
+      chooseProtocol: protocolChooser(this, options, namesIn(options.ALPNProtocols)),
+      findStatus: statusFinder(this, options.server),
+      sessions: sessionStore(this, options.server),
+      keyOf: serverKeys(this, options),
+    });
+  }
+}

@@ -1,0 +1,27 @@
+import { describe, expect, it } from 'vitest';
+import { always, defineSystem } from '../../../sim/index.ts';
+import { program } from '../../runtime/program.ts';
+import { certificateFiles as files } from '../../testing/certificates.ts';
+import { runProgram } from '../../testing/run-program.ts';
+
+const nothing = always('there are nodes', ({ nodes }) => nodes.length > 0);
+
+describe('secure connections', async () => {
+  const { seen: real } = await import('../../testing/use-tls.ts');
+  const state = ({ seen }: { seen: object }): object => seen;
+  const system = defineSystem({
+    nodes: { server: program('../../testing/use-tls.ts', { files, state }) },
+    properties: [nothing],
+  });
+  const { result, view } = await runProgram(system, 1);
+  const simulated = view.state(0) as Readonly<Record<string, unknown>>;
+
+  it('come to an end', () => {
+    expect(result.violation).toBeNull();
+  });
+
+  it.each(Object.keys(real))('are as those of a real machine: %s', (name) => {
+    // JSON leaves out what is undefined.
+    expect(simulated[name]).toEqual(JSON.parse(JSON.stringify(real[name])));
+  });
+});

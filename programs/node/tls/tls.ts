@@ -1,0 +1,187 @@
+import type { Duplex } from 'node:stream';
+import { isIP } from 'node:net';
+import tls from 'node:tls';
+import type { PeerCertificate, SecureContextOptions } from 'node:tls';
+import { program } from '../../runtime/current.ts';
+import { machineAuthorities, trustByDefault } from './authorities.ts';
+import { defaultProperties, defaults } from './defaults.ts';
+import { disconnected } from './errors.ts';
+import { convertALPNProtocols } from './protocol-names.ts';
+import { SecureContext, createSecureContext, givenCertificates } from './secure-context.ts';
+import { refusingAll } from '../unsupported/unsupported.ts';
+import { coded, expectServerOptions } from '../internal/argument-errors.ts';
+import { warnOfDeprecated } from '../internal/deprecation.ts';
+import { Server as PlainServer } from '../net/net.ts';
+import { callable } from '../internal/callable-class.ts';
+import { asReplaced } from '../internal/replaced-functions.ts';
+import { isSecure, makeSecure, secureMethods } from './secure-server.ts';
+import type { SecureServerOptions } from './secure-server.ts';
+import { SocketDetails } from '../net/socket-details.ts';
+import { normalised } from '../net/socket-options.ts';
+import { TLSSocket } from './tls-socket.ts';
+import type { SecureOptions } from './tls-socket.ts';
+
+/** What `tls.connect` is given. */
+interface ConnectOptions extends Omit<SecureContextOptions, keyof SecureOptions>, SecureOptions {
+  readonly socket?: Duplex & { readonly _host?: string };
+  readonly timeout?: number;
+  readonly servername?: string;
+  readonly host?: string;
+  readonly port?: number | string;
+  readonly path?: string;
+  readonly localAddress?: string;
+  readonly checkServerIdentity: (host: string, certificate: PeerCertificate) => Error | undefined;
+  readonly minDHSize: number;
+}
+
+const UNFINISHED = 'Client network socket disconnected before secure TLS connection was established';
+
+const MISUSED =
+  'This is caused by either a bug in Node.js or incorrect usage of Node.js internals.\n' +
+  'Please open an issue with this stack trace at https://github.com/nodejs/node/issues\n';
+
+const expectTrue = (isTrue: boolean, message = ''): void => {
+  if (!isTrue) throw coded(new Error(message + MISUSED), 'ERR_INTERNAL_ASSERTION');
+};
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+/** The options and the function of a call, in the forms that Node takes. */
+function givenOptions(given: readonly unknown[]): readonly [options: object, listener: unknown] {
+  const [options, listener] = normalised(given);
+  const more = [given[1], given[2]].find(isObject);
+  return [{ ...options, ...more }, listener];
+}
+
+function newContext(options: SecureContextOptions): SecureContext {
+  const create = asReplaced('tls', 'createSecureContext', createSecureContext);
+  // With a list of ciphers, Node's own context would be made to check it, which takes time.
+  return create(
+    create === createSecureContext ? options : { ciphers: String(defaults().DEFAULT_CIPHERS), ...options },
+  );
+}
+
+/** `tls.connect`. */
+export function connect(...given: unknown[]): TLSSocket {
+  const [asked, listener] = givenOptions(given);
+  const options = {
+    checkServerIdentity: asReplaced('tls', 'checkServerIdentity', tls.checkServerIdentity),
+    minDHSize: 1024,
+    ...asked,
+  } as ConnectOptions;
+  const { checkServerIdentity, minDHSize, servername, session, socket: below, timeout } = options;
+  expectTrue(typeof checkServerIdentity === 'function');
+  expectTrue(typeof minDHSize === 'number', `options.minDHSize is not a number: ${minDHSize}\n`);
+  expectTrue(minDHSize > 0, `options.minDHSize is not a positive number: ${minDHSize}\n`);
+  const byDefault = program().process.env['NODE_TLS_REJECT_UNAUTHORIZED'] !== '0';
+  const isStrict = 'rejectUnauthorized' in asked ? asked.rejectUnauthorized !== false : byDefault;
+  const { allowHalfOpen, ALPNProtocols, requestOCSP, enableTrace, pskCallback } = options;
+  const socket = new TLSSocket(below, {
+    ...{ allowHalfOpen, ALPNProtocols, requestOCSP, enableTrace, pskCallback, session },
+    secureContext: options.secureContext || newContext(options as SecureContextOptions),
+    rejectUnauthorized: isStrict,
+    highWaterMark: options.highWaterMark,
+    onread: options.onread,
+    signal: options.signal,
+  });
+  if (listener !== undefined && listener !== null) socket.once('secureConnect', listener as () => void);
+  if (!below) {
+    if (timeout) socket.setTimeout(timeout);
+    socket.connect(options, () => socket._start());
+  }
+  socket._releaseControl();
+  if (servername) {
+    if (isIP(servername) !== 0)
+      warnOfDeprecated(
+        'Setting the TLS ServerName to an IP address is not permitted by RFC 6066. This will be ignored in a future version.',
+        'DEP0123',
+      );
+    socket.setServername(servername);
+  }
+  if (below) socket._start();
+  const failAtEnd = (): void => {
+    if (socket._hadError) return;
+    socket._hadError = true;
+    const { path, host, port, localAddress } = options;
+    socket.destroy(Object.assign(disconnected(UNFINISHED), { path, host, port, localAddress }));
+  };
+  socket.on('secure', () => {
+    if (!accept(socket, options, isStrict)) return;
+    socket.secureConnecting = false;
+    socket.emit('secureConnect');
+    socket.verified();
+    socket.removeListener('end', failAtEnd);
+  });
+  socket.prependListener('end', failAtEnd);
+  return socket;
+}
+
+/** Looks at the server, of which all is known now. Returns whether the connection goes on. */
+function accept(socket: TLSSocket, options: ConnectOptions, isStrict: boolean): boolean {
+  const { type, size = 0 } = (socket.getEphemeralKeyInfo() ?? {}) as { type?: string; size?: number };
+  if (type === 'DH' && size < options.minDHSize) {
+    const message = `DH parameter size ${size} is less than ${options.minDHSize}`;
+    socket.emit('error', coded(new Error(message), 'ERR_TLS_DH_PARAM_SIZE'));
+    socket.destroy();
+    return false;
+  }
+  const host = options.servername || options.host || options.socket?._host || 'localhost';
+  const problem =
+    socket.problem ??
+    (socket.isKnown
+      ? undefined
+      : options.checkServerIdentity(host, socket.getPeerCertificate(true) as PeerCertificate));
+  socket.authorized = !problem;
+  if (!problem) return true;
+  socket.authorizationError = (problem as { code?: string }).code || problem.message;
+  if (isStrict) socket.destroy(problem);
+  return !isStrict;
+}
+
+/** `tls.Server`. */
+export class Server extends PlainServer {
+  /** Those of https are some, too. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    const isOne = Function.prototype[Symbol.hasInstance].call(this, value);
+    return isOne || (this.prototype === Server.prototype && isSecure(value));
+  }
+
+  constructor(...given: unknown[]) {
+    expectServerOptions(given[0] ?? {});
+    const [first, second] = given;
+    const options: SecureServerOptions = isObject(first) ? first : {};
+    super(options);
+    makeSecure(this, options);
+    const listener = typeof first === 'function' ? first : second;
+    if (Boolean(listener)) this.on('secureConnection', listener as () => void);
+  }
+}
+Object.defineProperties(Server.prototype, Object.getOwnPropertyDescriptors(secureMethods));
+
+const REMEDY = 'Use tls.connect and tls.createServer with key, cert and ca.';
+const toPem = (certificates: readonly { toString(): string }[]): readonly string[] =>
+  certificates.map(String);
+
+const kept = {
+  CLIENT_RENEG_LIMIT: tls.CLIENT_RENEG_LIMIT,
+  SecureContext: callable(SecureContext),
+  Server: callable(Server, PlainServer),
+  TLSSocket: callable(TLSSocket, SocketDetails),
+  checkServerIdentity: tls.checkServerIdentity,
+  connect,
+  convertALPNProtocols,
+  createSecureContext,
+  createServer: (...given: unknown[]): Server => new Server(...given),
+  getCACertificates: (type = 'default') =>
+    type === 'default' || type === 'extra' ? toPem(machineAuthorities()) : [],
+  getCiphers: tls.getCiphers,
+  setDefaultCACertificates: (certificates: unknown) => trustByDefault(givenCertificates(certificates)),
+};
+
+/** `node:tls`. */
+export const simulatedTls = refusingAll(
+  'tls',
+  tls,
+  REMEDY,
+  Object.defineProperties(kept, Object.getOwnPropertyDescriptors(defaultProperties)),
+);

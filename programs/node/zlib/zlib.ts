@@ -1,0 +1,108 @@
+import type { Transform } from 'node:stream';
+import zlib from 'node:zlib';
+import { program, running } from '../../runtime/current.ts';
+import { CALL } from '../../runtime/timer-queue.ts';
+import { refusing } from '../unsupported/unsupported.ts';
+import { LOOP_TURN_MICROS, inContextOf } from '../timers/timers.ts';
+
+type Call = (...given: unknown[]) => unknown;
+
+/** What is below a stream of `node:zlib` in Node. `write` has another thread do what `writeSync` does. */
+interface Handle {
+  init: Call;
+  write: Call;
+  writeSync: Call;
+  close: Call;
+  onerror: Call;
+}
+
+/** Whether the streams that Node makes now are a program's. */
+let isForProgram = false;
+let areHandlesWatched = false;
+
+/** Has a handle do its work in the next turn of the program's event loop. `written`: Node's own function, which goes on from there. */
+function workInTurns(handle: Handle, written: Call): void {
+  const inOwnContext = inContextOf('ZLIB');
+  const { close } = handle;
+  let isClosed = false;
+  handle.close = () => {
+    isClosed = true;
+    return close.call(handle);
+  };
+  const work = (given: readonly unknown[]): void => {
+    const { onerror } = handle;
+    let hasFailed = false;
+    handle.onerror = (...error) => {
+      hasFailed = true;
+      return onerror.apply(handle, error);
+    };
+    if (!isClosed) handle.writeSync(...given);
+    handle.onerror = onerror;
+    if (!hasFailed) written.call(handle);
+  };
+  handle.write = (...given) =>
+    program().kernel.after(LOOP_TURN_MICROS, () => inOwnContext(() => work(given)), CALL);
+}
+
+/** Node tells a handle what to call after its work when it sets it up, and nowhere else. */
+function watchHandles(): void {
+  areHandlesWatched = true;
+  for (const name of ['Inflate', 'BrotliDecompress', 'ZstdCompress', 'ZstdDecompress', 'BrotliCompress']) {
+    const Stream = Reflect.get(zlib, name) as (new () => { _handle: Handle; close(): void }) | undefined;
+    if (Stream === undefined) continue;
+    const stream = new Stream();
+    const prototype = Object.getPrototypeOf(stream._handle) as Handle;
+    stream.close();
+    const { init } = prototype;
+    prototype.init = function (this: Handle, ...given) {
+      if (isForProgram) workInTurns(this, given.find((each) => typeof each === 'function') as Call);
+      return init.apply(this, given);
+    };
+  }
+}
+
+function forProgram<R>(make: () => R): R {
+  if (!areHandlesWatched) watchHandles();
+  const before = isForProgram;
+  isForProgram = running() !== null;
+  try {
+    return make();
+  } finally {
+    isForProgram = before;
+  }
+}
+
+/** A function or class of Node that makes streams of `node:zlib`, such that those need no other thread. */
+export function withoutThreads<F extends object>(real: F): F {
+  return new Proxy(real, {
+    apply: (target, self, given) => forProgram(() => Reflect.apply(target as Call, self, given)),
+    construct: (target, given, made) =>
+      forProgram(() => Reflect.construct(target as Call, given, made) as object),
+  });
+}
+
+const DECODERS: Readonly<Record<string, () => Transform>> = {
+  br: zlib.createBrotliDecompress,
+  deflate: zlib.createInflate,
+};
+
+/** Undoes a `content-encoding`. */
+export function decoderOf(encoding: string): Transform {
+  return forProgram(DECODERS[encoding] ?? zlib.createGunzip);
+}
+
+/** Of Node 26: they read files of the real machine, and compress in other threads. */
+const ARCHIVES = ['ZipBuffer', 'ZipEntry', 'ZipFile', 'createZipArchive', 'createZipArchiveSync', 'zipFiles'];
+
+/** `node:zlib`: Node's own, without other threads. */
+export function zlibModule(): object {
+  const properties: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(zlib);
+  for (const [name, property] of Object.entries(properties)) {
+    const real: unknown = property.value;
+    if (ARCHIVES.includes(name)) {
+      const value = refusing(`zlib.${name}`, 'Use a package in plain JavaScript, such as fflate.');
+      properties[name] = { value, enumerable: true, configurable: true, writable: true };
+    } else if (typeof real === 'function' && !name.endsWith('Sync')) property.value = withoutThreads(real);
+  }
+  return Object.defineProperties({}, properties);
+}

@@ -1,0 +1,189 @@
+import { streams } from '../../../sim/index.ts';
+import type { Disk as StoredDisk, Micros, MicrosRange, ProcessTypes, Stream } from '../../../sim/index.ts';
+import type { Kernel } from '../../runtime/kernel.ts';
+import type { Host } from '../machines/host.ts';
+import { CALL } from '../../runtime/timer-queue.ts';
+import { FileStore } from './file-store.ts';
+import type { InitialFiles } from './initial-files.ts';
+import { install } from './install.ts';
+import type { Entry, Image } from './journal.ts';
+import { lostNote } from './lost-files.ts';
+import { afterPowerLoss, damage } from './power-loss.ts';
+import type { ProjectFiles } from '../../runtime/modules/project-files.ts';
+import { Volume } from './volume.ts';
+import type { Change, FolderNode, Node } from './volume.ts';
+
+/** The system writes back what is older than this, whether a program asks for it or not. */
+const WRITE_BACK_MICROS = [5_000_000, 30_000_000] as const;
+/** However fast a disk is, a sync takes a while. */
+const SYNC_MICROS = 20;
+
+/** The disk of a running machine. What is written is visible at once, and durable once it has been synced. */
+export class Disk extends FileStore {
+  readonly volume: Volume;
+  /** What else is there, since it belongs to the program. */
+  project: ProjectFiles | null = null;
+  /** Whether the machine has found nothing on it. */
+  readonly isNew: boolean;
+  private readonly random: Stream;
+  protected kernel: Kernel;
+  /** What the world keeps as the node's durable image. */
+  private kept: Image;
+  private last: Entry | null = null;
+  private position = 0;
+  /** When the system writes back, and the program whose timer waits for that; null: everything is durable. */
+  private writeBack: { readonly due: Micros; readonly kernel: Kernel } | null = null;
+
+  /** `machine`: its name, if several nodes can be on it. */
+  constructor(found: StoredDisk<ProcessTypes>, kernel: Kernel, machine: string | null) {
+    super(machine);
+    this.kernel = kernel;
+    const { out } = kernel;
+    this.random = streams(kernel.incarnation).stream('disk');
+    const image = imageOn(found);
+    this.isNew = image === null;
+    this.volume = image === null ? new Volume(kernel.milliseconds) : afterPowerLoss(image, this.random);
+    const lost = image === null ? null : lostNote(image, this.volume);
+    if (lost !== null) out.note(lost);
+    if (found.kind === 'corrupt') damage(this.volume, this.random);
+    this.kept = { durable: this.volume.copy(), last: null };
+    out.keep(this.kept);
+  }
+
+  get isFull(): boolean {
+    return this.kernel.out.disk.isFull;
+  }
+
+  get latency(): MicrosRange {
+    return this.kernel.out.disk.latency;
+  }
+
+  get clock(): Micros {
+    return this.kernel.now;
+  }
+
+  get now(): number {
+    return this.kernel.milliseconds;
+  }
+
+  /** Its machine. */
+  get host(): Host {
+    return this.kernel.host;
+  }
+
+  /** A step begins. */
+  begin(kernel: Kernel): void {
+    this.kernel = kernel;
+  }
+
+  /** Puts the first files of a program on it. */
+  install(folders: readonly string[], files: InitialFiles): void {
+    install(this.volume, folders, files, this.now);
+    this.keepAll();
+  }
+
+  /**
+   * Puts a file or folder of the program's project where it has been from the beginning, when it is first asked for. `path`: its path
+   * as a whole. Undefined: there is none, or the program has removed it.
+   */
+  fromProject(folder: FolderNode, name: string, path: () => string): Node | undefined {
+    if (this.project === null) return undefined;
+    const { volume } = this;
+    const whole = path();
+    if (volume.sought.has(whole)) return undefined;
+    const found = this.project.at(whole);
+    if (found === null) return undefined;
+    volume.sought.add(whole);
+    const node = volume.nextNode();
+    for (const each of [volume, this.kept.durable]) {
+      if (!each.nodes.has(folder.id)) continue;
+      const { created } = each.root;
+      const kind = found === 'folder' ? found : 'file';
+      const creates = { kind, mode: kind === 'folder' ? 0o755 : 0o644 } as const;
+      each.sought.add(whole);
+      each.apply({ kind: 'link', folder: folder.id, name, node, creates }, created);
+      if (found !== 'folder') each.apply({ kind: 'write', node, position: 0, data: found }, created);
+    }
+    return volume.nodes.get(node);
+  }
+
+  override change(change: Change): void {
+    super.change(change);
+    this.record(change);
+    if (this.writeBack === null)
+      this.writeBackAt(this.clock + this.random.int(...WRITE_BACK_MICROS), this.kernel);
+  }
+
+  sync(node: number, done: () => void): void {
+    this.kernel.hasSynced = true;
+    const upTo = this.position;
+    this.keep('save');
+    const finish = (): void => {
+      this.record({ kind: 'synced', node, upTo });
+      this.keep('saved');
+      done();
+    };
+    this.kernel.after(this.syncMicros(), finish, CALL);
+  }
+
+  /** How long the next sync takes, in microseconds. */
+  syncMicros(): number {
+    return Math.max(SYNC_MICROS, this.random.int(...this.latency));
+  }
+
+  syncNow(node: number): void {
+    const { kernel } = this;
+    kernel.hasSynced = true;
+    this.keep(kernel.sharesFiles ? 'save' : undefined);
+    this.record({ kind: 'synced', node, upTo: this.position });
+    // The world holds back the state of a node that saves. Others would see its files before that, and seem to contradict it.
+    if (kernel.sharesFiles) {
+      kernel.spend(this.syncMicros());
+      this.keep('saved');
+      return;
+    }
+    this.kept = { ...this.kept, last: this.last };
+    kernel.out.save(this.kept);
+  }
+
+  /** The step is over. */
+  settle(): void {
+    if (this.last !== this.kept.last) this.keep();
+  }
+
+  /** A program has ended, and its timers with it. The system goes on with those of `next`. */
+  handOver(ended: Kernel, next: Kernel): void {
+    if (this.writeBack?.kernel === ended) this.writeBackAt(this.writeBack.due, next);
+  }
+
+  private record(change: Entry['change']): void {
+    this.position += 1;
+    this.last = { before: this.last, position: this.position, at: this.now, change };
+  }
+
+  private keep(moment?: 'save' | 'saved'): void {
+    this.kept = { ...this.kept, last: this.last };
+    this.kernel.out.keep(this.kept, moment);
+  }
+
+  private keepAll(): void {
+    this.last = null;
+    this.kept = { durable: this.volume.copy(), last: null };
+    this.kernel.out.keep(this.kept);
+  }
+
+  private writeBackAt(due: Micros, kernel: Kernel): void {
+    const writeBack = { due, kernel };
+    this.writeBack = writeBack;
+    kernel.after(due - kernel.now, () => {
+      if (this.writeBack !== writeBack) return;
+      this.writeBack = null;
+      this.keepAll();
+    });
+  }
+}
+
+function imageOn(found: StoredDisk<ProcessTypes>): Image | null {
+  if (found.kind === 'durable') return found.durable as Image;
+  return found.kind === 'corrupt' ? ((found.damaged ?? null) as Image | null) : null;
+}

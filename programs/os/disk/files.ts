@@ -1,0 +1,456 @@
+import { constants } from 'node:fs';
+import { posix } from 'node:path';
+import { program } from '../../runtime/current.ts';
+import type { Disk } from './disk.ts';
+import { contentOf, isChange, toldFileAction } from './file-action.ts';
+import type { FileAction } from './file-action.ts';
+import type { FileStore } from './file-store.ts';
+import { crashAt } from './sudden-crash.ts';
+import { systemError } from './system-error.ts';
+import type { ErrorCode } from './system-error.ts';
+import type { Change, FileNode, FolderNode, Node } from './volume.ts';
+
+const { O_APPEND, O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDONLY, O_RDWR, O_SYNC, O_TRUNC, O_WRONLY } =
+  constants;
+const ACCESS = O_RDONLY | O_WRONLY | O_RDWR;
+
+/** The first numbers stand for the standard streams. */
+const FIRST_DESCRIPTOR = 3;
+
+/** What a path leads to: a name in a folder, and the node that has it; null if there is none. */
+interface Place {
+  readonly store: FileStore;
+  readonly folder: FolderNode;
+  readonly name: string;
+  readonly node: Node | null;
+  /** The whole path, without links. */
+  readonly path: string;
+}
+
+/** Whether the last name of a path may be that of a link, or stands for what the link leads to. */
+type Last = 'link' | 'target';
+
+/** More links are not followed. */
+const MOST_LINKS = 40;
+const MOST_NAME_BYTES = 255;
+const BLOCK_BYTES = 4096;
+const NAME_AND_PARENT = /^((?:.*?\/)??(?!\.\.?\/)[^/]+)\/+\.\.(?=\/|$)(.*)$/;
+
+/** The paths of a call, as the program has given them: errors name them all. */
+type Said = readonly [path: string, dest?: string];
+
+/** A file or folder that a program has open. */
+interface OpenFile {
+  /** As the program has named it when it was opened. */
+  readonly path: string;
+  readonly store: FileStore;
+  readonly node: Node;
+  readonly flags: number;
+  position: number;
+}
+
+/** A program has a file made durable; the file is durable. */
+export interface SyncNote {
+  readonly kind: 'fsync' | 'fsync-done';
+  /** As the program has named it. */
+  readonly file: string;
+  /** There if a database has done it, and reports need not tell of it. */
+  readonly isRoutine?: true;
+}
+
+/** What the system does with files for one start of a program. */
+export class Files {
+  readonly disk: Disk;
+  /** The disks of servers, by the folders at which they begin. */
+  readonly mounts: ReadonlyMap<string, FileStore>;
+  /** The paths of what the program has made or changed itself. */
+  readonly written = new Set<string>();
+  /** Relative paths begin here. */
+  directory = '/';
+  /** The permissions that new files do not have. */
+  withheld = 0o022;
+  private readonly open = new Map<number, OpenFile>();
+  private readonly isTold: boolean;
+  /** Whether the program has asked for what is done: a crash can come after each change then. */
+  private isCalled = false;
+  private transferred = 0;
+
+  /** `isTold`: whether the trace has what is done. */
+  constructor(disk: Disk, mounts: ReadonlyMap<string, FileStore>, { isTold = true } = {}) {
+    this.disk = disk;
+    this.mounts = mounts;
+    this.isTold = isTold;
+  }
+
+  /** The same disks, with no file open. */
+  another(options: { readonly isTold?: boolean } = {}): Files {
+    return new Files(this.disk, this.mounts, options);
+  }
+
+  /** The disk that a descriptor or the beginning of a path stands for. */
+  storeAt(target: string | number): FileStore {
+    if (this.mounts.size === 0) return this.disk;
+    if (typeof target === 'number') return this.open.get(target)?.store ?? this.disk;
+    const whole = `${this.resolved(target)}/`;
+    for (const [path, store] of this.mounts) if (whole.startsWith(`${path}/`)) return store;
+    return this.disk;
+  }
+
+  /** The disk that a node is on. */
+  storeOf(node: Node): FileStore {
+    for (const store of this.mounts.values()) if (store.volume.nodes.get(node.id) === node) return store;
+    return this.disk;
+  }
+
+  /** Does what the program asks of the system, with the files of a disk as they are at the program's time. */
+  inCall<R>(store: FileStore, call: () => R): R {
+    const before = this.isCalled;
+    this.isCalled = true;
+    try {
+      const { timeline, volume } = store;
+      if (timeline === null) return call();
+      const { clock } = store;
+      return timeline.callAt(volume, clock, clock - program().kernel.spent, call);
+    } finally {
+      this.isCalled = before;
+    }
+  }
+
+  /** How many bytes its calls have read or written since this was last asked. */
+  takeTransferred(): number {
+    const { transferred } = this;
+    this.transferred = 0;
+    return transferred;
+  }
+
+  openFile(path: string, flags: number, mode: number): number {
+    const call = 'open';
+    const isWritten = (flags & ACCESS) !== O_RDONLY;
+    // What the program makes if it is missing is its own, and not a part of its project.
+    const ofProject = (flags & O_CREAT) === 0;
+    const isNew = (flags & O_CREAT) !== 0 && (flags & O_EXCL) !== 0;
+    const last = isNew || (flags & O_NOFOLLOW) !== 0 ? 'link' : 'target';
+    const place = this.place(call, path, { ofProject, last });
+    const { store, node } = place;
+    if (isWritten) this.written.add(this.resolved(path));
+    if (node !== null && isNew) throw this.failure('EEXIST', call, path);
+    if (node?.kind === 'link') throw systemError('ELOOP', call, path);
+    if (node?.kind === 'folder' && ((flags & ACCESS) !== O_RDONLY || (flags & O_CREAT) !== 0))
+      throw systemError('EISDIR', call, path);
+    if (node?.kind === 'file' && (flags & O_DIRECTORY) !== 0) throw systemError('ENOTDIR', call, path);
+    if (node === null && (flags & O_CREAT) === 0) throw this.failure('ENOENT', call, path);
+    if (node === null && path.endsWith('/')) throw systemError('EISDIR', call, path);
+    const opened = node ?? this.create(place, 'file', mode);
+    if (node === null) this.tell('create', path);
+    if (opened.kind === 'file' && (flags & O_TRUNC) !== 0 && opened.size > 0) {
+      store.change({ kind: 'truncate', node: opened.id, size: 0 });
+      this.tell('empty', path);
+    }
+    let descriptor = FIRST_DESCRIPTOR;
+    while (this.open.has(descriptor)) descriptor += 1;
+    this.open.set(descriptor, { path, store, node: opened, flags, position: 0 });
+    return descriptor;
+  }
+
+  close(descriptor: number): void {
+    if (!this.open.delete(descriptor)) throw systemError('EBADF', 'close');
+  }
+
+  /** Reads into a buffer. A position of null stands for the one after what was read or written last. Returns the number of bytes. */
+  read(descriptor: number, into: Uint8Array, position: number | null): number {
+    const file = this.opened('read', descriptor);
+    if ((file.flags & ACCESS) === O_WRONLY) throw systemError('EBADF', 'read');
+    const { data, size } = fileOf('read', file.node);
+    const from = position ?? file.position;
+    const found = data.subarray(Math.min(from, size), Math.min(from + into.length, size));
+    into.set(found);
+    if (this.isCalled) this.transferred += found.length;
+    if (position === null) file.position += found.length;
+    // Programs read on until there is nothing more.
+    if (found.length > 0 || size === 0) this.tell('read', file.path, () => contentOf(found));
+    return found.length;
+  }
+
+  /** As `write`, but on a full disk the room ends with a block: what lies before the last one is written, without an error. */
+  writePart(descriptor: number, data: Uint8Array, position: number | null): number {
+    if (!this.storeAt(descriptor).isFull) return this.write(descriptor, data, position);
+    const { node, flags, position: next } = this.opened('write', descriptor);
+    const size = node.kind === 'file' ? node.size : 0;
+    const at = (flags & O_APPEND) !== 0 ? size : (position ?? next);
+    const end = at + data.length;
+    const room = (Math.ceil(end / BLOCK_BYTES) - 1) * BLOCK_BYTES;
+    if (end <= size || room <= at) return this.write(descriptor, data, position);
+    return this.write(descriptor, data.subarray(0, room - at), position, { fits: true });
+  }
+
+  /** Writes all or nothing. `fits`: whether even a full disk has room for it. */
+  write(descriptor: number, data: Uint8Array, position: number | null, { fits = false } = {}): number {
+    const file = this.opened('write', descriptor);
+    if ((file.flags & ACCESS) === O_RDONLY) throw systemError('EBADF', 'write');
+    const node = fileOf('write', file.node);
+    const at = (file.flags & O_APPEND) !== 0 ? node.size : (position ?? file.position);
+    if (at + data.length > node.size && file.store.isFull && !fits) {
+      this.tell('fail', file.path, () => ({ code: 'ENOSPC' }));
+      throw systemError('ENOSPC', 'write');
+    }
+    // The program may use its buffer again.
+    if (data.length > 0)
+      file.store.change({ kind: 'write', node: node.id, position: at, data: Buffer.from(data) });
+    if (position === null) file.position = at + data.length;
+    if (this.isCalled) this.transferred += data.length;
+    this.tell('write', file.path, () => contentOf(data));
+    return data.length;
+  }
+
+  truncate(descriptor: number, size: number): void {
+    const { store, node, flags, path } = this.opened('ftruncate', descriptor);
+    if ((flags & ACCESS) === O_RDONLY || size < 0) throw systemError('EINVAL', 'ftruncate');
+    store.change({ kind: 'truncate', node: fileOf('ftruncate', node).id, size });
+    this.tell('resize', path);
+  }
+
+  /** Changes the permissions or the times of what is at a path. */
+  touch(path: string, node: Node, to: Omit<Change & { kind: 'attributes' }, 'kind' | 'node'>): void {
+    this.storeOf(node).change({ kind: 'attributes', node: node.id, ...to });
+    this.tell('touch', path);
+  }
+
+  /** Makes what is at a path durable, while the program waits. */
+  syncNow(file: string, node: Node): void {
+    const { kernel } = program();
+    if (this.isTold) kernel.note({ kind: 'fsync', file } satisfies SyncNote);
+    this.storeOf(node).syncNow(node.id);
+    crashAt('save');
+    kernel.note({ kind: 'fsync-done', file, ...(!this.isTold && { isRoutine: true }) } satisfies SyncNote);
+    crashAt('saved');
+  }
+
+  /** Whether what is written must be durable at once. */
+  isSynchronous(descriptor: number): boolean {
+    return (this.opened('write', descriptor).flags & O_SYNC) !== 0;
+  }
+
+  /** The node that a descriptor stands for. */
+  nodeOf(call: string, descriptor: number): Node {
+    return this.opened(call, descriptor).node;
+  }
+
+  /** What the program has called the file that a descriptor stands for. */
+  pathOf(call: string, descriptor: number): string {
+    return this.opened(call, descriptor).path;
+  }
+
+  /** The node at a path. */
+  find(call: string, path: string, last: Last = 'target'): Node {
+    const { store, node } = this.place(call, path, { last });
+    if (node === null) throw this.failure('ENOENT', call, path);
+    this.tell('look', path, () => {
+      // A program can set the time of a file to any other.
+      const age = store.now - node.modified;
+      return age < 0 ? {} : { age };
+    });
+    return node;
+  }
+
+  entriesOf(path: string): readonly (readonly [name: string, node: Node])[] {
+    const folder = this.find('scandir', path);
+    if (folder.kind !== 'folder') throw systemError('ENOTDIR', 'scandir', path);
+    const store = this.storeOf(folder);
+    const { nodes } = store.volume;
+    // Programs list their working directory to find what they have written themselves.
+    const isOwn = this.resolved(path) === '/' && !path.startsWith('/');
+    for (const name of isOwn || store !== this.disk
+      ? []
+      : (this.disk.project?.namesIn(this.resolved(path)) ?? []))
+      this.place('scandir', posix.join(this.resolved(path), name));
+    return [...folder.entries]
+      .map(([name, id]) => [name, nodes.get(id) as Node] as const)
+      .sort(([a], [b]) => (a < b ? -1 : 1));
+  }
+
+  /** The whole path of what is at this one, without links. */
+  realPath(path: string): string {
+    this.find('realpath', path);
+    return this.place('realpath', path).path;
+  }
+
+  /** Makes a symbolic link, which may lead to nothing. */
+  makeLink(target: string, path: string): void {
+    const said = [target, path] as const;
+    if (target === '') throw systemError('ENOENT', 'symlink', ...said);
+    const place = this.place('symlink', path, { said, last: 'link' });
+    if (place.node !== null) throw this.failure('EEXIST', 'symlink', ...said);
+    this.create(place, 'link', 0o777, target);
+    this.tell('link', target, () => ({ to: this.resolved(path) }));
+  }
+
+  makeFolder(path: string, mode: number): void {
+    const place = this.place('mkdir', path, { last: 'link' });
+    if (place.node !== null) throw this.failure('EEXIST', 'mkdir', path);
+    this.create(place, 'folder', mode);
+    this.tell('folder', path);
+  }
+
+  removeFolder(path: string): void {
+    const place = this.place('rmdir', path, { last: 'link' });
+    const { node } = place;
+    if (node === null) throw this.failure('ENOENT', 'rmdir', path);
+    if (node.kind !== 'folder') throw systemError('ENOTDIR', 'rmdir', path);
+    if (this.mounts.has(place.path)) throw systemError('EBUSY', 'rmdir', path);
+    if (node.entries.size > 0) throw systemError('ENOTEMPTY', 'rmdir', path);
+    place.store.change({ kind: 'unlink', ...entryOf(place) });
+    this.tell('remove', path);
+  }
+
+  unlink(path: string): void {
+    const place = this.place('unlink', path, { last: 'link' });
+    if (place.node === null) throw this.failure('ENOENT', 'unlink', path);
+    if (place.node.kind === 'folder') throw systemError('EISDIR', 'unlink', path);
+    place.store.change({ kind: 'unlink', ...entryOf(place) });
+    this.tell('remove', path);
+  }
+
+  rename(path: string, dest: string): void {
+    const fail = (code: ErrorCode): never => {
+      throw this.failure(code, 'rename', path, dest);
+    };
+    const how = { said: [path, dest], last: 'link' } as const;
+    const [from, to] = [this.place('rename', path, how), this.place('rename', dest, how)];
+    if (from.node === null) return fail('ENOENT');
+    if (this.mounts.has(from.path) || this.mounts.has(to.path)) fail('EBUSY');
+    if (from.store !== to.store) fail('EXDEV');
+    if (from.node === to.node) return;
+    if (from.node.kind === 'folder') {
+      if (to.node !== null && to.node.kind !== 'folder') fail('ENOTDIR');
+      if (to.node?.kind === 'folder' && to.node.entries.size > 0) fail('ENOTEMPTY');
+      if (this.resolved(dest).startsWith(`${this.resolved(path)}/`)) fail('EINVAL');
+    } else if (to.node?.kind === 'folder') fail('EISDIR');
+    else if (to.node === null && dest.endsWith('/')) fail('ENOTDIR');
+    to.store.change({ kind: 'rename', from: entryOf(from), to: entryOf(to) });
+    this.written.add(this.resolved(dest));
+    this.tell('rename', path, () => ({ to: this.resolved(dest) }));
+  }
+
+  link(path: string, dest: string): void {
+    const how = { said: [path, dest], last: 'link' } as const;
+    const [{ store, node }, to] = [this.place('link', path, how), this.place('link', dest, how)];
+    if (node === null) throw this.failure('ENOENT', 'link', path, dest);
+    if (to.node !== null) throw this.failure('EEXIST', 'link', path, dest);
+    if (node.kind === 'folder') throw systemError('EPERM', 'link', path, dest);
+    if (store !== to.store) throw this.failure('EXDEV', 'link', path, dest);
+    store.change({ kind: 'link', ...entryOf(to), node: node.id });
+    this.tell('link', path, () => ({ to: this.resolved(dest) }));
+  }
+
+  /** The whole path, from the root. */
+  resolved(path: string): string {
+    return posix.resolve(this.directory, path);
+  }
+
+  /** Tells the trace what was done, and those who wait for it. */
+  private tell(kind: FileAction['kind'], path: string, more: () => Partial<FileAction> = () => ({})): void {
+    const { watchers } = this.disk.host;
+    if (watchers.size > 0) for (const each of watchers) each(kind, this.resolved(path), more().to);
+    const store = this.storeAt(path);
+    if (this.isTold)
+      store.tell(() => {
+        const before = store.timeline?.unseen ?? null;
+        const [mount] = [...this.mounts].find(([, each]) => each === store) ?? [];
+        return toldFileAction(
+          { kind, file: this.resolved(path), ...more(), ...(before !== null && { before }) },
+          mount,
+        );
+      });
+    if (!this.isCalled || !isChange(kind)) return;
+    const { kernel } = program();
+    kernel.hasChanged = true;
+    this.disk.settle();
+    kernel.out.changed?.();
+    crashAt('change');
+  }
+
+  /** The error of a call that finds something else than it needs. */
+  private failure(code: ErrorCode, call: string, path: string, dest?: string): Error {
+    this.tell('fail', path, () => ({ code }));
+    return systemError(code, call, path, dest);
+  }
+
+  private create({ store, folder, name }: Place, kind: Node['kind'], mode: number, target = ''): Node {
+    const { volume } = store;
+    const node = volume.nextNode();
+    store.change({ kind: 'link', folder: folder.id, name, node, creates: { kind, mode, target } });
+    return volume.nodes.get(node) as Node;
+  }
+
+  /** `ofProject`: whether what the program's project has there counts. */
+  private place(
+    call: string,
+    path: string,
+    how: { readonly said?: Said; readonly ofProject?: boolean; readonly last?: Last } = {},
+  ): Place {
+    const { disk } = this;
+    const { root } = disk.volume;
+    const { said = [path], ofProject = true } = how;
+    if (path === '') throw systemError('ENOENT', call, ...said);
+    // What has a slash behind its name must be a folder, or lead to one.
+    const isFolder = path.endsWith('/');
+    const last = isFolder ? 'target' : (how.last ?? 'target');
+    let whole = this.resolved(path.includes('..') ? this.withoutParents(call, path, said) : path);
+    for (let links = 0; links < MOST_LINKS; links += 1) {
+      const names = whole.split('/').filter((name) => name !== '');
+      const name = names.at(-1);
+      if (name === undefined) return { store: disk, folder: root, name: '.', node: root, path: whole };
+      let folder: FolderNode = root;
+      let store: FileStore = disk;
+      let next: string | null = null;
+      for (const [at, step] of names.entries()) {
+        const isLast = at === names.length - 1;
+        const here = `/${names.slice(0, at + 1).join('/')}`;
+        const mount = this.mounts.get(here);
+        store = mount ?? store;
+        const found: Node | undefined =
+          mount?.volume.root ??
+          store.volume.nodes.get(folder.entries.get(step) ?? 0) ??
+          (store !== disk || (isLast && !ofProject) ? undefined : disk.fromProject(folder, step, () => here));
+        if (found?.kind === 'link' && (!isLast || last === 'target')) {
+          next = posix.resolve(posix.dirname(here), found.target, ...names.slice(at + 1));
+          break;
+        }
+        if (found === undefined && Buffer.byteLength(step) > MOST_NAME_BYTES)
+          throw systemError('ENAMETOOLONG', call, ...said);
+        if (isLast && !(isFolder && found?.kind === 'file'))
+          return { store, folder, name, node: found ?? null, path: whole };
+        if (found === undefined) throw systemError('ENOENT', call, ...said);
+        if (found.kind !== 'folder') throw systemError('ENOTDIR', call, ...said);
+        folder = found;
+      }
+      whole = next ?? whole;
+    }
+    throw systemError('ELOOP', call, ...said);
+  }
+
+  /** The path without `..` behind a name. That must be one of a folder, or of a link to one, whose parent is another. */
+  private withoutParents(call: string, path: string, said: Said): string {
+    const [, name, rest = ''] = NAME_AND_PARENT.exec(path) ?? [];
+    if (name === undefined) return path;
+    const folder = this.place(call, `${name}/`, { said });
+    if (folder.node === null) throw systemError('ENOENT', call, ...said);
+    return this.withoutParents(call, `${posix.dirname(folder.path)}${rest}`, said);
+  }
+
+  private opened(call: string, descriptor: number): OpenFile {
+    const found = this.open.get(descriptor);
+    if (found === undefined) throw systemError('EBADF', call);
+    if (found.store.volume.nodes.get(found.node.id) !== found.node) throw systemError('ESTALE', call);
+    return found;
+  }
+}
+
+function entryOf({ folder, name }: Place): { readonly folder: number; readonly name: string } {
+  return { folder: folder.id, name };
+}
+
+function fileOf(call: string, node: Node): FileNode {
+  if (node.kind !== 'file') throw systemError('EISDIR', call);
+  return node;
+}

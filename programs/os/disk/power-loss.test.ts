@@ -1,0 +1,167 @@
+import { constants } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { streams } from '../../../sim/index.ts';
+import type { Disk as StoredDisk, HostOutbox, ProcessTypes } from '../../../sim/index.ts';
+import { Kernel } from '../../runtime/kernel.ts';
+import { hostFor } from '../machines/host.ts';
+import { Disk } from './disk.ts';
+import { Files } from './files.ts';
+import type { Image } from './journal.ts';
+
+const { O_APPEND, O_CREAT, O_RDONLY, O_TRUNC, O_WRONLY } = constants;
+
+/** An outbox that does nothing but keep what is durable. */
+function outbox(keep: (durable: unknown) => void): HostOutbox<ProcessTypes> {
+  const nothing = (): void => {};
+  return {
+    nodes: ['a'],
+    disk: { isFull: false, latency: [1000, 1000] },
+    keep,
+    save: keep,
+    send: nothing,
+    setTimer: nothing,
+    clearTimer: nothing,
+    respond: nothing,
+    note: nothing,
+    halt: nothing,
+  };
+}
+
+/** The files of a machine that starts with this disk. */
+function started(
+  found: StoredDisk<ProcessTypes>,
+  incarnation: number,
+  out: HostOutbox<ProcessTypes>,
+): { files: Files; kernel: Kernel } {
+  const kernel = new Kernel(hostFor(0, null, out), 0, incarnation, 0, out);
+  return { files: new Files(new Disk(found, kernel, null), new Map()), kernel };
+}
+
+/** A machine with an empty disk, and what the world keeps of that. */
+function machine(): { files: Files; kept: () => Image; wait: () => void } {
+  let image: unknown = null;
+  const out = outbox((durable) => {
+    image = durable;
+  });
+  const { files, kernel } = started({ kind: 'blank' }, 1, out);
+  return {
+    files,
+    kept: () => {
+      files.disk.settle();
+      return image as Image;
+    },
+    wait: () => {
+      kernel.begin(kernel.now + 1000, out);
+      kernel.wake();
+    },
+  };
+}
+
+function write(files: Files, path: string, text: string, flags = O_TRUNC): number {
+  const descriptor = files.openFile(path, O_WRONLY | O_CREAT | flags, 0o644);
+  files.write(descriptor, Buffer.from(text), null);
+  return descriptor;
+}
+
+/** What can be left after a loss of power: every outcome of 200 seeds once, in alphabetical order. */
+function outcomes(image: Image, path: string): readonly string[] {
+  const found = new Set<string>();
+  for (let seed = 1; seed <= 200; seed += 1) {
+    const incarnation = streams(seed).stream('incarnation').int(1, 1e9);
+    const out = outbox(() => {});
+    found.add(contentOf(started({ kind: 'durable', durable: image }, incarnation, out).files, path));
+  }
+  return [...found].sort();
+}
+
+function contentOf(files: Files, path: string): string {
+  try {
+    const descriptor = files.openFile(path, O_RDONLY, 0);
+    const data = Buffer.alloc(5000);
+    return data.toString('latin1', 0, files.read(descriptor, data, 0)).replace(/(.)\1{9,}/g, '$1…');
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code ?? '';
+  }
+}
+
+function syncFolder(files: Files): void {
+  files.disk.syncNow(files.find('open', '/').id);
+}
+
+describe('after a loss of power', () => {
+  it('a new file is there or not, with a part of what was written', () => {
+    const { files, kept } = machine();
+    write(files, 'log', 'one');
+    write(files, 'log', 'two', O_APPEND);
+    expect(outcomes(kept(), 'log')).toEqual(['', 'ENOENT', 'one', 'onetwo']);
+  });
+
+  it('what was synced is there, without its name only if the folder was not synced', () => {
+    const { files, kept } = machine();
+    const descriptor = write(files, 'log', 'one');
+    files.disk.syncNow(files.nodeOf('fsync', descriptor).id);
+    expect(outcomes(kept(), 'log')).toEqual(['ENOENT', 'one']);
+    syncFolder(files);
+    expect(outcomes(kept(), 'log')).toEqual(['one']);
+  });
+
+  it('a sync that goes on counts for what was written before it, and only when it is done', () => {
+    const { files, kept, wait } = machine();
+    const descriptor = write(files, 'log', 'one');
+    syncFolder(files);
+    let isDone = false;
+    files.disk.sync(files.nodeOf('fsync', descriptor).id, () => {
+      isDone = true;
+    });
+    write(files, 'log', 'two', O_APPEND);
+    expect(outcomes(kept(), 'log')).toEqual(['', 'one', 'onetwo']);
+    expect(isDone).toBe(false);
+    wait();
+    expect(isDone).toBe(true);
+    expect(outcomes(kept(), 'log')).toEqual(['one', 'onetwo']);
+  });
+
+  it('a file that was replaced is the old or the new one, and empty if only its name was durable', () => {
+    const { files, kept } = machine();
+    files.disk.syncNow(files.nodeOf('fsync', write(files, 'state', 'old')).id);
+    syncFolder(files);
+    const next = write(files, 'state.new', 'new');
+    files.rename('state.new', 'state');
+    expect(outcomes(kept(), 'state')).toEqual(['', 'new', 'old']);
+    files.disk.syncNow(files.nodeOf('fsync', next).id);
+    expect(outcomes(kept(), 'state')).toEqual(['new', 'old']);
+  });
+
+  it('a long write is torn between sectors', () => {
+    const { files, kept } = machine();
+    const descriptor = write(files, 'log', 'a'.repeat(1024));
+    files.disk.syncNow(files.nodeOf('fsync', descriptor).id);
+    syncFolder(files);
+    files.write(descriptor, Buffer.from('b'.repeat(1024)), 0);
+    expect(outcomes(kept(), 'log')).toEqual(['a…', 'a…b…', 'b…', 'b…a…']);
+  });
+
+  it('a note names the files that are not as they were', () => {
+    const { files, kept } = machine();
+    files.disk.syncNow(files.nodeOf('fsync', write(files, 'safe', 'one')).id);
+    syncFolder(files);
+    write(files, 'log', 'two');
+    const notes = new Set<string>();
+    for (let seed = 1; seed <= 50; seed += 1) {
+      const out = { ...outbox(() => {}), note: (note: unknown) => notes.add(JSON.stringify(note)) };
+      started({ kind: 'durable', durable: kept() }, seed, out);
+    }
+    expect([...notes]).toEqual(['{"kind":"lost","files":["/log"],"more":0}']);
+  });
+
+  it('a file that is created later does not take the place of what survived', () => {
+    const { files, kept } = machine();
+    files.makeFolder('data', 0o755);
+    syncFolder(files);
+    const out = outbox(() => {});
+    const restarted = started({ kind: 'durable', durable: kept() }, 1, out).files;
+    write(restarted, 'data/log', 'one');
+    expect(contentOf(restarted, 'data/log')).toBe('one');
+    expect(restarted.entriesOf('data').map(([name, { kind }]) => [name, kind])).toEqual([['log', 'file']]);
+  });
+});

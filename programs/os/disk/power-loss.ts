@@ -1,0 +1,117 @@
+import type { Stream } from '../../../sim/index.ts';
+import { entriesOf } from './journal.ts';
+import type { Entry, Image } from './journal.ts';
+import type { Change, Volume } from './volume.ts';
+
+/** Disks write this many bytes completely or not at all. */
+const SECTOR = 512;
+
+/**
+ * What is on a disk after a loss of power. All that was synced is. Of the rest:
+ * - Names survive in the order in which they were given: a file system writes them to one journal.
+ * - Of a file's content, what was written up to some moment survives, but some sectors may be older or newer.
+ */
+export function afterPowerLoss(image: Image, random: Stream): Volume {
+  const entries = entriesOf(image);
+  const volume = image.durable.copy();
+  const first = (entries[0]?.position ?? 1) - 1;
+  const last = first + entries.length;
+  const synced = syncedIn(entries, volume);
+  const names = random.int(Math.max(first, synced.names), last);
+  const contents = new Contents([first, last], synced.files, random);
+  for (const { change, position, at } of entries) {
+    switch (change.kind) {
+      case 'synced':
+        break;
+      case 'write':
+        for (const part of sectorsOf(change)) {
+          if (position <= contents.until(change.node, Math.floor(part.position / SECTOR)))
+            volume.apply(part, at);
+        }
+        break;
+      case 'truncate':
+        if (position <= contents.until(change.node)) volume.apply(change, at);
+        break;
+      case 'attributes':
+      case 'link':
+      case 'unlink':
+      case 'rename':
+        if (position <= names) volume.apply(change, at);
+    }
+  }
+  return volume.copy();
+}
+
+/** Damages some bytes of one of the files. */
+export function damage(volume: Volume, random: Stream): void {
+  const files = [...volume.nodes.values()]
+    .filter((node) => node.kind === 'file')
+    .filter(({ size }) => size > 0);
+  if (files.length === 0) return;
+  const { data, size } = random.pick(files);
+  const from = random.int(0, size - 1);
+  const to = Math.min(size, from + random.int(1, SECTOR));
+  for (let at = from; at < to; at += 1) data[at] = random.int(0, 255);
+}
+
+/** Up to which position changes are durable: those of names, and those of each file. */
+interface SyncedPositions {
+  readonly names: number;
+  readonly files: ReadonlyMap<number, number>;
+}
+
+function syncedIn(entries: readonly Entry[], durable: Volume): SyncedPositions {
+  const folders = new Set<number>();
+  for (const { id, kind } of durable.nodes.values()) if (kind === 'folder') folders.add(id);
+  const files = new Map<number, number>();
+  let names = 0;
+  for (const { change } of entries) {
+    if (change.kind === 'link' && change.creates?.kind === 'folder') folders.add(change.node);
+    if (change.kind !== 'synced') continue;
+    if (folders.has(change.node)) names = Math.max(names, change.upTo);
+    else files.set(change.node, Math.max(files.get(change.node) ?? 0, change.upTo));
+  }
+  return { names, files };
+}
+
+/** Up to which change the content of each file has reached the disk. */
+class Contents {
+  private readonly positions: readonly [first: number, last: number];
+  private readonly synced: ReadonlyMap<number, number>;
+  private readonly random: Stream;
+  private readonly drawn = new Map<string, number>();
+
+  constructor(
+    positions: readonly [first: number, last: number],
+    synced: ReadonlyMap<number, number>,
+    random: Stream,
+  ) {
+    this.positions = positions;
+    this.synced = synced;
+    this.random = random;
+  }
+
+  /** The position of the last change that survives, in the whole file or in a sector of it. */
+  until(file: number, sector?: number): number {
+    const key = `${file}/${sector ?? ''}`;
+    const known = this.drawn.get(key);
+    if (known !== undefined) return known;
+    const like = sector === undefined || this.random.chance(0.25) ? null : this.until(file);
+    const [first, last] = this.positions;
+    const until = like ?? this.random.int(Math.max(first, this.synced.get(file) ?? 0), last);
+    this.drawn.set(key, until);
+    return until;
+  }
+}
+
+type Write = Change & { readonly kind: 'write' };
+
+/** A write, cut at the boundaries of sectors. */
+function* sectorsOf(write: Write): Generator<Write> {
+  const { position, data } = write;
+  for (let at = 0; at < data.length;) {
+    const end = Math.min(data.length, at + SECTOR - ((position + at) % SECTOR));
+    yield { ...write, position: position + at, data: data.subarray(at, end) };
+    at = end;
+  }
+}

@@ -1,0 +1,107 @@
+import { region } from './locale.ts';
+import type { Region } from './locale.ts';
+
+const RealDate = Date;
+
+/** Dates alone, which the language takes for UTC. */
+const IS_DAY = /^\s*[+-]?\d{4,6}(?:-\d\d){0,2}\s*$/;
+/** What names a time zone: a word, or a number after the time. */
+const HAS_ZONE = /(?<![a-z])(?:Z|UTC?|GMT|[ECMP][SD]T)(?![a-z])|\d:\d\d.*[+-]\d/i;
+/** The form of ISO 8601, whose parts are joined by a letter. */
+const IS_ISO = /^\s*[+-]?\d{4,6}-\d\d(?:-\d\d)?T/;
+
+/** A text as a time. Where it says no time zone, it is that of the region, wherever the real machine is. */
+function parsed(text: string, { zone }: Region): number {
+  const said = text.replace(/\([^)]*\)/g, '');
+  if (IS_DAY.test(said) || HAS_ZONE.test(said)) return RealDate.parse(text);
+  return zone.timeOf(RealDate.parse(IS_ISO.test(text) ? `${text.trimEnd()}Z` : `${text} UTC`));
+}
+
+/** What the constructor is given, without what would depend on the real machine. */
+function independentOf(values: readonly unknown[], where: Region): readonly unknown[] {
+  const [first] = values;
+  if (values.length === 1) return [typeof first === 'string' ? parsed(first, where) : first];
+  const [year, month, ...rest] = values.map(Number) as [number, number, ...number[]];
+  return [where.zone.timeOf(RealDate.UTC(year, month, ...rest))];
+}
+
+/** `Date` with another clock, and with the time zone of the region. */
+export function dateWith(now: () => number): DateConstructor {
+  const parse = (text: unknown): number => {
+    const where = region();
+    return where === null ? RealDate.parse(String(text)) : parsed(String(text), where);
+  };
+  return new Proxy(RealDate, {
+    apply: () => new RealDate(now()).toString(),
+    construct(real, values: unknown[], made) {
+      const where = region();
+      const given = values.length === 0 ? [now()] : where === null ? values : independentOf(values, where);
+      return Reflect.construct(real, given, made as typeof Date) as Date;
+    },
+    get: (real, key) => (key === 'now' ? now : key === 'parse' ? parse : (Reflect.get(real, key) as unknown)),
+  });
+}
+
+type Method = (this: Date, ...values: unknown[]) => unknown;
+
+/** A method of dates as it is in a region. */
+export type MethodIn = (where: Region, date: Date, values: readonly unknown[]) => unknown;
+
+/** A date whose fields in UTC are those that the clocks in the region show. */
+function shown(date: Date, { zone }: Region): Date {
+  const time = RealDate.prototype.getTime.call(date);
+  return new RealDate(time + zone.offsetAt(time));
+}
+
+function dayOf(date: Date): string {
+  const [day, dayOfMonth, month, year = ''] = date.toUTCString().replace(',', '').split(' ');
+  return [day, month, dayOfMonth, year].join(' ');
+}
+
+function timeOf(date: Date, where: Region): string {
+  const time = date.getTime();
+  const minutes = Math.trunc(where.zone.offsetAt(time) / 60_000);
+  const [hour, minute] = [Math.floor(Math.abs(minutes) / 60), Math.abs(minutes) % 60];
+  const digits = [hour, minute].map((part) => String(part).padStart(2, '0')).join('');
+  const offset = `GMT${minutes < 0 ? '-' : '+'}${digits}`;
+  return `${shown(date, where).toISOString().slice(-13, -5)} ${offset} (${where.zone.nameAt(time, where.language)})`;
+}
+
+const valid =
+  (text: (date: Date, where: Region) => string): MethodIn =>
+  (where, date) =>
+    Number.isNaN(date.getTime()) ? 'Invalid Date' : text(date, where);
+
+/** What of a date depends on the time zone, by name. */
+export const DATE_METHODS: ReadonlyMap<string, MethodIn> = new Map<string, MethodIn>([
+  [
+    'getTimezoneOffset',
+    // Without a difference it is 0, and not -0.
+    ({ zone }, date) =>
+      Number.isNaN(date.getTime()) ? NaN : 0 - Math.trunc(zone.offsetAt(date.getTime()) / 60_000),
+  ],
+  ['getYear', (where, date) => shown(date, where).getUTCFullYear() - 1900],
+  ['toDateString', valid((date, where) => dayOf(shown(date, where)))],
+  ['toTimeString', valid(timeOf)],
+  ['toString', valid((date, where) => `${dayOf(shown(date, where))} ${timeOf(date, where)}`)],
+  ...['Date', 'Day', 'FullYear', 'Hours', 'Milliseconds', 'Minutes', 'Month', 'Seconds'].flatMap(
+    fieldMethods,
+  ),
+]);
+
+function fieldMethods(field: string): [string, MethodIn][] {
+  const get = Reflect.get(RealDate.prototype, `getUTC${field}`) as Method;
+  const set = Reflect.get(RealDate.prototype, `setUTC${field}`) as Method | undefined;
+  const getter: MethodIn = (where, date) =>
+    Reflect.apply(get, where.zone.isUtc ? date : shown(date, where), []);
+  if (set === undefined) return [[`get${field}`, getter]];
+  const setter: MethodIn = (where, date, values) => {
+    const local = shown(date, where);
+    Reflect.apply(set, local, values);
+    return date.setTime(where.zone.timeOf(local.getTime()));
+  };
+  return [
+    [`get${field}`, getter],
+    [`set${field}`, setter],
+  ];
+}

@@ -1,0 +1,28 @@
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, it } from 'vitest';
+
+const ROOT = join(import.meta.dirname, '../../..');
+const SYSTEM = './programs/testing/regional-system.ts';
+
+/** What the command says on a machine with these variables. */
+async function said(region: Record<string, string>, ...options: string[]): Promise<unknown> {
+  const argv = ['cli/launch.mjs', 'sim', '--system', SYSTEM, '--no-shrink', '--json', ...options];
+  const env = { ...process.env, ...region };
+  const failed = await promisify(execFile)(process.execPath, argv, { cwd: ROOT, env }).catch(
+    (error: unknown) => error as { readonly stdout: string },
+  );
+  return JSON.parse(failed.stdout, (key, value: unknown) =>
+    ['realMs', 'eventsPerSecond', 'virtualPerReal'].includes(key) ? undefined : value,
+  );
+}
+
+it.each([[['--seed', '1']], [['--seeds', '1..4', '--jobs', '2']]])(
+  'a system is the same wherever the machine is: %j',
+  async (options) => {
+    const here = await said({ LC_ALL: 'C', TZ: 'UTC' }, ...options);
+    expect(JSON.stringify(here)).toContain('0.5 Sun Mar 29 2026 02:30:00 GMT+0000');
+    expect(await said({ LC_ALL: 'sv_SE.UTF-8', TZ: 'Europe/Stockholm' }, ...options)).toEqual(here);
+  },
+);

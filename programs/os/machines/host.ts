@@ -1,0 +1,95 @@
+import type { Disk as StoredDisk, HostOutbox, NodeIndex, ProcessTypes } from '../../../sim/index.ts';
+import { Disk } from '../disk/disk.ts';
+import type { Watcher } from '../disk/file-store.ts';
+import type { InitialFiles } from '../disk/initial-files.ts';
+import type { Kernel } from '../../runtime/kernel.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+
+const FIRST_PID = 100;
+const USUAL_FOLDERS = ['/tmp', '/home/node'];
+
+/** By the list of a world's nodes, the machine of each that has started. */
+const worlds = new WeakMap<readonly string[], Map<NodeIndex, Host>>();
+
+/** The machine of a node that starts. `name`: that of one which it shares; null: it has its own. */
+export function hostFor(node: NodeIndex, name: string | null, { nodes }: HostOutbox<ProcessTypes>): Host {
+  const hosts = worlds.get(nodes) ?? new Map<NodeIndex, Host>();
+  worlds.set(nodes, hosts);
+  const shared = name === null ? undefined : [...hosts.values()].find((host) => host.sharedAs === name);
+  const host = hosts.get(node) ?? shared ?? new Host(name, node, hosts);
+  hosts.set(node, host);
+  return host;
+}
+
+/** A machine with programs, throughout a run: what the nodes on it have in common. */
+export class Host {
+  /** Its name, if several nodes can be on it. */
+  readonly sharedAs: string | null;
+  /** The node that was started on it first. */
+  readonly first: NodeIndex;
+  /** The machines of all nodes of the run. */
+  readonly all: ReadonlyMap<NodeIndex, Host>;
+  /** The latest start of each node's program since the machine has power. */
+  readonly programs = new Map<NodeIndex, RunningProgram>();
+  /** Those who want to know what its programs do with files. */
+  readonly watchers = new Set<Watcher>();
+  /** How often it had lost power when it was last started. */
+  losses = -1;
+  private disk: Disk | null = null;
+  /** The nodes whose first files are on the disk. */
+  private readonly installed = new Set<NodeIndex>();
+  private lastPid = 0;
+
+  constructor(sharedAs: string | null, first: NodeIndex, all: ReadonlyMap<NodeIndex, Host>) {
+    this.sharedAs = sharedAs;
+    this.first = first;
+    this.all = all;
+  }
+
+  /** A node starts on it: the first one after a loss of power starts the machine. Returns the disk, with the node's files. */
+  start(
+    kernel: Kernel,
+    found: StoredDisk<ProcessTypes>,
+    folders: readonly string[],
+    files: InitialFiles,
+  ): Disk {
+    const losses = kernel.out.powerLosses ?? this.losses + 1;
+    if (this.disk === null || losses !== this.losses) {
+      this.losses = losses;
+      this.disk = new Disk(found, kernel, this.sharedAs);
+      this.programs.clear();
+      this.watchers.clear();
+      this.lastPid = 0;
+      if (this.disk.isNew) this.installed.clear();
+    }
+    this.disk.begin(kernel);
+    if (!this.installed.has(kernel.self)) this.disk.install([...USUAL_FOLDERS, ...folders], files);
+    this.installed.add(kernel.self);
+    return this.disk;
+  }
+
+  /** The id of the next process of a node. They are used again after a loss of power. */
+  nextPid(node: NodeIndex): number {
+    this.lastPid = Math.max(this.lastPid + 1, FIRST_PID + node);
+    return this.lastPid;
+  }
+
+  /** The process with this id, if it runs. */
+  processWith(pid: number): RunningProgram | undefined {
+    return [...this.programs.values()]
+      .flatMap((main) => [main, ...main.companions.all.map(({ program }) => program)])
+      .find((each) => each.process.pid === pid && !each.isGone);
+  }
+
+  /** Whether a node is on this machine. */
+  has(node: NodeIndex): boolean {
+    return this.all.get(node) === this;
+  }
+
+  /** The node of this machine whose programs listen on a port; undefined: none does, or it has one node only. */
+  listenerOn(port: number | string, protocol: 'tcp' | 'udp'): NodeIndex | undefined {
+    if (this.sharedAs === null) return undefined;
+    for (const [node, { kernel }] of this.programs) if (kernel.ports.listensOn(port, protocol)) return node;
+    return undefined;
+  }
+}

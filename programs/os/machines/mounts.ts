@@ -1,0 +1,47 @@
+import { posix } from 'node:path';
+import { ImpureProcessError } from '../../../sim/index.ts';
+import type { FileStore } from '../disk/file-store.ts';
+import type { Kernel } from '../../runtime/kernel.ts';
+import type { ProgramProcess } from '../../runtime/load-programs.ts';
+import { networkDiskOf } from './network-disk.ts';
+
+/** The names of nodes with shared disks, by the paths at which a program finds them. */
+export type Mounts = Readonly<Record<string, string>>;
+
+/**
+ * The same with each path in its shortest form.
+ *
+ * @throws {TypeError} if a disk cannot be mounted so
+ */
+export function checkedMounts(mounts: Mounts): Mounts {
+  const entries = Object.entries(mounts).map(([path, node]) => [posix.resolve('/', path), node] as const);
+  for (const [path, node] of entries) {
+    if (path === '/' || typeof node !== 'string')
+      throw new TypeError("program: mounts has a node's name for each folder, such as { '/shared': 'nas' }");
+    const outer = entries.find(([other]) => path.startsWith(`${other}/`));
+    if (outer !== undefined) throw new TypeError(`program: ${path} cannot be mounted inside of ${outer[0]}`);
+  }
+  return Object.fromEntries(entries);
+}
+
+/**
+ * The disks that a program has mounted, by path.
+ *
+ * @param at where they were named
+ * @throws {ImpureProcessError} if a node is no shared disk: the system is wrong, and no run of it means anything
+ */
+export function mounted(
+  mounts: Mounts,
+  { name, nodes, out }: Kernel,
+  at?: Error,
+): ReadonlyMap<string, FileStore> {
+  const entries = Object.entries(mounts).map(([path, node]) => {
+    const server = nodes.indexOf(node);
+    const process = server < 0 ? undefined : out.peer?.(server).process;
+    const files = (process as Partial<ProgramProcess> | undefined)?.sharedFiles;
+    if (files !== undefined) return [path, networkDiskOf(nodes, server, files)] as const;
+    const message = `${name} mounts '${node}' at ${path}, but there is no shared disk of that name. Add the node ${node}: sharedDisk().`;
+    throw new ImpureProcessError('call', message, at ?? new Error('mounted here'));
+  });
+  return new Map(entries);
+}

@@ -1,0 +1,103 @@
+import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
+import { MILLISECOND } from '../../../sim/index.ts';
+import type { Micros, MicrosRange, NodeIndex, PeerCondition, ProcessTypes } from '../../../sim/index.ts';
+import { program } from '../../runtime/current.ts';
+import { FileStore } from '../disk/file-store.ts';
+import type { InitialFiles } from '../disk/initial-files.ts';
+import { install } from '../disk/install.ts';
+import { Timeline } from '../disk/timeline.ts';
+import { Volume } from '../disk/volume.ts';
+import type { Kernel } from '../../runtime/kernel.ts';
+import { CALL } from '../../runtime/timer-queue.ts';
+
+/** After so long, what the network has lost is sent again. */
+const REPEAT_MICROS = 200 * MILLISECOND;
+
+/** By the list of a world's nodes, the disks of its servers. */
+const worlds = new WeakMap<readonly string[], Map<NodeIndex, NetworkDisk>>();
+
+/** The disk of a server in this program's world. `files`: what is on it at first. */
+export function networkDiskOf(nodes: readonly string[], server: NodeIndex, files: InitialFiles): NetworkDisk {
+  const disks = worlds.get(nodes) ?? new Map<NodeIndex, NetworkDisk>();
+  worlds.set(nodes, disks);
+  const disk = disks.get(server) ?? new NetworkDisk(nodes[server] ?? '', server, files);
+  disks.set(server, disk);
+  return disk;
+}
+
+/** The files of a server, as other machines use them. Nothing is cached, and the server makes each change durable at once. */
+export class NetworkDisk extends FileStore {
+  volume: Volume;
+  /** Whether its server has run. */
+  wasServed = false;
+  private readonly server: NodeIndex;
+  private readonly files: InitialFiles;
+
+  constructor(name: string, server: NodeIndex, files: InitialFiles) {
+    super(name);
+    this.server = server;
+    this.files = files;
+    this.volume = this.firstVolume();
+  }
+
+  protected get kernel(): Kernel {
+    return program().kernel;
+  }
+
+  get isFull(): boolean {
+    return this.seenBy(this.kernel).disk.isFull;
+  }
+
+  get latency(): MicrosRange {
+    return this.seenBy(this.kernel).disk.latency;
+  }
+
+  get clock(): Micros {
+    const { kernel } = this;
+    return this.seenBy(kernel).clock + kernel.spent;
+  }
+
+  get now(): number {
+    return START_OF_RUN + this.clock / 1000;
+  }
+
+  override wayMicros(): Micros {
+    const { kernel } = this;
+    const { latency, loss } = this.seenBy(kernel);
+    let time = kernel.diskRandom.int(...latency);
+    while (loss > 0 && loss < 1 && kernel.diskRandom.chance(loss)) time += REPEAT_MICROS;
+    return time;
+  }
+
+  override isReachedBy(kernel: Kernel): boolean {
+    return this.seenBy(kernel).isReached;
+  }
+
+  sync(_node: number, done: () => void): void {
+    const { kernel } = this;
+    kernel.after(kernel.diskRandom.int(...this.latency), done, CALL);
+  }
+
+  syncNow(): void {
+    const { kernel } = this;
+    kernel.spend(kernel.diskRandom.int(...this.latency));
+  }
+
+  /** Leaves only the first files. */
+  wipe(): void {
+    this.volume = this.firstVolume();
+    this.timeline = new Timeline();
+  }
+
+  private firstVolume(): Volume {
+    const volume = new Volume(START_OF_RUN);
+    install(volume, [], this.files, START_OF_RUN);
+    return volume;
+  }
+
+  private seenBy({ out }: Kernel): PeerCondition<ProcessTypes> {
+    const peer = out.peer?.(this.server);
+    if (peer === undefined) throw new Error(`this world tells nothing of ${this.name}`);
+    return peer;
+  }
+}

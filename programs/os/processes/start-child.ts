@@ -1,0 +1,81 @@
+import { compileFunction } from 'node:vm';
+import { hasStarted, program } from '../../runtime/current.ts';
+import { Timeline } from '../disk/timeline.ts';
+import type { Invocation } from '../../node/process/process.ts';
+import { waitedFor } from '../../runtime/real-work.ts';
+import { RunningProgram } from '../../runtime/running-program.ts';
+import type { Ending } from './child-processes.ts';
+import { tell } from './notify.ts';
+
+/** What runs in a companion. */
+export interface Source {
+  /** Its path on the machine. */
+  readonly place: string;
+  /** Its code, where no file has it. */
+  readonly text?: string;
+}
+
+/** A start of a companion. */
+export interface CompanionStart {
+  readonly source: Source;
+  readonly invocation: Invocation;
+  /** How long it takes until its code runs. */
+  readonly startMicros: number;
+  /** Called before its code runs. */
+  readonly prepare: (started: RunningProgram) => void;
+  readonly ended: (ending: Ending) => void;
+  /** Called when the machine's own program has ended. */
+  readonly left: (started: RunningProgram) => void;
+}
+
+/** What Node says of a program that it cannot start. */
+function failureOf(error: unknown, { place, text }: Source): unknown {
+  if ((error as NodeJS.ErrnoException).code === 'ENOENT')
+    return Object.assign(new Error(`Cannot find module '${place}'`), {
+      code: 'MODULE_NOT_FOUND',
+      requireStack: [],
+    });
+  if (text === undefined) return error;
+  try {
+    compileFunction(text);
+  } catch (own) {
+    return own;
+  }
+  return error;
+}
+
+/** Starts another program on the machine. */
+export function startCompanion(start: CompanionStart): RunningProgram {
+  const parent = program();
+  const { kernel, files, companions } = parent;
+  const own = files.another();
+  files.disk.timeline ??= new Timeline();
+  own.directory = files.directory;
+  const ended = (ending: Ending): void => tell(parent, () => start.ended(ending));
+  const started = new RunningProgram(kernel.companion(kernel.random.int(1, 2 ** 52)), own, start.invocation, {
+    companions,
+    ended,
+  });
+  hasStarted(started);
+  companions.all.push({ program: started, left: () => start.left(started) });
+  let run = (): unknown => {
+    throw new Error('this code is not loaded');
+  };
+  const { place, text } = start.source;
+  // Its code is there before this step is over, however long that takes.
+  void waitedFor(async () => {
+    try {
+      const code = await parent.codeAt(place, text);
+      run = code.start;
+    } catch (error) {
+      run = () => {
+        throw failureOf(error, start.source);
+      };
+    }
+  });
+  started.kernel.after(start.startMicros, () => {
+    start.prepare(started);
+    started.exports = run();
+  });
+  return started;
+}

@@ -1,0 +1,20 @@
+import type { NodeIndex } from '../../../sim/index.ts';
+import type { Kernel } from '../../runtime/kernel.ts';
+import { serviceAt } from '../../services/hosts.ts';
+
+const LOOPBACK: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '0.0.0.0', '::1', '::']);
+const OWN_NETWORK = /^(?:::ffff:)?127(?:\.\d+){3}$/;
+
+/** The node that a host name or an address stands for on a machine; null if there is none. */
+export function nodeOf({ self, nodes, host: own, out }: Kernel, host: string): NodeIndex | null {
+  if (LOOPBACK.has(host) || OWN_NETWORK.test(host) || host === own.sharedAs) return self;
+  const [, byAddress] = /^(?:::ffff:)?10\.0\.0\.(\d+)$/.exec(host) ?? [];
+  const node = byAddress === undefined ? nodes.indexOf(host) : Number(byAddress) - 1;
+  if (node >= 0 && node < nodes.length) return own.has(node) ? self : node;
+  return [...own.all.values()].find(({ sharedAs }) => sharedAs === host)?.first ?? serviceAt(out, host);
+}
+
+/** The address of a node, as a machine sees it. */
+export function addressOf({ host }: Kernel, node: NodeIndex): string {
+  return host.has(node) ? '127.0.0.1' : `10.0.0.${node + 1}`;
+}

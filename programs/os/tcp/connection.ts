@@ -1,0 +1,377 @@
+import { inspect } from 'node:util';
+import { SECOND } from '../../../sim/index.ts';
+import type { Micros, NodeIndex } from '../../../sim/index.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+import { Asked } from './pending-requests.ts';
+import { Receiving } from './receiver.ts';
+import type { Reader } from './receiver.ts';
+import type { Segment, Side } from './segment.ts';
+import { Sending } from './sender.ts';
+import type { Way } from './sender.ts';
+
+/** Between whom a connection is, and which end of it this is. */
+export interface ConnectionEnd {
+  readonly id: string;
+  readonly side: Side;
+  readonly peer: NodeIndex;
+  /** Where the server listens. */
+  readonly port: number | string;
+  /** The port of the client. */
+  readonly sender: number;
+}
+
+/** What a connection needs of the machine that it is on. */
+export interface Link {
+  readonly now: Micros;
+  after(delay: Micros, callback: () => void): Timer;
+  send(to: NodeIndex, segment: Segment): void;
+  /** A whole number from 0 to `most`, drawn from the seed. */
+  random(most: number): number;
+  /** Whether that is the machine itself. */
+  isOwn(node: NodeIndex): boolean;
+  /** Has {@link Connection.settle} called at the end of the step. */
+  settleLater(connection: Connection): void;
+  /** The connection is broken: whatever still comes for it is answered as if there had been none. */
+  forget(connection: Connection): void;
+}
+
+/** Who uses a connection: a socket. */
+export interface User extends Reader {
+  connected(): void;
+  /** There is room to send again. */
+  drained(): void;
+  failed(code: FailureCode): void;
+  /** Whether the program goes on until the connection is closed. */
+  hasRef(): boolean;
+}
+
+/** What is sent: a text has a character for each byte. */
+export type Bytes = Buffer | string;
+
+/** What a socket sends and receives over. */
+export interface Transport {
+  /** So many bytes are written and have not arrived. Absent: that is not known. */
+  readonly queued?: number;
+  use(user: User): void;
+  /** Sends bytes. Returns whether there is room for more; otherwise the user is told later. */
+  write(data: Bytes): boolean;
+  /** Nothing more will be written. */
+  end(): void;
+  /** The reader has room again. */
+  resume(): void;
+  /** Nobody reads until then. Absent: what comes waits in the socket. */
+  hold?(): void;
+  /** Nobody uses it any more. What was written still arrives. */
+  close(): void;
+  /** Ends it at once, and tells the other end. */
+  reset(): void;
+}
+
+/** Why a connection has failed, as the system calls it. */
+export type FailureCode = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT';
+
+/** The first wait for an answer to the opening, and how often it is repeated with twice the wait, as Linux has them. */
+const FIRST_OPENING_WAIT = SECOND;
+const MOST_OPENINGS = 7;
+
+/**
+ * One end of a TCP connection over a network that loses, repeats and reorders: what was written arrives whole and in order, or the
+ * connection fails. Nothing tells it that the other end has vanished but its silence, or the machine's answer after a restart.
+ */
+export class Connection implements Transport, Way {
+  readonly id: string;
+  readonly side: Side;
+  readonly peer: NodeIndex;
+  readonly port: number | string;
+  readonly sender: number;
+  private link: Link;
+  private readonly sending = new Sending(this);
+  private readonly receiving = new Receiving();
+  private readonly asked = new Asked();
+  private user: User | null = null;
+  /** `done`: both ends have said all, and know it. */
+  private phase: 'opening' | 'open' | 'done' | 'broken' = 'opening';
+  /** The program has closed its end. */
+  private isClosed = false;
+  private openingTimer: Timer | null = null;
+  /** When the other end was asked for its first answer; null: it was asked several times. */
+  private askedAt: Micros | null;
+  private owesAcknowledgement = false;
+  private hasDrained = false;
+
+  constructor(link: Link, end: ConnectionEnd) {
+    this.link = link;
+    this.id = end.id;
+    this.side = end.side;
+    this.peer = end.peer;
+    this.port = end.port;
+    this.sender = end.sender;
+    this.askedAt = link.now;
+  }
+
+  /** Programs print sockets, which lead here. */
+  [inspect.custom](): string {
+    return 'Connection {}';
+  }
+
+  get isLocal(): boolean {
+    return this.link.isOwn(this.peer);
+  }
+
+  get queued(): number {
+    return this.sending.queued;
+  }
+
+  get now(): Micros {
+    return this.link.now;
+  }
+
+  use(user: User): void {
+    this.user = user;
+    this.receiving.reader = user;
+  }
+
+  /** Whether all has arrived that either end has written. */
+  get isDone(): boolean {
+    return this.phase === 'done';
+  }
+
+  /** Whether it keeps the program running. */
+  get isAwaited(): boolean {
+    return this.user?.hasRef() === true && !this.isOver;
+  }
+
+  /** Opens it from the client's end. */
+  open(attempt = 1): void {
+    if (attempt > 1) this.askedAgain();
+    const { id: connection, port, sender } = this;
+    this.link.send(this.peer, { kind: 'syn', connection, port, sender });
+    this.openingTimer = this.link.after(FIRST_OPENING_WAIT * 2 ** (attempt - 1), () => {
+      if (attempt === MOST_OPENINGS) this.fail('ETIMEDOUT');
+      else this.open(attempt + 1);
+    });
+  }
+
+  /** The other end is there, without its answer. */
+  agreed(): void {
+    this.askedAt = null;
+    this.opened();
+  }
+
+  /** Nobody knows which of several attempts will be answered. */
+  askedAgain(): void {
+    this.askedAt = null;
+  }
+
+  /** Sends bytes. Returns whether there is room for more; otherwise the user is told later. */
+  write(data: Bytes): boolean {
+    const hasRoom = this.sending.write(data);
+    this.transmit();
+    return hasRoom;
+  }
+
+  /** Nothing more will be written. */
+  end(): void {
+    this.sending.end();
+    this.transmit();
+  }
+
+  /** Within a machine, all that is written in one step is there before the other end reads. */
+  private transmit(): void {
+    if (this.isLocal) this.link.settleLater(this);
+    else if (this.phase === 'open') this.sending.transmit();
+  }
+
+  /** Nobody reads it until {@link resume} is called. */
+  hold(): void {
+    this.receiving.hold();
+  }
+
+  /** The reader has room again. */
+  resume(): void {
+    if (this.receiving.resume()) this.owe();
+  }
+
+  /** The program has closed its end, and reads no more. What it has written still arrives. */
+  close(): void {
+    if (this.isOver || this.isClosed) return;
+    this.isClosed = true;
+    this.user = null;
+    // It may be that of a program that has ended, whose code must not go on in the next one.
+    this.receiving.reader = null;
+    if (this.phase === 'opening' && this.isLocal) this.agreed();
+    if (this.phase === 'opening' || this.receiving.hasUnread) {
+      this.reset();
+      return;
+    }
+    this.end();
+    this.finishIfOver();
+  }
+
+  /** The program has ended, and its timers with it. The system goes on by itself until the other end knows all, by this link. */
+  leaveTo(link: Link): void {
+    this.link = link;
+    this.close();
+    if (this.isOver) return;
+    if (this.phase === 'open') this.sending.transmit();
+    this.sending.restart();
+  }
+
+  /** Ends it at once, and tells the other end. */
+  reset(): void {
+    if (this.isOver) return;
+    this.link.send(this.peer, { kind: 'rst', connection: this.id, to: this.otherSide });
+    this.break();
+  }
+
+  /** Handles a segment from the other end. Returns whether its user may have been told of it. */
+  take(segment: Exclude<Segment, { kind: 'syn' | 'datagram' }>): boolean {
+    if (this.isOver) {
+      // The other end has missed the last acknowledgement.
+      if (this.phase === 'done' && (segment.kind === 'data' || segment.kind === 'fin')) this.sendReceived();
+      return false;
+    }
+    if (segment.kind === 'rst') {
+      this.fail(this.phase === 'opening' ? 'ECONNREFUSED' : 'ECONNRESET');
+      return true;
+    }
+    const wasOpen = this.phase === 'open';
+    this.hasDrained = false;
+    if (segment.kind === 'syn-ack') this.owe();
+    if (this.phase === 'opening') this.opened();
+    if (segment.kind === 'syn-ack') return true;
+    this.sending.acknowledge(segment.received, segment.room);
+    if (segment.kind !== 'ack') this.takeContent(segment);
+    this.finishIfOver();
+    return segment.kind !== 'ack' || !wasOpen || this.hasDrained;
+  }
+
+  /** The step is over: what it has left to be sent goes out. */
+  settle(): void {
+    if (this.isLocal && this.phase === 'open') this.sending.transmit();
+    this.acknowledge();
+  }
+
+  /** Tells the other end what has come, if nothing sent since then has told it. */
+  private acknowledge(): void {
+    if (this.owesAcknowledgement && !this.isOver) this.sendReceived();
+  }
+
+  after(delay: Micros, callback: () => void): Timer {
+    return this.link.after(delay, callback);
+  }
+
+  random(most: number): number {
+    return this.link.random(most);
+  }
+
+  sendData(at: number, data: string): void {
+    const { id: connection, otherSide: to } = this;
+    const { room } = this.receiving;
+    const request = this.side === 'server' ? this.asked.answeredBy(data) : undefined;
+    const received = this.received();
+    this.link.send(
+      this.peer,
+      request === undefined
+        ? { kind: 'data', connection, to, received, room, at, data }
+        : { kind: 'data', connection, to, received, room, at, data, request },
+    );
+  }
+
+  sendEnd(at: number): void {
+    const { id: connection, otherSide: to } = this;
+    const { room } = this.receiving;
+    this.link.send(this.peer, { kind: 'fin', connection, to, received: this.received(), room, at });
+  }
+
+  drained(): void {
+    this.hasDrained = true;
+    this.user?.drained();
+  }
+
+  gaveUp(): void {
+    this.fail('ETIMEDOUT');
+  }
+
+  private get isOver(): boolean {
+    return this.phase === 'done' || this.phase === 'broken';
+  }
+
+  private sendReceived(): void {
+    const { id: connection, otherSide: to } = this;
+    const { room } = this.receiving;
+    this.link.send(this.peer, { kind: 'ack', connection, to, received: this.received(), room });
+  }
+
+  private opened(): void {
+    this.phase = 'open';
+    if (this.askedAt !== null) this.sending.measure(this.now - this.askedAt);
+    cancel(this.openingTimer);
+    this.user?.connected();
+    this.sending.transmit();
+  }
+
+  private takeContent(segment: Segment & { kind: 'data' | 'fin' }): void {
+    const { receiving } = this;
+    const before = receiving.count;
+    const wasClosed = this.isClosed;
+    if (segment.kind === 'fin') receiving.acceptEnd(segment.at);
+    else {
+      if (this.side === 'server' && segment.at >= before) this.asked.received(segment.data);
+      receiving.accept(segment.at, segment.data);
+    }
+    const isNew = receiving.count > before;
+    if (wasClosed && isNew) {
+      // Nobody reads it, and the other end should know.
+      this.reset();
+      return;
+    }
+    this.owe();
+  }
+
+  private get otherSide(): Side {
+    return this.side === 'client' ? 'server' : 'client';
+  }
+
+  /** How much has come so far. To send it settles what is owed. */
+  private received(): number {
+    this.owesAcknowledgement = false;
+    const { count, hasEnded } = this.receiving;
+    return hasEnded ? count + 1 : count;
+  }
+
+  /** Data that is sent in the same step carries the acknowledgement. */
+  private owe(): void {
+    this.owesAcknowledgement = true;
+    this.link.settleLater(this);
+  }
+
+  /** Both ends have said all, and know it. */
+  private finishIfOver(): void {
+    if (this.phase !== 'open' || !this.receiving.hasEnded || !this.sending.isOver) return;
+    this.acknowledge();
+    this.phase = 'done';
+    this.stop();
+  }
+
+  private fail(code: FailureCode): void {
+    const { user } = this;
+    this.break();
+    user?.failed(code);
+  }
+
+  private break(): void {
+    this.phase = 'broken';
+    this.stop();
+    this.link.forget(this);
+  }
+
+  private stop(): void {
+    this.sending.stop();
+    cancel(this.openingTimer);
+  }
+}
+
+function cancel(timer: Timer | null): void {
+  if (timer !== null) timer.callback = null;
+}

@@ -1,0 +1,36 @@
+import { continuedDigest, digestOfPayload, digestOfText, digestWith } from '../../../sim/index.ts';
+import { isSegment } from './segment.ts';
+
+/**
+ * A number that depends on all that a segment says: the digest of its fields with spaces between them. That text is never put together,
+ * since this happens at every message. Anything else that nodes send each other has the ordinary digest.
+ */
+export function digestOfSegment(payload: unknown): number {
+  if (!isSegment(payload)) return digestOfPayload(payload);
+  const { kind } = payload;
+  const about = withText(digestOfText(kind), payload.connection);
+  if (kind === 'syn') return withText(about, String(payload.port));
+  if (kind === 'datagram')
+    return withText(withNumber(withNumber(about, payload.port), payload.sender), payload.data);
+  const to = withText(about, payload.to);
+  if (kind === 'syn-ack' || kind === 'rst') return to;
+  const received = withNumber(withNumber(to, payload.received), payload.room);
+  if (kind === 'ack') return received;
+  return withText(withNumber(received, payload.at), kind === 'data' ? payload.data : '');
+}
+
+const SPACE = ' '.charCodeAt(0);
+const ZERO = '0'.charCodeAt(0);
+
+function withText(before: number, text: string): number {
+  return continuedDigest(digestWith(before, SPACE), text);
+}
+
+/** The same with the digits of a whole number that is not negative. */
+function withNumber(before: number, value: number): number {
+  let unit = 1;
+  while (unit * 10 <= value) unit *= 10;
+  let digest = digestWith(before, SPACE);
+  for (; unit >= 1; unit /= 10) digest = digestWith(digest, ZERO + (Math.floor(value / unit) % 10));
+  return digest;
+}

@@ -1,0 +1,51 @@
+import { running } from '../../runtime/current.ts';
+import { missingHost, missingServer } from '../../node/net/missing-server.ts';
+import type { FailureCode } from './connection.ts';
+
+const ERRNO: Readonly<Record<FailureCode, number>> = {
+  ECONNREFUSED: -111,
+  ECONNRESET: -104,
+  ETIMEDOUT: -110,
+};
+
+/** A connection has not come about. */
+export interface UnreachedNote {
+  readonly kind: 'unreached';
+  /** The code of the error. */
+  readonly reason: string;
+  readonly message: string;
+}
+
+/** The error with which Node reports that a connection has failed, with a remedy where a server is missing. */
+export function systemFailure(
+  code: FailureCode,
+  isConnecting: boolean,
+  address: string | undefined,
+  port: number | undefined,
+): Error {
+  const refused = code === 'ECONNREFUSED' || isConnecting;
+  const syscall = refused ? 'connect' : 'read';
+  const where = refused ? ` ${address}:${port}` : '';
+  const isMissing = code === 'ECONNREFUSED' && (address === '127.0.0.1' || address === '::1');
+  const remedy = isMissing ? missingServer(port ?? 0) : '';
+  const details = { errno: ERRNO[code], code, syscall, ...(refused ? { address, port } : {}) };
+  const error = Object.assign(new Error(`${syscall} ${code}${where}${remedy}`), details);
+  return refused ? unreached(error) : error;
+}
+
+/** The error for a host that no node stands for. */
+export function hostNotFound(host: string, port: number): Error {
+  const details = { errno: -3008, code: 'ENOTFOUND', syscall: 'getaddrinfo', hostname: host };
+  return unreached(
+    Object.assign(new Error(`getaddrinfo ENOTFOUND ${host}: ${missingHost(host, port)}`), details),
+  );
+}
+
+/** Notes it even if the program ignores the error. */
+function unreached<E extends Error & { readonly code: string }>(error: E): E {
+  const { code: reason, message } = error;
+  const program = running();
+  if (program?.termination.exitCode === null)
+    program.kernel.note({ kind: 'unreached', reason, message } satisfies UnreachedNote);
+  return error;
+}

@@ -1,0 +1,154 @@
+import { SECOND } from '../../../sim/index.ts';
+import type { PropertyWithWorkload, Workload } from '../../../sim/index.ts';
+import { expectKnown } from '../../runtime/program.ts';
+import { isServed } from '../responses.ts';
+import { targetInWords } from '../../runtime/requests/requests.ts';
+import { runsAfter } from '../../runtime/termination.ts';
+import { askedInWords, eventsOf, hasSucceeded, inWords, operations } from './operations.ts';
+import type { Operation } from './operations.ts';
+import { repeatedRequest } from './repeated-request.ts';
+import { RequestTemplate } from './request-template.ts';
+import type { Ask } from './request-template.ts';
+import { ASKING, PATIENCE, Quiet, QuietTime } from './timing.ts';
+import type { QuietOptions } from './timing.ts';
+
+/** What {@link answersInTheEnd} asks for. */
+export interface AnswersOptions extends QuietOptions {
+  /** A request to make beside those of the system and of other properties. Absent: none. */
+  readonly ask?: Ask;
+}
+
+const ID = 'answers-in-the-end';
+
+/** Each kind of request is made so often in the end: one may well fail, as on a connection that has broken while it was idle. */
+const TRIES = 3;
+
+/** Requests that differ only in what they give along are of one kind. */
+function kindOf(request: unknown): string {
+  return targetInWords(request) ?? JSON.stringify(request);
+}
+
+/**
+ * No failure lasts: each call returns, and what was served once is served again in the end. It assumes that no call waits for another
+ * request, and that only a broken system answers each request of a kind with an error, `false` or a status from 500 on.
+ *
+ * ```ts
+ * properties: [answersInTheEnd()],
+ * ```
+ *
+ * @throws {TypeError} if the options make no sense
+ */
+export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkload {
+  expectKnown('answersInTheEnd', options, ['ask', 'at', 'quiet']);
+  const { ask, at } = options;
+  const quiet = new Quiet('answersInTheEnd', options.quiet);
+  const own = ask === undefined ? null : repeatedRequest('answersInTheEnd: ask', ask, at);
+  const template = ask === undefined ? null : new RequestTemplate('answersInTheEnd: ask', ask, []);
+  const workload: Workload = {
+    key: ID,
+    repeats: true,
+    requests(random, run) {
+      const isPlanned = run.planned.some(({ body }) => template?.fieldsOf(body) !== null);
+      const added = own === null || isPlanned ? [] : own.requests(random, run);
+      const before = [...run.planned, ...added].filter(
+        ({ at: time, node }) => time < run.chaos && (at?.includes(node) ?? true),
+      );
+      const kinds = new Map(before.map(({ node, body }) => [`${node} ${kindOf(body)}`, { node, body }]));
+      const last = Array.from({ length: TRIES }, () => [...kinds.values()]).flat();
+      // A repeated write would hide a lost one from the last reads of other properties, or come between two that are compared.
+      const wait = run.planned.some(({ at: time }) => time >= run.chaos) ? ASKING : 0;
+      return [...added, ...quiet.after(run, last).map((request) => ({ ...request, at: request.at + wait }))];
+    },
+  };
+  return {
+    name: ID,
+    properties: [
+      {
+        id: ID,
+        sentence: 'Each call returns, and what was served once is served again in the end.',
+        requirements: [],
+        kind: 'eventually',
+      },
+    ],
+    workload,
+    recovery: quiet.recovery + ASKING,
+    monitor(view, report) {
+      const time = new QuietTime(view, report, quiet);
+      /** Those whose program still runs. */
+      const open = new Set<Operation>();
+      /** By kind, the last one that was served. */
+      const served = new Map<string, Operation>();
+      /** By node and kind, those since the quiet time. */
+      const last = new Map<string, Operation[]>();
+      const ended = new Set<number>();
+      let judgedAt = Infinity;
+      const forget = (node: number): void => {
+        for (const operation of open) if (operation.node === node) open.delete(operation);
+      };
+      const violate = (
+        message: string,
+        expected: string,
+        failed: Operation,
+        ...others: readonly Operation[]
+      ): void =>
+        report.violate(ID, {
+          node: failed.node,
+          message,
+          expected,
+          seen: inWords(failed),
+          evidence: eventsOf(...others, failed),
+          remedy: quiet.remedy,
+        });
+      const judgeLater = (): void => {
+        judgedAt = view.now + PATIENCE;
+        report.wakeAt(judgedAt);
+      };
+      return {
+        ...operations(view, (operation) => {
+          if (at?.includes(view.name(operation.node)) === false) return null;
+          const kind = kindOf(operation.request);
+          if (!ended.has(operation.node)) open.add(operation);
+          if (time.isOver) {
+            last.set(`${operation.node} ${kind}`, [
+              ...(last.get(`${operation.node} ${kind}`) ?? []),
+              operation,
+            ]);
+            judgeLater();
+          } else time.disturb();
+          return () => {
+            open.delete(operation);
+            if (hasSucceeded(operation)) served.set(kind, operation);
+          };
+        }),
+        onNote(node, note) {
+          const runs = runsAfter(note);
+          if (runs === true) ended.delete(node);
+          if (runs !== false) return;
+          ended.add(node);
+          forget(node);
+        },
+        onStart: (node) => void ended.delete(node),
+        onStop: forget,
+        onWake() {
+          if (time.isOver && judgedAt === Infinity) judgeLater();
+          if (view.now < judgedAt) return;
+          const [hanging] = open;
+          if (hanging !== undefined) {
+            report.exercise(ID);
+            const waited = Math.floor((view.now - hanging.askedAt) / SECOND);
+            violate('A request is never answered.', `an answer, for which it has had ${waited} s`, hanging);
+          }
+          for (const tries of last.values()) {
+            const failed = tries.at(-1);
+            const earlier = failed && served.get(kindOf(failed.request));
+            if (failed === undefined || earlier === undefined) continue;
+            report.exercise(ID);
+            if (tries.some((each) => hasSucceeded(each) || isServed(each.answer) === null)) continue;
+            const expected = `${askedInWords(failed)} is served as before, after ${quiet.words} without faults and requests`;
+            violate('What was served before is not served any more.', expected, failed, earlier);
+          }
+        },
+      };
+    },
+  };
+}

@@ -1,0 +1,153 @@
+import type { PropertyWithWorkload } from '../../../sim/index.ts';
+import { expectKnown } from '../../runtime/program.ts';
+import { isServed } from '../responses.ts';
+import {
+  Interruptions,
+  askedInWords,
+  contentOf,
+  eventsOf,
+  inWords,
+  isAnswered,
+  isConfirmed,
+  operations,
+} from './operations.ts';
+import type { Operation } from './operations.ts';
+import { RequestTemplate } from './request-template.ts';
+import type { Ask } from './request-template.ts';
+import { storeWorkload } from './store-workload.ts';
+import { PATIENCE, Quiet, QuietTime } from './timing.ts';
+import type { QuietOptions } from './timing.ts';
+
+/** How {@link confirmedIsKept} uses a store. */
+export interface ConfirmedIsKeptOptions extends QuietOptions {
+  /** Stores `{value}` under `{key}`. A name alone is that of a function `(key, value)`. */
+  readonly write: Ask;
+  /** Answers with something that has the value of `{key}` in it. A name alone is that of a function `(key)`. */
+  readonly read: Ask;
+  /** Whether the store promises that writes of one node take effect in the order of their calls, also where they overlap. Absent: no. */
+  readonly inOrder?: boolean;
+}
+
+const ID = 'confirmed-is-kept';
+
+/** A write in a run. */
+interface Write {
+  readonly operation: Operation;
+  readonly value: string;
+}
+
+/**
+ * What was answered with success is still there in the end. It assumes that all nodes that are asked share one store from which nothing
+ * expires, and that a program which never syncs a file promises nothing about a loss of power.
+ *
+ * ```ts
+ * properties: [confirmedIsKept({ write: 'set', read: 'get' })],
+ * ```
+ *
+ * @throws {TypeError} if the options make no sense
+ */
+export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWorkload {
+  expectKnown('confirmedIsKept', options, ['write', 'read', 'at', 'quiet', 'inOrder']);
+  const write = new RequestTemplate('confirmedIsKept: write', options.write, ['key', 'value']).expect(
+    'value',
+  );
+  const read = new RequestTemplate('confirmedIsKept: read', options.read, ['key']);
+  const quiet = new Quiet('confirmedIsKept', options.quiet);
+  /** Whether the first has certainly taken effect before the second, if it has at all. */
+  const precedes = (first: Operation, second: Operation): boolean =>
+    (first.answeredIn < second.askedIn && isConfirmed(first)) ||
+    (options.inOrder === true && first.node === second.node && first.askedIn < second.askedIn);
+  return {
+    name: ID,
+    properties: [
+      {
+        id: ID,
+        sentence: 'A write that was confirmed is still there in the end, unless a later one has replaced it.',
+        requirements: [],
+        kind: 'eventually',
+      },
+    ],
+    workload: storeWorkload({ write, read, at: options.at, quiet }),
+    recovery: quiet.recovery,
+    monitor(view, report) {
+      const time = new QuietTime(view, report, quiet);
+      const interruptions = new Interruptions(view);
+      /** By key, in the order in which they were made. */
+      const writes = new Map<string, Write[]>();
+      const unanswered = new Map<Operation, string | undefined>();
+      let syncs = false;
+      /** The last event in which a loss of power took changes of files while no program had ever synced one. */
+      let excusedUpTo = -1;
+      let hasLostPower = false;
+
+      const judgeKey = (reading: Operation, all: readonly Write[]): void => {
+        const owed = all.filter(
+          ({ operation }) =>
+            isConfirmed(operation) &&
+            operation.askedIn > excusedUpTo &&
+            operation.answeredIn < reading.askedIn,
+        );
+        const last = owed.at(-1);
+        if (last === undefined) return;
+        report.exercise(ID);
+        const isRead = isAnswered(reading) && isServed(reading.answer) === true;
+        const words = new Set(isRead ? contentOf(reading).split(/[^\w-]+/) : []);
+        const found = all.filter(({ value }) => words.has(value));
+        const replacing = ({ operation }: Write): Write | undefined =>
+          owed.findLast((later) => precedes(operation, later.operation));
+        if (found.some((each) => replacing(each) === undefined)) return;
+        const lost = (found[0] && replacing(found[0])) ?? last;
+        report.violate(ID, {
+          node: reading.node,
+          others: lost.operation.node === reading.node ? [] : [lost.operation.node],
+          message: isRead ? 'A confirmed write is lost.' : 'A confirmed write cannot be read.',
+          expected: `${lost.value.replace(/-+$/, '')}, since ${askedInWords(lost.operation)} was confirmed`,
+          seen: inWords(reading),
+          evidence: [
+            ...eventsOf(...found.slice(0, 1).map(({ operation }) => operation), lost.operation, reading),
+            ...interruptions.since(lost.operation),
+          ],
+          ...(hasLostPower && {
+            remedy:
+              "If the program promises nothing about a loss of power, end only its process: faults: ['kill'].",
+          }),
+        });
+      };
+      /** A read without a key is one of all keys. */
+      const judge = (reading: Operation, key: string | undefined): void => {
+        unanswered.delete(reading);
+        for (const all of key === undefined || !write.has('key') ? writes.values() : [writes.get(key) ?? []])
+          judgeKey(reading, all);
+      };
+
+      return {
+        parts: [interruptions],
+        ...operations(view, (operation) => {
+          const written = write.fieldsOf(operation.request);
+          if (written !== null) {
+            const { key = '', value = '' } = written;
+            writes.set(key, [...(writes.get(key) ?? []), { operation, value }]);
+            time.disturb();
+            return null;
+          }
+          const asked = time.isOver ? read.fieldsOf(operation.request) : null;
+          if (asked === null) return null;
+          unanswered.set(operation, asked.key);
+          report.wakeAt(view.now + PATIENCE);
+          return () => judge(operation, asked.key);
+        }),
+        onNote(_node, note) {
+          const kind = (note as { readonly kind?: unknown } | null)?.kind;
+          if (kind === 'fsync' || kind === 'fsync-done') syncs = true;
+          if (kind !== 'lost') return;
+          if (syncs) hasLostPower = true;
+          else excusedUpTo = view.events;
+        },
+        onWake() {
+          for (const [reading, key] of unanswered)
+            if (view.now >= reading.askedAt + PATIENCE) judge(reading, key);
+        },
+      };
+    },
+  };
+}

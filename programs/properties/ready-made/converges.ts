@@ -1,0 +1,146 @@
+import { isDeepStrictEqual } from 'node:util';
+import { HiddenState } from '../../../sim/index.ts';
+import type { Monitor, ProcessTypes, PropertyWithWorkload, Reporter, WorldView } from '../../../sim/index.ts';
+import { expectKnown } from '../../runtime/program.ts';
+import { isServed } from '../responses.ts';
+import { short } from '../../runtime/labels/short-text.ts';
+import { contentOf, eventsOf, inWords, isConfirmed, operations } from './operations.ts';
+import type { Operation } from './operations.ts';
+import { RequestTemplate } from './request-template.ts';
+import type { Ask } from './request-template.ts';
+import { storeWorkload } from './store-workload.ts';
+import type { StoreUse } from './store-workload.ts';
+import { Quiet, QuietTime } from './timing.ts';
+import type { QuietOptions } from './timing.ts';
+
+/** What {@link converges} compares. */
+export interface ConvergesOptions extends QuietOptions {
+  /** Stores `{value}` under `{key}`. A name alone is that of a function `(key, value)`. Absent: the system's own requests do. */
+  readonly write?: Ask;
+  /** Its answers are compared. A name alone is that of a function `(key)`. Absent: the states of the nodes are. */
+  readonly read?: Ask;
+}
+
+const ID = 'converges';
+
+/**
+ * In the end all nodes have the same. It assumes that they exchange what they know without being asked, and that what is compared holds
+ * nothing of a node's own, such as its name or a time.
+ *
+ * ```ts
+ * properties: [converges({ write: 'set', read: 'get' })],
+ * ```
+ *
+ * @throws {TypeError} if the options make no sense
+ */
+export function converges(options: ConvergesOptions = {}): PropertyWithWorkload {
+  expectKnown('converges', options, ['write', 'read', 'at', 'quiet']);
+  const { at } = options;
+  if (options.write !== undefined && options.read === undefined)
+    throw new TypeError('converges: write needs a read');
+  const write =
+    options.write === undefined
+      ? null
+      : new RequestTemplate('converges: write', options.write, ['key', 'value']).expect('value');
+  const read =
+    options.read === undefined
+      ? null
+      : new RequestTemplate('converges: read', options.read, write === null ? [] : ['key']);
+  const quiet = new Quiet('converges', options.quiet);
+  const sentence =
+    read === null
+      ? "All nodes have the same state in the end, which programs show by their option 'state'."
+      : 'All nodes give the same answer in the end.';
+  return {
+    name: ID,
+    properties: [{ id: ID, sentence, requirements: [], kind: 'eventually' }],
+    ...(read !== null && { workload: storeWorkload({ write, read, at, quiet }) }),
+    recovery: quiet.recovery,
+    monitor: (view, report) =>
+      read === null ? sameStates(view, report, quiet, at) : sameAnswers(view, report, quiet, { write, read }),
+  };
+}
+
+function differing(quiet: Quiet): {
+  readonly message: string;
+  readonly expected: string;
+  readonly remedy: string;
+} {
+  const expected = `the same at all nodes after ${quiet.words} without faults and writes`;
+  return { message: 'Two nodes differ in the end.', expected, remedy: quiet.remedy };
+}
+
+function sameAnswers(
+  view: WorldView<ProcessTypes>,
+  report: Reporter,
+  quiet: Quiet,
+  { write, read }: Pick<StoreUse, 'write' | 'read'>,
+): Monitor<ProcessTypes> {
+  /** Nodes that know of no write agree without having done anything. */
+  let isWritten = write === null;
+  const time = new QuietTime(view, report, quiet);
+  /** By key, the first read since the quiet time. */
+  const firsts = new Map<string | undefined, Operation>();
+  const valueOf = (operation: Operation): unknown => {
+    const content = contentOf(operation);
+    return content === 'nothing' ? undefined : JSON.parse(content);
+  };
+  return operations(view, (operation) => {
+    const asked = read.fieldsOf(operation.request);
+    if (asked === null && !time.isOver) time.disturb();
+    if (asked === null)
+      return () => (isWritten ||= write?.fieldsOf(operation.request) !== null && isConfirmed(operation));
+    if (!time.isOver) return null;
+    return () => {
+      // A node that does not answer is for other properties to find.
+      if (isServed(operation.answer) !== true) return;
+      const first = firsts.get(asked.key) ?? operation;
+      firsts.set(asked.key, first);
+      if (first.node === operation.node) return;
+      // Two refusals are the same, too, as of a wrong URL.
+      if (isWritten && (isConfirmed(first) || isConfirmed(operation))) report.exercise(ID);
+      if (isDeepStrictEqual(valueOf(first), valueOf(operation))) return;
+      report.violate(ID, {
+        ...differing(quiet),
+        node: operation.node,
+        others: [first.node],
+        seen: [first, operation].map((each) => `at ${view.name(each.node)}, ${inWords(each)}`).join('; '),
+        evidence: eventsOf(first, operation),
+      });
+    };
+  });
+}
+
+function sameStates(
+  view: WorldView<ProcessTypes>,
+  report: Reporter,
+  quiet: Quiet,
+  at: readonly string[] | undefined,
+): Monitor<ProcessTypes> {
+  const time = new QuietTime(view, report, quiet);
+  const all = Array.from({ length: view.nodeCount }, (_, node) => node);
+  const unknown = at?.find((name) => !all.some((node) => view.name(node) === name));
+  if (unknown !== undefined) throw new TypeError(`converges: at names '${unknown}', which is no node`);
+  return {
+    onRequest(_node, _id, _body, origin) {
+      if (origin < 0 && !time.isOver) time.disturb();
+    },
+    onWake() {
+      if (!time.isOver) return;
+      const [first, ...others] = all.filter(
+        (node) =>
+          (at?.includes(view.name(node)) ?? view.isMember(node)) &&
+          view.state(node) !== undefined &&
+          !(view.state(node) instanceof HiddenState),
+      );
+      if (first === undefined || others.length === 0) return;
+      report.exercise(ID);
+      const other = others.find((node) => !isDeepStrictEqual(view.state(node), view.state(first)));
+      if (other === undefined) return;
+      const seen = [first, other]
+        .map((node) => `${view.name(node)} has ${short(JSON.stringify(view.state(node)))}`)
+        .join('; ');
+      report.violate(ID, { ...differing(quiet), node: other, others: [first], seen });
+    },
+  };
+}

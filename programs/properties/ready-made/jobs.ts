@@ -1,0 +1,159 @@
+import type { PropertyWithWorkload, Workload } from '../../../sim/index.ts';
+import { expectKnown } from '../../runtime/program.ts';
+import { assertionNote } from '../notes.ts';
+import { Interruptions, askedInWords, eventsOf, isConfirmed, operations } from './operations.ts';
+import type { Operation } from './operations.ts';
+import { RequestTemplate } from './request-template.ts';
+import type { Ask } from './request-template.ts';
+import { Quiet, QuietTime, bursts } from './timing.ts';
+import type { QuietOptions } from './timing.ts';
+
+/** How jobs are handed in. */
+export interface JobOptions extends QuietOptions {
+  /** Hands in the job `{job}`. A name alone is that of a function `(job)`. */
+  readonly submit: Ask;
+}
+
+function jobWorkload(submit: RequestTemplate, at: readonly string[] | undefined): Workload {
+  return {
+    key: JSON.stringify([submit.text, at]),
+    requests(random, run) {
+      const nodes = submit.nodesAmong(run, at);
+      return bursts(random, run)
+        .flat()
+        .toSorted((a, b) => a - b)
+        .map((time, before) => ({
+          at: time,
+          node: random.pick(nodes),
+          // Those of other workloads have other names.
+          body: submit.with({ job: `job${run.planned.length + before + 1}` }),
+        }));
+    },
+  };
+}
+
+/**
+ * Each job that was accepted is done in the end. It assumes that a program calls `done(job)` of `lockstep/assert` when it has done one,
+ * and that the queue gives none up.
+ *
+ * ```ts
+ * properties: [doneAtLeastOnce({ submit: 'enqueue' })],
+ * ```
+ *
+ * @throws {TypeError} if the options make no sense
+ */
+export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
+  const id = 'done-at-least-once';
+  expectKnown('doneAtLeastOnce', options, ['submit', 'at', 'quiet']);
+  const submit = new RequestTemplate('doneAtLeastOnce: submit', options.submit, ['job']).expect('job');
+  const quiet = new Quiet('doneAtLeastOnce', options.quiet);
+  return {
+    name: id,
+    properties: [
+      { id, sentence: 'A job that was accepted is done in the end.', requirements: [], kind: 'eventually' },
+    ],
+    workload: jobWorkload(submit, options.at),
+    recovery: quiet.recovery,
+    monitor(view, report) {
+      const time = new QuietTime(view, report, quiet);
+      const interruptions = new Interruptions(view);
+      const asked = new Set<string>();
+      const submitted = new Map<string, Operation>();
+      const done = new Set<string>();
+      return {
+        parts: [interruptions],
+        ...operations(view, (operation) => {
+          const job = submit.fieldsOf(operation.request)?.job;
+          // Another property may repeat a request in the end: that is no new job to wait for.
+          if (job === undefined || asked.has(job)) return null;
+          asked.add(job);
+          time.disturb();
+          return () => void (isConfirmed(operation) && submitted.set(job, operation));
+        }),
+        onNote(_node, observed) {
+          const note = assertionNote(observed);
+          if (note?.kind === 'done') done.add(note.job);
+        },
+        onWake() {
+          if (!time.isOver || submitted.size === 0) return;
+          report.exercise(id, submitted.size);
+          const [job, operation] = [...submitted].find(([each]) => !done.has(each)) ?? [];
+          if (operation === undefined) return;
+          const unreported =
+            done.size === 0
+              ? `No program has called done('${job}') of lockstep/assert, for this job or another. `
+              : '';
+          report.violate(id, {
+            node: operation.node,
+            message: 'A job that was accepted is not done.',
+            expected: `${job} is done, since ${askedInWords(operation)} was confirmed`,
+            seen: `not done after ${quiet.words} without faults and new jobs`,
+            evidence: [...eventsOf(operation), ...interruptions.since(operation)],
+            remedy: `${unreported}${quiet.remedy}`,
+          });
+        },
+      };
+    },
+  };
+}
+
+/**
+ * No job is done twice. It assumes that a program calls `done(job)` of `lockstep/assert` where a job has its effect. A job that is
+ * handed in again may be done again. Without `submit`, the system's own requests and timers make the jobs.
+ *
+ * ```ts
+ * properties: [doneAtMostOnce({ submit: 'enqueue' })],
+ * ```
+ *
+ * @throws {TypeError} if the options make no sense
+ */
+export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithWorkload {
+  const id = 'done-at-most-once';
+  expectKnown('doneAtMostOnce', options, ['submit', 'at', 'quiet']);
+  const submit =
+    options.submit === undefined
+      ? undefined
+      : new RequestTemplate('doneAtMostOnce: submit', options.submit, ['job']).expect('job');
+  return {
+    name: id,
+    properties: [
+      {
+        id,
+        sentence: 'No job is done twice, as programs tell by done() of lockstep/assert.',
+        requirements: [],
+        kind: 'always',
+      },
+    ],
+    ...(submit !== undefined && { workload: jobWorkload(submit, options.at) }),
+    // A job comes again when its first try seems to have timed out.
+    recovery: new Quiet('doneAtMostOnce', options.quiet).length,
+    monitor(view, report) {
+      const done = new Map<string, { readonly node: number; readonly event: number }>();
+      const asked = new Set<string>();
+      const repeated = new Set<string>();
+      return {
+        ...operations(view, ({ request }) => {
+          const job = submit?.fieldsOf(request)?.job;
+          if (job !== undefined) (asked.has(job) ? repeated : asked).add(job);
+          return null;
+        }),
+        onNote(node, observed) {
+          const note = assertionNote(observed);
+          if (note?.kind !== 'done' || repeated.has(note.job)) return;
+          report.exercise(id);
+          const first = done.get(note.job);
+          done.set(note.job, { node, event: view.events });
+          if (first === undefined) return;
+          report.violate(id, {
+            node,
+            others: first.node === node ? [] : [first.node],
+            message: 'A job is done twice.',
+            expected: `${note.job} is done once`,
+            seen: `by ${view.name(first.node)}, and again by ${view.name(node)}`,
+            evidence: [first.event],
+          });
+        },
+      };
+    },
+  };
+}

@@ -1,0 +1,80 @@
+import type { NodeIndex, PropertyWithWorkload } from '../../../sim/index.ts';
+import { expectKnown } from '../../runtime/program.ts';
+import { assertionNote } from '../notes.ts';
+import { repeatedRequest } from './repeated-request.ts';
+import type { Ask } from './request-template.ts';
+import type { QuietOptions } from './timing.ts';
+
+/** What {@link oneOwner} asks for. */
+export interface OneOwnerOptions extends Pick<QuietOptions, 'at'> {
+  /** Takes the lock, holds it for a while and releases it. Absent: the system's own requests and timers do. */
+  readonly ask?: Ask;
+  /** How many may own one thing at a time, as with a semaphore or a pool. Absent: 1. */
+  readonly atMost?: number;
+}
+
+const ID = 'one-owner';
+
+interface Owner {
+  readonly name: string;
+  readonly node: NodeIndex;
+  readonly event: number;
+}
+
+/**
+ * Nothing has two owners at a time. It assumes that a program calls `owning(name)` of `lockstep/assert` while it believes that it owns
+ * something: a process that has ended owns nothing, and one that is paused still does.
+ *
+ * ```ts
+ * properties: [oneOwner({ ask: 'work' })],
+ * ```
+ *
+ * @throws {TypeError} if the options make no sense
+ */
+export function oneOwner(options: OneOwnerOptions = {}): PropertyWithWorkload {
+  expectKnown('oneOwner', options, ['ask', 'at', 'atMost']);
+  const { ask, at, atMost = 1 } = options;
+  if (!Number.isInteger(atMost) || atMost < 1)
+    throw new TypeError('oneOwner: atMost must be a whole number from 1 on');
+  const allowed = atMost === 1 ? 'one owner' : `${atMost} owners`;
+  return {
+    name: ID,
+    properties: [
+      {
+        id: ID,
+        sentence: `Nothing has more than ${allowed} at a time, as programs tell by owning() of lockstep/assert.`,
+        requirements: [],
+        kind: 'always',
+      },
+    ],
+    ...(ask !== undefined && { workload: repeatedRequest('oneOwner: ask', ask, at) }),
+    monitor(view, report) {
+      /** By node, and by the id that the program has given its claim. */
+      const owners = new Map<string, Owner>();
+      return {
+        onNote(node, observed) {
+          const note = assertionNote(observed);
+          if (note?.kind === 'owns-no-more') owners.delete(`${node} ${note.id}`);
+          if (note?.kind !== 'owns') return;
+          report.exercise(ID);
+          const { name } = note;
+          const others = [...owners.values()].filter((other) => other.name === name);
+          owners.set(`${node} ${note.id}`, { name, node, event: view.events });
+          if (others.length < atMost) return;
+          const nodes = [...others.map((other) => other.node), node];
+          report.violate(ID, {
+            node,
+            others: [...new Set(nodes)].filter((other) => other !== node),
+            message: `Something has more than ${allowed}.`,
+            expected: `at most ${allowed} of ${name}`,
+            seen: `${nodes.length} owners, at ${[...new Set(nodes)].map((each) => view.name(each)).join(' and ')}`,
+            evidence: others.map(({ event }) => event),
+          });
+        },
+        onStop(node) {
+          for (const [claim, owner] of owners) if (owner.node === node) owners.delete(claim);
+        },
+      };
+    },
+  };
+}

@@ -1,0 +1,265 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import {
+  SECOND,
+  always,
+  answersInTheEnd,
+  confirmedIsKept,
+  converges,
+  defineSystem,
+  doneAtLeastOnce,
+  doneAtMostOnce,
+  httpClient,
+  oneOwner,
+  program,
+  runSystem,
+} from '../../../cli/exports/index.ts';
+import type { SystemParts } from '../../../cli/exports/index.ts';
+import { streams } from '../../../sim/index.ts';
+import type { WorkloadRun } from '../../../sim/index.ts';
+import { RequestTemplate } from './request-template.ts';
+
+const SEEDS = 12;
+
+/** What the first run says that violates the system's first property; `passes` if none does, and one has exercised it. */
+async function verdictOf(parts: SystemParts): Promise<string> {
+  const system = defineSystem({ chaos: 10 * SECOND, ...parts });
+  let exercised = 0;
+  for (let seed = 1; seed <= SEEDS; seed += 1) {
+    const { violation, properties } = await runSystem(system, seed);
+    if (violation !== null) return violation.message;
+    exercised += properties.find(({ id }) => id === system.properties[0]?.id)?.exercised ?? 0;
+  }
+  return exercised > 0 ? 'passes' : 'never exercised';
+}
+
+describe('confirmedIsKept', () => {
+  const store = (way: string) => program('./testing/store.ts', { args: [way], restart: '1s' });
+  const calls = { write: 'set', read: 'get' };
+
+  it.each([
+    ['synced', 'crash', 'passes'],
+    ['answers-first', 'kill', 'A confirmed write is lost.'],
+    ['unsynced', 'kill', 'passes'],
+    ['unsynced-name', 'kill', 'passes'],
+    ['unsynced-name', 'crash', 'A confirmed write is lost.'],
+    ['reorders', 'kill', 'passes'],
+  ] as const)('a store that is %s, with %s: %s', async (way, fault, verdict) => {
+    const properties = [confirmedIsKept(calls)];
+    expect(await verdictOf({ nodes: { app: store(way) }, faults: [fault], properties })).toBe(verdict);
+  });
+
+  it('does not hold a loss of power against a program that never syncs', async () => {
+    const properties = [confirmedIsKept(calls)];
+    expect(await verdictOf({ nodes: { app: store('unsynced') }, faults: ['crash'], properties })).toBe(
+      'passes',
+    );
+  });
+
+  it.each([
+    ['synced', 'passes'],
+    ['reorders', 'A confirmed write is lost.'],
+  ])('holds a store that is %s to the order of its calls, if it is told to', async (way, verdict) => {
+    const properties = [confirmedIsKept({ ...calls, inOrder: true })];
+    expect(await verdictOf({ nodes: { app: store(way) }, faults: [], properties })).toBe(verdict);
+  });
+
+  it.each([
+    ['synced', 'passes'],
+    ['answers-first', 'A confirmed write is lost.'],
+  ])('has clients ask a store that is %s over HTTP', async (way, verdict) => {
+    const url = 'http://app/{key}';
+    const properties = [confirmedIsKept({ write: { url, method: 'PUT', body: '{value}' }, read: { url } })];
+    const nodes = { app: store(way), ann: httpClient() };
+    expect(await verdictOf({ nodes, faults: ['kill', 'isolate'], properties })).toBe(verdict);
+  });
+});
+
+describe('jobs', () => {
+  it.each([
+    ['before', doneAtLeastOnce, 'A job that was accepted is not done.'],
+    ['after', doneAtLeastOnce, 'passes'],
+    ['before', doneAtMostOnce, 'passes'],
+    ['after', doneAtMostOnce, 'A job is done twice.'],
+  ])('that are removed %s they are done, %#', async (removes, property, verdict) => {
+    const nodes = { app: program('./testing/queue.ts', { args: [removes] }) };
+    expect(await verdictOf({ nodes, faults: ['kill'], properties: [property({ submit: 'enqueue' })] })).toBe(
+      verdict,
+    );
+  });
+
+  it.each([
+    ['before', doneAtLeastOnce, 'A job that was accepted is not done.'],
+    ['before', doneAtMostOnce, 'passes'],
+  ])('are judged alike where another property repeats a request, %#', async (removes, property, verdict) => {
+    const nodes = { app: program('./testing/queue.ts', { args: [removes] }) };
+    const properties = [property({ submit: 'enqueue' }), answersInTheEnd()];
+    expect(await verdictOf({ nodes, faults: ['kill'], properties })).toBe(verdict);
+  });
+
+  it('are handed in once for both properties', async () => {
+    const nodes = { app: program('./testing/queue.ts', { args: ['after'] }) };
+    const properties = [doneAtMostOnce({ submit: 'enqueue' }), doneAtLeastOnce({ submit: 'enqueue' })];
+    expect(await verdictOf({ nodes, faults: [], properties })).toBe('passes');
+  });
+});
+
+describe('a lock', () => {
+  const lock = (bug: string) => ({ app: program('./testing/lock.ts', { args: [bug] }) });
+
+  it.each([
+    ['none', 1, 'passes'],
+    ['late-claim', 1, 'Something has more than one owner.'],
+    ['late-claim', 20, 'passes'],
+  ])(
+    'with the bug %s has at most %i owners, whose processes and machines end: %s',
+    async (bug, atMost, verdict) => {
+      const properties = [oneOwner({ ask: 'work', atMost })];
+      expect(await verdictOf({ nodes: lock(bug), faults: ['crash'], properties })).toBe(verdict);
+    },
+  );
+
+  it.each([
+    ['none', 'kill', 'passes'],
+    ['lost-wakeup', 'pause', 'A request is never answered.'],
+    ['stale', 'kill', 'What was served before is not served any more.'],
+    ['stale-and-polite', 'kill', 'What was served before is not served any more.'],
+  ] as const)('with the bug %s answers in the end after a %s: %s', async (bug, fault, verdict) => {
+    const properties = [answersInTheEnd({ ask: 'work' })];
+    expect(await verdictOf({ nodes: lock(bug), faults: [fault], properties })).toBe(verdict);
+  });
+
+  it('is killed at once, since it sends nothing, and its calls that a kill ends are no outage', async () => {
+    const objectives = { outage: '5s' } as const;
+    const parts = {
+      nodes: lock('none'),
+      faults: ['kill'] as const,
+      properties: [answersInTheEnd({ ask: 'work' })],
+      objectives,
+    };
+    expect(await verdictOf(parts)).toBe('passes');
+    const system = defineSystem(parts);
+    await runSystem(system, 1);
+    const faults = [1, 2, 3, 4, 5].flatMap((seed) =>
+      system.generate(seed).plan.faults.map(({ fault }) => fault),
+    );
+    expect(faults).toContainEqual({ kind: 'crash', node: 'app', signal: 'SIGKILL' });
+    expect(faults.filter((fault) => 'when' in fault)).toEqual([]);
+  });
+
+  it("is asked again for the system's own requests, and for nothing during the quiet time", () => {
+    const requests = { app: [{ call: 'work' }] };
+    const system = defineSystem({
+      nodes: lock('none'),
+      requests,
+      properties: [answersInTheEnd({ quiet: '1min' })],
+    });
+    const { plan, span } = system.generate(1);
+    const late = plan.requests.map(({ at }) => at - span.chaos).filter((after) => after >= 0);
+    expect(late).toEqual([60_000_000, 61_666_000, 63_332_000]);
+    expect(span.recovery).toBe(91 * SECOND);
+  });
+});
+
+describe.each([
+  ['again', 'passes'],
+  ['once', 'Two nodes differ in the end.'],
+])('replicas that tell each other of a change %s', (tells, verdict) => {
+  const replica = (other: string) =>
+    program('./testing/replica.ts', {
+      args: [other, tells],
+      state: ({ values }: { values: object }) => values,
+    });
+  const parts = { nodes: { a: replica('b'), b: replica('a') }, faults: ['partition'] as const };
+
+  it('are compared by their answers', async () => {
+    expect(
+      await verdictOf({ ...parts, properties: [converges({ write: 'set', read: 'get', quiet: '15s' })] }),
+    ).toBe(verdict);
+  });
+
+  it('are compared by their states', async () => {
+    const set = (key: string) => ({ call: 'set', with: [key, 'x'] });
+    const requests = { a: [...'abcdefgh'].map(set), b: [...'stuvwxyz'].map(set) };
+    expect(await verdictOf({ ...parts, requests, properties: [converges({ quiet: '15s' })] })).toBe(verdict);
+  });
+});
+
+it('replicas have shown nothing where all reads are refused', async () => {
+  const nodes = { a: program('./testing/store.ts'), b: program('./testing/store.ts') };
+  const properties = [converges({ write: 'set', read: { url: '/wrong/{key}' } })];
+  expect(await verdictOf({ nodes, faults: [], properties })).toBe('never exercised');
+});
+
+describe('options', () => {
+  const app = program('./testing/lock.ts');
+
+  it.each([
+    [() => confirmedIsKept({ write: { call: 'set' }, read: 'get' }), "write must have a place for '{value}'"],
+    [() => confirmedIsKept({ write: 'set' } as never), 'read must be the name of an exported function'],
+    [() => doneAtLeastOnce({ submit: 'add', quiet: '2m' as never }), "quiet must be a time such as '30s'"],
+    [() => oneOwner({ work: 'work' } as never), "there is no option 'work'; there are ask, at, atMost"],
+    [() => converges({ write: 'set' }), 'write needs a read'],
+    [
+      () => defineSystem({ nodes: { app }, properties: [oneOwner({ ask: 'work', at: ['ann'] })] }),
+      "'ann', which is no node",
+    ],
+  ])('are refused where they make no sense, %#', (make, message) => {
+    expect(make).toThrow(message);
+  });
+
+  it('have those programs called that export the function, and name what they export where none does', async () => {
+    const nodes = { app, store: program('./testing/store.ts', { restart: '1s' }) };
+    const partsWith = (read: string) => ({
+      nodes,
+      faults: [],
+      properties: [confirmedIsKept({ write: 'set', read })],
+    });
+    expect(await verdictOf(partsWith('get'))).toBe('passes');
+    await expect(verdictOf(partsWith('gett'))).rejects.toThrow(
+      "read calls 'gett', which no program exports: app exports work; store exports get, set",
+    );
+  });
+
+  it('are refused where a machine has the name of a node that is not on it', () => {
+    const nodes = { ann: app, bob: program('./testing/lock.ts', { machine: 'ann' }) };
+    expect(() => defineSystem({ nodes, properties: [oneOwner()] })).toThrow('give both the same machine');
+  });
+
+  it('change nothing in the plan of a system that has no such property', () => {
+    const parts = { nodes: { app }, requests: { app: [{ call: 'work' }] } };
+    const inputWith = (property: ReturnType<typeof always>) =>
+      defineSystem({ ...parts, properties: [property] }).generate(1);
+    expect(inputWith(oneOwner())).toEqual(inputWith(always('it is so', () => true)));
+  });
+});
+
+it('a template recognises the requests that it makes, whatever stands around its fields', () => {
+  const around = fc
+    .string()
+    .map((text) => `/${text}/`)
+    .filter((text) => !/\{(key|value|job)\}/.test(text));
+  fc.assert(
+    fc.property(around, around, fc.nat(), (before, after, number) => {
+      const template = new RequestTemplate(
+        'write',
+        { url: `${before}{key}${after}`, json: [{ is: '{value}' }] },
+        [],
+      );
+      const fields = { key: `key${number}`, value: `value${number + 1}` };
+      expect(template.fieldsOf(template.with(fields))).toEqual(fields);
+      expect(template.fieldsOf({ url: `${before}key1${after}` })).toBeNull();
+    }),
+    { seed: 1 },
+  );
+});
+
+describe('the last requests', () => {
+  it('repeat no write before the last reads of other properties', () => {
+    const write = { at: SECOND, node: 'app', body: { call: 'set' } };
+    const read = { at: 44 * SECOND, node: 'app', body: { call: 'get' } };
+    const run = { chaos: 10 * SECOND, planned: [write, read] } as Partial<WorkloadRun> as WorkloadRun;
+    const repeated = answersInTheEnd().workload?.requests(streams(1).stream('requests'), run) ?? [];
+    expect(repeated.map(({ at }) => at > read.at)).toEqual([true, true, true]);
+  });
+});

@@ -1,0 +1,53 @@
+import type { TimedRequest, Workload } from '../../../sim/index.ts';
+import type { RequestTemplate } from './request-template.ts';
+import { bursts } from './timing.ts';
+import type { Quiet } from './timing.ts';
+
+/** How a store is used. */
+export interface StoreUse {
+  /** Null: it is only read. */
+  readonly write: RequestTemplate | null;
+  readonly read: RequestTemplate;
+  readonly at: readonly string[] | undefined;
+  readonly quiet: Quiet;
+}
+
+/**
+ * Writes of values that are all different, with some reads between them; after the quiet time, a read of each key at each node. Most keys
+ * are soon left alone, since a later write would hide what has become of an earlier one.
+ */
+export function storeWorkload({ write, read, at, quiet }: StoreUse): Workload {
+  return {
+    key: JSON.stringify([write?.text, read.text, at, quiet.length]),
+    requests(random, run) {
+      const readers = read.nodesAmong(run, at);
+      const requests: TimedRequest[] = [];
+      let keys = 0;
+      if (write !== null) {
+        const writers = write.nodesAmong(run, at);
+        const staying = random.pick([0.2, 0.5, 0.9]);
+        // Writes that overlap damage a file only if their lengths differ, and some bugs need more than a block of the disk.
+        const longest = random.pick([0, 30, 30, 6000]);
+        const padding = (): string => '-'.repeat(random.int(0, longest));
+        for (const burst of bursts(random, run)) {
+          let key = keys > 0 && random.chance(0.25) ? random.int(1, keys) : (keys += 1);
+          for (const [position, time] of burst.entries()) {
+            const isRead = position > 0 && random.chance(0.2);
+            if (position > 0 && !isRead && !random.chance(staying)) key = keys += 1;
+            // Those of other workloads have other values.
+            const fields = {
+              key: `key${key}`,
+              value: `value${run.planned.length + requests.length + 1}${padding()}`,
+            };
+            const node = random.pick(isRead ? readers : writers);
+            requests.push({ at: time, node, body: (isRead ? read : write).with(fields) });
+          }
+        }
+      }
+      const last = Array.from({ length: read.has('key') ? Math.max(1, keys) : 1 }, (_, before) =>
+        readers.map((node) => ({ node, body: read.with({ key: `key${before + 1}` }) })),
+      );
+      return [...requests, ...quiet.after(run, last.flat())];
+    },
+  };
+}

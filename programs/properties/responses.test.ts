@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { always, defineSystem } from '../../sim/index.ts';
+import { httpClient, program } from '../runtime/program.ts';
+import { runSystem } from '../runtime/run-system.ts';
+
+it('answers to requests are counted by their status, or by the code of their error', async () => {
+  const host = (name: string): object => ({ url: `http://${name}` });
+  const { measures } = await runSystem(
+    defineSystem({
+      nodes: { server: program('../testing/failing-server.ts'), ann: httpClient() },
+      properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+      requests: {
+        ann: [
+          host('server/200'),
+          host('server/404'),
+          host('servr'),
+          { ...host('server/never'), timeout: 100 },
+          host('server/{id}'),
+        ],
+      },
+      faults: [],
+    }),
+    1,
+  );
+  const kinds = ['answers with 200', 'answers with 404', 'answers with ENOTFOUND', 'answers with no answer'];
+  expect(Object.keys(measures).sort()).toEqual([...kinds, 'answers with not made']);
+  expect(measures['answers with 404']?.n).toBeGreaterThan(1);
+});
+
+it('a client that has ended is told apart from errors of the service', async () => {
+  const system = defineSystem({
+    nodes: { server: program('../testing/failing-server.ts'), ann: httpClient() },
+    properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+    requests: { ann: [{ url: 'http://server/200' }] },
+    generate: () => ({ faults: [{ at: 1000, fault: { kind: 'crash', node: 'ann', signal: 'SIGKILL' } }] }),
+  });
+  expect((await runSystem(system, 1)).measures).toHaveProperty(['answers with an ended client']);
+});

@@ -1,0 +1,91 @@
+import { propertyIdOf } from '../../sim/index.ts';
+import type { ProcessTypes, PropertyFamily } from '../../sim/index.ts';
+import { ANSWERS_WITH, NOT_MADE } from '../../sim/format/text/measure-name.ts';
+import { HAS_ENDED } from '../runtime/current.ts';
+import { NOT_ANSWERED, fieldOf, fieldsNeededBy } from '../runtime/requests/earlier-responses.ts';
+import { isFetch } from '../runtime/requests/requests.ts';
+import type { HttpRequest } from '../runtime/requests/requests.ts';
+
+const REQUESTS_ANSWERED = 'requests-answered';
+
+/** What is checked of a plan with these requests. */
+export function answersTo(requests: readonly unknown[]): readonly PropertyFamily<ProcessTypes>[] {
+  const fields = new Set(requests.filter(isFetch).flatMap(fieldsNeededBy));
+  return [requestsAnswered, ...[...fields].map(fieldAnswered)];
+}
+
+/** Requests that need a field which no answer has, as with a mistyped name, are never made. */
+function fieldAnswered(field: string): PropertyFamily<ProcessTypes> {
+  const id = propertyIdOf(`an answer has ${field}`);
+  const sentence = `An answer has the field '${field}', which other requests need.`;
+  return {
+    name: id,
+    properties: [{ id, sentence, requirements: [], kind: 'sometimes' }],
+    monitor(view, report) {
+      const asked = new Map<string, unknown>();
+      return {
+        onRequest(node, request, body, origin) {
+          if (origin < 0) asked.set(`${node} ${request}`, body);
+        },
+        onRespond(node, request, answer, origin) {
+          if (origin >= 0 || typeof answer !== 'object' || answer === null || !('body' in answer)) return;
+          const planned = asked.get(`${node} ${request}`);
+          if (!isFetch(planned)) return;
+          const known = knownFrom(planned, answer.body);
+          if ((fieldOf(known, field) ?? fieldOf({ [view.name(node)]: known }, field)) !== undefined)
+            report.exercise(id);
+        },
+      };
+    },
+  };
+}
+
+/** What later requests can take from an answer. */
+function knownFrom({ as: name }: Pick<HttpRequest, 'as'>, body: unknown): unknown {
+  return name === undefined ? body : { ...(typeof body === 'object' && body), [name]: body };
+}
+
+/** Where every request fails, as with the wrong name of a host, whatever holds has shown nothing. */
+const requestsAnswered: PropertyFamily<ProcessTypes> = {
+  name: REQUESTS_ANSWERED,
+  properties: [
+    {
+      id: REQUESTS_ANSWERED,
+      sentence: 'A request of the plan is answered, and not with an error of the connection.',
+      requirements: [],
+      kind: 'sometimes',
+    },
+  ],
+  monitor: (_view, report) => ({
+    onRespond(_node, _id, answer, origin) {
+      if (origin >= 0) return;
+      report.share(`${ANSWERS_WITH}${answerKind(answer)}`, 1, 1);
+      const isError = typeof answer === 'object' && answer !== null && 'error' in answer;
+      if (!isError) report.exercise(REQUESTS_ANSWERED);
+    },
+  }),
+};
+
+/** From here on, a status says that the server has failed. */
+const FIRST_FAILURE = 500;
+
+/** Whether the answer is one, though it may be that something cannot be had. Null: the request was never made. */
+export function isServed(answer: unknown): boolean | null {
+  if (answerKind(answer) === NOT_MADE) return null;
+  if (typeof answer !== 'object' || answer === null) return true;
+  return !('error' in answer) && !('status' in answer && Number(answer.status) >= FIRST_FAILURE);
+}
+
+/** What the summary of a run calls it: the status of a response over HTTP, or the code of an error. */
+export function answerKind(answer: unknown): string {
+  if (typeof answer !== 'object' || answer === null) return 'a value';
+  if ('error' in answer) {
+    const error = String(answer.error);
+    if (error.startsWith(NOT_ANSWERED)) return NOT_MADE;
+    if (error.startsWith('no answer within')) return 'no answer';
+    if (error === HAS_ENDED) return 'an ended client';
+    if (error === 'other side closed') return 'a closed connection';
+    return /\bE[A-Z]{3,}\b/.exec(error)?.[0] ?? 'an error';
+  }
+  return 'status' in answer ? String(answer.status) : 'a result';
+}

@@ -1,0 +1,66 @@
+import { EventEmitter } from 'node:events';
+import { expect, it } from 'vitest';
+import { always, defineSystem } from '../../sim/index.ts';
+import { program } from './program.ts';
+import { remedyFor } from './hints.ts';
+import { runSystem } from './run-system.ts';
+
+it('a file that is missing is to be named, and another machine reached by its name', () => {
+  const missing = new Error("ENOENT: no such file or directory, open './config.json'");
+  expect(remedyFor(missing)).toContain("program(…, { files: { 'config.json': '…' } })");
+  const cause = new Error('connect ECONNREFUSED 127.0.0.1:9090');
+  expect(remedyFor(new Error('fetch failed', { cause }))).toContain('http://NAME:9090');
+  // A server that is down is no mistake of the system.
+  expect(remedyFor(new Error('connect ECONNREFUSED 10.0.0.2:9090'))).toBeUndefined();
+});
+
+it('an event for an error needs a listener, or a supervisor', () => {
+  class Queue extends EventEmitter {}
+  const thrownBy = (emitter: EventEmitter, stack: string): unknown => {
+    try {
+      emitter.emit('error', Object.assign(new Error('read ECONNRESET'), { stack }));
+    } catch (error) {
+      return error;
+    }
+    return undefined;
+  };
+  const ofQueue = remedyFor(thrownBy(new Queue(), 'Error: read ECONNRESET\n    at queue.ts:3:1'));
+  expect(ofQueue).toMatch(/the event 'error' of a Queue: add on\('error', …\) to it\..*restart: '1s'/);
+  const ofPool = remedyFor(
+    thrownBy(new Queue(), 'Error\n    at Client.end (/app/node_modules/pg/lib/client.js:9:1)'),
+  );
+  expect(ofPool).toContain("add pool.on('error', …) for connections at rest");
+  expect(remedyFor(new Error('read ECONNRESET'))).toBeUndefined();
+});
+
+it('a property that asks for a state which a program does not show is told so', async () => {
+  const remedyOf = async (options: Parameters<typeof program>[1]): Promise<string | undefined> => {
+    const system = defineSystem({
+      nodes: { server: program('../testing/echo-server.ts', options) },
+      properties: [
+        always<{ seats?: number }>('there is a seat', (world) => {
+          return world.state('server') === undefined || world.state('server')?.seats === 1;
+        }),
+      ],
+    });
+    const { violation } = await runSystem(system, 1);
+    expect(violation?.property).toBe('there-is-a-seat');
+    return violation?.remedy;
+  };
+  expect(await remedyOf({})).toMatch(/^world\.state\('server'\) is \{\}: .* the option 'state'/);
+  expect(await remedyOf({ state: () => ({ seats: 0 }) })).toBeUndefined();
+});
+
+it('a property that finds nothing of interest in such a state is not', async () => {
+  const file = '../testing/echo-server.ts';
+  const system = defineSystem({
+    nodes: { quiet: program(file), full: program(file, { state: () => ({ seats: 0 }) }) },
+    properties: [
+      always<{ seats?: number }>('there is a seat', (world) => {
+        return world.nodes.every((name) => world.state(name)?.seats !== 0);
+      }),
+    ],
+  });
+  const { violation } = await runSystem(system, 1);
+  expect([violation?.property, violation?.remedy]).toEqual(['there-is-a-seat', undefined]);
+});

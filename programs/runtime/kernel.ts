@@ -1,0 +1,278 @@
+import { streams } from '../../sim/index.ts';
+import type { HostOutbox, Input, Micros, NodeIndex, ProcessTypes, Stream } from '../../sim/index.ts';
+import type { Companions } from '../os/processes/child-processes.ts';
+import type { Host } from '../os/machines/host.ts';
+import { Ports } from '../os/tcp/ports.ts';
+import type { Segment } from '../os/tcp/segment.ts';
+import { START_OF_RUN } from '../../sim/format/text/run-times.ts';
+import { isSignal } from './signals.ts';
+import { TimerQueue } from './timer-queue.ts';
+import type { Timer, TimerOwner } from './timer-queue.ts';
+
+/** What a program is told by the world. */
+export type ProgramInput = Input<ProcessTypes>;
+
+/** So often a program can look at the clock in one step before it is taken to wait for a time. */
+const MOST_READS = 5000;
+/** What a look at the clock takes then: so long, and a share of what it has waited already. */
+const LOOK_MICROS = 10;
+const LOOK_SHARE = 0.001;
+
+/** After so long a program tries again to reach the server of a disk. */
+export const RETRY_MICROS = 100_000;
+
+/** The machine of a program: its clock, its timers, its random numbers and its network, for one start. */
+export class Kernel {
+  readonly self: NodeIndex;
+  readonly incarnation: number;
+  readonly host: Host;
+  readonly random: Stream;
+  readonly ports: Ports;
+  /** The names of all nodes, by their position. */
+  readonly nodes: readonly string[];
+  readonly startedAt: Micros;
+  timers = new TimerQueue();
+  /** Takes the effects of the step. */
+  out: HostOutbox<ProcessTypes>;
+  /** Whether its code runs for a property, which wants to see its state. */
+  isObserved = false;
+  /** Whether the program has had a file synced, and whether it has changed one. */
+  hasSynced = false;
+  hasChanged = false;
+  /** Whether a crash has ended the program in the middle of a step, and whether that was a loss of power in this one. */
+  isStruck = false;
+  losesPower = false;
+  private time: Micros;
+  /** How long the program has been busy in this step, and how often it has looked at the clock. */
+  spent: Micros = 0;
+  private reads = 0;
+  /** How many synchronous calls with files it has made in this step. */
+  calls = 0;
+  /** Whether programs of other nodes can see what it does with files. */
+  sharesFiles = false;
+  /** What must be so before it goes on; null: nothing. */
+  private awaited: (() => boolean) | null = null;
+  private ownDiskRandom: Stream | null = null;
+  private busyUntil: Micros = 0;
+  /** How long the program has been busy since its start. */
+  busy: Micros = 0;
+  /** What has come while it was busy, when, and in which event. */
+  private readonly postponed: {
+    readonly input: ProgramInput;
+    readonly at: Micros;
+    readonly since: number;
+  }[] = [];
+  /** What leaves the program once it is no longer busy, and the timer for that. */
+  private held: { readonly outputs: (() => void)[]; readonly timer: Timer } | null = null;
+  /** When the world wakes the program; null: it does not. */
+  private wakeAt: Micros | null = null;
+  /** The other programs of the machine, which the world wakes by the same timer; null: this is one of them. */
+  companions: Companions | null = null;
+
+  constructor(host: Host, self: NodeIndex, incarnation: number, now: Micros, out: HostOutbox<ProcessTypes>) {
+    this.host = host;
+    this.self = self;
+    this.incarnation = incarnation;
+    this.random = streams(incarnation).stream('program');
+    this.nodes = out.nodes;
+    this.startedAt = now;
+    this.time = now;
+    this.out = out;
+    this.ports = new Ports(this);
+  }
+
+  /** The same machine, for another program on it. */
+  companion(incarnation: number): Kernel {
+    const made = new Kernel(this.host, this.self, incarnation, this.now, this.out);
+    made.sharesFiles = this.sharesFiles;
+    made.ports.join(this.ports);
+    return made;
+  }
+
+  /** The name of its node. */
+  get name(): string {
+    return this.nodes[this.self] ?? '';
+  }
+
+  /** Decides how long its calls with files take, and changes no other number by that. */
+  get diskRandom(): Stream {
+    return (this.ownDiskRandom ??= streams(this.incarnation).stream('calls'));
+  }
+
+  /** The node's own clock. It stands still during a step, unless the program waits for it to go on. */
+  get now(): Micros {
+    return this.time + this.spent;
+  }
+
+  /** What the program reads on the clock. */
+  read(): Micros {
+    this.reads += 1;
+    // Each look takes a little longer than the one before, so that a wait of any length ends soon.
+    if (this.reads > MOST_READS) this.spend(LOOK_MICROS + this.spent * LOOK_SHARE);
+    return this.now;
+  }
+
+  /** The same as the time of day, in milliseconds since 1970. */
+  readMilliseconds(): number {
+    return START_OF_RUN + this.read() / 1000;
+  }
+
+  /** The program does nothing else for so long. */
+  spend(time: Micros): void {
+    if (time === 0) return;
+    this.spent += Math.ceil(time);
+    this.busy += Math.ceil(time);
+    this.busyUntil = this.now;
+  }
+
+  /** After this step, the program does nothing else until a condition holds. */
+  waitUntil(condition: () => boolean): void {
+    this.awaited = condition;
+  }
+
+  /** The number of the event that is handled. */
+  get event(): number {
+    return this.out.event ?? 0;
+  }
+
+  /** The time of day, in milliseconds since 1970. */
+  get milliseconds(): number {
+    return START_OF_RUN + this.now / 1000;
+  }
+
+  /** Whether anything can still happen that the program waits for. */
+  get isAwaited(): boolean {
+    const { ports, timers } = this;
+    // What is known takes no time.
+    return ports.hasKnown || timers.hasKnown || ports.areAwaited || timers.areAwaited;
+  }
+
+  /** A number from 0 up to, and without, 1. */
+  fraction(): number {
+    return this.random.int(0, 2 ** 53 - 1) / 2 ** 53;
+  }
+
+  after(delay: Micros, callback: () => void, owner: TimerOwner | null = null): Timer {
+    return this.timers.add(this.now + Math.max(0, Math.round(delay)), callback, owner, this.event);
+  }
+
+  send(to: NodeIndex, segment: Segment): void {
+    if (this.spent === 0) this.out.send(to, segment);
+    else this.whenFree(() => this.out.send(to, segment));
+  }
+
+  /** Lets others know of something, but not before the time that the program has spent is over. */
+  whenFree(output: () => void): void {
+    if (this.spent === 0) output();
+    else (this.held ??= { outputs: [], timer: this.after(0, () => undefined) }).outputs.push(output);
+  }
+
+  private release(): void {
+    const { held } = this;
+    if (held === null) return;
+    this.held = null;
+    held.timer.callback = null;
+    for (const output of held.outputs) output();
+  }
+
+  note(observation: unknown): void {
+    // Others may not see yet what an operation has done, so it is not over before its time.
+    const isEnd = this.sharesFiles && (observation as { readonly kind?: unknown }).kind === 'operation-ok';
+    if (isEnd) this.whenFree(() => this.out.note(observation));
+    else this.out.note(observation);
+  }
+
+  respond(request: number, body: unknown): void {
+    if (!this.isStruck) this.whenFree(() => this.out.respond(request, body));
+  }
+
+  begin(now: Micros, out: HostOutbox<ProcessTypes>): void {
+    this.time = now;
+    this.spent = 0;
+    this.reads = 0;
+    this.calls = 0;
+    this.losesPower = false;
+    this.out = out;
+  }
+
+  /** What the program handles now that this has come: nothing while it is busy, and then one after the other. */
+  admit(input: ProgramInput): ProgramInput | null {
+    const { postponed, time, held } = this;
+    if (this.awaited !== null && time >= this.busyUntil) {
+      const isKilled = input.kind === 'timer' && input.name === 'SIGKILL';
+      if (isKilled || this.awaited()) this.awaited = null;
+      else this.busyUntil = time + RETRY_MICROS;
+    }
+    if (time >= this.busyUntil && postponed.length === 0 && held === null) return input;
+    // The world wakes the program for a timer of its own, or because it is no longer busy.
+    const isWake = input.kind === 'timer' && !isSignal(input.name);
+    const since = this.event;
+    if (isWake) this.wakeAt = null;
+    else if (input.kind === 'timer') postponed.unshift({ input, at: 0, since });
+    else postponed.push({ input, at: time, since });
+    if (time < this.busyUntil) return null;
+    if (held !== null) {
+      // A step of its own, so that reports can tell what it follows from.
+      if (isWake) this.out.tell?.(() => ({ since: held.timer.since }));
+      this.release();
+      if (isWake) return null;
+    }
+    const [first] = postponed;
+    if (first === undefined || (isWake && this.timers.due(first.at) !== null)) return input;
+    postponed.shift();
+    if (isWake) this.out.tell?.(() => ({ since: first.since }));
+    return first.input;
+  }
+
+  /** The program has ended: what it waited for does not happen, and what it had open is closed. */
+  end(): void {
+    this.release();
+    this.timers = new TimerQueue();
+    this.ports.closeAll();
+  }
+
+  /** The run is over. */
+  dispose(): void {
+    this.timers = new TimerQueue();
+    this.ports.dispose();
+  }
+
+  /** The world has woken the program: the next timer that is due is called. The others have steps of their own. */
+  wake(): void {
+    this.wakeAt = null;
+    const timer = this.timers.take(this.time);
+    const callback = timer?.callback;
+    if (timer === null || callback === null || callback === undefined) return;
+    timer.callback = null;
+    this.out.tell?.(() => ({ since: timer.since }));
+    callback();
+  }
+
+  /** The step is over. */
+  settle(): void {
+    this.ports.settle();
+    if (this.companions === null) return;
+    const { ownWake } = this;
+    const { nextWake } = this.companions;
+    const due = ownWake === null || nextWake === null ? (ownWake ?? nextWake) : Math.min(ownWake, nextWake);
+    if (due === this.wakeAt) return;
+    this.wakeAt = due;
+    if (due === null) {
+      this.out.clearTimer(0);
+      return;
+    }
+    const delay = Math.max(0, due - this.time);
+    this.out.setTimer(0, delay, delay);
+  }
+
+  /** The world has woken another program. */
+  hasWoken(): void {
+    this.wakeAt = null;
+  }
+
+  /** When this program has something to do; null: it waits. */
+  get ownWake(): Micros | null {
+    const due = this.postponed.length > 0 ? this.time : this.timers.nextDue;
+    return due === null ? null : Math.max(due, this.busyUntil);
+  }
+}

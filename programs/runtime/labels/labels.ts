@@ -1,0 +1,208 @@
+import type { SystemWords } from '../../../sim/index.ts';
+import { exchangeInWords } from '../../databases/redis/command-action.ts';
+import { packetsInWords } from '../../databases/mariadb/format-packets.ts';
+import { rowsInWords } from '../../databases/shared/invariants.ts';
+import type { InvariantNote } from '../../databases/shared/invariants.ts';
+import {
+  conversationInWords,
+  isRejected,
+  isStatementAction,
+  statementInWords,
+} from '../../databases/shared/statement-action.ts';
+import type { StatementAction } from '../../databases/shared/statement-action.ts';
+import { fileActionInWords } from '../../os/disk/file-action.ts';
+import type { FileAction } from '../../os/disk/file-action.ts';
+import type { SyncNote } from '../../os/disk/files.ts';
+import type { LostNote } from '../../os/disk/lost-files.ts';
+import type { AssertionNote } from '../../properties/notes.ts';
+import { readableLine } from './log-lines.ts';
+import type { LogNote } from '../../node/process/console.ts';
+import { framesInWords } from '../../node/http2/protocol/format-frames.ts';
+import { answerInWords, requestInWords } from '../requests/requests.ts';
+import { isMishap } from '../../services/service-faults.ts';
+import type { ServiceNote } from '../../services/service-faults.ts';
+import { short, shortContent } from './short-text.ts';
+import { isSignal } from '../signals.ts';
+import type { EndNote, StartNote } from '../termination.ts';
+import type { UnreachedNote } from '../../os/tcp/failures.ts';
+import { isSegment } from '../../os/tcp/segment.ts';
+import type { Segment, Side } from '../../os/tcp/segment.ts';
+import { afterHandshake, isHandshake } from '../../node/tls/handshake.ts';
+
+const SEGMENTS: Readonly<Record<Exclude<Segment['kind'], 'data' | 'datagram'>, string>> = {
+  syn: 'a connection request',
+  'syn-ack': 'a connection',
+  ack: 'an acknowledgement',
+  fin: 'the end of a connection',
+  rst: 'a connection reset',
+};
+
+/** Words for what programs send, and for what they say of themselves. */
+export const programWords: SystemWords = {
+  message(payload: unknown) {
+    if (!isSegment(payload)) {
+      const asked = answerInWords(payload) ?? requestInWords(payload);
+      return asked === undefined ? undefined : short(asked);
+    }
+    if (payload.kind === 'datagram') return `a datagram ${quoted(payload.data)}`;
+    if (payload.kind !== 'data') return SEGMENTS[payload.kind];
+    const { data, request, to } = payload;
+    return data === '' ? 'a part of a message' : dataInWords(data, to, request);
+  },
+  isRoutine(payload: unknown) {
+    if (isSegment(payload)) return payload.kind !== 'rst' && (payload.kind !== 'data' || payload.data === '');
+    return isHeld(payload) || (payload as Partial<SyncNote> | null)?.isRoutine === true;
+  },
+  isAnswer: (payload: unknown) =>
+    isSegment(payload) && payload.kind === 'data' && payload.data.startsWith('HTTP/1.'),
+  isFault: isMishap,
+  joined,
+  action: (action) =>
+    isStatementAction(action as FileAction | StatementAction)
+      ? statementInWords(action as StatementAction)
+      : fileActionInWords(action as FileAction),
+  hasFailed: (action) => isRejected(action as FileAction | StatementAction),
+  // The machine has one timer for all that a program waits for.
+  timer: (name) => (isSignal(name) ? `receives ${name}` : 'goes on after a wait'),
+  note(note: unknown) {
+    const told = note as
+      | LogNote
+      | AssertionNote
+      | InvariantNote
+      | SyncNote
+      | LostNote
+      | EndNote
+      | StartNote
+      | UnreachedNote
+      | ServiceNote
+      | null;
+    switch (told?.kind) {
+      case 'start':
+        if (told.version === undefined) return 'starts again';
+        return told.version === 'migration' ? 'begins to migrate' : `starts the ${told.version} version`;
+      case 'end':
+        if (told.signal !== null) return `ends by ${told.signal}`;
+        return told.error === null
+          ? `ends with exit code ${told.exitCode}`
+          : `ends with ${quoted(told.error.message)}`;
+      case 'unreached':
+        return `reaches no server: ${short(told.message)}`;
+      case 'mishap':
+      case 'service':
+        return told.text;
+      case 'log':
+        return `logs ${quoted(readableLine(told.text))}`;
+      case 'fsync':
+        return `syncs ${told.file}`;
+      case 'fsync-done':
+        return `has ${told.file} on its disk`;
+      case 'lost': {
+        const more = told.more === 0 ? [] : [`${told.more} more`];
+        return `has lost changes to ${[...told.files, ...more].join(', ')}`;
+      }
+      case 'always':
+      case 'sometimes':
+        return `finds ${told.holds ? 'that' : 'the opposite of'} ${quoted(told.sentence)}`;
+      case 'invariant':
+        return told.broken.length === 0
+          ? `finds that ${quoted(told.sentence)}`
+          : `now has ${rowsInWords(told.broken)}`;
+      case 'operation':
+        return `begins ${shortContent(JSON.stringify(told.input))}`;
+      case 'operation-ok':
+        return `has the result ${shortContent(JSON.stringify(told.output ?? null))}`;
+      case 'operation-failed':
+        return 'has an operation that had no effect';
+      case 'done':
+        return `has done ${short(told.job)}`;
+      case 'owns':
+        return `owns ${short(told.name)}`;
+      case 'owns-no-more':
+        return `gives up ${short(told.name)}`;
+      case undefined:
+      default:
+        return undefined;
+    }
+  },
+};
+
+/** Whether a program has noted that an assertion holds, or a database that an invariant does. */
+function isHeld(note: unknown): boolean {
+  const { kind, holds, broken } = (note ?? {}) as {
+    readonly kind?: string;
+    readonly holds?: boolean;
+    readonly broken?: readonly unknown[];
+  };
+  return (kind === 'always' && holds === true) || (kind === 'invariant' && broken?.length === 0);
+}
+
+/** Of data that one end of a connection has sent at once, the last segment gets all, and the others none. */
+function joined(messages: readonly unknown[]): readonly unknown[] {
+  const whole = [...messages];
+  const latest = new Map<string, number>();
+  for (const [at, next] of messages.entries()) {
+    if (!isSegment(next) || next.kind !== 'data') continue;
+    const end = `${next.connection} ${next.to}`;
+    const before = latest.get(end);
+    const piece = before === undefined ? undefined : (whole[before] as typeof next);
+    latest.set(end, at);
+    if (before === undefined || piece === undefined || piece.at + piece.data.length !== next.at) continue;
+    whole[before] = { ...piece, data: '' };
+    whole[at] = { ...next, ...piece, data: piece.data + next.data };
+  }
+  return whole;
+}
+
+/** An HTTP message by its first line and its body; other data by its beginning. */
+function dataInWords(bytes: string, to: Side, answered?: string): string {
+  const frame = textOfFrame(Buffer.from(bytes, 'latin1'));
+  if (frame !== null) return `a WebSocket message ${quoted(frame)}`;
+  const sent = Buffer.from(bytes, 'latin1');
+  if (isHandshake(sent)) {
+    // The first request travels with the end of the handshake.
+    const request = afterHandshake(sent);
+    return request.length === 0 ? 'a TLS handshake' : dataInWords(request.toString('latin1'), to, answered);
+  }
+  const said = conversationInWords(sent) ?? exchangeInWords(sent, to) ?? packetsInWords(sent);
+  if (said !== null) return short(said);
+  const framed = framesInWords(sent);
+  if (framed !== null) return short(framed);
+  const data = Buffer.from(bytes, 'latin1').toString('utf8');
+  const [head = '', ...rest] = data.split('\r\n\r\n');
+  const body = unchunked(rest.join('\r\n\r\n')).trim();
+  const [, request] = /^([A-Z]+ \S+) HTTP\/1\.[01]/.exec(head) ?? [];
+  const [, response] = /^HTTP\/1\.[01] (.+)/.exec(head) ?? [];
+  const first = request ?? response;
+  const about = answered === undefined ? '' : ` (${short(answered)})`;
+  const content = body === '' ? about : `${about} ${shortContent(body)}`;
+  if (first !== undefined) return `${first}${content}`;
+  // A message may arrive in pieces.
+  return body === '' && !data.includes('HTTP/1.')
+    ? `${sent.length} bytes ${quoted(data.replace(UNREADABLE, '…'))}`
+    : `the rest of a message${content}`;
+}
+
+/** What only a protocol can read. */
+const UNREADABLE = /[\u0000-\u0008\u000e-\u001f\u007f\ufffd]+/g;
+
+/** The text of a short WebSocket message that has arrived in one piece; null for anything else. */
+function textOfFrame(bytes: Buffer): string | null {
+  const [first = 0, second = 0] = bytes;
+  const isMasked = second >= 128;
+  const length = second % 128;
+  const start = isMasked ? 6 : 2;
+  if (first !== 0x81 || length > 125 || bytes.length !== start + length) return null;
+  const content = bytes.subarray(start);
+  return Buffer.from(
+    isMasked ? content.map((byte, at) => byte ^ (bytes[2 + (at % 4)] ?? 0)) : content,
+  ).toString();
+}
+
+/** The body without the lengths that HTTP puts between its parts. */
+function unchunked(body: string): string {
+  return /^[0-9a-f]+\r\n/.test(body) ? body.replace(/(^|\r\n)[0-9a-f]+(\r\n|$)/g, '') : body;
+}
+
+function quoted(text: string): string {
+  return `"${short(text)}"`;
+}

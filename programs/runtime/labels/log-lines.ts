@@ -1,0 +1,65 @@
+import type { LogNote } from '../../node/process/console.ts';
+
+type Level = LogNote['level'];
+
+/** By the names that loggers have for them. */
+const LEVELS: Readonly<Record<string, Level>> = {
+  fatal: 'error',
+  error: 'error',
+  warn: 'warn',
+  warning: 'warn',
+  info: 'info',
+  debug: 'debug',
+  trace: 'debug',
+};
+
+/** The levels of pino and bunyan, from 10 in steps of 10. */
+const NUMBERED = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];
+
+/** The name of the level in a line of JSON. It is looked for in each line, which takes less time than to parse it. */
+function levelNameOf(line: string): string | undefined {
+  const [, number, name] = /"level":(?:(\d)\d|"(\w+)")/.exec(line) ?? [];
+  return number === undefined ? name?.toLowerCase() : NUMBERED[Number(number) - 1];
+}
+
+/**
+ * What a program has written at once, with the levels that it has. Loggers such as pino and winston write a line of JSON for each
+ * entry, all to one stream, and some write several at once.
+ */
+export function entriesIn(text: string, ofStream: Level): readonly (readonly [Level, string])[] {
+  if (!text.startsWith('{"')) return [[ofStream, text]];
+  return text.split(/(?<=\})\n(?=\{")/).map((line) => [LEVELS[levelNameOf(line) ?? ''] ?? ofStream, line]);
+}
+
+/** The fields that loggers have in common, by their usual names. */
+interface Entry {
+  readonly msg?: unknown;
+  readonly message?: unknown;
+  readonly stack?: unknown;
+  readonly err?: unknown;
+  readonly error?: unknown;
+}
+
+function entryOf(line: string): Entry | null {
+  try {
+    return line.startsWith('{"') ? (JSON.parse(line) as Entry) : null;
+  } catch {
+    return null;
+  }
+}
+
+/** A logged line for people. Of a logger's JSON, that is the level, the message, and the error with its stack. */
+export function readableLine(line: string): string {
+  const entry = entryOf(line);
+  const level = levelNameOf(line);
+  const message = entry?.msg ?? entry?.message;
+  if (entry === null || level === undefined || typeof message !== 'string') return line;
+  const failure = entry.err ?? entry.error ?? { stack: entry.stack };
+  const { stack, message: reason } = Object(failure) as Entry;
+  const error = [failure, stack, reason].find((each) => typeof each === 'string');
+  if (error === undefined) return `${level}: ${message}`;
+  // Loggers repeat the error's message at the end of their own.
+  const repeated = /^(?:\w+: )?(.*)/.exec(error)?.[1] ?? '';
+  const own = message.endsWith(repeated) ? message.slice(0, message.length - repeated.length) : message;
+  return [level, own.replace(/[:\s]+$/, ''), error].filter((part) => part !== '').join(': ');
+}

@@ -1,0 +1,48 @@
+import { withRunTimes } from '../../../sim/format/text/run-times.ts';
+
+/** No text in a report is longer. */
+export const LONGEST = 80;
+
+/** Long values of JSON, and what is left of them. */
+const LONGEST_STRING = 24;
+const MOST_ITEMS = 3;
+
+/** As deep as JSON is shown at first; deeper parts are left out one level after the other until the rest is short. */
+const DEEPEST = 6;
+
+/** A text in one line, cut where it gets too long. */
+export function short(text: string): string {
+  const line = withRunTimes(text).replace(/\s+/g, ' ');
+  return line.length > LONGEST ? `${line.slice(0, LONGEST)}…` : line;
+}
+
+/** As {@link short}; but of long JSON, inner values are cut first, so that all of its fields are seen. */
+export function shortContent(text: string): string {
+  if (text.length <= LONGEST || !/^\s*[[{]/.test(text)) return short(text);
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    // Half of a message, or no JSON at all.
+    return short(text);
+  }
+  for (let depth = DEEPEST; depth > 1; depth -= 1) {
+    const outline = JSON.stringify(outlined(value, depth)).replaceAll('"…"', '…');
+    if (outline.length <= LONGEST) return outline;
+  }
+  return short(JSON.stringify(value, (_key, each: unknown) => shortValue(each)));
+}
+
+/** The value without what lies deeper. */
+function outlined(value: unknown, depth: number): unknown {
+  if (typeof value !== 'object' || value === null) return shortValue(value);
+  if (depth === 0) return '…';
+  if (Array.isArray(value)) return (value as unknown[]).map((item) => outlined(item, depth - 1));
+  return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, outlined(item, depth - 1)]));
+}
+
+function shortValue(value: unknown): unknown {
+  if (typeof value === 'string' && value.length > LONGEST_STRING) return `${value.slice(0, LONGEST_STRING)}…`;
+  if (!Array.isArray(value) || value.length <= MOST_ITEMS) return value;
+  return [...(value as unknown[]).slice(0, MOST_ITEMS), `… ${value.length - MOST_ITEMS} more`];
+}

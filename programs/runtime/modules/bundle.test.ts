@@ -1,0 +1,162 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { SECOND, always, createWorld, defineSystem } from '../../../sim/index.ts';
+import type { ProgramRecord } from '../../../sim/index.ts';
+import { loadPrograms } from '../load-programs.ts';
+import { program } from '../program.ts';
+import type { ProgramOptions } from '../program.ts';
+import { programObserver } from '../../properties/program-observer.ts';
+import { runToEnd } from '../settle.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'lockstep-bundle-'));
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+});
+
+/** What a program of this text exports, and what becomes of it, in a second without faults. */
+async function outcomeOf(
+  name: string,
+  text: string,
+  options: ProgramOptions = {},
+): Promise<{ state: unknown; record: ProgramRecord | undefined; remark: string | undefined }> {
+  writeFileSync(join(folder, name), text);
+  return outcomeOfProgram(join(folder, name), options);
+}
+
+async function outcomeOfProgram(file: string, options: ProgramOptions = {}): ReturnType<typeof outcomeOf> {
+  const state = (exports: object): object => ({ ...exports });
+  const system = defineSystem({
+    nodes: { app: program(file, { state, ...options }) },
+    properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+  });
+  await loadPrograms(system);
+  const observer = programObserver();
+  const input = system.generate(1, SECOND);
+  const spec = system.build({
+    ...input,
+    plan: { faults: [], requests: [] },
+    span: { chaos: SECOND, recovery: 0 },
+  });
+  const world = createWorld({ ...spec, watch: observer.watches });
+  await runToEnd(world);
+  const { programs, findings } = observer.findings(world.result());
+  return { state: world.view.state(0), record: programs?.[0], remark: findings?.[0]?.text };
+}
+
+describe('a program', () => {
+  it.each(['\n', '\r\n', '\uFEFF'])(
+    'may begin with the line that names its interpreter (%j)',
+    async (kind) => {
+      const end = kind === '\uFEFF' ? '\n' : kind;
+      const first = `${kind === end ? '' : kind}#!/usr/bin/env -S node --flag${end}`;
+      for (const [name, line] of [
+        ['app.cjs', 'exports.seen = 1;'],
+        ['app.mjs', 'export const seen = 1;'],
+        ['app.ts', 'export const seen: number = 1;'],
+      ] as const)
+        expect((await outcomeOf(name, first + line)).state).toEqual({ seen: 1 });
+    },
+  );
+
+  it('hands lines to a thread that forwards them, as pino does, also what it says last', async () => {
+    writeFileSync(
+      join(folder, 'forward.cjs'),
+      `module.exports = async ({ path }) => require('node:fs').createWriteStream(path, { flags: 'a' });`,
+    );
+    const text = `
+      import { existsSync, readFileSync } from 'node:fs';
+      import ThreadStream from 'thread-stream';
+      const path = '/log';
+      export const before = existsSync(path) ? String(readFileSync(path)) : null;
+      const stream = new ThreadStream({ filename: '/forward.cjs', workerData: { path } });
+      stream.write('begins\\n');
+      process.on('exit', () => { stream.write('ends\\n'); stream.end(); });
+      stream.on('ready', () => stream.flush(() => { if (before === null) process.exit(1); }));`;
+    const { state } = await outcomeOf('forwards.mjs', text, { restart: '300ms' });
+    expect(state).toEqual({ before: 'begins\nends\n' });
+  });
+
+  it('may ask for packages that are missing, and hears of it when it does', async () => {
+    const text = `
+      import { createRequire } from 'node:module';
+      const codeOf = (asked) => asked.then(() => 'there', ({ code }) => code);
+      const named = 'missing';
+      export const later = () => [import('missing'), require('missing')];
+      export const codes = [
+        await codeOf(import('missing')),
+        await codeOf(import(named)),
+        await codeOf(import('./missing.js')),
+        await codeOf((async () => require('missing'))()),
+        await codeOf((async () => createRequire(import.meta.url)(named))()),
+        await codeOf(import('node:' + 'fs')),
+      ];`;
+    const [imported, required] = ['ERR_MODULE_NOT_FOUND', 'MODULE_NOT_FOUND'];
+    expect((await outcomeOf('optional.mjs', text)).state).toEqual({
+      codes: [imported, imported, imported, required, required, 'there'],
+    });
+    await expect(outcomeOf('needed.mjs', "import 'missing';")).rejects.toThrow('Could not resolve "missing"');
+  });
+
+  it('hears that a file is no module, and does not run it, as in Node', async () => {
+    const module = 'export const isRun = true;';
+    for (const file of ['data.txt', 'data.yaml', 'users.service.mjs'])
+      writeFileSync(join(folder, file), module);
+    const text = `
+      const found = (asked) => asked.then(({ isRun }) => isRun, ({ name, code, message }) => [name, code, message]);
+      const named = (ending) => './data.' + ending;
+      export const all = [
+        await found(import('./data.txt')),
+        await found(import('./data.yaml')),
+        await found(import(named('txt'))),
+        await found(import('./users.service.mjs')),
+      ];`;
+    const { state } = await outcomeOf('imports.mjs', text);
+    const refused = ['txt', 'yaml', 'txt'].map((ending) => [
+      'TypeError',
+      'ERR_UNKNOWN_FILE_EXTENSION',
+      `Unknown file extension ".${ending}" for /data.${ending}`,
+    ]);
+    expect(state).toEqual({ all: [...refused, true] });
+  });
+});
+
+describe('what is reported of a program', () => {
+  const restart = '300ms';
+
+  it('names the error that ends it each time', async () => {
+    const text = 'const named = "missing";\nawait import(named);';
+    const { record, remark } = await outcomeOf('ends.mjs', text, { restart });
+    expect(record).toMatchObject({ node: 'app', starts: 4, ends: 4, lastError: { place: 'ends.mjs:2:7' } });
+    expect(remark).toMatch(/^app ended 4 times, at last with: Error: Cannot find package 'missing'/);
+  });
+
+  it('is what it has logged last if it ends itself', async () => {
+    const text = 'try { null.x } catch (error) { console.error("fatal", error); process.exit(3); }';
+    const { record } = await outcomeOf('exits.mjs', text, { restart: false });
+    expect(record).toMatchObject({ starts: 1, ends: 1, lastError: { place: 'exits.mjs:1:12' } });
+    expect(record?.lastError?.message).toMatch(/^fatal TypeError: Cannot read properties of null/);
+  });
+
+  it('is the message and the error of a line that a logger has written as JSON', async () => {
+    const entry = '{ level: 60, msg: "no start", err: { stack: new Error("no key").stack } }';
+    const text = `import { write } from 'node:fs';\nwrite(1, JSON.stringify(${entry}), () => {}); process.exit(1);`;
+    const { record } = await outcomeOf('logger.mjs', text, { restart: false });
+    expect(record?.lastError?.message).toBe('fatal: no start: Error: no key');
+  });
+
+  it('is nothing if it has done its work', async () => {
+    const { record, remark } = await outcomeOf('done.mjs', 'console.error("a warning"); process.exit();');
+    expect([record, remark]).toEqual([{ node: 'app', starts: 1, ends: 1, lastError: null }, undefined]);
+  });
+});
+
+it('finds a program that is named without its ending, or by its folder, as Node does', async () => {
+  writeFileSync(join(folder, 'bare.js'), 'exports.name = "bare"');
+  mkdirSync(join(folder, 'whole'));
+  writeFileSync(join(folder, 'whole/package.json'), '{ "main": "start.js" }');
+  writeFileSync(join(folder, 'whole/start.js'), 'exports.name = "whole"');
+  for (const name of ['bare', 'whole'])
+    expect((await outcomeOfProgram(join(folder, name))).state).toEqual({ name });
+});

@@ -1,0 +1,72 @@
+import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { SECOND, always, defineSystem } from '../../../sim/index.ts';
+import type { TimedFault } from '../../../sim/index.ts';
+import { program } from '../program.ts';
+import type { ProgramOptions } from '../program.ts';
+import { runProgram } from '../../testing/run-program.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'lockstep-project-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** What a program of this text in `app/src` of the folder exports as `seen`. */
+async function seen(
+  text: string,
+  faults: readonly TimedFault[] = [],
+  options: ProgramOptions = {},
+): Promise<unknown> {
+  const file = join(folder, 'app/src/server.mjs');
+  mkdirSync(join(folder, 'app/src/views'), { recursive: true });
+  writeFileSync(join(folder, 'app/package.json'), '{ "type": "module" }');
+  writeFileSync(join(folder, 'outside.txt'), 'secret');
+  writeFileSync(join(folder, 'app/src/views/home.html'), 'home');
+  writeFileSync(join(folder, 'app/count'), '7');
+  writeFileSync(file, `import fs from 'node:fs';\n${text}`);
+  const system = defineSystem({
+    nodes: {
+      server: program(file, { ...options, state: (exports: { seen: unknown }) => ({ seen: exports.seen }) }),
+    },
+    properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+  });
+  const { view } = await runProgram(system, 1, faults, 10 * SECOND);
+  return (view.state(0) as { seen: unknown }).seen;
+}
+
+it('a machine has the files of the project, and nothing from outside of it', async () => {
+  mkdirSync(join(folder, 'app'), { recursive: true });
+  symlinkSync(join(folder, 'outside.txt'), join(folder, 'app/link.txt'));
+  const text = `
+    const paths = ['package.json', '/views/home.html', '/src/views/home.html', '../outside.txt', 'link.txt', ${JSON.stringify(join(folder, 'outside.txt'))}];
+    export const seen = paths.map((path) => fs.existsSync(path));`;
+  expect(await seen(text)).toEqual([true, true, true, false, false, false]);
+});
+
+it('what a program changes stays changed after a loss of power, and the project as it is', async () => {
+  const text = `
+    const there = ['/views/home.html', 'package.json', 'new.txt'].map((path) => fs.existsSync(path));
+    if (there[0]) {
+      fs.unlinkSync('/views/home.html');
+      fs.writeFileSync('new.txt', 'new', { flush: true });
+    }
+    export const seen = [...there, fs.readdirSync('/views').length];`;
+  const crash = { at: 5 * SECOND, fault: { kind: 'crash', node: 'server' } } as const;
+  expect(await seen(text, [crash])).toEqual([false, true, true, 0]);
+  expect(existsSync(join(folder, 'app/src/views/home.html'))).toBe(true);
+  expect(existsSync(join(folder, 'app/new.txt'))).toBe(false);
+});
+
+it('variables come from a file, as with --env-file, unless they are set', async () => {
+  mkdirSync(join(folder, 'app'), { recursive: true });
+  writeFileSync(join(folder, 'app/.env'), 'COLOUR=blue\nSHAPE=round');
+  const text = 'export const seen = [process.env.COLOUR, process.env.SHAPE];';
+  expect(await seen(text, [], { envFile: '.env', env: { SHAPE: 'square' } })).toEqual(['blue', 'square']);
+});
+
+it('a simulated run does not begin with what a real one has written', async () => {
+  const text = `
+    export const seen = fs.existsSync('count') ? Number(fs.readFileSync('count', 'utf8')) : 0;
+    fs.writeFileSync('count', String(seen + 1));`;
+  expect(await seen(text)).toBe(0);
+});

@@ -1,0 +1,230 @@
+import { HiddenState, UnseenState } from '../../sim/index.ts';
+import type { NodeVersion } from '../../sim/index.ts';
+import type { Code } from './modules/code.ts';
+import { hasStarted, setProgram } from './current.ts';
+import type { Disk } from '../os/disk/disk.ts';
+import { Files } from '../os/disk/files.ts';
+import { Kernel } from './kernel.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess } from './load-programs.ts';
+import { hostFor } from '../os/machines/host.ts';
+import { mounted } from '../os/machines/mounts.ts';
+import type { Mounts } from '../os/machines/mounts.ts';
+import type { Invocation } from '../node/process/process.ts';
+import { answersTo, isServed } from '../properties/responses.ts';
+import { SIGNALS } from './signals.ts';
+import { assertionsHold } from '../properties/assertions.ts';
+import { functionsIn } from './requests/requests.ts';
+import { RunningProgram } from './running-program.ts';
+import { digestOfSegment } from '../os/tcp/digest.ts';
+import type { Segment } from '../os/tcp/segment.ts';
+import { runsAfter } from './termination.ts';
+import type { StartNote } from './termination.ts';
+import { programWords } from './labels/labels.ts';
+
+/** In the place of the state of a program that has nothing left to do. */
+const FINISHED = 'finished';
+
+/** Where a program runs, and which disks of others it uses. */
+export interface Placement {
+  /** Absent: it has a machine of its own. */
+  readonly machine?: string;
+  readonly mounts?: Mounts;
+  /** Made where the system says so. */
+  readonly statedAt?: Error;
+}
+
+/**
+ * A program as a process of the simulated world. `seen`: what properties see of it, as JSON; null: nothing is to be seen. `seenAtEnd`:
+ * what they see while it has ended.
+ */
+export function processOf(
+  load: (folderOf?: FolderOf, earlier?: EarlierRelease) => Promise<Code>,
+  invocation: Invocation & Placement,
+  seen: ((program: RunningProgram) => unknown) | null,
+  seenAtEnd: (exitCode: number) => unknown = (exitCode) => ({ exitCode }),
+): ProgramProcess {
+  /** The states that properties see are plain data: what runs is found by them. */
+  const running = new WeakMap<object, RunningProgram>();
+  let code: Code | null = null;
+  const { machine, mounts = {}, statedAt } = invocation;
+
+  /** The state that follows: the same object while nothing that properties see has changed. */
+  const stateOf = (program: RunningProgram, before: unknown): unknown => {
+    const { exitCode, hasFinished } = program.termination;
+    const visible = exitCode === null ? (seen === null ? {} : seen(program)) : seenAtEnd(exitCode);
+    const text = hasFinished && seen === null ? FINISHED : JSON.stringify(visible ?? null);
+    if (text === program.seen) return before;
+    program.seen = text;
+    // To properties, one that is to show no state still shows none. A script can see that it has ended.
+    if (text === FINISHED) return stateFor(program, Object.defineProperty({}, 'exitCode', { value: 0 }));
+    if (text === 'null') return stateFor(program, new UnseenState());
+    const state = JSON.parse(text) as unknown;
+    if (!isObject(state))
+      throw new TypeError(`what 'state' returns for ${invocation.file} must be an object, and is ${text}`);
+    return stateFor(program, state);
+  };
+  const stateFor = (program: RunningProgram, state: object): object => {
+    running.set(state, program);
+    // Invariants are not checked again while it stays the same (`always`).
+    return Object.freeze(state);
+  };
+  const runningOf = (state: unknown): RunningProgram => {
+    const found = isObject(state) ? running.get(state) : undefined;
+    if (found === undefined) throw new Error('this is not the state of a program');
+    return found;
+  };
+  const begin = (program: RunningProgram, action: () => void): void => {
+    setProgram(program);
+    try {
+      action();
+    } catch (error) {
+      program.fail(error);
+    }
+  };
+
+  /** The version that the node runs. */
+  const runBy = ({ out }: Kernel): Code => {
+    if (code === null) throw new Error(`${invocation.file} is not loaded`);
+    return (out.version?.running === 'next' ? code.next?.code : undefined) ?? code;
+  };
+
+  const launched = (kernel: Kernel, disk: Disk): RunningProgram => {
+    const own = runBy(kernel);
+    disk.project = own.project ?? null;
+    const files = new Files(disk, mounted(mounts, kernel, statedAt));
+    kernel.sharesFiles = machine !== undefined || files.mounts.size > 0;
+    const program = new RunningProgram(kernel, files, {
+      ...invocation,
+      ...(own === code?.next?.code && { file: code.next.file }),
+      pid: kernel.host.nextPid(kernel.self),
+    });
+    hasStarted(program);
+    begin(program, () => {
+      program.exports = own.start();
+    });
+    return program;
+  };
+
+  return {
+    timers: ['wake', ...SIGNALS],
+    clock: 'synchronised',
+    ...(machine !== undefined && { machine }),
+    words: programWords,
+    digestOf: digestOfSegment,
+    change() {
+      if (code?.next === undefined) return null;
+      return code.next.isMigration === true ? 'migration' : 'upgrade';
+    },
+    sources: () => code?.sources ?? [],
+    // Until the code is loaded, it may have some.
+    properties: () => (code?.hasAssertions === false ? [] : [assertionsHold]),
+    isServed,
+    runsAfter,
+    requestProperties: answersTo,
+    async load(folderOf, earlier) {
+      code ??= await load(folderOf, earlier);
+      return code.digest;
+    },
+    habits(state) {
+      const { timerLists, files, kernel, hasLoaded, exports } = runningOf(state);
+      for (const each of [code, code?.next?.code]) each?.project?.leaveOut(files.written);
+      return {
+        delays: [...timerLists.delays],
+        syncsFiles: kernel.hasSynced,
+        changesFiles: kernel.hasChanged,
+        ...(hasLoaded && { functions: functionsIn(exports) }),
+      };
+    },
+    hasLoaded(state) {
+      const { hasLoaded, termination } = runningOf(state);
+      return hasLoaded || termination.exitCode !== null;
+    },
+    start(self, found, incarnation, now, out) {
+      const kernel = new Kernel(hostFor(self, machine ?? null, out), self, incarnation, now, out);
+      const disk = kernel.host.start(kernel, found, Object.keys(mounts), invocation.files);
+      return stateFor(launched(kernel, disk), seen === null ? new HiddenState() : {});
+    },
+    step(state, input, now, out) {
+      const program = runningOf(state);
+      const { kernel, files, companions } = program;
+      kernel.begin(now, out);
+      for (const each of companions.all) each.program.kernel.begin(now, out);
+      const active = companions.programFor(program, input);
+      if (active !== program) kernel.hasWoken();
+      files.disk.begin(active.kernel);
+      files.disk.project = runBy(kernel).project ?? null;
+      const handled = active.kernel.admit(input);
+      program.takesPart = handled !== null;
+      const { version = null } = out;
+      begin(active, () => {
+        if (handled === null) return;
+        if (handled.kind === 'timer' && handled.name === 'SIGTERM' && isOutdated(version))
+          program.termination.replace(program.process);
+        else if (handled.kind === 'timer') active.wake(handled.name);
+        else if (handled.kind === 'request') active.answer(handled.id, handled.body);
+        else program.takesPart = active.kernel.ports.take(handled.from, handled.message as Segment);
+      });
+      if (program.termination.startsAgain) {
+        // The machine has been running meanwhile: the disk is as it was.
+        const next = new Kernel(kernel.host, kernel.self, kernel.random.int(1, 2 ** 52), now, out);
+        next.ports.inherit(kernel.ports);
+        next.hasSynced = kernel.hasSynced;
+        next.hasChanged = kernel.hasChanged;
+        files.disk.begin(next);
+        files.disk.handOver(kernel, next);
+        next.note(started(version));
+        running.set(state as object, launched(next, files.disk));
+      }
+      return state;
+    },
+    goesOn: (state) => runningOf(state).takesPart,
+    settled(state) {
+      const program = runningOf(state);
+      const { exitCode, hasFinished } = program.termination;
+      try {
+        program.companions.settle(exitCode !== null || hasFinished);
+        program.settle();
+        if (seen === null && isAsAtStart(program)) return state;
+        // What properties see may come from the program's files, its database or its clock.
+        return program.kernel.losesPower ? state : observed(program, () => stateOf(program, state));
+      } finally {
+        setProgram(null);
+      }
+    },
+  };
+}
+
+/** Whether a program that shows properties nothing runs, as it did when they last saw it. */
+function isAsAtStart({ termination, seen }: RunningProgram): boolean {
+  return termination.exitCode === null && !termination.hasFinished && seen === '{}';
+}
+
+/** Whether the process that runs has to make way. A migration under way gets signals as any other program. */
+function isOutdated(version: NodeVersion | null): boolean {
+  return version !== null && (version.isMigration ? version.running === 'old' : version.isChanging);
+}
+
+/** A program starts again, with the version that is installed. */
+function started(version: NodeVersion | null): StartNote {
+  if (version === null) return { kind: 'start' };
+  version.running = version.installed;
+  version.isChanging &&= version.isMigration;
+  return { kind: 'start', version: version.isMigration ? 'migration' : version.running };
+}
+
+/** Runs code of a program for a property that looks at it: that takes no time, and the trace is not told of it. */
+function observed<R>(program: RunningProgram, look: () => R): R {
+  const { kernel, files } = program;
+  setProgram(program);
+  files.disk.begin(kernel);
+  kernel.isObserved = true;
+  try {
+    return look();
+  } finally {
+    kernel.isObserved = false;
+  }
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}

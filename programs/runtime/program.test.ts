@@ -1,0 +1,265 @@
+import { describe, expect, it } from 'vitest';
+import { createWorld, defineSystem, always, register } from '../../sim/index.ts';
+import type {
+  DefinedSystem,
+  Process,
+  ProcessTypes,
+  PropertyFamily,
+  RunResult,
+  WorldView,
+} from '../../sim/index.ts';
+import { loadPrograms } from './load-programs.ts';
+import { httpClient, program } from './program.ts';
+import { sometimes } from '../properties/assertions.ts';
+import { linearizable } from '../properties/linearizable.ts';
+import { runSystem } from './run-system.ts';
+import { runToEnd } from './settle.ts';
+import { programWords } from './labels/labels.ts';
+
+const idle: Process<ProcessTypes> = { timers: [], start: () => ({}), step: (state) => state };
+const nothing = always('there are nodes', ({ nodes }) => nodes.length > 0);
+
+async function run(
+  system: DefinedSystem,
+  seed: number,
+): Promise<{ result: RunResult; view: WorldView<ProcessTypes> }> {
+  await loadPrograms(system);
+  const input = system.generate(seed, 30_000_000);
+  const calm = { ...input, plan: { ...input.plan, faults: [] } };
+  const world = createWorld(system.build(calm));
+  await runToEnd(world);
+  return { result: world.result(), view: world.view };
+}
+
+describe('an ordinary Node program', () => {
+  const system = defineSystem({
+    nodes: {
+      server: program('../testing/echo-server.ts'),
+      tester: program('../testing/try-everything.ts', {
+        args: ['hello'],
+        env: { NAME: 'value' },
+        state: ({ seen }: { seen: object }) => seen,
+      }),
+      stopped: { process: idle, autostart: false },
+    },
+    properties: [nothing],
+  });
+
+  it('runs unchanged, on simulated clocks and a simulated network', async () => {
+    const { result, view } = await run(system, 1);
+    expect(result.violation).toBeNull();
+    expect(view.state(1)).toMatchObject({
+      answer: { method: 'POST', url: '/path?a=1', body: 'hello ö', served: 1 },
+      date: 'Thu, 01 Jan 2026',
+      refused: 'ECONNREFUSED',
+      unknown: 'ENOTFOUND',
+      aborted: 'TimeoutError',
+      order: 'microtask tick immediate timeout',
+      globals: [true, { NAME: 'value' }, true, true],
+      done: true,
+    });
+    const { waited, large } = view.state(1) as { waited: number; large: number };
+    expect(waited).toBeGreaterThanOrEqual(999);
+    expect(waited).toBeLessThan(1100);
+    expect(large).toBeGreaterThan(300_000);
+  });
+
+  it('does the same again with the same seed, and something else with another one', async () => {
+    const hashes = [];
+    for (const seed of [2, 2, 3]) hashes.push((await run(system, seed)).result.hash);
+    expect(hashes[0]).toBe(hashes[1]);
+    expect(hashes[0]).not.toBe(hashes[2]);
+  });
+});
+
+describe('what a plan asks a program for', () => {
+  const system = defineSystem({
+    nodes: { server: program('../testing/echo-server.ts'), ann: httpClient() },
+    properties: [nothing],
+    requests: { ann: [{ url: 'http://server:8080/a', json: { x: 1 } }], server: [{ url: '/own' }] },
+  });
+
+  it('is asked over HTTP, from the machine of the node', async () => {
+    const input = system.generate(1, 10_000_000);
+    const requests = [
+      { at: 1_000_000, node: 'ann', body: { url: 'http://server:8080/a', json: { x: 1 } } },
+      { at: 2_000_000, node: 'server', body: { url: '/own' } },
+      { at: 3_000_000, node: 'ann', body: { url: 'http://server:99/a' } },
+    ];
+    const answers: unknown[] = [];
+    await loadPrograms(system);
+    const spec = system.build({ ...input, plan: { faults: [], requests } });
+    const listening: PropertyFamily<ProcessTypes> = {
+      name: 'listening',
+      properties: [{ id: 'listening', sentence: 'Answers.', requirements: [], kind: 'always' }],
+      monitor: () => ({ onRespond: (_node, _id, body) => answers.push(body) }),
+    };
+    await runToEnd(createWorld({ ...spec, families: [...spec.families, listening] }));
+    expect(answers).toEqual([
+      {
+        ...{ status: 200, method: 'POST', url: 'http://server:8080/a' },
+        body: { method: 'POST', url: '/a', body: '{"x":1}', served: 1 },
+      },
+      {
+        ...{ status: 200, method: 'GET', url: '/own' },
+        body: { method: 'GET', url: '/own', body: '', served: 2 },
+      },
+      { error: 'connect ECONNREFUSED 10.0.0.1:99', method: 'GET', url: 'http://server:99/a' },
+    ]);
+  });
+
+  it('is told as HTTP, and as a call', () => {
+    const words = (request: unknown): string | undefined => programWords.message?.(request);
+    expect(words({ url: 'http://server:8080/a', json: { x: 1 } })).toBe('POST http://server:8080/a {"x":1}');
+    expect(words({ url: '/own' })).toBe('GET /own');
+    expect(words({ call: 'work', with: [1, 'a'] })).toBe('work(1, "a")');
+    const asked = { method: 'GET', url: '/own' };
+    expect(words({ ...asked, status: 201, body: { id: 1 } })).toBe('201 (GET /own) {"id":1}');
+    expect(words({ ...asked, error: 'no answer' })).toBe('error (GET /own) "no answer"');
+    const data = 'HTTP/1.1 200 OK\r\n\r\n7';
+    const response = { kind: 'data', connection: '1', to: 'client', received: 1, room: 1, at: 0, data };
+    expect(words({ ...response, request: 'GET /own' })).toBe('200 OK (GET /own) 7');
+  });
+
+  it('has no state before it exports what that is made from', async () => {
+    const seen = new Set<unknown>();
+    const { result } = await run(
+      defineSystem({
+        nodes: {
+          late: program('../testing/late-export.ts', { state: ({ answer }: { answer: unknown }) => answer }),
+          plain: program('../testing/late-export.ts'),
+        },
+        properties: [
+          always('it is known', (world) => {
+            seen.add(world.state('late'));
+            return (JSON.stringify(world.state('plain')) ?? '{}') === '{}';
+          }),
+        ],
+      }),
+      1,
+    );
+    expect(result.violation).toBeNull();
+    expect([...seen]).toEqual([undefined, { is: 42 }]);
+  });
+
+  it('is told with what a loss of power has taken, and with signals', () => {
+    const lost = { kind: 'lost', files: ['/a', '/b', '/c'], more: 2 };
+    expect(programWords.note?.(lost)).toBe('has lost changes to /a, /b, /c, 2 more');
+    expect(programWords.timer?.('SIGTERM')).toBe('receives SIGTERM');
+  });
+
+  it('comes all the time, as users do', () => {
+    const { requests } = system.generate(1).plan;
+    expect(requests.length).toBeGreaterThanOrEqual(60);
+  });
+});
+
+describe('a program that cannot be run as it is meant', () => {
+  const broken = (file: string): DefinedSystem =>
+    defineSystem({ nodes: { a: program(file) }, properties: [nothing] });
+
+  it('is refused with its place', async () => {
+    await expect(loadPrograms(broken('./testing/nowhere.ts'))).rejects.toMatchObject({
+      message: 'there is no such program',
+      position: { file: expect.stringMatching(/\/programs\/testing\/nowhere\.ts$/) as string },
+    });
+    await expect(loadPrograms(broken('../testing/broken.xyz'))).rejects.toMatchObject({
+      message: expect.stringContaining('No loader') as string,
+    });
+  });
+
+  it.each<[string, object, string]>([
+    [
+      'whose timeout is not a number',
+      { timeout: '15s' },
+      'timeout is a number of milliseconds, and not "15s"',
+    ],
+    ['with an unknown part', { methd: 'PUT' }, "a request has no 'methd'; there are url, method, headers"],
+  ])('refuses a request %s', async (_, part, sentence) => {
+    const system = defineSystem({
+      nodes: { server: program('../testing/echo-server.ts'), ann: httpClient() },
+      properties: [nothing],
+      requests: { ann: [{ url: 'http://server:8080/', ...part }] },
+    });
+    const outcome = runSystem(system, 1).then(({ violation }) => violation?.message);
+    await expect(outcome.catch(String)).resolves.toContain(sentence);
+  });
+
+  it.each<[string, object, string]>([
+    [
+      'that the program does not export',
+      { call: 'tern' },
+      "the program exports no function 'tern'; it exports: ",
+    ],
+    ['with an unknown part', { call: 'tern', args: [1] }, "a request has no 'args'; there are call, with"],
+  ])('refuses a call %s', async (_, request, sentence) => {
+    const system = defineSystem({
+      nodes: { server: program('../testing/echo-server.ts') },
+      properties: [nothing],
+      requests: { server: [request] },
+    });
+    const { violation } = await runSystem(system, 1);
+    expect(violation).toMatchObject({
+      property: 'no-crash',
+      message: expect.stringContaining(sentence) as string,
+    });
+  });
+
+  it('shows nothing if every request goes to a host that is not there', async () => {
+    const exercised = async (host: string): Promise<boolean> => {
+      const system = defineSystem({
+        nodes: { server: program('../testing/echo-server.ts'), ann: httpClient() },
+        properties: [nothing],
+        requests: { ann: [{ url: `http://${host}:8080/` }] },
+      });
+      const { properties } = await runSystem(system, 1);
+      return (properties.find(({ id }) => id === 'requests-answered')?.exercised ?? 0) > 0;
+    };
+    expect([await exercised('server'), await exercised('servr')]).toEqual([true, false]);
+  });
+});
+
+describe('assertions in programs', () => {
+  const system = (lies: string): DefinedSystem =>
+    defineSystem({
+      nodes: { a: program('../testing/asserting.ts', { env: { LIES: lies } }) },
+      properties: [sometimes('a turn comes'), linearizable(register)],
+    });
+
+  it('are checked, and histories with them', async () => {
+    const { result } = await run(system('no'), 1);
+    expect(result.violation).toBeNull();
+    expect(result.properties.filter(({ exercised }) => exercised > 0).map(({ id }) => id)).toEqual([
+      'no-crash',
+      'no-storm',
+      'a-turn-comes',
+      'linearizable',
+      'assertions-hold',
+    ]);
+  });
+
+  it.each([
+    ['assertion', 'assertions-hold', 'This does not hold: turns are counted'],
+    ['read', 'linearizable', 'No order of the operations explains this answer'],
+    ['throw', 'no-crash', 'a lie'],
+    ['reject', 'no-crash', 'a lie'],
+  ])('fail for a program that is wrong: %s', async (lies, property, message) => {
+    const { result } = await run(system(lies), 1);
+    expect(result.violation).toMatchObject({ property, message, node: 'a' });
+  });
+
+  it('say where an error was thrown that nothing catches', async () => {
+    const { result } = await run(system('throw'), 1);
+    expect(result.violation?.seen).toMatch(/^it threw at .*\(?asserting\.ts:\d+:\d+\)?/);
+  });
+});
+
+it('refuses an option that there is not', () => {
+  const misspelt: object = { environment: { PORT: '8080' } };
+  expect(() => program('./server.ts', misspelt)).toThrow(
+    "program: there is no option 'environment'; there are args",
+  );
+  expect(() => httpClient(misspelt)).toThrow(
+    "httpClient: there is no option 'environment'; there are env, files",
+  );
+});

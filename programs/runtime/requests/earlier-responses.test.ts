@@ -1,0 +1,117 @@
+import { describe, expect, it } from 'vitest';
+import { always, createWorld, defineSystem } from '../../../sim/index.ts';
+import type { ProcessTypes, WorldView } from '../../../sim/index.ts';
+import { EarlierAnswers, fieldsNeededBy } from './earlier-responses.ts';
+import { loadPrograms } from '../load-programs.ts';
+import { httpClient, program } from '../program.ts';
+import { runToEnd } from '../settle.ts';
+
+const URL = 'http://server:8080';
+
+describe('a request that needs a field of an earlier answer', () => {
+  const ask = async (
+    bodies: readonly object[],
+    later: readonly object[] = [],
+  ): Promise<WorldView<ProcessTypes>> => {
+    const system = defineSystem({
+      nodes: { server: program('../../testing/echo-server.ts'), ann: httpClient(), bob: httpClient() },
+      properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+      requests: { ann: bodies },
+    });
+    await loadPrograms(system);
+    const requests = [
+      ...bodies.map((body, at) => ({ at: (at + 1) * 1_000_000, node: 'ann', body })),
+      ...later.map((body, at) => ({ at: (at + 10) * 1_000_000, node: 'bob', body })),
+    ];
+    const world = createWorld(system.build({ ...system.generate(1), plan: { faults: [], requests } }));
+    await runToEnd(world);
+    return world.view;
+  };
+
+  it('is made with its latest value', async () => {
+    const view = await ask([
+      { url: `${URL}/new` },
+      { url: `${URL}/new` },
+      { url: `${URL}/{served}`, json: { last: '{served}', list: ['number {served}'], text: '{}' } },
+    ]);
+    expect(view.state(1)).toMatchObject({
+      answer: { body: { url: '/2', body: '{"last":2,"list":["number 2"],"text":"{}"}', served: 3 } },
+    });
+  });
+
+  it('finds it by the name of an answer', async () => {
+    const view = await ask([
+      { url: `${URL}/new`, as: 'first' },
+      { url: `${URL}/new` },
+      { url: `${URL}/{first.served}/{served}` },
+    ]);
+    expect(view.state(1)).toMatchObject({ answer: { body: { url: '/1/2' } } });
+  });
+
+  it('takes a field alone from an answer without a name, if one has it', () => {
+    const earlier = new EarlierAnswers();
+    const pay = { url: '/orders/{id}/payment' };
+    const answer = (body: unknown, as?: string): void => {
+      earlier.add(body, { ...(as !== undefined && { as }), given: earlier.valuesFor(pay) });
+    };
+    answer({ id: 1 }, 'guest');
+    // There is no other yet, and to be told the same again is no news.
+    answer({ id: 1, paid: true });
+    answer({ id: 2 }, 'guest');
+    expect(earlier.fill(pay).url).toBe('/orders/2/payment');
+    answer({ id: 70, guest: 'ann' });
+    answer({ id: 3 }, 'guest');
+    expect(earlier.fill({ url: '/{id}/{guest.id}' }).url).toBe('/70/3');
+  });
+
+  it('keeps the fields of an answer that a later one of the same name does not have', () => {
+    const earlier = new EarlierAnswers();
+    earlier.add({ guest: { id: 'g1', name: 'ann' } });
+    earlier.add({ guest: { error: 'already exists' } });
+    expect(earlier.fill({ url: '/{guest.id}' }).url).toBe('/g1');
+    earlier.add({ guest: { id: 'g2' } });
+    expect(earlier.fill({ url: '/{guest.id}' }).url).toBe('/g2');
+  });
+
+  it('finds what another node was answered, by its name', async () => {
+    const view = await ask([{ url: `${URL}/new` }], [{ url: `${URL}/{ann.served}` }]);
+    expect(view.state(2)).toMatchObject({ answer: { body: { url: '/1' } } });
+  });
+
+  it('is not made before there is one', async () => {
+    const view = await ask([{ url: `${URL}/first` }, { url: `${URL}/{id}` }]);
+    expect(view.state(1)).toMatchObject({ answer: { body: { url: '/first', served: 1 } } });
+  });
+
+  it('is named if no answer of a campaign has the field', () => {
+    const { properties } = defineSystem({
+      nodes: { server: program('../../testing/echo-server.ts'), ann: httpClient() },
+      properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+      requests: { ann: [{ url: `${URL}/{order.idd}` }] },
+    });
+    expect(properties).toContainEqual({
+      id: 'an-answer-has-order-idd',
+      sentence: "An answer has the field 'order.idd', which other requests need.",
+      requirements: [],
+      kind: 'sometimes',
+    });
+  });
+});
+
+describe('the fields of a request', () => {
+  it('are written as a part of a path, as a whole link, and into headers', () => {
+    const earlier = new EarlierAnswers();
+    earlier.add({ id: 'a/b', next: '/orders?page=2', user: { name: 'Ann' } });
+    earlier.add([{ id: 7 }]);
+    expect(earlier.fill({ url: '/orders/{id}', headers: { as: 'user {user.name}' } })).toEqual({
+      url: '/orders/a%2Fb',
+      headers: { as: 'user Ann' },
+    });
+    expect(earlier.fill({ url: '{next}' })).toEqual({ url: '/orders?page=2' });
+    expect(() => earlier.fill({ url: '/{user.age}' })).toThrow("no answer has had 'user.age' yet");
+  });
+
+  it('are not looked for in a body, which is sent as it is', () => {
+    expect(fieldsNeededBy({ url: '/', body: '{id}', json: { a: ['{x}', '{ y }', '{1}'] } })).toEqual(['x']);
+  });
+});

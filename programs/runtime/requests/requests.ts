@@ -1,0 +1,234 @@
+import { program } from '../current.ts';
+import type { EarlierAnswers } from './earlier-responses.ts';
+import { fetch } from '../../node/http/fetch.ts';
+import { setTimeout } from '../../node/timers/timers.ts';
+import { withoutFields } from '../../properties/ready-made/request-template.ts';
+
+/** What a plan can ask a program for, as JSON. */
+export type ProgramRequest = CallRequest | HttpRequest;
+
+/** A call of a function that the program's module exports. */
+export interface CallRequest {
+  readonly call: string;
+  readonly with?: readonly unknown[];
+  /** Whether it waits until the module has run to its end, with what that awaits at the top level. Absent: no. */
+  readonly whenLoaded?: boolean;
+}
+
+/** A call from a script, which is told itself what was wrong with it. */
+export interface ScriptCall extends CallRequest {
+  readonly from: 'script';
+}
+
+/** A request over HTTP from the program's machine. A path alone is asked of the program itself. */
+export interface HttpRequest {
+  readonly url: string;
+  readonly method?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  /** The body, as JSON. */
+  readonly json?: unknown;
+  readonly body?: string;
+  /** In milliseconds. Default: 5000. */
+  readonly timeout?: number;
+  /**
+   * A name for its answer: with `as: 'order'`, later requests find its fields as `{order.id}`. `{id}` is then one of an answer without a
+   * name, if there is any that has it.
+   */
+  readonly as?: string;
+}
+
+/**
+ * What an HTTP request of the plan was answered: `status` and `body`, which is the value if it is JSON, or an `error` such as that of a
+ * lost connection. `method` and `url` are those of the request, with the values of its fields.
+ *
+ * ```ts
+ * always<unknown, HttpResponse<number>>('no ticket is given twice', ({ responses }) => { … });
+ * ```
+ */
+export interface HttpResponse<Body = unknown> {
+  readonly status?: number;
+  readonly body?: Body;
+  readonly error?: string;
+  readonly method?: string;
+  readonly url?: string;
+}
+
+/** What the trace says of the outcome. */
+type Outcome =
+  | { readonly result: unknown }
+  | { readonly status: number; readonly body: unknown }
+  | { readonly error: string };
+
+/** The same with the request that was made over HTTP. */
+type Answer = Outcome & Pick<HttpResponse, 'method' | 'url'>;
+
+const DEFAULT_TIMEOUT_MS = 5000;
+
+/** A request of the plan as it was made, with the values of its fields, and what came of it. */
+export interface Answered {
+  /** Null: it was not made, because no earlier answer has what it needs. */
+  readonly request: unknown;
+  readonly answer: Answer;
+}
+
+/** Carries out a request of the plan. */
+export async function answered(planned: unknown, earlier: EarlierAnswers): Promise<Answered> {
+  if (!isFetch(planned)) return { request: planned, answer: await outcomeOf(planned) };
+  const given = earlier.valuesFor(planned);
+  let request: HttpRequest;
+  try {
+    request = earlier.fill(planned);
+  } catch (error) {
+    return { request: null, answer: { error: reasonOf(error) } };
+  }
+  const outcome = await outcomeOf(request);
+  if ('body' in outcome) earlier.add(outcome.body, { ...request, given });
+  return { request, answer: { ...outcome, method: methodOf(request), url: request.url } };
+}
+
+/** What a call can say, */
+const CALL_PARTS: Readonly<Record<keyof CallRequest, true>> = { call: true, with: true, whenLoaded: true };
+
+/** and what a request over HTTP can. */
+const PARTS: Readonly<Record<keyof HttpRequest, true>> = {
+  url: true,
+  method: true,
+  headers: true,
+  json: true,
+  body: true,
+  timeout: true,
+  as: true,
+};
+
+async function outcomeOf(request: unknown): Promise<Outcome> {
+  if (!isOfScript(request)) expectMeant(request);
+  try {
+    if (isCall(request)) return { result: await called(request) };
+    if (isFetch(request)) return await fetched(request);
+  } catch (error) {
+    return { error: reasonOf(error) };
+  }
+  throw new TypeError(
+    `a program is asked for { call: … } or { url: … }, and not for ${JSON.stringify(request)}`,
+  );
+}
+
+type AnyFunction = (...values: readonly unknown[]) => unknown;
+
+function isFunction(value: unknown): value is AnyFunction {
+  return typeof value === 'function';
+}
+
+/** @throws {TypeError} if a request of a plan says something that cannot be meant: it would fail in each run */
+function expectMeant(request: unknown): void {
+  if (!isCall(request) && !isFetch(request)) return;
+  const parts = isCall(request) ? CALL_PARTS : PARTS;
+  const unknown = Object.keys(request).find((part) => !Object.hasOwn(parts, part));
+  if (unknown !== undefined)
+    throw new TypeError(`a request has no '${unknown}'; there are ${Object.keys(parts).join(', ')}`);
+  if (isFetch(request) && request.timeout !== undefined && typeof request.timeout !== 'number')
+    throw new TypeError(`timeout is a number of milliseconds, and not ${JSON.stringify(request.timeout)}`);
+  // While a module still runs, it may not have said yet what it exports.
+  // What waits for the module is a ready-made property's, which finds out in a first run who exports it.
+  if (isCall(request) && request.whenLoaded !== true && program().hasLoaded) exported(request.call);
+}
+
+async function called({ call, with: values = [], whenLoaded = false }: CallRequest): Promise<unknown> {
+  if (whenLoaded && !program().hasLoaded) await program().loading;
+  return await exported(call)(...values);
+}
+
+/** The names of the functions among what a module exports. */
+export function functionsIn(exports: unknown): readonly string[] {
+  const all = Object(exports) as Readonly<Record<string, unknown>>;
+  return Object.keys(all).filter((name) => isFunction(all[name]));
+}
+
+/** The function of that name. */
+function exported(call: string): AnyFunction {
+  const exports = program().exports as Readonly<Record<string, unknown>>;
+  const action = exports[call];
+  if (isFunction(action)) return action;
+  const names = functionsIn(exports);
+  throw new TypeError(`the program exports no function '${call}'; it exports: ${names.join(', ') || 'none'}`);
+}
+
+async function fetched(request: HttpRequest): Promise<Outcome> {
+  const { url, headers = {}, json, body, timeout = DEFAULT_TIMEOUT_MS } = request;
+  const controller = new AbortController();
+  const timer = setTimeout(() => controller.abort(new Error(`no answer within ${timeout} ms`)), timeout);
+  try {
+    const own = `http://localhost:${program().kernel.ports.first ?? 80}`;
+    const response = await fetch(url.startsWith('/') ? `${own}${url}` : url, {
+      method: methodOf(request),
+      headers: json === undefined ? headers : { 'content-type': 'application/json', ...headers },
+      ...(json === undefined ? (body === undefined ? {} : { body }) : { body: JSON.stringify(json) }),
+      signal: controller.signal,
+    });
+    return { status: response.status, body: readable(await response.text()) };
+  } finally {
+    timer.close();
+  }
+}
+
+function methodOf({ method, json, body }: HttpRequest): string {
+  return method ?? (json === undefined && body === undefined ? 'GET' : 'POST');
+}
+
+/** `POST http://server:8080/lock {"client":"ann"}`, or `work(1)`; undefined for anything else. */
+export function requestInWords(request: unknown): string | undefined {
+  if (isCall(request)) {
+    const values = (request.with ?? []).map((value) => JSON.stringify(value));
+    return `${request.call}(${values.join(', ')})`;
+  }
+  if (!isFetch(request)) return undefined;
+  const { url, json, body } = request;
+  const content = json === undefined ? body : JSON.stringify(json);
+  return [methodOf(request), url, ...(content === undefined ? [] : [content])].join(' ');
+}
+
+/** What a request asks for, whatever it gives along: `POST http://server:8080/orders/{id}` or `work()`; undefined for anything else. */
+export function targetInWords(request: unknown): string | undefined {
+  if (isCall(request)) return `${request.call}()`;
+  return isFetch(request) ? `${methodOf(request)} ${withoutFields(request.url)}` : undefined;
+}
+
+/** `200 (GET http://shop:8080/orders/o1) {"id":"o1"}`; undefined for anything but an answer over HTTP. */
+export function answerInWords(answer: unknown): string | undefined {
+  if (!isFetch(answer) || !('status' in answer || 'error' in answer)) return undefined;
+  const { status, body, error, method = '', url } = answer as HttpResponse & { readonly url: string };
+  const content = typeof body === 'string' ? body : JSON.stringify(body ?? error);
+  return `${status ?? 'error'} (${method} ${url}) ${content}`.trim();
+}
+
+/** JSON as what it says, other texts as they are. */
+function readable(text: string): unknown {
+  try {
+    return JSON.parse(text) as unknown;
+  } catch {
+    return text;
+  }
+}
+
+function reasonOf(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  const { cause } = error;
+  return cause instanceof Error ? cause.message : error.message;
+}
+
+function isCall(request: unknown): request is CallRequest {
+  return (
+    typeof request === 'object' && request !== null && 'call' in request && typeof request.call === 'string'
+  );
+}
+
+function isOfScript(request: unknown): request is ScriptCall {
+  return isCall(request) && 'from' in request && request.from === 'script';
+}
+
+/** Whether a request of a plan is one over HTTP. */
+export function isFetch(request: unknown): request is HttpRequest {
+  return (
+    typeof request === 'object' && request !== null && 'url' in request && typeof request.url === 'string'
+  );
+}

@@ -1,0 +1,21 @@
+import { createWorld } from '../../sim/index.ts';
+import type { DefinedSystem, RunResult } from '../../sim/index.ts';
+import { loadPrograms } from './load-programs.ts';
+import { independently } from '../os/locale/neutral-locale.ts';
+import { runToEnd } from './settle.ts';
+
+/**
+ * The run of a system that follows from a seed, programs included: `run` cannot wait for them.
+ *
+ * ```ts
+ * const { violation } = await runSystem(lockService, 42);
+ * ```
+ */
+export function runSystem(system: DefinedSystem, seed: number | string): Promise<RunResult> {
+  return independently(async () => {
+    await loadPrograms(system);
+    const world = createWorld(system.build(system.generate(seed), true));
+    await runToEnd(world);
+    return world.result();
+  });
+}

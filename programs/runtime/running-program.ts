@@ -1,0 +1,239 @@
+import { inspect } from 'node:util';
+import type { Code } from './modules/code.ts';
+import { Companions } from '../os/processes/child-processes.ts';
+import type { Ending } from '../os/processes/child-processes.ts';
+import type { Files } from '../os/disk/files.ts';
+import { earlierAnswersOf } from './requests/earlier-responses.ts';
+import type { Kernel } from './kernel.ts';
+import { Agents } from '../node/http/agents.ts';
+import { consoleOn } from '../node/process/console.ts';
+import type { Entry } from '../node/timers/date.ts';
+import type { PerformanceObserver } from '../node/diagnostics/performance-entries.ts';
+import { processOf } from '../node/process/process.ts';
+import type { Invocation, SimulatedProcess } from '../node/process/process.ts';
+import type { Socket } from '../node/net/socket.ts';
+import { LOOP_TURN_MICROS } from '../node/timers/timers.ts';
+import { TimerIds } from '../node/timers/timer-ids.ts';
+import { TimerLists } from '../node/timers/timer-lists.ts';
+import type { Loader } from './modules/loader.ts';
+import type { Thread } from '../node/children/worker-threads.ts';
+import type { Places } from './modules/source-locations.ts';
+import { OwnRegion } from '../os/locale/locale.ts';
+import type { Region } from '../os/locale/locale.ts';
+import { answered } from './requests/requests.ts';
+import type { Answered } from './requests/requests.ts';
+import { isSignal } from './signals.ts';
+import type { TimerOwner } from './timer-queue.ts';
+import { Termination } from './termination.ts';
+
+/** One start of a program: what its code can reach of the machine. */
+export class RunningProgram {
+  readonly kernel: Kernel;
+  readonly files: Files;
+  readonly invocation: Invocation;
+  readonly process: SimulatedProcess;
+  readonly termination: Termination;
+  agents: Agents;
+  readonly timerIds = new TimerIds();
+  readonly region: Region;
+  /** The sockets that are open. */
+  readonly sockets = new Set<Socket>();
+  /** The servers that listen. */
+  readonly servers = new Set<object>();
+  readonly timerLists: TimerLists;
+  readonly measured: Entry[] = [];
+  readonly observers = new Set<PerformanceObserver>();
+  /** What the module of the program exports, once it has run. */
+  exports: unknown = {};
+  /** Whether its module has run to the end. */
+  hasLoaded = false;
+  /** Resolves then. */
+  loading: Promise<void> | null = null;
+  /** What free names in its code mean, by name. */
+  scope: Readonly<Record<string, unknown>> = {};
+  places: Places | null = null;
+  /** Finds modules that are no part of its bundle. */
+  loader: Loader | null = null;
+  /** Whether its timers remember the context in which they were set: it takes time, and few programs need it. */
+  keepsContext = false;
+  /** Has a callback belong to the domain in which it was given; null: the program has no domains. */
+  inDomain: ((callback: (...values: unknown[]) => unknown) => (...values: unknown[]) => unknown) | null =
+    null;
+  /** Whether its code takes part in the step, and not its machine alone. */
+  takesPart = true;
+  /** What properties have seen of it last, as JSON. */
+  seen = '{}';
+  /** The last request of the plan that was answered. */
+  lastAnswer: Answered | null = null;
+  /** Gives back what it holds of the real machine when the run is over. */
+  release: (() => void) | null = null;
+  /** An error of which the program has been told already. */
+  private told: { readonly error: unknown } | null = null;
+  private ownConsole: object | null = null;
+  private operations = 0;
+  /** How often its machine had lost power when it was started. */
+  private readonly boot: number;
+  /** Whether the program is about to be told that nothing is left to do. */
+  private isEnding = false;
+  /** Whether a plan can call what its module exports; null: that has not mattered yet. */
+  canBeCalled: boolean | null = null;
+
+  /** The other programs on its machine. */
+  readonly companions: Companions;
+  /** What it knows of itself as a thread; null: it is none. */
+  thread: Thread | null = null;
+  /** The code at a place on the machine, or this text, as a program. */
+  codeAt: (place: string, text?: string) => Promise<Code> = () =>
+    Promise.reject(new Error('there is no other code'));
+
+  /** `parent`: there if another program has started it, and not the machine. */
+  constructor(
+    kernel: Kernel,
+    files: Files,
+    invocation: Invocation,
+    parent: { readonly companions: Companions; readonly ended: (ending: Ending) => void } | null = null,
+  ) {
+    this.companions = parent?.companions ?? new Companions();
+    if (parent === null) kernel.companions = this.companions;
+    else this.canBeCalled = false;
+    this.kernel = kernel;
+    this.boot = kernel.host.losses;
+    if (parent === null) kernel.host.programs.set(kernel.self, this);
+    this.files = files;
+    this.invocation = invocation;
+    this.agents = new Agents(kernel);
+    this.timerLists = new TimerLists(kernel);
+    this.termination = new Termination(kernel, files, invocation.restart, parent?.ended);
+    this.process = processOf(kernel, invocation, this.termination);
+    this.region = new OwnRegion(() => this.process.env);
+  }
+
+  /** `console`. Clients have none. */
+  get console(): object {
+    return (this.ownConsole ??= consoleOn(this.process.stdout, this.process.stderr));
+  }
+
+  /** Programs print sockets, which lead here. */
+  [inspect.custom](): string {
+    return 'Program {}';
+  }
+
+  /** The name of its node. */
+  get name(): string {
+    return this.kernel.name;
+  }
+
+  /** Whether its process has ended, or its machine has been started again since. */
+  get isGone(): boolean {
+    const { termination, kernel } = this;
+    return termination.exitCode !== null || termination.hasFinished || kernel.host.losses !== this.boot;
+  }
+
+  /**
+   * The run is over: Node's parsers of HTTP are given back, which it would keep for as long as their connections are open. The program
+   * lets go of the rest, too: V8 keeps each getter and class until its next full collection, and would copy all that they lead to.
+   */
+  dispose(): void {
+    for (const socket of this.sockets) socket.dispose();
+    this.sockets.clear();
+    this.release?.();
+    this.kernel.dispose();
+    this.agents = new Agents(this.kernel);
+    this.measured.length = 0;
+  }
+
+  /** The next operation of a client has this number. */
+  nextOperation(): number {
+    this.operations += 1;
+    return this.operations;
+  }
+
+  /** Carries out a request of the plan, which goes on for some steps. */
+  answer(id: number, request: unknown): void {
+    void answered(request, earlierAnswersOf(this.kernel.nodes, this.name)).then((done) => {
+      if (done.request !== null) this.lastAnswer = done;
+      this.kernel.respond(id, done.answer);
+    });
+  }
+
+  /** The program has thrown an error that nothing has caught. */
+  fail(error: unknown, promise: unknown = null): void {
+    const isTold = promise === null && this.told?.error === error;
+    this.told = null;
+    if (!isTold) this.termination.fail(this.process, error, promise);
+  }
+
+  /** The same where it is thrown, so that handlers find its context. It is thrown on from here. */
+  failHere(error: unknown): void {
+    this.fail(error);
+    this.told = { error };
+  }
+
+  /** A timer of the process is due, or a signal has come. */
+  wake(timer: string | undefined): void {
+    if (isSignal(timer)) {
+      this.termination.signal(this.process, timer);
+      return;
+    }
+    // As in Node, the next one comes before the ticks of one that has thrown.
+    for (let last = this.tryWake(null); last !== null; last = this.tryWake(last));
+  }
+
+  /** Calls the next timer that is due, if it is of the kind of the last. Returns its owner if it has thrown, or null. */
+  private tryWake(last: TimerOwner | null): TimerOwner | null {
+    const { kernel } = this;
+    const next = kernel.timers.due(kernel.now)?.owner ?? null;
+    if (last !== null && next?.constructor !== last.constructor) return null;
+    try {
+      kernel.wake();
+      return null;
+    } catch (error) {
+      this.fail(error);
+      return next;
+    }
+  }
+
+  /** The step is over. Throws what the program has thrown in it. */
+  settle(): void {
+    this.files.disk.settle();
+    this.endIfDone();
+    this.kernel.settle();
+    if (this.termination.rest()) this.agents = new Agents(this.kernel);
+    const failure = this.termination.takeFailure();
+    if (failure !== null) throw this.places?.located(failure.error) ?? failure.error;
+  }
+
+  /** As in Node, a program ends when nothing is left that it waits for. One whose functions a plan can call waits for that. */
+  private endIfDone(): void {
+    const { kernel, termination } = this;
+    if (this.places === null || termination.exitCode !== null || termination.hasFinished) return;
+    if (this.canBeCalled === true || kernel.isAwaited) {
+      termination.goOn();
+      return;
+    }
+    if (this.hasLoaded) this.canBeCalled ??= hasFunctions(this.exports);
+    if (this.canBeCalled === true || this.isEnding) return;
+    // Node does not wait for a timer without a reference, such as that of AbortSignal.timeout. Programs that do are tested all the same.
+    if (!this.hasLoaded && kernel.timers.areSet) return;
+    this.isEnding = true;
+    const { process } = this;
+    // Handlers have a step of their own, in which what they begin comes to its end.
+    if (process.listenerCount('exit') + process.listenerCount('beforeExit') === 0) this.end();
+    else kernel.after(LOOP_TURN_MICROS, () => this.end());
+  }
+
+  private end(): void {
+    this.isEnding = false;
+    if (this.kernel.isAwaited) return;
+    this.termination.finish(this.process, this.hasLoaded);
+  }
+}
+
+function hasFunctions(exports: unknown): boolean {
+  return (
+    typeof exports === 'function' ||
+    (typeof exports === 'object' &&
+      exports !== null &&
+      Object.values(exports).some((value) => typeof value === 'function'))
+  );
+}

@@ -1,0 +1,126 @@
+import type { Micros } from '../../sim/index.ts';
+
+/** What waits for a timer, if it is a part of the program and not its machine alone. */
+export interface TimerOwner {
+  /** Whether the program goes on until it has fired. */
+  hasRef(): boolean;
+  /** What Node calls it; absent: a call of the system with a callback. */
+  readonly resource?: string;
+}
+
+/** A call of the system that the program has made and waits for. */
+export const CALL: TimerOwner = { hasRef: () => true };
+/** The same, for which there is a promise. */
+export const PROMISED_CALL: TimerOwner = { hasRef: () => true, resource: 'FSReqPromise' };
+
+/** A callback that is due at some time. */
+export interface Timer {
+  /** When it is due, by the node's own clock. */
+  readonly due: Micros;
+  /** Decides among timers that are due at the same time. */
+  readonly order: number;
+  readonly owner: TimerOwner | null;
+  /** The number of the event in which it was set. */
+  readonly since: number;
+  /** Null once it has been called or cancelled. */
+  callback: (() => void) | null;
+}
+
+/** The timers of a program, the earliest first: a binary heap, from which cancelled ones are taken when they come up. */
+export class TimerQueue {
+  private readonly heap: Timer[] = [];
+  private added = 0;
+  /** One that keeps the program running, as far as is known: to look for another takes time. */
+  private awaited: Timer | undefined;
+
+  add(due: Micros, callback: () => void, owner: TimerOwner | null = null, since = 0): Timer {
+    this.added += 1;
+    const timer: Timer = { due, order: this.added, owner, since, callback };
+    const { heap } = this;
+    let at = heap.length;
+    heap.push(timer);
+    while (at > 0) {
+      const above = (at - 1) >> 1;
+      const parent = heap[above];
+      if (parent === undefined || !isBefore(timer, parent)) break;
+      heap[at] = parent;
+      at = above;
+    }
+    heap[at] = timer;
+    return timer;
+  }
+
+  /** What the program is kept running for. */
+  get owners(): readonly TimerOwner[] {
+    return this.heap.flatMap((timer) => (isAwaited(timer) && timer.owner !== null ? [timer.owner] : []));
+  }
+
+  /** Whether the program has any timer, such as one that does not keep it running. */
+  get areSet(): boolean {
+    return this.heap.some(({ owner, callback }) => callback !== null && owner !== null);
+  }
+
+  /** Whether it is known that a timer keeps the program running. */
+  get hasKnown(): boolean {
+    return this.awaited !== undefined && isAwaited(this.awaited);
+  }
+
+  /** Whether a timer keeps the program running. */
+  get areAwaited(): boolean {
+    if (!this.hasKnown) this.awaited = this.heap.find(isAwaited);
+    return this.awaited !== undefined;
+  }
+
+  /** When the next timer is due; null if there is none. */
+  get nextDue(): Micros | null {
+    this.dropCancelled();
+    return this.heap[0]?.due ?? null;
+  }
+
+  /** The next timer, if it is due. */
+  due(now: Micros): Timer | null {
+    this.dropCancelled();
+    const first = this.heap[0];
+    return first === undefined || first.due > now ? null : first;
+  }
+
+  /** Takes the next timer, if it is due. */
+  take(now: Micros): Timer | null {
+    const first = this.due(now);
+    if (first !== null) this.removeFirst();
+    return first;
+  }
+
+  private dropCancelled(): void {
+    while (this.heap.length > 0 && this.heap[0]?.callback === null) this.removeFirst();
+  }
+
+  private removeFirst(): void {
+    const { heap } = this;
+    const last = heap.pop();
+    if (last === undefined || heap.length === 0) return;
+    let at = 0;
+    for (;;) {
+      let below = 2 * at + 1;
+      let child = heap[below];
+      if (child === undefined) break;
+      const right = heap[below + 1];
+      if (right !== undefined && isBefore(right, child)) {
+        child = right;
+        below += 1;
+      }
+      if (isBefore(last, child)) break;
+      heap[at] = child;
+      at = below;
+    }
+    heap[at] = last;
+  }
+}
+
+function isAwaited({ owner, callback }: Timer): boolean {
+  return callback !== null && owner?.hasRef() === true;
+}
+
+function isBefore(a: Timer, b: Timer): boolean {
+  return a.due < b.due || (a.due === b.due && a.order < b.order);
+}

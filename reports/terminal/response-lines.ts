@@ -1,0 +1,28 @@
+import { isShare } from '../../sim/index.ts';
+import type { Measure } from '../../sim/index.ts';
+import { ANSWERS_WITH, NOT_MADE } from '../../sim/format/text/measure-name.ts';
+import { count } from '../../sim/format/text/number-format.ts';
+import type { Evidence } from '../campaign/evidence.ts';
+import { neverSucceeded } from '../campaign/never-succeeded.ts';
+import { folded, hanging } from './columns.ts';
+import { SUMMARY_WIDTH } from './summary-facts.ts';
+
+/**
+ * How often requests were answered with what, the most frequent first, and which of them never succeeded: if all say 404, whatever
+ * holds has shown little.
+ */
+export function answerLines(measures: Readonly<Record<string, Measure>>, evidence: Evidence): string[] {
+  const kinds = Object.keys(measures)
+    .sort()
+    .flatMap((name) => {
+      const measure = measures[name];
+      if (measure === undefined || !isShare(measure) || !name.startsWith(ANSWERS_WITH)) return [];
+      return [{ kind: name.slice(ANSWERS_WITH.length), times: measure.n }];
+    })
+    .sort((a, b) => Number(a.kind === NOT_MADE) - Number(b.kind === NOT_MADE) || b.times - a.times);
+  if (kinds.length === 0) return [];
+  return [
+    ...folded(kinds.map(({ kind, times }) => `${count(times)} × ${kind}`).join(', '), SUMMARY_WIDTH),
+    ...neverSucceeded(evidence).flatMap((sentence) => hanging(sentence, SUMMARY_WIDTH)),
+  ];
+}

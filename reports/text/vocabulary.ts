@@ -1,0 +1,67 @@
+import type { SystemWords } from '../../sim/index.ts';
+import { withRunTimes } from '../../sim/format/text/run-times.ts';
+
+/** Says in words what a protocol's own data means. Everything handed in is JSON, as traces hold it. */
+export interface Vocabulary {
+  /** A message, request or response: `append (term 7, 3 entries)`. */
+  payload(payload: unknown): string;
+  /** Whether a message only serves others: accounts leave it out. Absent: none does. */
+  readonly isRoutine?: (payload: unknown) => boolean;
+  /** Whether a note tells of a fault that its process has made on purpose. Absent: none does. */
+  readonly isFault?: (note: unknown) => boolean;
+  /** Whether a message answers another one. Absent: none does. */
+  readonly isAnswer?: (payload: unknown) => boolean;
+  /** What a process observed about itself, following the node's name: `becomes leader of term 7`. */
+  note(note: unknown): string;
+  /** What a process did on its own machine, following the node's name. Absent: it is not told. */
+  readonly action?: (action: unknown) => string | undefined;
+  /** Whether such an action has failed. Absent: none has. */
+  readonly hasFailed?: (action: unknown) => boolean;
+  /** What it means that a timer fires, following the node's name. Absent: its name is shown. */
+  readonly timer?: (name: string) => string | undefined;
+}
+
+/** Longest list of fields that is shown. */
+const FIELDS_SHOWN = 8;
+
+/** Knows no protocol: shows `kind` and the fields as they are. */
+export const plainVocabulary: Vocabulary = {
+  payload: inWords,
+  note: (note) => `notes: ${inWords(note)}`,
+};
+
+/** The words of a system. Data without words is shown as it is. */
+export function vocabularyOf(words: SystemWords = {}): Vocabulary {
+  return {
+    payload: (payload) => withRunTimes(words.message?.(payload) ?? plainVocabulary.payload(payload)),
+    isFault: (note) => words.isFault?.(note) === true,
+    isRoutine: (payload) => words.isRoutine?.(payload) === true,
+    isAnswer: (payload) => words.isAnswer?.(payload) === true,
+    note: (note) => withRunTimes(words.note?.(note) ?? plainVocabulary.note(note)),
+    action(action) {
+      const did = words.action?.(action);
+      return did === undefined ? undefined : withRunTimes(did);
+    },
+    hasFailed: (action) => words.hasFailed?.(action) === true,
+    timer: (name) => words.timer?.(name),
+  };
+}
+
+/** Data in words: its `kind`, then its plain fields, lists by their length. */
+function inWords(data: unknown): string {
+  if (Array.isArray(data)) return `${data.length} items`;
+  if (typeof data !== 'object' || data === null) return isPlain(data) ? String(data) : 'nothing';
+  const { kind, ...rest } = data as Readonly<Record<string, unknown>>;
+  const fields = Object.entries(rest).flatMap(([name, value]) => {
+    if (Array.isArray(value)) return value.length > 0 ? [`${value.length} ${name}`] : [];
+    return isPlain(value) ? [`${name} ${String(value)}`] : [];
+  });
+  const shown = fields.length > FIELDS_SHOWN ? [...fields.slice(0, FIELDS_SHOWN), '…'] : fields;
+  const details = shown.join(', ');
+  if (typeof kind !== 'string') return details;
+  return details === '' ? kind : `${kind} (${details})`;
+}
+
+function isPlain(value: unknown): value is string | number | boolean {
+  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
+}

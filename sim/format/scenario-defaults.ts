@@ -1,0 +1,17 @@
+import { HOUR, MILLISECOND, MINUTE, SECOND } from '../index.ts';
+import type { Micros } from '../index.ts';
+import type { Range } from './yaml/quantity.ts';
+
+const latency: Range = [1 * MILLISECOND, 10 * MILLISECOND];
+const diskLatency: Range = [0, 10 * MILLISECOND];
+
+/** What every scenario has whose file does not say otherwise, whatever system it is for. */
+export const SCENARIO_DEFAULTS = {
+  latency,
+  diskLatency,
+  duration: 5 * MINUTE,
+  recovery: 60 * SECOND,
+} as const;
+
+/** The longest run, and the longest recovery: far above any practical length. */
+export const LONGEST_RUN: Micros = 1000 * HOUR;

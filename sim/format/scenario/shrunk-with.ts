@@ -1,0 +1,42 @@
+import { isShrunk } from '../../index.ts';
+import type { CommonScenario } from '../../index.ts';
+import { optional, record, required } from '../yaml/record.ts';
+import { text } from '../yaml/scalars.ts';
+import { propertyShape } from './scenario-keys.ts';
+
+/** `shrunkWith:` */
+export const SHRUNK_WITH = optional(
+  'shrunkWith',
+  record('what shrinking recorded: { simulator, property }', [
+    required(
+      'simulator',
+      text('the digest of a simulator', '[0-9a-z]+', 64),
+      'Digest of the code of Lockstep.',
+    ),
+    required('property', propertyShape, 'Id of the violated property.'),
+  ]),
+  'Shrinking writes it. If the file passes under another simulator, Lockstep tries other seeds and timings of its plan against this property before it reports a pass.',
+);
+
+/** The failure that a scenario was shrunk from. */
+export interface StoredFailure {
+  /** Null: the file does not record it. */
+  readonly simulator: string | null;
+  readonly property: string;
+}
+
+/**
+ * The failure that a scenario stores; null if shrinking has not written it. A file without `shrunkWith` is recognized by the
+ * summary that shrinking writes, or by its name and its single property.
+ */
+export function storedFailure({
+  name,
+  summary,
+  properties,
+  shrunkWith,
+}: CommonScenario): StoredFailure | null {
+  if (shrunkWith !== undefined) return shrunkWith;
+  const only = isShrunk(name) && properties !== 'all' && properties?.length === 1 ? properties[0] : undefined;
+  const property = only ?? /^([a-z][a-z0-9-]*) as in .+?, seed /.exec(summary)?.[1];
+  return property === undefined ? null : { simulator: null, property };
+}
