@@ -156,7 +156,7 @@ export default defineConfig({
     {
       files: ['reports/**/*.ts', 'cli/**/*.ts', 'gates/**/*.ts'],
       // The page has colours for what nodes are called in most protocols.
-      excludeFiles: [...TESTS, ...NAMES_SYSTEM, 'reports/page/viewer/colours.ts'],
+      excludeFiles: [...TESTS, ...NAMES_SYSTEM, 'cli/exports/*.ts', 'reports/page/viewer/colours.ts'],
       rules: { 'eslint-js/no-restricted-syntax': ['error', ...SYNTAX, ...NO_SYSTEM] },
     },
     {

@@ -2,13 +2,13 @@ import { command } from '../cli/command.ts';
 import { createBackend } from '../cli/create-backend.ts';
 import { EXIT } from '../cli/exit-code.ts';
 import { processHost } from '../cli/process-host.ts';
-import { leaveRegion } from '../programs/os/locale/neutral-locale.ts';
+import { useNeutralLocale } from '../programs/os/locale/neutral-locale.ts';
 
 /*
  * Runs the command once for each argument SCENARIO:SEEDS, all in this process, so that V8 optimises the simulator only once.
  * A campaign that passes prints one line, any other its whole summary. The exit code is that of the first that does not pass.
  */
-leaveRegion();
+useNeutralLocale();
 const host = processHost(import.meta.url);
 const backend = createBackend(host);
 const campaigns = process.argv.slice(2);

@@ -68,5 +68,5 @@ with them: --scenario slow-network --config /etc/ziti/ctrl1.yaml
 `),
   read: ({ words: [file = ''] }) => ({ file: pathValue('check-config', file) }),
   inputs: ({ file }) => [file],
-  carryOut: (request, show, _host, backend) => checkConfig(request, show, backend),
+  execute: (request, show, _host, backend) => checkConfig(request, show, backend),
 };

@@ -2,7 +2,7 @@ import { CommandError, messageOf } from './command-error.ts';
 import type { ExitCode } from './exit-code.ts';
 import { EXIT, exitCodeOf } from './exit-code.ts';
 import type { Host } from './host.ts';
-import { MOST_YAML_BYTES } from './input/input-file.ts';
+import { MAX_YAML_BYTES } from './input/input-file.ts';
 import { receivePipes } from './input/input-pipe.ts';
 import { readRequest } from './options/read-request.ts';
 import { Show } from './output/show.ts';
@@ -29,8 +29,8 @@ export async function command(
     show = new Show(request, host, inputs);
     // Ctrl-C pressed while all this was loading is handled by the launcher, before the work begins.
     await host.yieldNow();
-    await receivePipes(inputs, action.mostBytes ?? MOST_YAML_BYTES, host);
-    return await action.carryOut(request, show, host, backend);
+    await receivePipes(inputs, action.mostBytes ?? MAX_YAML_BYTES, host);
+    return await action.execute(request, show, host, backend);
   } catch (error) {
     const known =
       error instanceof CommandError

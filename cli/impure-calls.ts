@@ -36,10 +36,10 @@ const SOURCES: readonly (readonly [
 export function withImpureCalls<R>(action: () => R, called: (call: ImpureCall) => void): R {
   const restore = [
     replaced(globalThis, 'Date', dateLater(called)),
-    ...SOURCES.map(([name, owner, key, remedy, resultOf]) => {
+    ...SOURCES.map(([name, owner, key, hint, resultOf]) => {
       const real = Reflect.get(owner, key) as Callable;
       const replacement = (...values: unknown[]): unknown => {
-        called({ name, remedy, at: errorOf(name, replacement) });
+        called({ name, remedy: hint, at: errorOf(name, replacement) });
         return resultOf(Reflect.apply(real, owner, values));
       };
       return replaced(owner, key, replacement);

@@ -13,7 +13,7 @@ import {
 const LAUNCHER = fileURLToPath(new URL('launch.mjs', import.meta.url));
 
 /** The first launch of a changed tree bundles it, on a machine that may be busy. */
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 let directory: string;
 
@@ -67,7 +67,7 @@ function shell(line: string): Promise<Ended> {
   });
 }
 
-describe('the launched command', { timeout: PATIENCE_MS }, () => {
+describe('the launched command', { timeout: TIMEOUT_MS }, () => {
   it('gives the same document in two processes', async () => {
     const argv = ['--seed', '42', '--json'];
     const first = await launched(argv);

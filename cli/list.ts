@@ -71,7 +71,7 @@ Examples:
   npm run -s sim -- list properties --json
 `),
   read: ({ words: [subject], raw }) => listedOf(subject, raw),
-  carryOut: async (request, show, _host, backend) =>
+  execute: async (request, show, _host, backend) =>
     list(request, show, request.system === undefined ? backend : await backendFor(request.system, backend)),
 };
 

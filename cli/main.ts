@@ -1,5 +1,5 @@
 import { isMainThread, workerData } from 'node:worker_threads';
-import { leaveRegion } from '../programs/os/locale/neutral-locale.ts';
+import { useNeutralLocale } from '../programs/os/locale/neutral-locale.ts';
 import { command } from './command.ts';
 import type { ThreadSetup } from './campaign/workers/thread-worker.ts';
 import { threadWorker } from './campaign/workers/thread-worker.ts';
@@ -10,7 +10,7 @@ import { endWithoutLeftovers } from './leftovers.ts';
 import { createBackend } from './create-backend.ts';
 
 // A system is the same wherever it is loaded, and so is what its properties say.
-leaveRegion();
+useNeutralLocale();
 const machine = processHost(import.meta.url);
 const bench = createBackend(machine);
 if (isMainThread) {

@@ -45,9 +45,9 @@ describe('a scenario that is wrong gets exit code 2, a position, and the nearest
     ],
     ['no YAML', 'name: [\n', /mine\.yaml:\d+:\d+: /],
     ['an empty file', '', /mine\.yaml:1:1: /],
-  ])('%s', async (_, yaml, complaint) => {
+  ])('%s', async (_, yaml, problem) => {
     expect(await run('--scenario', file('mine.yaml', yaml), '--seed', '1')).toBe(2);
-    expect(sandbox.stderr).toMatch(complaint);
+    expect(sandbox.stderr).toMatch(problem);
     expect(sandbox.stderr).not.toContain('    at ');
     expect(readdirSync(sandbox.directory)).toEqual(['mine.yaml']);
   });

@@ -13,7 +13,7 @@ import type {
 } from '../sim/index.ts';
 import { CommandError } from './command-error.ts';
 import type { Host } from './host.ts';
-import { MOST_YAML_BYTES, UnreadableFile, readInputFile } from './input/input-file.ts';
+import { MAX_YAML_BYTES, UnreadableFile, readInputFile } from './input/input-file.ts';
 import { isScenarioPath } from './input/inputs.ts';
 
 /**
@@ -96,12 +96,12 @@ export function refusal(
 }
 
 /** More mistakes than these are one mistake made again and again. */
-const MOST_SHOWN = 20;
+const MAX_SHOWN = 20;
 
 /** Each mistake on a line of its own. */
 export function notesOf(file: string, mistakes: readonly FileMistake[]): string[] {
   const shown = mistakes
-    .slice(0, MOST_SHOWN - 1)
+    .slice(0, MAX_SHOWN - 1)
     .map(({ message, line, column }) => `${file}:${line}:${column}: ${message}`);
   const more = mistakes.length - shown.length;
   return more === 0 ? shown : [...shown, `and ${more} more`];
@@ -110,7 +110,7 @@ export function notesOf(file: string, mistakes: readonly FileMistake[]): string[
 /** @throws {CommandError} if the file cannot be read */
 export function textOf(kind: 'scenario' | 'configuration', shown: string, path: string): string {
   try {
-    return readInputFile(path, MOST_YAML_BYTES).toString('utf8');
+    return readInputFile(path, MAX_YAML_BYTES).toString('utf8');
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error;
     const position = { file: shown };

@@ -11,7 +11,7 @@ import { randomHistory } from '../sim/linearizability/testing/random-history.ts'
 const LAUNCHER = fileURLToPath(new URL('launch.mjs', import.meta.url));
 
 /** The first launch of a changed tree bundles it, on a machine that may be busy. */
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 let directory: string;
 
@@ -74,7 +74,7 @@ function hardHistory(): string {
     .join('');
 }
 
-describe.each(['SIGINT', 'SIGTERM'] as const)('%s ends', { timeout: PATIENCE_MS }, (signal) => {
+describe.each(['SIGINT', 'SIGTERM'] as const)('%s ends', { timeout: TIMEOUT_MS }, (signal) => {
   it.each([
     ['check-history', ['--model', 'kv']],
     ['check-config', []],

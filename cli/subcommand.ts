@@ -18,7 +18,7 @@ export interface Action<R extends Request = Request> {
   inputs?(request: R): readonly string[];
   /** How long each of them may be; absent: as long as YAML may. */
   readonly mostBytes?: number;
-  carryOut(request: R, show: Show, host: Host, backend: SimulationBackend): ExitCode | Promise<ExitCode>;
+  execute(request: R, show: Show, host: Host, backend: SimulationBackend): ExitCode | Promise<ExitCode>;
 }
 
 /** What a subcommand was given. */

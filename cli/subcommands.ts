@@ -51,14 +51,14 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
 export const RUNS: { readonly run: Action<RunRequest>; readonly campaign: Action<CampaignRequest> } = {
   run: {
     inputs: inputsOfRun,
-    async carryOut(request, show, host, backend) {
+    async execute(request, show, host, backend) {
       const { opened, machine } = await openedFor(request, host, backend);
       return runOnce(request, show, machine, opened);
     },
   },
   campaign: {
     inputs: inputsOfRun,
-    async carryOut(request, show, host, backend) {
+    async execute(request, show, host, backend) {
       const { queue } = request;
       const { opened, machine } = await openedFor(request, host, backend);
       return queue === undefined

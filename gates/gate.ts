@@ -1,5 +1,5 @@
 import type * as fc from 'fast-check';
-import { leaveRegion } from '../programs/os/locale/neutral-locale.ts';
+import { useNeutralLocale } from '../programs/os/locale/neutral-locale.ts';
 import type { Vocabulary } from '../reports/index.ts';
 import { isDefinedSystem } from '../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, RunSpec } from '../sim/index.ts';
@@ -64,7 +64,7 @@ export function gate<D, T extends ProcessTypes>(
   options: SystemGate = {},
 ): GateSummary | undefined {
   if (typeof given !== 'string') {
-    const end = leaveRegion();
+    const end = useNeutralLocale();
     try {
       return arbitraryGate(given, gate);
     } finally {

@@ -29,7 +29,7 @@ export type { CampaignFrame, CampaignState, TalliedRun } from './campaign/campai
 export { CampaignTally } from './campaign/campaign-tally.ts';
 export { seedsToConfirm } from './campaign/confirming-seeds.ts';
 export type { Coverage } from './campaign/campaign-coverage.ts';
-export { statesInWords } from './campaign/campaign-coverage.ts';
+export { formatStates } from './campaign/campaign-coverage.ts';
 export type { Checklist, ChecklistRow } from './checklist/checklist.ts';
 export type { FailureKind } from './campaign/failure-list.ts';
 export type { FailureContext } from './failure/failure-timeline.ts';
@@ -93,7 +93,7 @@ export { listReport } from './terminal/list-report.ts';
 export type { Paint } from './terminal/paint.ts';
 export { colourPaint, paintFor, plainPaint } from './terminal/paint.ts';
 export { printable, printableInColour } from './terminal/printable.ts';
-export { faultInWords } from '../sim/format/text/fault.ts';
+export { formatFault } from '../sim/format/text/fault.ts';
 export { count, counted, duration, moment, rough } from '../sim/format/text/number-format.ts';
 export { runReport, runTables, verdictLine } from './terminal/run-tables.ts';
 export { windowLines } from './terminal/window-lines.ts';

@@ -43,13 +43,13 @@ function fileNamePart(text: string): string {
       ? character
       : `%${byte.toString(16).toUpperCase().padStart(2, '0')}`;
   }).join('');
-  return escaped.length <= LONGEST_NAME
+  return escaped.length <= MAX_NAME_LENGTH
     ? escaped
-    : `${escaped.slice(0, LONGEST_NAME)}~${fingerprint(escaped)}`;
+    : `${escaped.slice(0, MAX_NAME_LENGTH)}~${fingerprint(escaped)}`;
 }
 
 /** File names may have 255 bytes; the scenario's name stands before the seed. */
-const LONGEST_NAME = 100;
+const MAX_NAME_LENGTH = 100;
 
 /** Distinguishes long names with a common beginning: 32 bits of FNV-1a. */
 function fingerprint(text: string): string {

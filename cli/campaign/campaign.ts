@@ -35,10 +35,10 @@ export function campaign(
   sourceFor = (course: CampaignCourse): Promise<RunSource> => runsByThreads(course, backend),
 ): Promise<ExitCode> {
   // Listens from the start: a campaign that is stopped early still prints a document, if an empty one.
-  return interruptible(host, (interrupt) => carriedOut(request, show, host, backend, sourceFor, interrupt));
+  return interruptible(host, (interrupt) => executed(request, show, host, backend, sourceFor, interrupt));
 }
 
-async function carriedOut(
+async function executed(
   request: CampaignRequest,
   show: Show,
   host: Host,

@@ -13,7 +13,7 @@ import { runProgressOf } from '../run/run-progress.ts';
 import { explainWaits, isDisturbed } from './explain-waits.ts';
 
 /** Longer runs are not made again unasked. A bound on time would have the summary depend on the machine. */
-const MOST_EVENTS = 50_000;
+const MAX_EVENTS = 50_000;
 
 /** Adds why clients waited to the page of the run. */
 export function showOnPage(
@@ -49,7 +49,7 @@ export async function waitsAfterRun(
     violation !== null && !objectiveProperties().some(({ id }) => id === violation.property);
   // Waits under generated faults are expected, and the runs to compare with cost as much as the run itself.
   const isExpected = report.isRoutine === true && violation === null && request.verbose !== true;
-  if (isOtherFailure || isExpected || events > MOST_EVENTS || json || quiet) return {};
+  if (isOtherFailure || isExpected || events > MAX_EVENTS || json || quiet) return {};
   const known = waits === undefined ? null : { waits, end, strikes: new Map() };
   const isBad = await isDisturbed(prepared, known, { host, interrupt, yieldNow: () => host.yieldNow() });
   return isBad

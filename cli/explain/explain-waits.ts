@@ -1,4 +1,4 @@
-import { faultInWords } from '../../sim/format/text/fault.ts';
+import { formatFault } from '../../sim/format/text/fault.ts';
 import type { ExplainedPart, ExplainedWait, Explanation, OpenWait } from '../../reports/index.ts';
 import { Explainer } from '../../sim/index.ts';
 import type { Cause, Disturbance, Part, TrialOutcome } from '../../sim/index.ts';
@@ -108,7 +108,7 @@ function explainedPart({ kind, position, at }: Part, { plan, vocabulary }: Prepa
   if (kind === 'fault') {
     const planned = plan.faults[position];
     if (planned === undefined) throw new Error(`the plan has no fault ${position}`);
-    return { at, position, fault: planned.fault, words: faultInWords(planned.fault) };
+    return { at, position, fault: planned.fault, words: formatFault(planned.fault) };
   }
   const request: unknown = plan.requests[position]?.body;
   return { at, position, request, words: vocabulary.payload(request) };

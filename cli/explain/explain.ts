@@ -4,7 +4,7 @@ import { CommandError } from '../command-error.ts';
 import type { ExitCode } from '../exit-code.ts';
 import { EXIT } from '../exit-code.ts';
 import type { Host } from '../host.ts';
-import { MOST_LINES_BYTES } from '../input/input-file.ts';
+import { MAX_LINES_BYTES } from '../input/input-file.ts';
 import { inputsOfRun, isScenarioPath } from '../input/inputs.ts';
 import { interruptible } from '../interrupt.ts';
 import type { Interrupt } from '../interrupt.ts';
@@ -155,8 +155,8 @@ for: with these alone they wait again, and without them they do not.
     };
   },
   inputs: ({ trace, run }) => (trace === null ? inputsOfRun(run) : [trace]),
-  mostBytes: MOST_LINES_BYTES,
-  carryOut: explain,
+  mostBytes: MAX_LINES_BYTES,
+  execute: explain,
 };
 
 function isScenario(word: string): boolean {

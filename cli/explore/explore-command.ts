@@ -23,7 +23,7 @@ import type { ExploreRequest } from './explore.ts';
 import { defaultMemory, memoryValue } from './search-memory.ts';
 
 const DEFAULT_MS = 60_000;
-const MOST_TIMES = 1_000_000;
+const MAX_TIMES = 1_000_000;
 
 const NAMES = [...DEFAULT_SYSTEM.searched.keys()];
 
@@ -59,7 +59,7 @@ Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had noth
     return {
       scenario: searchedOf(raw),
       bounds: boundsOf(own),
-      depth: typeof depth === 'string' ? integerValue('--depth', depth, 0, MOST_TIMES) : Infinity,
+      depth: typeof depth === 'string' ? integerValue('--depth', depth, 0, MAX_TIMES) : Infinity,
       memoryBytes: typeof memory === 'string' ? memoryValue('--memory', memory) : defaultMemory(),
       strategy: strategyOf(strategy),
       reduces: own['reduction'] === true,
@@ -72,7 +72,7 @@ Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had noth
     };
   },
   inputs: ({ scenario }) => (scenario.startsWith(SHIPPED) ? [] : inputsOfRun({ scenario, config: null })),
-  async carryOut(request, show, host, backend) {
+  async execute(request, show, host, backend) {
     const { scenario, mutant } = request;
     const opened = await backendFor(scenario, backend, mutant);
     if (opened === backend) throw notSearched(scenario);

@@ -49,8 +49,8 @@ export async function explore(
   if (searchable === undefined) throw new Error(`${scenario} cannot be searched`);
   const { subject, unchecked } = searchable;
   const timers = [...new Set(subject.nodes.flatMap(({ process }) => process.timers))];
-  const complaint = complaintAboutBounds(request.bounds, timers);
-  if (complaint !== null) throw new CommandError('usage', complaint);
+  const problem = complaintAboutBounds(request.bounds, timers);
+  if (problem !== null) throw new CommandError('usage', problem);
   if (subject.invariants.length === 0 && properties?.includes('no-crash') !== true)
     throw new CommandError(
       'usage',

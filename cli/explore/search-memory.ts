@@ -11,14 +11,14 @@ const GB = 2 ** 30;
 const PROCESS_BYTES = 180 * MB;
 const THREAD_BYTES = 90 * MB;
 
-const LEAST_BYTES = 256 * MB;
-const MOST_BYTES = 16 * GB;
+const MIN_BYTES = 256 * MB;
+const MAX_BYTES = 16 * GB;
 
 /** What the estimates leave out, and the garbage that {@link withTightHeaps} allows. */
 const HEAP_PER_VALUE = 3;
 
 /** The heap of a thread has a limit of its own. */
-const MOST_CACHE_BYTES = 512 * MB;
+const MAX_CACHE_BYTES = 512 * MB;
 
 /** By itself, V8 lets a heap grow to four times what lives in it before it collects. This holds for all threads. */
 export async function withTightHeaps<R>(work: () => Promise<R>): Promise<R> {
@@ -32,10 +32,7 @@ export async function withTightHeaps<R>(work: () => Promise<R>): Promise<R> {
 
 /** 4 GB, or half of what the machine or its container has. */
 export function defaultMemory(): number {
-  return Math.max(
-    LEAST_BYTES,
-    Math.min(4 * GB, totalmem() / 2, (process.constrainedMemory() || Infinity) / 2),
-  );
+  return Math.max(MIN_BYTES, Math.min(4 * GB, totalmem() / 2, (process.constrainedMemory() || Infinity) / 2));
 }
 
 /**
@@ -46,7 +43,7 @@ export function defaultMemory(): number {
 export function memoryValue(option: string, text: string): number {
   const [, amount, unit] = /^\s*(\d+(?:\.\d+)?) ?([MG])(?:i?B)?\s*$/i.exec(text) ?? [];
   const bytes = Number(amount) * (unit?.toUpperCase() === 'G' ? GB : MB);
-  if (bytes >= LEAST_BYTES && bytes <= MOST_BYTES) return Math.floor(bytes);
+  if (bytes >= MIN_BYTES && bytes <= MAX_BYTES) return Math.floor(bytes);
   throw new CommandError('usage', `${option} takes an amount of memory from 256MB to 16GB, not '${text}'`);
 }
 
@@ -68,7 +65,7 @@ export function sharedOut(
     threads,
     memory: { log: shared(words.log), table: shared(words.table) },
     cacheBytes: Math.min(
-      MOST_CACHE_BYTES,
+      MAX_CACHE_BYTES,
       (half - threads * THREAD_BYTES) / Math.max(1, threads) / HEAP_PER_VALUE,
     ),
   };

@@ -3,10 +3,10 @@ import { count } from '../../reports/index.ts';
 import type { SearchProgress } from '../../sim/index.ts';
 import type { Host } from '../host.ts';
 import { fitted } from '../output/fitted-line.ts';
-import { barOptions, leftInWords, statusWidth } from '../output/progress.ts';
+import { barOptions, formatLeft, statusWidth } from '../output/progress.ts';
 
 /** When the bar appears, and how often a line is written where there is no terminal. */
-const [PATIENCE_MS, LINE_MS] = [1_000, 30_000];
+const [TIMEOUT_MS, LINE_MS] = [1_000, 30_000];
 
 /** Shows how far a search has come: a bar on a terminal, else a line now and then. */
 export function searchProgressOf(
@@ -18,14 +18,14 @@ export function searchProgressOf(
   let toldAt = 0;
   return {
     update({ states, depth, walks }, elapsedMs) {
-      const isDue = stream === null ? !json && elapsedMs - toldAt >= LINE_MS : elapsedMs >= PATIENCE_MS;
+      const isDue = stream === null ? !json && elapsedMs - toldAt >= LINE_MS : elapsedMs >= TIMEOUT_MS;
       if (quiet || !isDue) return;
       toldAt = elapsedMs;
       const texts = [
         `depth ${depth}`,
         `${count(states)} states`,
         `${count(walks)} walks`,
-        `at most ${leftInWords(forMs - elapsedMs)}`,
+        `at most ${formatLeft(forMs - elapsedMs)}`,
       ];
       const status = fitted(
         texts.map((text, rank) => ({ text, rank })),

@@ -90,9 +90,9 @@ export function searchableOf(
 /** Each step is taken once, so one that reads a real clock or draws a number would never be seen to differ. */
 function pure<R>(work: () => R, { stackOf }: LoadedSystem): R {
   let fault: CommandError | null = null;
-  const result = withImpureCalls(work, ({ name, remedy, at }) => {
+  const result = withImpureCalls(work, ({ name, remedy: hint, at }) => {
     const position = stackOf(at)[0]?.position;
-    const message = `${name} is called: only its arguments may decide what a step does. ${remedy}`;
+    const message = `${name} is called: only its arguments may decide what a step does. ${hint}`;
     fault ??= new CommandError('nondeterminism', message, position === undefined ? {} : { position });
   });
   if (fault !== null) throw fault as CommandError;

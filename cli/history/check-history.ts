@@ -16,7 +16,7 @@ import type { Request, Subcommand } from '../subcommand.ts';
 import { SHOWING } from '../subcommand.ts';
 import { asCalled } from '../../reports/index.ts';
 import { nearestWord } from '../../sim/format/yaml/nearest-word.ts';
-import { MOST_LINES_BYTES } from '../input/input-file.ts';
+import { MAX_LINES_BYTES } from '../input/input-file.ts';
 import { integerValue, pathValue } from '../options/values.ts';
 import { HISTORY_MODELS } from './history-models.ts';
 import type { HistoryModel } from './history-models.ts';
@@ -191,8 +191,8 @@ ok), or undecided: the search reached the limit of --steps.
     steps: typeof steps === 'string' ? integerValue('--steps', steps, 1, MAX_STEPS) : null,
   }),
   inputs: ({ file }) => [file],
-  mostBytes: MOST_LINES_BYTES,
-  carryOut: checkHistory,
+  mostBytes: MAX_LINES_BYTES,
+  execute: checkHistory,
 };
 
 function historyModelOf(model: string | true | undefined): HistoryModel {

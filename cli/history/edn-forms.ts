@@ -10,7 +10,7 @@ const BETWEEN = /(?:[\s,]+|;[^]*|#(?![_"{([])[^\s,;"{}()[\]]*)*/y;
 const TOKEN = /[^\s,;"{}()[\]]+|[^]/y;
 
 /** Longest map: one that is not closed must not take in the rest of a long file. */
-const MOST_CHARACTERS = 1 << 24;
+const MAX_CHARACTERS = 1 << 24;
 
 /** A form that has begun, and may go on for more lines. */
 interface Open {
@@ -108,7 +108,7 @@ class Forms {
 /** Where the form ends on this line; null if it goes on. */
 function endOf(open: Open, line: string, from: number): number | null {
   open.length += line.length - from;
-  if (open.length > MOST_CHARACTERS && open.lines.length > 0) throw unclosed(open);
+  if (open.length > MAX_CHARACTERS && open.lines.length > 0) throw unclosed(open);
   for (let at = from; at < line.length; at += 1) {
     switch (line.charAt(at)) {
       case '\\':

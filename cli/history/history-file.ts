@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { Sliced } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
-import { MOST_LINES_BYTES, UnreadableFile, readInputFile } from '../input/input-file.ts';
+import { MAX_LINES_BYTES, UnreadableFile, readInputFile } from '../input/input-file.ts';
 import { linesOf } from '../input/input-lines.ts';
 import { HistoryFault } from './history-fault.ts';
 import { firstLineOf, formatOf } from './history-format.ts';
@@ -22,7 +22,7 @@ export function* historyInSlices(
   rules: HistoryRules,
 ): Sliced<HistoryReader> {
   try {
-    const bytes = readInputFile(resolve(directory, path), MOST_LINES_BYTES);
+    const bytes = readInputFile(resolve(directory, path), MAX_LINES_BYTES);
     const packed = packedAs(bytes);
     if (packed !== null) throw new UnreadableFile(packed);
     const text = linesOf(bytes, decoded);

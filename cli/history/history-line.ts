@@ -96,16 +96,16 @@ function isRounded(value: unknown): boolean {
 }
 
 /** Longest text of a value in a message. */
-const MOST_SHOWN = 40;
+const MAX_SHOWN = 40;
 
 /** A value as it stands in the file, cut short. */
 export function shown(value: unknown): string {
-  return cutShort(JSON.stringify(upTo(MOST_SHOWN, value)));
+  return cutShort(JSON.stringify(upTo(MAX_SHOWN, value)));
 }
 
 /** A text of the file, cut short. */
 export function cutShort(text: string): string {
-  return text.length <= MOST_SHOWN ? text : `${text.slice(0, MOST_SHOWN)}…`;
+  return text.length <= MAX_SHOWN ? text : `${text.slice(0, MAX_SHOWN)}…`;
 }
 
 /** A value without what is nested deeper than `levels`: each level takes a character or more. */

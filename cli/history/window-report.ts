@@ -4,7 +4,7 @@ import type { BadWindow, Operation, Scalar } from '../../sim/index.ts';
 import type { HistoryInput } from './history-models.ts';
 
 /** More than one can follow; of these the last are shown. */
-const MOST_SHOWN = 60;
+const MAX_SHOWN = 60;
 
 /** One operation of the window, as `--json` has it. Lines count from 1. */
 interface WindowOperation {
@@ -57,12 +57,12 @@ export function windowReport(
 ): string[] {
   const culprit = window.find((operation) => operation.culprit === true);
   const key = culprit?.key === undefined ? '' : ` of key ${JSON.stringify(culprit.key)}`;
-  const hidden = Math.max(0, window.length - MOST_SHOWN);
+  const hidden = Math.max(0, window.length - MAX_SHOWN);
   const rows = window.slice(hidden).map((operation) => {
     const row = [
       String(operation.process),
-      askedInWords(operation),
-      answerInWords(operation),
+      formatRequests(operation),
+      formatResponse(operation),
       count(operation.invoked),
       operation.answered === undefined ? '–' : count(operation.answered),
       operation.culprit === true ? 'no order explains this answer' : '',
@@ -96,12 +96,12 @@ export function windowReport(
   ];
 }
 
-function askedInWords({ f, value }: WindowOperation): string {
+function formatRequests({ f, value }: WindowOperation): string {
   if (f === 'read' || f === 'get') return f;
   return Array.isArray(value) ? `${f} ${value.map(inWords).join(' → ')}` : `${f} ${inWords(value)}`;
 }
 
-function answerInWords({ f, value, result, type }: WindowOperation): string {
+function formatResponse({ f, value, result, type }: WindowOperation): string {
   if (type === 'info') return 'not known';
   if (result !== undefined) return result ? 'matched' : 'did not match';
   return f === 'read' || f === 'get' ? inWords(value) : 'done';

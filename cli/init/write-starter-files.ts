@@ -120,5 +120,5 @@ export const INIT: Subcommand<InitRequest> = {
   words: [['[example]', 'tickets (the default), or postgres: a service with PostgreSQL']],
   accepts: SHOWING,
   read: ({ words: [example] }) => ({ example: oneOf('init', INIT_EXAMPLES, example) ?? 'tickets' }),
-  carryOut: init,
+  execute: init,
 };

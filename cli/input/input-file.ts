@@ -9,10 +9,10 @@ const [LINE_FEED, CARRIAGE_RETURN] = [0x0a, 0x0d];
 const PIECE_BYTES = 1 << 20;
 
 /** Longer than any scenario or configuration, which are refused by their characters: see there. */
-export const MOST_YAML_BYTES = 1 << 24;
+export const MAX_YAML_BYTES = 1 << 24;
 
 /** What Node can hold in one buffer, nearly. The trace of a storm of messages comes to about half of it. */
-export const MOST_LINES_BYTES = 2_000_000_000;
+export const MAX_LINES_BYTES = 2_000_000_000;
 
 /** A file that could not be read; the message says why, for the person who named it. */
 export class UnreadableFile extends Error {}

@@ -7,7 +7,7 @@ import { PrometheusMonitor, RunningController } from '../../live/index.ts';
 import { WebClient } from '../../live/testing/web-client.ts';
 import { createBackend } from '../create-backend.ts';
 import { Sandbox } from '../testing/sandbox.ts';
-import { readPlace } from './read-location.ts';
+import { readLocation } from './read-location.ts';
 
 const settings = [
   'electionTimeout: 1s',
@@ -32,7 +32,7 @@ beforeAll(async () => {
   });
   await writeClusterFiles(sandbox.directory, { controllers, settings });
   for (const id of ['ctrl1', 'ctrl2']) {
-    const place = readPlace(`${id}.yml`, sandbox.host());
+    const place = readLocation(`${id}.yml`, sandbox.host());
     const alone = { ...place, seeds: [], discovery: { ...place.discovery, bootstrapExpect: 0 } };
     running.push(await RunningController.start(alone, (line) => lines.push(line), new PrometheusMonitor()));
   }

@@ -7,7 +7,7 @@ import type { Host } from '../host.ts';
 import type { Show } from '../output/show.ts';
 import { memberTable } from './member-table.ts';
 import type { ShownMember } from './member-table.ts';
-import { readPlace } from './read-location.ts';
+import { readLocation } from './read-location.ts';
 import { recoverCluster } from './recover-cluster.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 import { SHOWING } from '../subcommand.ts';
@@ -60,7 +60,7 @@ const VERBS: Readonly<Record<OperatorCommand, 'none' | 'address' | 'id' | 'id or
 export async function askController(request: CtlRequest, show: Show, host: Host): Promise<ExitCode> {
   const { config, verb, backup } = request;
   if (verb === 'restore' || verb === 'recover') return recoverCluster(request, show, host);
-  const { identity, web } = readPlace(config, host);
+  const { identity, web } = readLocation(config, host);
   const listener = web.find(({ isComplete }) => isComplete);
   if (listener === undefined)
     throw new CommandError('configuration', 'no listener of this controller has the API fabric', {
@@ -183,7 +183,7 @@ data, or with a backup's. They say what may be lost, and ask first. See docs/rec
     };
   },
   inputs: ({ config }) => [config],
-  carryOut: askController,
+  execute: askController,
 };
 
 function verbOf(word: string): OperatorCommand {

@@ -15,7 +15,7 @@ const FABRIC = 'fabric';
  *
  * @throws {CommandError} of kind `configuration` if it cannot run with that file
  */
-export function readPlace(path: string, { directory, environment }: Host): ControllerPlace {
+export function readLocation(path: string, { directory, environment }: Host): ControllerPlace {
   const text = textOf('configuration', path, resolve(directory, path));
   const reading = readController(path, text, environment);
   if (!('value' in reading)) throw refusal('configuration', path, reading.mistakes);

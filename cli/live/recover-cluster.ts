@@ -7,7 +7,7 @@ import { EXIT } from '../exit-code.ts';
 import type { ExitCode } from '../exit-code.ts';
 import type { Host } from '../host.ts';
 import type { Show } from '../output/show.ts';
-import { readPlace } from './read-location.ts';
+import { readLocation } from './read-location.ts';
 import { startFailure } from './run-controller.ts';
 
 /** A recovery or a restore of a stopped controller. */
@@ -30,7 +30,7 @@ export async function recoverCluster(
     return isConfirmed || (await host.ask?.('Go on? Type yes: '))?.trim() === 'yes';
   };
   const source = backup === null ? null : resolve(host.directory, backup);
-  const recovered = await recoverController(readPlace(config, host), source, confirm).catch(
+  const recovered = await recoverController(readLocation(config, host), source, confirm).catch(
     (error: unknown) => {
       throw startFailure(error, config, 'nothing was recovered');
     },

@@ -174,5 +174,5 @@ Exit code 3: a controller does something else now than it did then.
     out: outOf(raw),
   }),
   inputs: ({ files }) => files,
-  carryOut: replayRecordings,
+  execute: replayRecordings,
 };

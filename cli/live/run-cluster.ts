@@ -118,5 +118,5 @@ export const CLUSTER: Subcommand = {
 stopped before that, and their files remain.
 `,
   read: () => ({}),
-  carryOut: (_request, _show, host) => runCluster(host),
+  execute: (_request, _show, host) => runCluster(host),
 };

@@ -5,7 +5,7 @@ import { EXIT } from '../exit-code.ts';
 import type { ExitCode } from '../exit-code.ts';
 import type { Host } from '../host.ts';
 import { interruptible } from '../interrupt.ts';
-import { readPlace } from './read-location.ts';
+import { readLocation } from './read-location.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 import { asCalled } from '../../reports/index.ts';
 import { pathValue } from '../options/values.ts';
@@ -24,7 +24,7 @@ export function runController({ config, record }: ControllerRequest, host: Host)
   const stopListening = host.onHangUp?.(() => void running?.hangUp());
   return interruptible(host, async (interrupt) => {
     const place = {
-      ...readPlace(config, host),
+      ...readLocation(config, host),
       code: host.codeDigest,
       ...(record === null ? {} : { record: resolve(host.directory, record) }),
     };
@@ -84,5 +84,5 @@ The controller is the one that is simulated, on real sockets, clocks and disks. 
     };
   },
   inputs: ({ config }) => [config],
-  carryOut: (request, _show, host) => runController(request, host),
+  execute: (request, _show, host) => runController(request, host),
 };

@@ -4,7 +4,7 @@ import { writeClusterFiles } from '../../live/cluster/cluster-files.ts';
 import { RunningController } from '../../live/index.ts';
 import { WebClient } from '../../live/testing/web-client.ts';
 import { Sandbox } from '../testing/sandbox.ts';
-import { readPlace } from './read-location.ts';
+import { readLocation } from './read-location.ts';
 
 const settings = ['electionTimeout: 2s', 'heartbeatTimeout: 2s', 'leaderLeaseTimeout: 2s'];
 
@@ -33,7 +33,7 @@ it('a running cluster lets members join and go, and its leader hands over before
   await writeClusterFiles(sandbox.directory, { controllers, settings });
   const client = new WebClient(sandbox.directory);
   const start = async (id: string, bootstrapExpect: number): Promise<void> => {
-    const place = readPlace(`${id}.yml`, sandbox.host());
+    const place = readLocation(`${id}.yml`, sandbox.host());
     const discovery = { ...place.discovery, bootstrapExpect };
     running.set(id, await RunningController.start({ ...place, discovery }, () => {}));
   };

@@ -209,7 +209,7 @@ missed. The report then says whether no run reached it, or no property noticed i
     jobs: jobsOf(raw),
     junit: junitOf(raw),
   }),
-  carryOut: async (request, show, host, backend) => {
+  execute: async (request, show, host, backend) => {
     const { system } = request;
     return mutants(request, show, host, system === undefined ? backend : await backendFor(system, backend));
   },

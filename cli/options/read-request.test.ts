@@ -30,7 +30,7 @@ function request(...argv: string[]): unknown {
   return reading.kind === 'request' ? reading.request : reading;
 }
 
-function complaint(...argv: string[]): string {
+function problem(...argv: string[]): string {
   try {
     read(...argv);
   } catch (error) {
@@ -104,13 +104,13 @@ describe('one run', () => {
   it('prints tables with --verbose, which is the opposite of --quiet', () => {
     expect(request('--verbose')).toEqual({ ...run, verbose: true });
     expect(request('replay', 'x.jsonl', '--verbose')).toMatchObject({ command: 'replay', verbose: true });
-    expect(complaint('--verbose', '--quiet')).toBe('--verbose does not go with --quiet: give one of the two');
+    expect(problem('--verbose', '--quiet')).toBe('--verbose does not go with --quiet: give one of the two');
   });
 
   it('looks for a smaller failure for as long as the options say, or not at all', () => {
     expect(request('--shrink-for', '5s')).toEqual({ ...run, shrinkMs: 5_000, shrinksAgain: true });
     expect(request('--no-shrink')).toEqual({ ...run, shrinkMs: 0 });
-    expect(complaint('--no-shrink', '--shrink-for', '5s')).toContain('give one of the two');
+    expect(problem('--no-shrink', '--shrink-for', '5s')).toContain('give one of the two');
   });
 });
 
@@ -400,7 +400,7 @@ describe('a bad option gets one clear sentence with the nearest valid word', () 
     [['list', 'scenarios', 'properties'], /^too many arguments for list/],
     [['list', '--sed'], /^unknown option '--sed'/],
   ])('%j', (argv, sentence) => {
-    const message = complaint(...argv);
+    const message = problem(...argv);
     expect(message).toMatch(sentence);
     expect(message).not.toContain('\n');
   });

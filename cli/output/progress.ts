@@ -1,6 +1,6 @@
 import { SingleBar } from 'cli-progress';
 import type { Options } from 'cli-progress';
-import { counted, duration, rough, statesInWords } from '../../reports/index.ts';
+import { counted, duration, rough, formatStates } from '../../reports/index.ts';
 import type { CampaignRequest } from '../options/command-request.ts';
 import { fitted } from './fitted-line.ts';
 import type { Host } from '../host.ts';
@@ -48,7 +48,7 @@ export function progressOf(
   const bar = new SingleBar(barOptions(stream));
   const asked = total === null ? what : `${total} ${what}`;
   bar.start(100, 0, {
-    status: `${asked}, ${forMs === null ? 'time left not known yet' : leftInWords(forMs)}`,
+    status: `${asked}, ${forMs === null ? 'time left not known yet' : formatLeft(forMs)}`,
   });
   let latest: { readonly work: WorkDone; readonly at: number; readonly endMs: number } | null = null;
   const show = (work: WorkDone, share: number): void => {
@@ -105,8 +105,8 @@ export function statusOf(work: WorkDone, share: number, words: Words, width = In
   const { done, failures, elapsedMs, workers, virtualMs = 0, failuresBy = [], statesSeen } = work;
   const { total, what, atMost } = words;
   const failed = failures === 0 ? 'no failures' : failures === 1 ? '1 failure' : `${failures} failures`;
-  const left = share > 0 ? leftInWords((elapsedMs * (1 - share)) / share) : '';
-  const seen = statesSeen === undefined || statesSeen.states === 0 ? '' : statesInWords(statesSeen);
+  const left = share > 0 ? formatLeft((elapsedMs * (1 - share)) / share) : '';
+  const seen = statesSeen === undefined || statesSeen.states === 0 ? '' : formatStates(statesSeen);
   return fitted(
     [
       { text: total === null ? `${done} ${what}` : `${done} of ${total} ${what}`, rank: 1 },
@@ -122,7 +122,7 @@ export function statusOf(work: WorkDone, share: number, words: Words, width = In
 }
 
 /** How long work takes from now on. */
-export function leftInWords(milliseconds: number): string {
+export function formatLeft(milliseconds: number): string {
   return `${duration(Math.max(1, Math.round(milliseconds / 1000)) * 1000)} left`;
 }
 

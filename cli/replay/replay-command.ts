@@ -27,7 +27,7 @@ import type { Divergence, OpenTrace, Replayed, SimulationBackend } from '../simu
 import type { Request, Subcommand } from '../subcommand.ts';
 import { SHOWING } from '../subcommand.ts';
 import { asCalled } from '../../reports/index.ts';
-import { MOST_LINES_BYTES } from '../input/input-file.ts';
+import { MAX_LINES_BYTES } from '../input/input-file.ts';
 import type { JunitOptions } from '../options/command-request.ts';
 import { junitOf } from '../options/raw-options.ts';
 import { pathValue } from '../options/values.ts';
@@ -47,11 +47,11 @@ export async function replay(
 ): Promise<ExitCode> {
   return interruptible(host, ({ yieldNow }) => {
     const progress = runProgressOf('replaying', yieldNow, request, host);
-    return carriedOut(request, show, host, backend, progress).finally(progress.end);
+    return executed(request, show, host, backend, progress).finally(progress.end);
   });
 }
 
-async function carriedOut(
+async function executed(
   request: Pick<ReplayRequest, 'file' | 'mutant'>,
   show: Show,
   host: Host,
@@ -203,6 +203,6 @@ code than this, that is said, the plan is run again, and today's verdict given.
     junit: junitOf(raw),
   }),
   inputs: ({ file }) => [file],
-  mostBytes: MOST_LINES_BYTES,
-  carryOut: replay,
+  mostBytes: MAX_LINES_BYTES,
+  execute: replay,
 };

@@ -1,4 +1,4 @@
-import { programWords } from '../../programs/runtime/labels/labels.ts';
+import { programLabels } from '../../programs/runtime/labels/labels.ts';
 import { shellWord, vocabularyOf } from '../../reports/index.ts';
 import type { Trace } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
@@ -40,7 +40,7 @@ export function openScriptTrace(trace: Trace, { place }: ScriptConfiguration, fi
     clients: 0,
     plan,
     properties: [],
-    vocabulary: vocabularyOf(programWords),
+    vocabulary: vocabularyOf(programLabels),
     run: refuse,
     trace: refuse,
     continued: refuse,

@@ -14,7 +14,7 @@ import type { Subcommand } from '../subcommand.ts';
 import { SHOWING } from '../subcommand.ts';
 import { EXPORT_FORMATS } from './show-request.ts';
 import { asCalled } from '../../reports/index.ts';
-import { MOST_LINES_BYTES } from '../input/input-file.ts';
+import { MAX_LINES_BYTES } from '../input/input-file.ts';
 import { windowOf } from '../options/shown-window.ts';
 import { pathValue } from '../options/values.ts';
 import type { ShowTraceRequest } from './show-request.ts';
@@ -95,6 +95,6 @@ If the code has changed since, and the run comes out differently, the page has t
     ...windowOf(own),
   }),
   inputs: ({ file }) => [file],
-  mostBytes: MOST_LINES_BYTES,
-  carryOut: showTrace,
+  mostBytes: MAX_LINES_BYTES,
+  execute: showTrace,
 };

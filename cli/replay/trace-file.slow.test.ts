@@ -162,7 +162,7 @@ describe('a trace of the Raft cluster', () => {
     ['{"kind":"join","node":7}', 'expected node: text'],
     ['{"kind":"lie","lie":"white","nodes":[],"for":1}', 'expected lie: lie'],
     ['null', 'found null, expected an operation or an action'],
-  ])('whose plan asks for %s is refused, exit code 2', async (body, complaint) => {
+  ])('whose plan asks for %s is refused, exit code 2', async (body, problem) => {
     await run(...argv);
     const [header = ''] = lines();
     const { plan, ...rest } = JSON.parse(header) as TraceHeader;
@@ -179,7 +179,7 @@ describe('a trace of the Raft cluster', () => {
     expect(sandbox.stderr).toContain(
       `${path}:1: the header's plan cannot be carried out: plan.requests[0].body: `,
     );
-    expect(sandbox.stderr).toContain(complaint);
+    expect(sandbox.stderr).toContain(problem);
   });
 
   it('that an editor has marked as UTF-8 is the same trace', async () => {

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { TraceError, atOnce, parseInSlices } from '../../sim/index.ts';
 import type { Sliced, Trace, TraceText } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
-import { MOST_LINES_BYTES, UnreadableFile, readInputFile } from '../input/input-file.ts';
+import { MAX_LINES_BYTES, UnreadableFile, readInputFile } from '../input/input-file.ts';
 import { linesOf } from '../input/input-lines.ts';
 
 /**
@@ -18,7 +18,7 @@ export function readTrace(path: string, directory: string): Trace {
 export function* traceInSlices(path: string, directory: string): Sliced<Trace> {
   let text: TraceText;
   try {
-    text = linesOf(readInputFile(resolve(directory, path), MOST_LINES_BYTES));
+    text = linesOf(readInputFile(resolve(directory, path), MAX_LINES_BYTES));
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error;
     const position = { file: path };

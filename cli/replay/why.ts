@@ -17,7 +17,7 @@ import { sameRun, writeTracePage } from './trace-page.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 import { SHOWING } from '../subcommand.ts';
 import { asCalled } from '../../reports/index.ts';
-import { MOST_LINES_BYTES } from '../input/input-file.ts';
+import { MAX_LINES_BYTES } from '../input/input-file.ts';
 import { isSystemConfiguration } from '../system/plain-form.ts';
 import { durationValue, pathValue } from '../options/values.ts';
 
@@ -139,6 +139,6 @@ and before which few do. The smallest run of a failure gives the clearest answer
     page: raw.report === true,
   }),
   inputs: ({ file }) => [file],
-  mostBytes: MOST_LINES_BYTES,
-  carryOut: why,
+  mostBytes: MAX_LINES_BYTES,
+  execute: why,
 };

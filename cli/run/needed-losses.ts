@@ -5,8 +5,8 @@ import { inSlices } from './slices.ts';
 import type { YieldNow } from './slices.ts';
 
 /** Most losses of a run that are looked at, and most events of all its repetitions together. */
-const MOST_LOSSES = 50;
-const MOST_REPEATED = 200_000;
+const MAX_LOSSES = 50;
+const MAX_REPEATED = 200_000;
 
 /**
  * The messages that had to be lost by chance: if they arrive, the run is not violated in the same way, whatever else is lost. Each
@@ -42,11 +42,11 @@ export async function neededLosses<T extends ProcessTypes>(
   });
   if (!(await isViolated(watch))) return [];
   const keys = draws.came.filter(({ name }) => name.endsWith('/loss')).map(({ key }) => key);
-  if (keys.length !== lost.length || keys.length > MOST_LOSSES) return [];
+  if (keys.length !== lost.length || keys.length > MAX_LOSSES) return [];
   const search = fewestNeeded([...keys.keys()]);
   let round = search.next();
   while (round.done !== true) {
-    if (repeated > MOST_REPEATED) return [];
+    if (repeated > MAX_REPEATED) return [];
     for (const [at, key] of keys.entries()) draws.set(key, round.value.includes(at));
     round = search.next(await isViolated());
   }

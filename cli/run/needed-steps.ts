@@ -4,8 +4,8 @@ import { inSlices } from './slices.ts';
 import type { YieldNow } from './slices.ts';
 
 /** Most events of a run that is repeated so often, and of all its repetitions together: a few seconds at the most. */
-const MOST_EVENTS = 5_000;
-const MOST_REPEATED = 1_000_000;
+const MAX_EVENTS = 5_000;
+const MAX_REPEATED = 1_000_000;
 
 /**
  * The numbers of the events that a violation needs: with no other steps of the nodes, the run is violated at the same time in the
@@ -18,7 +18,7 @@ export async function neededSteps<T extends ProcessTypes>(
   known: readonly number[],
   yieldNow: YieldNow,
 ): Promise<readonly number[] | null> {
-  if (violation.event > MOST_EVENTS) return null;
+  if (violation.event > MAX_EVENTS) return null;
   const { order, system } = run.spec();
   if (order !== undefined) {
     // What is left of a given order has no step to spare. The first starts are none of them.
@@ -51,7 +51,7 @@ export async function neededSteps<T extends ProcessTypes>(
   const search = fewestNeeded(chosen.seen.filter(({ event }) => !always.has(event)));
   let round = search.next();
   while (round.done !== true) {
-    if (repeated > MOST_REPEATED) return null;
+    if (repeated > MAX_REPEATED) return null;
     const keys = new Set([...given, ...round.value].map(({ key }) => key));
     const happened = new Set<string>();
     const isEnough = await isViolated(chosen.some(specOf(), keys, happened));

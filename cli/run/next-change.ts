@@ -6,7 +6,7 @@ import { inSlices } from './slices.ts';
 import type { YieldNow } from './slices.ts';
 
 /** Programs rarely put off longer what they have promised. */
-const LONGEST = 10 * SECOND;
+const MAX_WAIT = 10 * SECOND;
 
 /**
  * What comes too late, or never: the next change, after a violation, of what its last step has read, such as a file. The run goes on
@@ -24,7 +24,7 @@ export async function nextChange<T extends ProcessTypes>(
   const changed = new Set<string>();
   let found: TraceEvent | null = null;
   const spec = run.spec();
-  const until = atMicros + LONGEST;
+  const until = atMicros + MAX_WAIT;
   const world = createWorld({
     ...spec,
     families: [],

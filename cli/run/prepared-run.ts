@@ -11,7 +11,7 @@ import type { Host } from '../host.ts';
 import type { PreparedRun } from '../simulation-backend.ts';
 
 /** Most runs are explained within a second, but those of servers can take as long each as all of these. */
-const LONGEST_EXPLANATION_MS = 30_000;
+const MAX_EXPLANATION_MS = 30_000;
 
 /** Runs code of a system, and attributes its errors to the system or to Lockstep. */
 type Guard = <R>(action: () => Promise<R>) => Promise<R>;
@@ -40,7 +40,7 @@ export function preparedRun<T extends ProcessTypes>(
     vocabulary: vocabularyOf(words),
     run: (yieldNow, watched) =>
       guarded(async () => (await made(run, run.spec(), watched === true, yieldNow)).outcome),
-    trace: (onLine, onEvent, yieldNow, records = false, explainMs = LONGEST_EXPLANATION_MS) =>
+    trace: (onLine, onEvent, yieldNow, records = false, explainMs = MAX_EXPLANATION_MS) =>
       guarded(async () => {
         const header = headerOf(run, host);
         const reported = new ReportedEvents<T>(words);

@@ -1,12 +1,12 @@
 import { SingleBar } from 'cli-progress';
 import { duration } from '../../reports/index.ts';
 import { fitted } from '../output/fitted-line.ts';
-import { barOptions, leftInWords, statusWidth } from '../output/progress.ts';
+import { barOptions, formatLeft, statusWidth } from '../output/progress.ts';
 import type { YieldNow } from './slices.ts';
 import type { Host } from '../host.ts';
 
 /** Most runs end before a progress bar is of use. */
-const PATIENCE_MS = 1_000;
+const TIMEOUT_MS = 1_000;
 
 /** Shows how far a single run has come, where it takes long. */
 export interface RunProgress {
@@ -37,12 +37,12 @@ export function runProgressOf(
       if (before === 0 || share < before) start = host.clock();
       before = share;
       const elapsedMs = host.clock() - start;
-      if (share > 0 && elapsedMs >= PATIENCE_MS) {
+      if (share > 0 && elapsedMs >= TIMEOUT_MS) {
         const status = fitted(
           [
             { text: what, rank: 1 },
             { text: `${duration(now / 1000)} of virtual time`, rank: 2 },
-            { text: leftInWords((elapsedMs * (1 - share)) / share), rank: 0 },
+            { text: formatLeft((elapsedMs * (1 - share)) / share), rank: 0 },
           ],
           statusWidth(stream),
         );

@@ -4,7 +4,7 @@ import { inSlices } from './slices.ts';
 import type { YieldNow } from './slices.ts';
 
 /** A longer run takes too long to repeat so often; the smallest one that fails like it is explained all the same. */
-const MOST_EVENTS = 100_000;
+const MAX_EVENTS = 100_000;
 
 /**
  * The numbers of the events that a property has to see before the last one, to be violated as it was: of each node that matters the
@@ -16,7 +16,7 @@ export async function witnessesOf<T extends ProcessTypes>(
   violation: Violation,
   yieldNow: YieldNow,
 ): Promise<readonly number[]> {
-  if (violation.event > MOST_EVENTS) return [];
+  if (violation.event > MAX_EVENTS) return [];
   const log = new StateLog<T>();
   const search = witnessSearch(run.spec().system.nodes.length, violation.event);
   let round = search.next();

@@ -6,7 +6,7 @@ import { inSlices } from '../run/slices.ts';
 import type { YieldNow } from '../run/slices.ts';
 
 /** A longer run is not small enough to be compared event by event. */
-const MOST_EVENTS = 20_000;
+const MAX_EVENTS = 20_000;
 
 /**
  * Compares a run that fails with some that pass, and finds the one that is the same for the longest time. Null: none of them
@@ -23,8 +23,8 @@ export async function nearestPass<T extends ProcessTypes>(
     const event = (record: TraceEvent): boolean => each(describeEvent(record, vocabulary));
     await inSlices(createWorld({ ...spec, trace: { event } }), yieldNow);
   };
-  await follow(failing, (event) => events.push(event) < MOST_EVENTS);
-  if (events.length >= MOST_EVENTS) return null;
+  await follow(failing, (event) => events.push(event) < MAX_EVENTS);
+  if (events.length >= MAX_EVENTS) return null;
   let nearest: NearestPass | null = null;
   for (const spec of passing) {
     const differing: NearestPass[] = [];

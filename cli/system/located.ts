@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { ImpureProcessError, LocatedError, isSettling, withProcesses } from '../../sim/index.ts';
 import type { Process, ProcessTypes, RunSpec } from '../../sim/index.ts';
-import { placeInWords } from './stack-places.ts';
+import { formatLocation } from './stack-places.ts';
 import type { StackOf, StackPlace } from './stack-places.ts';
 
 /** Functions named in a message, from the one that threw the error. */
-const MOST_PLACES = 4;
+const MAX_LOCATIONS = 4;
 
 /** The same run, in which an error that a process throws says where that was. */
 export function located<T extends ProcessTypes>(spec: RunSpec<T>, stackOf: StackOf): RunSpec<T> {
@@ -19,7 +19,7 @@ export function located<T extends ProcessTypes>(spec: RunSpec<T>, stackOf: Stack
 function locatedProcess<T extends ProcessTypes>(process: Process<T>, stackOf: StackOf): Process<T> {
   const withPlace = (error: unknown): unknown => {
     if (!(error instanceof Error) || error instanceof ImpureProcessError) return error;
-    const places = stackOf(error).slice(0, MOST_PLACES);
+    const places = stackOf(error).slice(0, MAX_LOCATIONS);
     const [innermost] = places;
     if (innermost === undefined) return error;
     const source = readFileSync(innermost.path, 'utf8');
@@ -45,5 +45,5 @@ function locatedProcess<T extends ProcessTypes>(process: Process<T>, stackOf: St
 }
 
 function inWords({ name, position }: StackPlace): string {
-  return name === null ? placeInWords(position) : `${name} (${placeInWords(position)})`;
+  return name === null ? formatLocation(position) : `${name} (${formatLocation(position)})`;
 }

@@ -3,7 +3,7 @@ import type { ImpureCall, ProcessTypes, RunSpec, ImpureProcessError } from '../.
 import { CommandError } from '../command-error.ts';
 import { withImpureCalls } from '../impure-calls.ts';
 import type { RepeatedRun } from '../simulation-backend.ts';
-import { placeInWords } from './stack-places.ts';
+import { formatLocation } from './stack-places.ts';
 import type { StackOf } from './stack-places.ts';
 
 /** Makes a run again as if it were another time of the day. */
@@ -15,10 +15,10 @@ export function repeatLater<T extends ProcessTypes>(spec: () => RunSpec<T>, stac
       if (!calls.has(call.name)) calls.set(call.name, call);
     },
   );
-  const causes = [...calls.values()].map(({ name, remedy, at }) => {
+  const causes = [...calls.values()].map(({ name, remedy: hint, at }) => {
     const [place] = stackOf(at);
-    const where = place === undefined ? '' : `${placeInWords(place.position)}: `;
-    return `${where}${name} is called: only the seed may decide what a run does. ${remedy}`;
+    const where = place === undefined ? '' : `${formatLocation(place.position)}: `;
+    return `${where}${name} is called: only the seed may decide what a run does. ${hint}`;
   });
   return { result, causes: causes.length === 0 ? [OTHER_CAUSE] : causes };
 }

@@ -36,7 +36,7 @@ export function functionOf(frame: string): string | null {
 }
 
 /** A place as editors can follow it: `lock.ts:12:5`. */
-export function placeInWords({ file, line, column }: FilePosition): string {
+export function formatLocation({ file, line, column }: FilePosition): string {
   return [file, line, column].filter((part) => part !== undefined).join(':');
 }
 

@@ -96,8 +96,8 @@ export function openSystem(
 ): OpenScenario {
   const form = formOf(loaded, host);
   const scenario = stated ?? form.plainest;
-  const complaint = form.complaintAbout(scenario, changes);
-  if (complaint !== null) throw new CommandError('usage', complaint);
+  const problem = form.complaintAbout(scenario, changes);
+  if (problem !== null) throw new CommandError('usage', problem);
   const { name } = scenario;
   const all = form.propertiesOf(scenario);
   const selected = selectedOf(all, changes.properties ?? scenario.properties ?? 'all');

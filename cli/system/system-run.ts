@@ -149,8 +149,8 @@ export function observerOf(
 function skippedIn({ skippedSteps }: RunResult): readonly Finding[] {
   if (skippedSteps === undefined) return [];
   const text = `These steps could not happen: ${skippedSteps.join(', ')}.`;
-  const remedy = 'The code does something else by then. Only a new search shows whether another order fails.';
-  return [{ kind: 'skipped-steps', subjects: [], text, remedy }];
+  const hint = 'The code does something else by then. Only a new search shows whether another order fails.';
+  return [{ kind: 'skipped-steps', subjects: [], text, remedy: hint }];
 }
 
 /**

@@ -2,7 +2,7 @@ import { isMap, isScalar } from 'yaml';
 import { groupsOf, nodeShape } from '../../sim/format/faults/node-name-shapes.ts';
 import { faultVariants } from '../../sim/format/faults/fault-shapes.ts';
 import { versionVariants } from '../../sim/format/faults/version-shapes.ts';
-import { LONGEST_RUN, SCENARIO_DEFAULTS } from '../../sim/format/scenario-defaults.ts';
+import { MAX_RUN, SCENARIO_DEFAULTS } from '../../sim/format/scenario-defaults.ts';
 import {
   MACHINE_FIELDS,
   NETWORK_DOC,
@@ -80,8 +80,8 @@ const FIELDS = [
     NETWORK_DOC,
   ),
   ...MACHINE_FIELDS,
-  optional('duration', durationRange(1, LONGEST_RUN), 'How long the faults may go on. Default 5m.'),
-  optional('recovery', single(durations, [0, LONGEST_RUN]), 'How long the run goes on then. Default 60s.'),
+  optional('duration', durationRange(1, MAX_RUN), 'How long the faults may go on. Default 5m.'),
+  optional('recovery', single(durations, [0, MAX_RUN]), 'How long the run goes on then. Default 60s.'),
   optional(
     'faults',
     listOf(

@@ -88,7 +88,7 @@ export const recorded = () => ({ ...seen, hasWritten: readdirSync('.').join() !=
 }
 
 /** So long a call may take on the virtual clock. */
-const PATIENCE = '20s';
+const TIMEOUT = '20s';
 
 /** Finds out by experiment how a package is used. All of it is simulated, so the package touches nothing real. */
 export class Probe {
@@ -121,7 +121,7 @@ export class Probe {
         const call = (...given: readonly [string, ...unknown[]]): Promise<unknown> =>
           Promise.race([
             world.call(name, ...given),
-            world.sleep(PATIENCE).then(() => Promise.reject(new Error('no answer'))),
+            world.sleep(TIMEOUT).then(() => Promise.reject(new Error('no answer'))),
           ]);
         await world.start(name, this.node);
         await call('open', asFunctionBody(usage));
@@ -129,8 +129,8 @@ export class Probe {
           call: async (...given) =>
             JSON.parse(((await call('call', ...given)) as string | undefined) ?? 'null') as unknown,
           async callAndDie(...given) {
-            await Promise.race([world.call(name, 'callAndDie', ...given), world.sleep(PATIENCE)]);
-            await world.sleep(PATIENCE);
+            await Promise.race([world.call(name, 'callAndDie', ...given), world.sleep(TIMEOUT)]);
+            await world.sleep(TIMEOUT);
           },
           recorded: async () => (await call('recorded')) as Recorded,
           async restart() {

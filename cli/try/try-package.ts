@@ -213,5 +213,5 @@ simulation. Exit codes are those of a campaign.
     campaignOf(raw, './system.ts');
     return { specifier, property, calls, options: raw };
   },
-  carryOut: tryPackage,
+  execute: tryPackage,
 };

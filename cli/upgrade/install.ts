@@ -59,11 +59,7 @@ export async function installAndBuild(
 ): Promise<void> {
   const [, locked] = [...MANAGERS].find(([lock]) => existsSync(join(folder, lock))) ?? [];
   const { name, install, buildAll } = locked ?? NPM;
-  const carryOut = (
-    args: readonly string[],
-    failure: string,
-    more: Host['environment'] = {},
-  ): Promise<void> =>
+  const execute = (args: readonly string[], failure: string, more: Host['environment'] = {}): Promise<void> =>
     new Promise((resolve, reject) => {
       // On Windows, package managers are scripts of the shell. No argument comes from outside.
       const shell = process.platform === 'win32';
@@ -82,12 +78,12 @@ export async function installAndBuild(
     });
   // In production, the tools of the build would be left out.
   if (locked !== undefined)
-    await carryOut(install, `the dependencies of ${release} cannot be installed`, {
+    await execute(install, `the dependencies of ${release} cannot be installed`, {
       NODE_ENV: 'development',
     });
   const file = join(folder, 'package.json');
   const { scripts, workspaces } = manifestIn(existsSync(file) ? readFileSync(file, 'utf8') : '');
   const isWorkspace = workspaces !== undefined || existsSync(join(folder, 'pnpm-workspace.yaml'));
   const build = scripts?.['build'] !== undefined ? ['run', 'build'] : isWorkspace ? buildAll : undefined;
-  if (build !== undefined) await carryOut(build, `${release} cannot be built`);
+  if (build !== undefined) await execute(build, `${release} cannot be built`);
 }

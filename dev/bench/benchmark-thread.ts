@@ -15,7 +15,7 @@ interface Order {
  * make the other slower, by a sixth, for the engine compiles the world for all states and messages that it has seen. What
  * people run is one or the other, `swarm` apart. Nothing else is measured meanwhile.
  */
-export class OwnThread {
+export class BenchmarkThread {
   private readonly worker: Worker;
 
   /** `entry` is a module that calls {@link serveOrders} when it runs in a thread. */

@@ -4,7 +4,7 @@ import type { LoadName, Speed } from './benchmark-report.ts';
 import { specOf } from './cluster-load.ts';
 import type { ControllerLoad } from './controller-load.ts';
 import { heapInUse } from './heap.ts';
-import { OwnThread } from './benchmark-thread.ts';
+import { BenchmarkThread } from './benchmark-thread.ts';
 import type { NullProtocol } from './null-protocol/null-protocol.ts';
 import { objectHeap } from './null-protocol/object-heap.ts';
 import { timingWheel } from './null-protocol/timing-wheel.ts';
@@ -67,10 +67,10 @@ export function stepsOf(size: BenchmarkSize): number {
 
 /**
  * Measures everything, in turns: each round measures each thing once, so that what else the machine is doing meanwhile
- * touches all alike. A first round, in which the engine still compiles, does not count. `entry`: see {@link OwnThread}.
+ * touches all alike. A first round, in which the engine still compiles, does not count. `entry`: see {@link BenchmarkThread}.
  */
 export async function benchmark(size: BenchmarkSize, progress: Progress, entry: URL): Promise<Samples> {
-  const thread = new OwnThread(entry);
+  const thread = new BenchmarkThread(entry);
   try {
     return await measured(size, progress, thread);
   } finally {
@@ -78,7 +78,7 @@ export async function benchmark(size: BenchmarkSize, progress: Progress, entry: 
   }
 }
 
-async function measured(size: BenchmarkSize, progress: Progress, thread: OwnThread): Promise<Samples> {
+async function measured(size: BenchmarkSize, progress: Progress, thread: BenchmarkThread): Promise<Samples> {
   const reference: number[] = [];
   const otherNulls = OTHER_NULLS.map(() => new Array<number>());
   const bare = LOADS.map(() => new Array<Speed>());

@@ -14,7 +14,7 @@ import { replayOf } from './replay-counterexample.ts';
 import { Trials } from './trial.ts';
 
 /** fast-check makes no more runs than these, however much time there is. */
-const MOST_RUNS = 2 ** 31 - 1;
+const MAX_RUNS = 2 ** 31 - 1;
 
 /**
  * Runs the values that fast-check draws, within a test of vitest. Nothing else happens meanwhile, for the user's test goes on
@@ -41,7 +41,7 @@ export function arbitraryGate<D, T extends ProcessTypes>(
   const seed = overrides.seed ?? String(given.seed ?? 0);
   const examples = (given.examples ?? []).map((input): [D] => [input]);
   const bounds = boundsOf({ ...given, runs: overrides.runs ?? given.runs }, 100);
-  const numRuns = bounds.runs === null ? MOST_RUNS : bounds.runs + examples.length;
+  const numRuns = bounds.runs === null ? MAX_RUNS : bounds.runs + examples.length;
   const { shard } = overrides;
   // One machine runs the first value, the next one the second, and so on: a budget may end each of them at any time.
   const shareOf = (total: number): number =>

@@ -8,7 +8,7 @@ interface CounterexampleFiles {
 }
 
 /** Longest name of a directory. */
-const LONGEST_NAME = 100;
+const MAX_NAME_LENGTH = 100;
 
 /** The files of a test's newest counterexample. */
 export function filesOf(location: TestLocation): CounterexampleFiles {
@@ -22,7 +22,7 @@ export function directoryOf({ file, test }: TestLocation): string {
   const name = `${base}-${test}`
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]+/gu, '-')
-    .slice(0, LONGEST_NAME)
+    .slice(0, MAX_NAME_LENGTH)
     .replace(/^-+|-+$/g, '');
   return join('reports', 'out', 'gates', name);
 }

@@ -96,8 +96,8 @@ afterEach(() => {
 describe('the parts of a gate', () => {
   it('add up to the document of a single run and of the command, in any order', async () => {
     const options = { seed: 55, runs: 16 };
-    const complaint = await said(lock, options, 1, 1);
-    expect(complaint).toMatch(/^VIOLATED {2}lock: 16 runs \(seeds 55\.\.70\), 1 failure/);
+    const problem = await said(lock, options, 1, 1);
+    expect(problem).toMatch(/^VIOLATED {2}lock: 16 runs \(seeds 55\.\.70\), 1 failure/);
     const whole = await documentOf('merge', folder);
     expect(whole.code).toBe(1);
     rmSync(folder, { recursive: true });
@@ -128,10 +128,10 @@ describe('the parts of a gate', () => {
   });
 
   it('name the test in their commands where only it has the system', async () => {
-    const complaint = await said(counting(0), { seed: 5, runs: 3 }, 2, 3);
+    const problem = await said(counting(0), { seed: 5, runs: 3 }, 2, 3);
     const test = "npx vitest run examples/lock.test.ts -t 'a gate in parts'";
-    expect(complaint).toContain(`after fix  LOCKSTEP_GATE_SEED=7 LOCKSTEP_GATE_RUNS=3 ${test}\n`);
-    expect(complaint).toMatch(/^ {2}replay {5}LOCKSTEP_REPLAY=\S+\/shrunk\/trace\.jsonl npx vitest run /m);
+    expect(problem).toContain(`after fix  LOCKSTEP_GATE_SEED=7 LOCKSTEP_GATE_RUNS=3 ${test}\n`);
+    expect(problem).toMatch(/^ {2}replay {5}LOCKSTEP_REPLAY=\S+\/shrunk\/trace\.jsonl npx vitest run /m);
   });
 
   it('are told apart from those of other gates, also of the same name', async () => {

@@ -39,7 +39,7 @@ describe('a regression test of a scenario that the first release has made smalle
     async (part) => {
       const shard = part === null ? null : { number: 2, of: 2 };
       const overrides = { replay: null, seed: null, runs: null, shard };
-      const file = './released/project/stored/tickets/scenario.yaml';
+      const file = './dev/released/project/stored/tickets/scenario.yaml';
       expect(await complaintAbout(file, { runs: 1 }, overrides, where)).toContain('both have ticket');
     },
   );

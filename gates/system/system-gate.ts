@@ -48,15 +48,15 @@ export function systemGate(
   const declared = new Counterexample([], from);
   test(name, { timeout: 0 }, async (context) => {
     const overrides = readOverrides(process.env, () => Math.floor(Math.random() * 2 ** 31));
-    const complaint = await complaintAbout(system, options, overrides, {
+    const problem = await complaintAbout(system, options, overrides, {
       ...thisTest(),
       id: context.task.id,
     });
-    if (complaint === null) return;
+    if (problem === null) return;
     // Reporters show annotations beside the test, such as GitHub's beside the line. Vitest has them since 3.2.
-    const page = /^ {2}page +(\S.*)$/m.exec(complaint)?.[1];
+    const page = /^ {2}page +(\S.*)$/m.exec(problem)?.[1];
     if (page !== undefined && 'annotate' in context) await context.annotate(`The run as a page: ${page}`);
-    throw declared.saying(complaint.split('\n'));
+    throw declared.saying(problem.split('\n'));
   });
 }
 
@@ -101,13 +101,13 @@ async function complaintAboutRuns(
   const bounds = boundsOf({ ...options, runs: overrides.runs ?? options.runs }, 100);
   if (overrides.shard !== null) {
     const { complaintAboutPart } = await import('./part-of-gate.ts');
-    const complaint = await complaintAboutPart(
+    const problem = await complaintAboutPart(
       subject,
       options,
       { ...overrides.shard, own, from, bounds },
       location,
     );
-    return complaint ?? (overrides.shard.number === 1 ? ((await subject.recheck?.()) ?? null) : null);
+    return problem ?? (overrides.shard.number === 1 ? ((await subject.recheck?.()) ?? null) : null);
   }
   const runBudget = new RunBudget(bounds);
   const exercised = new Set<string>();
@@ -140,13 +140,13 @@ async function complaintAboutRuns(
   const idle = expected.filter((id) => !exercised.has(id));
   const vacuous = nothingTested(evidence.evidence);
   if (vacuous.length > 0) {
-    const complaint = [
+    const problem = [
       `Nothing was violated in ${counted(done, 'run')}, and nothing was tested:`,
       ...indented(vacuous),
     ].join('\n');
     // A plan that was made small may well ask in vain where nothing is wrong any more: that is said, and no failure.
-    if (!isRegression || evidence.evidence.programs.some(neverRuns)) return complaint;
-    console.log(complaint);
+    if (!isRegression || evidence.evidence.programs.some(neverRuns)) return problem;
+    console.log(problem);
   }
   if (idle.length === 0) return null;
   const sentences = new Map(required.map(({ id, sentence }) => [id, `${id}: ${sentence}`]));

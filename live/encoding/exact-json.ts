@@ -5,7 +5,7 @@ interface Sparse {
 }
 
 /** More positions than an array by node can have. */
-const LONGEST = 2 ** 16;
+const MAX_LENGTH = 2 ** 16;
 
 /**
  * A value as JSON that {@link fromExactJson} reads as the same value. In arrays by node, positions without a value stay so:
@@ -47,7 +47,7 @@ function isSparse(item: unknown): item is Sparse {
 }
 
 function expanded({ $length: length, $items: items }: Sparse): readonly unknown[] {
-  const isLength = Number.isInteger(length) && length >= 0 && length <= LONGEST;
+  const isLength = Number.isInteger(length) && length >= 0 && length <= MAX_LENGTH;
   if (!isLength || !Array.isArray(items)) throw new SyntaxError('an array by node has no valid length');
   const array = new Array<unknown>(length).fill(undefined);
   for (const [position, item] of items as Sparse['$items']) {

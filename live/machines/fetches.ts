@@ -9,8 +9,8 @@ export type FetchMessage =
 export type Fetch = (from: NodeIndex, question: unknown) => Promise<unknown>;
 
 /** An answer that takes longer may have been lost. On a slow network, the patience grows until answers arrive in time. */
-const FIRST_PATIENCE_MS = 1_000;
-const LONGEST_PATIENCE_MS = 16_000;
+const INITIAL_TIMEOUT_MS = 1_000;
+const MAX_TIMEOUT_MS = 16_000;
 
 /** Both ends of fetches. */
 export class Fetches {
@@ -19,7 +19,7 @@ export class Fetches {
   private readonly waiting = new Map<number, { readonly from: NodeIndex; end(answer: unknown): void }>();
   /** An answer to the process from before a restart must not be taken for one to this process. */
   private count = Math.floor(Math.random() * 2 ** 48);
-  private patience = FIRST_PATIENCE_MS;
+  private patience = INITIAL_TIMEOUT_MS;
 
   constructor(send: Fetches['send'], serve: Fetches['serve']) {
     this.send = send;
@@ -35,7 +35,7 @@ export class Fetches {
         clearTimeout(late);
         this.waiting.delete(id);
         const next = (answer === undefined ? 2 : 4) * (performance.now() - begun);
-        this.patience = Math.min(Math.max(next, FIRST_PATIENCE_MS), LONGEST_PATIENCE_MS);
+        this.patience = Math.min(Math.max(next, INITIAL_TIMEOUT_MS), MAX_TIMEOUT_MS);
         resolve(answer);
       };
       const late = setTimeout(end, this.patience);

@@ -25,22 +25,22 @@ export interface Progress {
 }
 
 /** Carries out a batch. */
-export type CarryOut<Item, Value> = (
+export type Execute<Item, Value> = (
   items: readonly Item[],
   progress: Progress,
 ) => Promise<readonly Outcome<Value>[] | RaftError>;
 
 /** Carries out what is asked for in batches: all that comes while one is under way is the next one. */
 export class Batches<Item, Value> {
-  private readonly carryOut: CarryOut<Item, Value>;
+  private readonly execute: Execute<Item, Value>;
   private readonly timeout: number;
   private readonly lateError: (isSent: boolean) => RaftError;
   private readonly waiting = new Set<Waiting<Item, Value>>();
   private running: Promise<void> | null = null;
 
   /** `lateError`: what is wrong when something has waited for `timeout` milliseconds, depending on whether it was sent. */
-  constructor(carryOut: CarryOut<Item, Value>, timeout: number, lateError: (isSent: boolean) => RaftError) {
-    this.carryOut = carryOut;
+  constructor(execute: Execute<Item, Value>, timeout: number, lateError: (isSent: boolean) => RaftError) {
+    this.execute = execute;
     this.timeout = timeout;
     this.lateError = lateError;
   }
@@ -72,7 +72,7 @@ export class Batches<Item, Value> {
     await new Promise((turn) => setImmediate(turn));
     while (this.waiting.size > 0) {
       const batch = this.nextBatch();
-      const outcomes = await this.carryOut(
+      const outcomes = await this.execute(
         batch.map(({ item }) => item),
         {
           isOver: () => batch.every(({ isOver }) => isOver),

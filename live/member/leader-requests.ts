@@ -32,8 +32,8 @@ const TRY_AGAIN: readonly Refusal[] = [
 const PAUSE_MS = 20;
 
 /** An answer that takes longer may have been lost. */
-const FIRST_PATIENCE_MS = 1_000;
-const LONGEST_PATIENCE_MS = 8_000;
+const INITIAL_TIMEOUT_MS = 1_000;
+const MAX_TIMEOUT_MS = 8_000;
 
 /** Asks the leader of the cluster, whichever member that is, until it answers. So what is asked for must do no harm twice. */
 export class LeaderRequests<M extends MachineTypes> {
@@ -49,14 +49,14 @@ export class LeaderRequests<M extends MachineTypes> {
 
   /** Resolves with null when it is over without an answer, unless too few voters have answered the leader until then. */
   async ask(body: RaftRequest<M>, progress: Progress): Promise<RaftResponse<M> | null> {
-    let patience = FIRST_PATIENCE_MS;
+    let timeout = INITIAL_TIMEOUT_MS;
     let last: RaftResponse<M> | null = null;
     for (let attempt = 1; !progress.isOver(); attempt += 1) {
       const leader = this.port.leader();
       if (leader >= 0) progress.sent();
-      const response = leader < 0 ? undefined : await this.askOnce(leader, body, patience);
+      const response = leader < 0 ? undefined : await this.askOnce(leader, body, timeout);
       if (response === null) {
-        patience = Math.min(2 * patience, LONGEST_PATIENCE_MS);
+        timeout = Math.min(2 * timeout, MAX_TIMEOUT_MS);
         continue;
       }
       if (response !== undefined && response.kind !== 'refused') return response;
@@ -87,11 +87,7 @@ export class LeaderRequests<M extends MachineTypes> {
   }
 
   /** Resolves with null if there is no answer in time, or before the leader is another one. */
-  private askOnce(
-    leader: NodeIndex,
-    body: RaftRequest<M>,
-    patience: number,
-  ): Promise<RaftResponse<M> | null> {
+  private askOnce(leader: NodeIndex, body: RaftRequest<M>, timeout: number): Promise<RaftResponse<M> | null> {
     return new Promise((resolve) => {
       this.count += 1;
       const id = this.count;
@@ -106,7 +102,7 @@ export class LeaderRequests<M extends MachineTypes> {
         // The own process answers when it leads no longer.
         if (leader !== this.port.self) end(null);
       };
-      const late = setTimeout(end, patience, null);
+      const late = setTimeout(end, timeout, null);
       let own = -1;
       this.listeners.add(changed);
       if (leader === this.port.self) {

@@ -3,7 +3,7 @@ import type { NodeIndex } from '../../sim/index.ts';
 import { MAX_COMMAND_BYTES } from './command-size.ts';
 
 /** While a connection has more than this to send, entries for it are dropped, as a network may drop them. */
-const MOST_UNSENT = 2 * MAX_COMMAND_BYTES;
+const MAX_UNSENT = 2 * MAX_COMMAND_BYTES;
 
 /** The connections that appends go through. */
 interface Connections<M extends MachineTypes> {
@@ -48,7 +48,7 @@ export class PacedAppends<M extends MachineTypes> {
 
   private sendPart(to: NodeIndex, [first, ...others]: readonly AppendRequest<M>[]): void {
     this.waiting.delete(to);
-    if (first === undefined || this.connections.unsent(to) > MOST_UNSENT) return;
+    if (first === undefined || this.connections.unsent(to) > MAX_UNSENT) return;
     const { entries, prevIndex } = first;
     const count = fittingCount(entries);
     const prevTerm = entries[count - 1]?.term ?? 0;

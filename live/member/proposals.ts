@@ -1,5 +1,5 @@
 import type { MachineTypes, RaftRequest, RaftResponse } from '../../core/raft/index.ts';
-import type { CarryOut, Progress } from './batches.ts';
+import type { Execute, Progress } from './batches.ts';
 import type { Packed } from '../machines/packed-machine.ts';
 import { RaftError } from './raft-error.ts';
 
@@ -9,7 +9,7 @@ type Ask<M extends MachineTypes> = (
 ) => Promise<RaftResponse<Packed<M>> | null>;
 
 /** Has commands applied once, however often the leader has to be asked: they belong to a session of this member. */
-export function proposals<M extends MachineTypes>(ask: Ask<M>): CarryOut<M['Command'], M['Result']> {
+export function proposals<M extends MachineTypes>(ask: Ask<M>): Execute<M['Command'], M['Result']> {
   let session = 0;
   let sequence = 0;
   return async (command, progress) => {
@@ -32,7 +32,7 @@ export function proposals<M extends MachineTypes>(ask: Ask<M>): CarryOut<M['Comm
 }
 
 /** Asks the state, all queries at once. */
-export function reads<M extends MachineTypes>(ask: Ask<M>): CarryOut<M['Query'], M['Answer']> {
+export function reads<M extends MachineTypes>(ask: Ask<M>): Execute<M['Query'], M['Answer']> {
   return async (query, progress) => {
     const answer = await ask({ kind: 'read', tag: 0, query }, progress);
     return answer?.kind === 'answer' ? answer.answer : outOfReach();
@@ -40,7 +40,7 @@ export function reads<M extends MachineTypes>(ask: Ask<M>): CarryOut<M['Query'],
 }
 
 /** Asks for an index of the log up to which it has every acknowledged write. */
-export function readIndexes<M extends MachineTypes>(ask: Ask<M>): CarryOut<null, number> {
+export function readIndexes<M extends MachineTypes>(ask: Ask<M>): Execute<null, number> {
   return async (askers, progress) => {
     const answer = await ask({ kind: 'read', tag: 0, query: [] }, progress);
     return answer?.kind === 'answer' ? askers.map(() => ({ value: answer.index })) : outOfReach();

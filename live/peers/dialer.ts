@@ -2,11 +2,11 @@ import { parseAddress } from '../../core/controller/index.ts';
 import type { HostAndPort } from '../web/web-server.ts';
 
 /** The waits between two attempts at one address. */
-const SHORTEST_MS = 250;
-const LONGEST_MS = 5_000;
+const MIN_MS = 250;
+const MAX_MS = 5_000;
 
 /** An address that was only heard of is forgotten after so many attempts in vain. */
-const MOST_ATTEMPTS = 100;
+const MAX_ATTEMPTS = 100;
 
 /** An address that is dialled whenever there is no connection with it. */
 interface Dialled {
@@ -39,7 +39,7 @@ export class Dialer {
   add(address: string, isSeed: boolean): void {
     const parsed = parseAddress(address);
     if (parsed.kind === 'malformed' || address === this.own || this.dialled.has(address)) return;
-    const dialled = { isSeed, wait: SHORTEST_MS, attempts: 0, timer: undefined };
+    const dialled = { isSeed, wait: MIN_MS, attempts: 0, timer: undefined };
     this.dialled.set(address, dialled);
     void this.dial(address, parsed.address, dialled);
   }
@@ -53,8 +53,8 @@ export class Dialer {
     const isConnected = this.isConnected(address) || (await this.connect(place));
     if (this.stopped) return;
     dialled.attempts = isConnected ? 0 : dialled.attempts + 1;
-    dialled.wait = isConnected ? SHORTEST_MS : Math.min(2 * dialled.wait, LONGEST_MS);
-    if (dialled.attempts >= MOST_ATTEMPTS && !dialled.isSeed) {
+    dialled.wait = isConnected ? MIN_MS : Math.min(2 * dialled.wait, MAX_MS);
+    if (dialled.attempts >= MAX_ATTEMPTS && !dialled.isSeed) {
       this.dialled.delete(address);
       return;
     }

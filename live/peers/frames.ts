@@ -4,7 +4,7 @@ import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 const HEAD = 4;
 
 /** An older version of a member sends its whole state in one message. */
-const LONGEST = 256 * 1024 * 1024;
+const MAX_FRAME_BYTES = 256 * 1024 * 1024;
 
 /** A value as it is sent over a connection. */
 export function frameOf(value: unknown): Buffer {
@@ -43,7 +43,7 @@ export class FrameReader {
   private endOfFrame(): number {
     if (this.size < HEAD) return Infinity;
     const length = this.lengthOfFirst();
-    if (length > LONGEST) throw new SyntaxError(`a frame of ${length} bytes is too long`);
+    if (length > MAX_FRAME_BYTES) throw new SyntaxError(`a frame of ${length} bytes is too long`);
     return HEAD + length;
   }
 

@@ -37,7 +37,7 @@ const QUIET_MS = 2_500;
 const SILENCE_MS = 5_000;
 
 /** An end that leaves so much unread is given up. */
-const MOST_UNREAD = 64 * 1024 * 1024;
+const MAX_UNREAD = 64 * 1024 * 1024;
 
 /** What a link reports. */
 export interface LinkEvents {
@@ -118,7 +118,7 @@ export class PeerLink {
   private write(frame: Frame): void {
     if (this.socket.destroyed) return;
     this.socket.write(frameOf(frame));
-    if (this.socket.writableLength > MOST_UNREAD) this.close(`${this.peer.id} reads nothing any more`);
+    if (this.socket.writableLength > MAX_UNREAD) this.close(`${this.peer.id} reads nothing any more`);
   }
 
   private take({ hello, peers, message }: Frame): void {

@@ -33,7 +33,7 @@ export interface PeerEvents {
 }
 
 /** So many reasons for refusing connections are remembered. */
-const MOST_REFUSALS = 1_000;
+const MAX_REFUSALS = 1_000;
 
 /** An end that has not proven who it is after this time is given up. */
 const HANDSHAKE_MS = 10_000;
@@ -212,7 +212,7 @@ export class PeerNetwork {
   /** Logs why a connection was refused, unless that is the reason each time. */
   private refused(at: string, reason: string): void {
     if (this.refusals.get(at) === reason) return;
-    if (this.refusals.size >= MOST_REFUSALS) this.refusals.clear();
+    if (this.refusals.size >= MAX_REFUSALS) this.refusals.clear();
     this.refusals.set(at, reason);
     this.events.log(`refused the connection with ${at}: ${reason}`);
   }

@@ -14,7 +14,7 @@ export interface ProcessHost<T extends ProcessTypes> {
 }
 
 /** While a save takes long, messages beyond these are lost, as a network may lose them. */
-const MOST_WAITING = 10_000;
+const MAX_WAITING = 10_000;
 
 /** What a step wants done: an image to be saved, or anything that takes no time. */
 type Effect<T extends ProcessTypes> = { readonly image: T['Durable'] } | (() => void);
@@ -110,7 +110,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
   }
 
   receive(from: NodeIndex, message: T['Message']): void {
-    if (this.waiting.length >= MOST_WAITING) return;
+    if (this.waiting.length >= MAX_WAITING) return;
     this.take({ kind: 'receive', from, message });
   }
 

@@ -10,7 +10,7 @@ import type { FoundStep } from './read-recording.ts';
 const LARGEST_SKEW = SECOND;
 
 /** So many messages between two controllers are remembered as under way. */
-const MOST_UNDER_WAY = 1_000;
+const MAX_IN_FLIGHT = 1_000;
 
 /** An event without its number and its time. */
 interface EventContent {
@@ -108,7 +108,7 @@ export class MergedTrace {
       const { send: to, message } = effect;
       const way = `${self} ${to}`;
       const sent = [...(this.underWay.get(way) ?? []), { text: toExactJson(message), at: t }];
-      this.underWay.set(way, sent.slice(-MOST_UNDER_WAY));
+      this.underWay.set(way, sent.slice(-MAX_IN_FLIGHT));
       return { send: this.nameOf(to), message, fate: 'sent' };
     }
     if ('save' in effect) return { save: 0 };

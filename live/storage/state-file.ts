@@ -7,9 +7,9 @@ import { makeDurableFolder, syncFolder } from './durable-folder.ts';
 import { changeRecord, readState, wholeFile } from './state-format.ts';
 import type { StateFormat } from './state-format.ts';
 
-/** A file is written anew once it is this much longer than with a single image, and at least `SHORTEST`. */
+/** A file is written anew once it is this much longer than with a single image, and at least `MIN_BYTES`. */
 const GROWTH = 4;
-const SHORTEST = 1024 * 1024;
+const MIN_BYTES = 1024 * 1024;
 
 /** What a state file is opened with. */
 export interface StateFileSettings<Image> extends StateFormat<Image> {
@@ -146,7 +146,7 @@ export class StateFile<Image> {
 
   private opened(size: number, wholeSize: number): void {
     this.size = size;
-    this.limit = Math.max(GROWTH * wholeSize, this.settings.shortest ?? SHORTEST);
+    this.limit = Math.max(GROWTH * wholeSize, this.settings.shortest ?? MIN_BYTES);
   }
 }
 

@@ -6,7 +6,7 @@ import type { Attempt, ClientHabits, StoreEvent } from './recorded-client.ts';
 import { until } from './until.ts';
 
 /** A client waits this long for an answer: longer than any failover takes, so that it is HAProxy that ends its waiting. */
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 /** No client writes as often. */
 const VALUES = 1_000_000;
@@ -35,7 +35,7 @@ export class RecordedLoad {
       for (let count = 0; count <= REPEATING; count += 1) {
         const name = `${mode} ${count}`;
         this.balanced.push(name);
-        this.add(cluster.connect(mode, PATIENCE_MS), { name, repeats: count > 0 });
+        this.add(cluster.connect(mode, TIMEOUT_MS), { name, repeats: count > 0 });
       }
     }
   }
@@ -43,7 +43,7 @@ export class RecordedLoad {
   /** One more client, which only reads, and asks this very controller. */
   readFrom(id: string): void {
     const name = `reader of ${id} ${this.clients.length}`;
-    this.add(this.cluster.connectTo(id, PATIENCE_MS), { name, repeats: false, onlyReads: true });
+    this.add(this.cluster.connectTo(id, TIMEOUT_MS), { name, repeats: false, onlyReads: true });
   }
 
   /**
@@ -67,7 +67,7 @@ export class RecordedLoad {
   async stop(): Promise<void> {
     await Promise.all(this.clients.splice(0).map((client) => client.stop()));
     const habits = { name: 'last', repeats: true, onlyReads: true } as const;
-    const last = new RecordedClient(this.cluster.connect('tcp', PATIENCE_MS), habits, this);
+    const last = new RecordedClient(this.cluster.connect('tcp', TIMEOUT_MS), habits, this);
     for (const key of this.keys) await last.perform({ kind: 'read', key });
     await last.stop();
   }

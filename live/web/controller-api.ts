@@ -36,7 +36,7 @@ export interface ControllerApi {
 }
 
 /** The longest body of a request. */
-const LONGEST_BODY = 1024;
+const MAX_BODY_LENGTH = 1024;
 
 /** Answers what is asked over HTTP as the controller does in the simulation. */
 export function controllerApi(api: ControllerApi): WebHandler {
@@ -64,7 +64,8 @@ export function controllerApi(api: ControllerApi): WebHandler {
           : failed(409, 'NOT_A_MEMBER', `${unknown} is no member: name one that is listed`);
       }
       const body = await bodyOf(message);
-      if (body === null) return failed(400, 'COMMAND_TOO_LARGE', `a body has at most ${LONGEST_BODY} bytes`);
+      if (body === null)
+        return failed(400, 'COMMAND_TOO_LARGE', `a body has at most ${MAX_BODY_LENGTH} bytes`);
       const request = requestFor(method, target, body);
       if ('status' in request) return failed(request.status, request.code, request.message);
       return answerFrom(await ask(request, closed), api);
@@ -109,11 +110,11 @@ async function operated(
 
 /** Null if it is too long. */
 async function bodyOf(message: IncomingMessage): Promise<string | null> {
-  if (Number(message.headers['content-length']) > LONGEST_BODY) return null;
+  if (Number(message.headers['content-length']) > MAX_BODY_LENGTH) return null;
   let body = '';
   for await (const piece of message.setEncoding('utf8'))
-    if (body.length <= LONGEST_BODY) body += String(piece);
-  return Buffer.byteLength(body) > LONGEST_BODY ? null : body;
+    if (body.length <= MAX_BODY_LENGTH) body += String(piece);
+  return Buffer.byteLength(body) > MAX_BODY_LENGTH ? null : body;
 }
 
 function answerFrom(response: ControllerResponse, { nameOf, epoch, hears }: ControllerApi): WebAnswer {

@@ -12,7 +12,7 @@ export type ControllerAnswer =
   | { readonly error: { readonly code: string; readonly message: string } };
 
 /** Operators' requests may wait for an election. */
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 /** Listeners on all addresses are reached on loopback. */
 const ANY = new Set(['0.0.0.0', '::', '']);
@@ -29,7 +29,7 @@ export async function askOwnController(
   const { client, ca, uri } = await loadIdentity(files);
   const options = {
     ...{ host: ANY.has(host) ? 'localhost' : host, port, method, path, ca, ...client },
-    ...{ agent: false, signal: AbortSignal.timeout(PATIENCE_MS) },
+    ...{ agent: false, signal: AbortSignal.timeout(TIMEOUT_MS) },
     checkServerIdentity: (_host: string, { raw }: PeerCertificate) =>
       identityIn(new X509Certificate(raw))?.uri === uri
         ? undefined

@@ -30,7 +30,7 @@ const HEAD_MS = 5_000;
 const REQUEST_MS = 10_000;
 
 /** More connections are refused. */
-const MOST_CONNECTIONS = 1_000;
+const MAX_CONNECTIONS = 1_000;
 
 /** An HTTPS listener for clients. They need no certificate, but may have one of an authority that is trusted. */
 export class WebServer {
@@ -54,7 +54,7 @@ export class WebServer {
     const limits = { headersTimeout: HEAD_MS, requestTimeout: REQUEST_MS, maxHeaderSize: 8 * 1024 };
     const clients = { requestCert: true, rejectUnauthorized: false };
     const server = createServer({ ...contextOf(identity), ...clients, ...limits });
-    server.maxConnections = MOST_CONNECTIONS;
+    server.maxConnections = MAX_CONNECTIONS;
     server.on('request', (request, response) => void answer(request, response, handler));
     server.listen(port, host);
     await once(server, 'listening');

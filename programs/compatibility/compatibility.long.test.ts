@@ -31,7 +31,7 @@ Simulated: ${listed(simulatedModules())}.
 | refused | instead |
 | --- | --- |
 ${remedies()
-  .map(([name, remedy]) => `| \`${name}\` | ${asCode(remedy)} |`)
+  .map(([name, hint]) => `| \`${name}\` | ${asCode(hint)} |`)
   .join('\n')}
 
 A module that is only imported does no harm. New keys, and the random parts of signatures and encryption, follow from the seed.
@@ -59,8 +59,8 @@ it('stripe charges once although answers are lost', async () => {
   await simulate(1, async (world) => {
     await world.start('payments', paymentService({ mishaps: [] }));
     await world.start('shop', program(join(INSTALLED, 'libraries/stripe-payment.mjs')));
-    for (const [at, mishap] of ['lostAnswer', 'lostAnswer', 'error', 'lostAnswer'].entries()) {
-      await world.call('payments', 'mishap', mishap);
+    for (const [at, fault] of ['lostAnswer', 'lostAnswer', 'error', 'lostAnswer'].entries()) {
+      await world.call('payments', 'mishap', fault);
       expect(await world.call('shop', 'pay')).toBe(`ch_${at + 1}`);
     }
     expect(world.state('payments')).toMatchObject({ charges: { length: 4 } });

@@ -29,16 +29,16 @@ export const mariadbDialect: Dialect = {
       take(data) {
         said = Buffer.concat([said, data]);
         const { packets, rest } = packetsIn(said);
-        const answer = answerIn(packets);
-        if (!isGreeted && packets.length > 0 && answer?.kind !== 'error') {
+        const response = answerIn(packets);
+        if (!isGreeted && packets.length > 0 && response?.kind !== 'error') {
           [isGreeted, said] = [true, rest];
           write(login(user, CAN.namedMethod));
           return null;
         }
-        if (answer === null) return null;
+        if (response === null) return null;
         said = rest;
-        if (answer.kind === 'error') return answer;
-        const rows = answer.kind === 'rows' ? rowsOf(answer) : [];
+        if (response.kind === 'error') return response;
+        const rows = response.kind === 'rows' ? rowsOf(response) : [];
         return { kind: 'done', column: rows.map((row) => String(Object.values(row)[0])) };
       },
     };

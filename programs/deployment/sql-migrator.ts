@@ -28,7 +28,7 @@ const DIALECTS: Readonly<Record<string, Dialect>> = {
 };
 
 /** After so long without an answer it connects again: the machine of the database may have lost power. */
-const PATIENCE_MS = 5000;
+const TIMEOUT_MS = 5000;
 
 /** @throws {TypeError} if the URL names no database */
 export function databaseAt(url = ''): Database {
@@ -86,18 +86,18 @@ function* queries(
 ): Queries {
   if (files.length === 0) return;
   let done: readonly string[] = [];
-  for (const query of dialect.opening(database, PATIENCE_MS)) done = yield query;
+  for (const query of dialect.opening(database, TIMEOUT_MS)) done = yield query;
   for (const { file, up } of files) {
     const name = `${node} ${basename(dirname(file))}/${basename(file)}`;
     if (done.includes(name)) continue;
-    for (const query of dialect.migrating(`'${name.replaceAll("'", "''")}'`, up, PATIENCE_MS)) yield query;
+    for (const query of dialect.migrating(`'${name.replaceAll("'", "''")}'`, up, TIMEOUT_MS)) yield query;
   }
 }
 
 function attempt(program: RunningProgram, database: Database, begin: () => Queries): void {
   const { dialect, host, port, user, name } = database;
   const asked = begin();
-  const socket = connect({ host, port, timeout: PATIENCE_MS });
+  const socket = connect({ host, port, timeout: TIMEOUT_MS });
   const end = (error: string | null): void => {
     socket.removeAllListeners('close').destroy();
     if (error !== null) log('error', error);

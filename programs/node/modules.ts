@@ -233,8 +233,8 @@ function moduleOf(require: Require): object {
 
 /** What Node says, so that libraries which try out optional packages go on. */
 function notFound(name: string, kind = 'module', code = 'MODULE_NOT_FOUND'): Error {
-  const remedy = 'install it, and import it by its name: one that is computed is not found';
-  return Object.assign(new Error(`Cannot find ${kind} '${name}' (${remedy})`), { code });
+  const hint = 'install it, and import it by its name: one that is computed is not found';
+  return Object.assign(new Error(`Cannot find ${kind} '${name}' (${hint})`), { code });
 }
 
 /** `import()`, for what is no part of the program's own bundle. */

@@ -1,11 +1,11 @@
 import { AttemptCounter } from '../../sim/index.ts';
 import type { ProcessTypes, RunObserver } from '../../sim/index.ts';
-import { isFetch, targetInWords } from '../runtime/requests/requests.ts';
+import { isFetch, formatTarget } from '../runtime/requests/requests.ts';
 import type { CallRequest, HttpResponse } from '../runtime/requests/requests.ts';
 import { short } from '../runtime/labels/short-text.ts';
 import { isSegment } from '../os/tcp/segment.ts';
 import type { UnreachedNote } from '../os/tcp/failures.ts';
-import { answerKind } from './responses.ts';
+import { responseKind } from './responses.ts';
 
 /** From here on, a status says that the server has not done what it was asked for. */
 const FIRST_REFUSAL = 400;
@@ -27,13 +27,13 @@ export function programAttempts(): RunObserver<ProcessTypes> {
         onRequest(node, id, body, origin) {
           if (origin < 0) open.set(`${node} ${id}`, body);
         },
-        onRespond(node, id, answer, origin) {
+        onRespond(node, id, response, origin) {
           if (origin >= 0) return;
           const key = `${node} ${id}`;
           const asked = open.get(key);
           open.delete(key);
-          const alike = requests.of(targetInWords(asked) ?? 'others');
-          const { status, body, error, method = '', url = '' } = answer as HttpResponse;
+          const alike = requests.of(formatTarget(asked) ?? 'others');
+          const { status, body, error, method = '', url = '' } = response as HttpResponse;
           if (status !== undefined) connections.succeed();
           if (error === undefined && (status ?? 0) < FIRST_REFUSAL) {
             requests.succeed();
@@ -41,7 +41,7 @@ export function programAttempts(): RunObserver<ProcessTypes> {
             return;
           }
           const call = isFetch(asked) ? undefined : (asked as CallRequest | undefined)?.call;
-          const kind = answerKind(answer);
+          const kind = responseKind(response);
           const first = error?.split('\n', 1)[0] ?? `${method} ${url}`;
           requests.fail(call === undefined ? kind : `${call}: ${kind}`, first);
           alike.fail(kind, short(error ?? (typeof body === 'string' ? body : JSON.stringify(body ?? ''))));

@@ -2,14 +2,14 @@ import { propertyIdOf } from '../../sim/index.ts';
 import type { ProcessTypes, PropertyFamily } from '../../sim/index.ts';
 import { ANSWERS_WITH, NOT_MADE } from '../../sim/format/text/measure-name.ts';
 import { HAS_ENDED } from '../runtime/current.ts';
-import { NOT_ANSWERED, fieldOf, fieldsNeededBy } from '../runtime/requests/earlier-responses.ts';
+import { NO_RESPONSE, fieldOf, fieldsNeededBy } from '../runtime/requests/earlier-responses.ts';
 import { isFetch } from '../runtime/requests/requests.ts';
 import type { HttpRequest } from '../runtime/requests/requests.ts';
 
 const REQUESTS_ANSWERED = 'requests-answered';
 
 /** What is checked of a plan with these requests. */
-export function answersTo(requests: readonly unknown[]): readonly PropertyFamily<ProcessTypes>[] {
+export function responsesTo(requests: readonly unknown[]): readonly PropertyFamily<ProcessTypes>[] {
   const fields = new Set(requests.filter(isFetch).flatMap(fieldsNeededBy));
   return [requestsAnswered, ...[...fields].map(fieldAnswered)];
 }
@@ -27,11 +27,12 @@ function fieldAnswered(field: string): PropertyFamily<ProcessTypes> {
         onRequest(node, request, body, origin) {
           if (origin < 0) asked.set(`${node} ${request}`, body);
         },
-        onRespond(node, request, answer, origin) {
-          if (origin >= 0 || typeof answer !== 'object' || answer === null || !('body' in answer)) return;
+        onRespond(node, request, response, origin) {
+          if (origin >= 0 || typeof response !== 'object' || response === null || !('body' in response))
+            return;
           const planned = asked.get(`${node} ${request}`);
           if (!isFetch(planned)) return;
-          const known = knownFrom(planned, answer.body);
+          const known = knownFrom(planned, response.body);
           if ((fieldOf(known, field) ?? fieldOf({ [view.name(node)]: known }, field)) !== undefined)
             report.exercise(id);
         },
@@ -57,10 +58,10 @@ const requestsAnswered: PropertyFamily<ProcessTypes> = {
     },
   ],
   monitor: (_view, report) => ({
-    onRespond(_node, _id, answer, origin) {
+    onRespond(_node, _id, response, origin) {
       if (origin >= 0) return;
-      report.share(`${ANSWERS_WITH}${answerKind(answer)}`, 1, 1);
-      const isError = typeof answer === 'object' && answer !== null && 'error' in answer;
+      report.share(`${ANSWERS_WITH}${responseKind(response)}`, 1, 1);
+      const isError = typeof response === 'object' && response !== null && 'error' in response;
       if (!isError) report.exercise(REQUESTS_ANSWERED);
     },
   }),
@@ -70,22 +71,22 @@ const requestsAnswered: PropertyFamily<ProcessTypes> = {
 const FIRST_FAILURE = 500;
 
 /** Whether the answer is one, though it may be that something cannot be had. Null: the request was never made. */
-export function isServed(answer: unknown): boolean | null {
-  if (answerKind(answer) === NOT_MADE) return null;
-  if (typeof answer !== 'object' || answer === null) return true;
-  return !('error' in answer) && !('status' in answer && Number(answer.status) >= FIRST_FAILURE);
+export function isServed(response: unknown): boolean | null {
+  if (responseKind(response) === NOT_MADE) return null;
+  if (typeof response !== 'object' || response === null) return true;
+  return !('error' in response) && !('status' in response && Number(response.status) >= FIRST_FAILURE);
 }
 
 /** What the summary of a run calls it: the status of a response over HTTP, or the code of an error. */
-export function answerKind(answer: unknown): string {
-  if (typeof answer !== 'object' || answer === null) return 'a value';
-  if ('error' in answer) {
-    const error = String(answer.error);
-    if (error.startsWith(NOT_ANSWERED)) return NOT_MADE;
+export function responseKind(response: unknown): string {
+  if (typeof response !== 'object' || response === null) return 'a value';
+  if ('error' in response) {
+    const error = String(response.error);
+    if (error.startsWith(NO_RESPONSE)) return NOT_MADE;
     if (error.startsWith('no answer within')) return 'no answer';
     if (error === HAS_ENDED) return 'an ended client';
     if (error === 'other side closed') return 'a closed connection';
     return /\bE[A-Z]{3,}\b/.exec(error)?.[0] ?? 'an error';
   }
-  return 'status' in answer ? String(answer.status) : 'a result';
+  return 'status' in response ? String(response.status) : 'a result';
 }

@@ -1,7 +1,7 @@
 import type { ProcessTypes, RunObserver } from '../../sim/index.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
 import type { LogNote } from '../node/process/console.ts';
-import { remedyFor } from '../runtime/hints.ts';
+import { hintFor } from '../runtime/hints.ts';
 import type { HttpResponse } from '../runtime/requests/requests.ts';
 import { short } from '../runtime/labels/short-text.ts';
 
@@ -37,9 +37,9 @@ export function serverErrors(): RunObserver<ProcessTypes> {
       if (first === null) return {};
       const often = times === 1 ? first : `${first}; ${times} such answers in this run`;
       const text = reason === undefined ? often : `${often}; it had logged: ${errorsIn(reason)}`;
-      const remedy = reason === undefined ? undefined : remedyFor(reason);
+      const hint = reason === undefined ? undefined : hintFor(reason);
       return {
-        findings: [{ kind: 'server-error', subjects: [], text, ...(remedy !== undefined && { remedy }) }],
+        findings: [{ kind: 'server-error', subjects: [], text, ...(hint !== undefined && { remedy: hint }) }],
       };
     },
   };

@@ -1,8 +1,8 @@
 import type { Micros, ProcessTypes, RunObserver } from '../../sim/index.ts';
-import { answerKind } from './responses.ts';
+import { responseKind } from './responses.ts';
 import { NOT_MADE } from '../../sim/format/text/measure-name.ts';
-import { isFetch, targetInWords } from '../runtime/requests/requests.ts';
-import { isMishap } from '../services/service-faults.ts';
+import { isFetch, formatTarget } from '../runtime/requests/requests.ts';
+import { isServiceFault } from '../services/service-faults.ts';
 
 /**
  * Counts the requests of the plan that no fault can have hindered and that had no answer all the same: those before the first fault, and
@@ -22,21 +22,21 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
             if (!ended) hasStruck = true;
           },
           onNote(_node, note) {
-            if (isMishap(note)) hasStruck = true;
+            if (isServiceFault(note)) hasStruck = true;
           },
           onRequest(node, id, body, origin, sentAt) {
             if (origin < 0 && isFetch(body)) open.set(`${node} ${id}`, { body, at: sentAt });
           },
-          onRespond(node, id, answer, origin) {
+          onRespond(node, id, response, origin) {
             const key = `${node} ${id}`;
             const request = origin < 0 ? open.get(key) : undefined;
             if (request === undefined) return;
             open.delete(key);
-            const kind = answerKind(answer);
+            const kind = responseKind(response);
             if (kind === NOT_MADE || (hasStruck && request.at < view.recoveryFrom)) return;
             asked += 1;
-            if (typeof answer === 'object' && answer !== null && 'status' in answer) return;
-            const what = targetInWords(request.body) ?? '';
+            if (typeof response === 'object' && response !== null && 'status' in response) return;
+            const what = formatTarget(request.body) ?? '';
             unanswered.set(what, (unanswered.get(what) ?? 0) + 1);
           },
         };

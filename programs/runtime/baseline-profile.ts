@@ -12,7 +12,7 @@ const SEED = 'habits';
 const DELAYS_MS = { least: 50, most: 20_000 };
 
 /** Runs the programs of a system once, without faults, to see how they work: what they wait for, and whether they change and sync files. */
-export async function habitsOf(system: DefinedSystem): Promise<ProgramHabits> {
+export async function baselineProfileOf(system: DefinedSystem): Promise<ProgramHabits> {
   const { plan, ...input } = system.generate(SEED, OBSERVED_MICROS);
   const span = { chaos: OBSERVED_MICROS, recovery: 0 };
   const spec = system.build({ ...input, span, plan: { ...plan, faults: [] } }, true);

@@ -1,5 +1,5 @@
 import { showConstructors } from './patches/constructor-property.ts';
-import { showOwnStacks } from './patches/stack-traces.ts';
+import { installStackTraces } from './patches/stack-traces.ts';
 import type { RunningProgram } from './running-program.ts';
 
 /** What a client is told that still asks a program which has ended. */
@@ -43,7 +43,7 @@ export function isStepOf(program: RunningProgram): boolean {
 /** A step of this program begins; null: it is over. */
 export function setProgram(next: RunningProgram | null): void {
   current = next;
-  showOwnStacks(next);
+  installStackTraces(next);
   showConstructors(next !== null);
 }
 

@@ -2,16 +2,16 @@ import { EventEmitter } from 'node:events';
 import { expect, it } from 'vitest';
 import { always, defineSystem } from '../../sim/index.ts';
 import { program } from './program.ts';
-import { remedyFor } from './hints.ts';
+import { hintFor } from './hints.ts';
 import { runSystem } from './run-system.ts';
 
 it('a file that is missing is to be named, and another machine reached by its name', () => {
   const missing = new Error("ENOENT: no such file or directory, open './config.json'");
-  expect(remedyFor(missing)).toContain("program(…, { files: { 'config.json': '…' } })");
+  expect(hintFor(missing)).toContain("program(…, { files: { 'config.json': '…' } })");
   const cause = new Error('connect ECONNREFUSED 127.0.0.1:9090');
-  expect(remedyFor(new Error('fetch failed', { cause }))).toContain('http://NAME:9090');
+  expect(hintFor(new Error('fetch failed', { cause }))).toContain('http://NAME:9090');
   // A server that is down is no mistake of the system.
-  expect(remedyFor(new Error('connect ECONNREFUSED 10.0.0.2:9090'))).toBeUndefined();
+  expect(hintFor(new Error('connect ECONNREFUSED 10.0.0.2:9090'))).toBeUndefined();
 });
 
 it('an event for an error needs a listener, or a supervisor', () => {
@@ -24,13 +24,13 @@ it('an event for an error needs a listener, or a supervisor', () => {
     }
     return undefined;
   };
-  const ofQueue = remedyFor(thrownBy(new Queue(), 'Error: read ECONNRESET\n    at queue.ts:3:1'));
+  const ofQueue = hintFor(thrownBy(new Queue(), 'Error: read ECONNRESET\n    at queue.ts:3:1'));
   expect(ofQueue).toMatch(/the event 'error' of a Queue: add on\('error', …\) to it\..*restart: '1s'/);
-  const ofPool = remedyFor(
+  const ofPool = hintFor(
     thrownBy(new Queue(), 'Error\n    at Client.end (/app/node_modules/pg/lib/client.js:9:1)'),
   );
   expect(ofPool).toContain("add pool.on('error', …) for connections at rest");
-  expect(remedyFor(new Error('read ECONNRESET'))).toBeUndefined();
+  expect(hintFor(new Error('read ECONNRESET'))).toBeUndefined();
 });
 
 it('a property that asks for a state which a program does not show is told so', async () => {

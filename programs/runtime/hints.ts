@@ -3,7 +3,7 @@
  * such as a file beside the program or another server at the same address; or in the program, if it does not listen for errors.
  * Undefined: that is not the reason.
  */
-export function remedyFor(error: unknown): string | undefined {
+export function hintFor(error: unknown): string | undefined {
   const unheard = remedyForUnheard(error);
   if (unheard !== undefined) return unheard;
   const text = error instanceof Error ? `${error.message}\n${textOf(error.cause)}` : textOf(error);

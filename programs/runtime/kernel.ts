@@ -1,6 +1,6 @@
 import { streams } from '../../sim/index.ts';
 import type { HostOutbox, Input, Micros, NodeIndex, ProcessTypes, Stream } from '../../sim/index.ts';
-import type { Companions } from '../os/processes/child-processes.ts';
+import type { ChildProcesses } from '../os/processes/child-processes.ts';
 import type { Host } from '../os/machines/host.ts';
 import { Ports } from '../os/tcp/ports.ts';
 import type { Segment } from '../os/tcp/segment.ts';
@@ -13,10 +13,10 @@ import type { Timer, TimerOwner } from './timer-queue.ts';
 export type ProgramInput = Input<ProcessTypes>;
 
 /** So often a program can look at the clock in one step before it is taken to wait for a time. */
-const MOST_READS = 5000;
+const MAX_CLOCK_READS = 5000;
 /** What a look at the clock takes then: so long, and a share of what it has waited already. */
-const LOOK_MICROS = 10;
-const LOOK_SHARE = 0.001;
+const CLOCK_READ_MICROS = 10;
+const CLOCK_READ_SHARE = 0.001;
 
 /** After so long a program tries again to reach the server of a disk. */
 export const RETRY_MICROS = 100_000;
@@ -67,7 +67,7 @@ export class Kernel {
   /** When the world wakes the program; null: it does not. */
   private wakeAt: Micros | null = null;
   /** The other programs of the machine, which the world wakes by the same timer; null: this is one of them. */
-  companions: Companions | null = null;
+  childProcesses: ChildProcesses | null = null;
 
   constructor(host: Host, self: NodeIndex, incarnation: number, now: Micros, out: HostOutbox<ProcessTypes>) {
     this.host = host;
@@ -108,7 +108,7 @@ export class Kernel {
   read(): Micros {
     this.reads += 1;
     // Each look takes a little longer than the one before, so that a wait of any length ends soon.
-    if (this.reads > MOST_READS) this.spend(LOOK_MICROS + this.spent * LOOK_SHARE);
+    if (this.reads > MAX_CLOCK_READS) this.spend(CLOCK_READ_MICROS + this.spent * CLOCK_READ_SHARE);
     return this.now;
   }
 
@@ -251,9 +251,9 @@ export class Kernel {
   /** The step is over. */
   settle(): void {
     this.ports.settle();
-    if (this.companions === null) return;
+    if (this.childProcesses === null) return;
     const { ownWake } = this;
-    const { nextWake } = this.companions;
+    const { nextWake } = this.childProcesses;
     const due = ownWake === null || nextWake === null ? (ownWake ?? nextWake) : Math.min(ownWake, nextWake);
     if (due === this.wakeAt) return;
     this.wakeAt = due;

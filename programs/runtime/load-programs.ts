@@ -1,7 +1,7 @@
 import { isSettling } from '../../sim/index.ts';
 import type { DefinedSystem, Process, ProcessTypes, SettlingProcess } from '../../sim/index.ts';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
-import { habitsOf } from './baseline-profile.ts';
+import { baselineProfileOf } from './baseline-profile.ts';
 
 /** What a program has done since it was started. */
 export interface Habits {
@@ -81,7 +81,7 @@ export async function loadPrograms(
 }
 
 async function observe(system: DefinedSystem): Promise<void> {
-  if (system.learn !== undefined) system.learn(await habitsOf(system));
+  if (system.learn !== undefined) system.learn(await baselineProfileOf(system));
 }
 
 /** Whether a process runs a program. */

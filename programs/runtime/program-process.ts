@@ -10,7 +10,7 @@ import { hostFor } from '../os/machines/host.ts';
 import { mounted } from '../os/machines/mounts.ts';
 import type { Mounts } from '../os/machines/mounts.ts';
 import type { Invocation } from '../node/process/process.ts';
-import { answersTo, isServed } from '../properties/responses.ts';
+import { responsesTo, isServed } from '../properties/responses.ts';
 import { SIGNALS } from './signals.ts';
 import { assertionsHold } from '../properties/assertions.ts';
 import { functionsIn } from './requests/requests.ts';
@@ -19,7 +19,7 @@ import { digestOfSegment } from '../os/tcp/digest.ts';
 import type { Segment } from '../os/tcp/segment.ts';
 import { runsAfter } from './termination.ts';
 import type { StartNote } from './termination.ts';
-import { programWords } from './labels/labels.ts';
+import { programLabels } from './labels/labels.ts';
 
 /** In the place of the state of a program that has nothing left to do. */
 const FINISHED = 'finished';
@@ -109,7 +109,7 @@ export function processOf(
     timers: ['wake', ...SIGNALS],
     clock: 'synchronised',
     ...(machine !== undefined && { machine }),
-    words: programWords,
+    words: programLabels,
     digestOf: digestOfSegment,
     change() {
       if (code?.next === undefined) return null;
@@ -120,7 +120,7 @@ export function processOf(
     properties: () => (code?.hasAssertions === false ? [] : [assertionsHold]),
     isServed,
     runsAfter,
-    requestProperties: answersTo,
+    requestProperties: responsesTo,
     async load(folderOf, earlier) {
       code ??= await load(folderOf, earlier);
       return code.digest;
@@ -146,10 +146,10 @@ export function processOf(
     },
     step(state, input, now, out) {
       const program = runningOf(state);
-      const { kernel, files, companions } = program;
+      const { kernel, files, childProcesses } = program;
       kernel.begin(now, out);
-      for (const each of companions.all) each.program.kernel.begin(now, out);
-      const active = companions.programFor(program, input);
+      for (const each of childProcesses.all) each.program.kernel.begin(now, out);
+      const active = childProcesses.programFor(program, input);
       if (active !== program) kernel.hasWoken();
       files.disk.begin(active.kernel);
       files.disk.project = runBy(kernel).project ?? null;
@@ -182,7 +182,7 @@ export function processOf(
       const program = runningOf(state);
       const { exitCode, hasFinished } = program.termination;
       try {
-        program.companions.settle(exitCode !== null || hasFinished);
+        program.childProcesses.settle(exitCode !== null || hasFinished);
         program.settle();
         if (seen === null && isAsAtStart(program)) return state;
         // What properties see may come from the program's files, its database or its clock.

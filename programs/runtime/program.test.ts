@@ -14,7 +14,7 @@ import { sometimes } from '../properties/assertions.ts';
 import { linearizable } from '../properties/linearizable.ts';
 import { runSystem } from './run-system.ts';
 import { runToEnd } from './settle.ts';
-import { programWords } from './labels/labels.ts';
+import { programLabels } from './labels/labels.ts';
 
 const idle: Process<ProcessTypes> = { timers: [], start: () => ({}), step: (state) => state };
 const nothing = always('there are nodes', ({ nodes }) => nodes.length > 0);
@@ -109,7 +109,7 @@ describe('what a plan asks a program for', () => {
   });
 
   it('is told as HTTP, and as a call', () => {
-    const words = (request: unknown): string | undefined => programWords.message?.(request);
+    const words = (request: unknown): string | undefined => programLabels.message?.(request);
     expect(words({ url: 'http://server:8080/a', json: { x: 1 } })).toBe('POST http://server:8080/a {"x":1}');
     expect(words({ url: '/own' })).toBe('GET /own');
     expect(words({ call: 'work', with: [1, 'a'] })).toBe('work(1, "a")');
@@ -144,8 +144,8 @@ describe('what a plan asks a program for', () => {
 
   it('is told with what a loss of power has taken, and with signals', () => {
     const lost = { kind: 'lost', files: ['/a', '/b', '/c'], more: 2 };
-    expect(programWords.note?.(lost)).toBe('has lost changes to /a, /b, /c, 2 more');
-    expect(programWords.timer?.('SIGTERM')).toBe('receives SIGTERM');
+    expect(programLabels.note?.(lost)).toBe('has lost changes to /a, /b, /c, 2 more');
+    expect(programLabels.timer?.('SIGTERM')).toBe('receives SIGTERM');
   });
 
   it('comes all the time, as users do', () => {
@@ -159,7 +159,7 @@ describe('a program that cannot be run as it is meant', () => {
     defineSystem({ nodes: { a: program(file) }, properties: [nothing] });
 
   it('is refused with its place', async () => {
-    await expect(loadPrograms(broken('./testing/nowhere.ts'))).rejects.toMatchObject({
+    await expect(loadPrograms(broken('../testing/nowhere.ts'))).rejects.toMatchObject({
       message: 'there is no such program',
       position: { file: expect.stringMatching(/\/programs\/testing\/nowhere\.ts$/) as string },
     });

@@ -36,7 +36,7 @@ async function outcome(
   const { result, view } = await runProgram(system, 3, faults, 3 * SECOND);
   return {
     server: view.state(0),
-    answers: (view.state(1) as string[]).filter((answer) => !BROKEN.includes(answer)),
+    answers: (view.state(1) as string[]).filter((response) => !BROKEN.includes(response)),
     violated: result.violation?.property ?? null,
   };
 }

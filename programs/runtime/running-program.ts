@@ -1,9 +1,9 @@
 import { inspect } from 'node:util';
 import type { Code } from './modules/code.ts';
-import { Companions } from '../os/processes/child-processes.ts';
+import { ChildProcesses } from '../os/processes/child-processes.ts';
 import type { Ending } from '../os/processes/child-processes.ts';
 import type { Files } from '../os/disk/files.ts';
-import { earlierAnswersOf } from './requests/earlier-responses.ts';
+import { earlierResponsesOf } from './requests/earlier-responses.ts';
 import type { Kernel } from './kernel.ts';
 import { Agents } from '../node/http/agents.ts';
 import { consoleOn } from '../node/process/console.ts';
@@ -17,9 +17,9 @@ import { TimerIds } from '../node/timers/timer-ids.ts';
 import { TimerLists } from '../node/timers/timer-lists.ts';
 import type { Loader } from './modules/loader.ts';
 import type { Thread } from '../node/children/worker-threads.ts';
-import type { Places } from './modules/source-locations.ts';
-import { OwnRegion } from '../os/locale/locale.ts';
-import type { Region } from '../os/locale/locale.ts';
+import type { SourceLocations } from './modules/source-locations.ts';
+import { ProgramLocale } from '../os/locale/locale.ts';
+import type { Locale } from '../os/locale/locale.ts';
 import { answered } from './requests/requests.ts';
 import type { Answered } from './requests/requests.ts';
 import { isSignal } from './signals.ts';
@@ -35,7 +35,7 @@ export class RunningProgram {
   readonly termination: Termination;
   agents: Agents;
   readonly timerIds = new TimerIds();
-  readonly region: Region;
+  readonly locale: Locale;
   /** The sockets that are open. */
   readonly sockets = new Set<Socket>();
   /** The servers that listen. */
@@ -51,7 +51,7 @@ export class RunningProgram {
   loading: Promise<void> | null = null;
   /** What free names in its code mean, by name. */
   scope: Readonly<Record<string, unknown>> = {};
-  places: Places | null = null;
+  places: SourceLocations | null = null;
   /** Finds modules that are no part of its bundle. */
   loader: Loader | null = null;
   /** Whether its timers remember the context in which they were set: it takes time, and few programs need it. */
@@ -79,7 +79,7 @@ export class RunningProgram {
   canBeCalled: boolean | null = null;
 
   /** The other programs on its machine. */
-  readonly companions: Companions;
+  readonly childProcesses: ChildProcesses;
   /** What it knows of itself as a thread; null: it is none. */
   thread: Thread | null = null;
   /** The code at a place on the machine, or this text, as a program. */
@@ -91,10 +91,13 @@ export class RunningProgram {
     kernel: Kernel,
     files: Files,
     invocation: Invocation,
-    parent: { readonly companions: Companions; readonly ended: (ending: Ending) => void } | null = null,
+    parent: {
+      readonly childProcesses: ChildProcesses;
+      readonly ended: (ending: Ending) => void;
+    } | null = null,
   ) {
-    this.companions = parent?.companions ?? new Companions();
-    if (parent === null) kernel.companions = this.companions;
+    this.childProcesses = parent?.childProcesses ?? new ChildProcesses();
+    if (parent === null) kernel.childProcesses = this.childProcesses;
     else this.canBeCalled = false;
     this.kernel = kernel;
     this.boot = kernel.host.losses;
@@ -105,7 +108,7 @@ export class RunningProgram {
     this.timerLists = new TimerLists(kernel);
     this.termination = new Termination(kernel, files, invocation.restart, parent?.ended);
     this.process = processOf(kernel, invocation, this.termination);
-    this.region = new OwnRegion(() => this.process.env);
+    this.locale = new ProgramLocale(() => this.process.env);
   }
 
   /** `console`. Clients have none. */
@@ -150,7 +153,7 @@ export class RunningProgram {
 
   /** Carries out a request of the plan, which goes on for some steps. */
   answer(id: number, request: unknown): void {
-    void answered(request, earlierAnswersOf(this.kernel.nodes, this.name)).then((done) => {
+    void answered(request, earlierResponsesOf(this.kernel.nodes, this.name)).then((done) => {
       if (done.request !== null) this.lastAnswer = done;
       this.kernel.respond(id, done.answer);
     });
@@ -208,7 +211,7 @@ export class RunningProgram {
     const { kernel, termination } = this;
     if (this.places === null || termination.exitCode !== null || termination.hasFinished) return;
     if (this.canBeCalled === true || kernel.isAwaited) {
-      termination.goOn();
+      termination.resume();
       return;
     }
     if (this.hasLoaded) this.canBeCalled ??= hasFunctions(this.exports);

@@ -1,13 +1,13 @@
 import type { RunningProgram } from './running-program.ts';
 import { running, takeStarted, uncaught } from './current.ts';
-import { setLineEnds } from './patches/readline-clock.ts';
-import { keepTicksQuick } from './patches/fast-ticks.ts';
+import { useVirtualReadlineClock } from './patches/readline-clock.ts';
+import { keepTicksFast } from './patches/fast-ticks.ts';
 import { isWaitedFor, whenDone } from './real-work.ts';
 import { setWarnings } from './patches/warnings.ts';
-import { setStreams } from './patches/stream-defaults.ts';
+import { setStreamDefaults } from './patches/stream-defaults.ts';
 
 // As early as can be: by the first run of a program it may be too late.
-keepTicksQuick();
+keepTicksFast();
 
 /** A run whose steps may go on after the call, as those of programs do. */
 export interface UnsettledRun {
@@ -40,7 +40,8 @@ export class Settling {
    */
   advance(events: number): Promise<boolean> {
     const errors = (this.errors ??= catchErrors());
-    if (this.restore.length === 0) this.restore = [setStreams(), setLineEnds(), setWarnings()];
+    if (this.restore.length === 0)
+      this.restore = [setStreamDefaults(), useVirtualReadlineClock(), setWarnings()];
     const { run } = this;
     return new Promise((resolve, reject) => {
       let left = events;

@@ -126,7 +126,7 @@ export class Termination {
       this.isTold = true;
       process.emit('beforeExit', process.exitCode ?? 0);
       // What the handlers begin may be over before the step is.
-      if (this.kernel.isAwaited) this.goOn();
+      if (this.kernel.isAwaited) this.resume();
       return;
     }
     const usual = hasLoaded ? 0 : NEVER_LOADED;
@@ -135,7 +135,7 @@ export class Termination {
   }
 
   /** There is something to do again. */
-  goOn(): void {
+  resume(): void {
     this.isTold = false;
   }
 

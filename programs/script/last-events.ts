@@ -7,17 +7,17 @@ import type { Vocabulary } from '../../reports/text/vocabulary.ts';
 import type { SystemWords, TraceEvent } from '../../sim/index.ts';
 import { SCRIPT } from './script-run.ts';
 
-const MOST_LINES = 12;
+const MAX_LINES = 12;
 
 /** The last events of a run that tell something, as lines for people. */
 export function lastEvents(events: readonly TraceEvent[], words: SystemWords): readonly string[] {
   const vocabulary = vocabularyOf(words);
   const chosen: TraceEvent[] = [];
-  for (let at = events.length - 1; at >= 0 && chosen.length < MOST_LINES; at -= 1) {
+  for (let at = events.length - 1; at >= 0 && chosen.length < MAX_LINES; at -= 1) {
     const event = events[at];
     if (event !== undefined && matters(event, vocabulary)) chosen.push(event);
   }
-  return chainLines(chainSteps(chosen.reverse(), vocabulary), plainPaint, MOST_LINES);
+  return chainLines(chainSteps(chosen.reverse(), vocabulary), plainPaint, MAX_LINES);
 }
 
 function matters(event: TraceEvent, { isRoutine = () => false }: Vocabulary): boolean {

@@ -11,7 +11,7 @@ import type { ScriptRun } from './script-run.ts';
 import type { FetchOptions, Group, HttpAnswer, ScriptWorld } from './script-world.ts';
 
 /** How often a condition is looked at that a script waits for. */
-const LOOK_MICROS = 10 * MILLISECOND;
+const POLL_MICROS = 10 * MILLISECOND;
 const USUAL_TIMEOUT = '30s';
 
 /** {@link ScriptWorld}, for a script that runs as a program on a node of its own. */
@@ -86,7 +86,7 @@ export class RunningScript implements ScriptWorld {
         cause = error;
       }
       if (this.now >= end) throw new Error(`the condition has not come true within ${timeout}`, { cause });
-      await this.wait(LOOK_MICROS);
+      await this.wait(POLL_MICROS);
     }
   }
 
@@ -159,7 +159,7 @@ export class RunningScript implements ScriptWorld {
     const isMigration = before !== 'old' && before !== 'next';
     if (isMigration && version === 'old') throw new Error(`${node} is a migration, which is not taken back`);
     await this.inject({ kind: 'restart', node, version });
-    while (now() !== (isMigration ? 'migrated' : version)) await this.wait(LOOK_MICROS);
+    while (now() !== (isMigration ? 'migrated' : version)) await this.wait(POLL_MICROS);
     await this.loaded(node);
   }
 

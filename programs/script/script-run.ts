@@ -108,7 +108,7 @@ export class ScriptRun implements UnsettledRun {
           disk: { kind: 'blank' },
           autostart: true,
         });
-      this.goOn(() => done(failure));
+      this.resume(() => done(failure));
     }
     return waiting.length > 0;
   }
@@ -122,7 +122,7 @@ export class ScriptRun implements UnsettledRun {
   /** Asks a node for something. */
   call(node: NodeIndex, body: unknown, done: (outcome: Outcome) => void): void {
     this.calls.add(node, body, (outcome) => {
-      this.goOn(() => done(outcome));
+      this.resume(() => done(outcome));
     });
     this.world.additions.request(node, body);
   }
@@ -142,7 +142,7 @@ export class ScriptRun implements UnsettledRun {
     throw new Error(`there is no node '${node}'; there are: ${names.join(', ')}`);
   }
 
-  private goOn(continuation: () => void): void {
+  private resume(continuation: () => void): void {
     this.due.push(this.continuations.push(continuation) - 1);
   }
 }

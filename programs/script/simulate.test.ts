@@ -32,8 +32,8 @@ describe('a script', () => {
     const seen: unknown[] = [];
     await simulate(1, async (world) => {
       await world.start('server', echo());
-      const answer = await world.fetch(ADDRESS, { method: 'POST', body: 'hello' });
-      seen.push(answer.status, await answer.json(), world.logs('server'));
+      const response = await world.fetch(ADDRESS, { method: 'POST', body: 'hello' });
+      seen.push(response.status, await response.json(), world.logs('server'));
     });
     const body = { method: 'POST', url: '/a', body: 'hello', served: 1 };
     expect(seen).toEqual([200, body, ['listening on 8080']]);
@@ -56,8 +56,8 @@ describe('a script', () => {
     const seen: string[] = [];
     await simulate(3, async (world) => {
       const ask = async (): Promise<void> => {
-        const answer = world.fetch(ADDRESS, { timeout: '3s' });
-        seen.push(await answer.then(({ status }) => String(status), String));
+        const response = world.fetch(ADDRESS, { timeout: '3s' });
+        seen.push(await response.then(({ status }) => String(status), String));
       };
       await world.start('server', echo());
       await world.partition('server', 'test');

@@ -43,12 +43,12 @@ export function simulate(
   const calledAt = new Error('called here');
   Error.captureStackTrace(calledAt, simulate);
   if (isRunning()) return Promise.reject(new Error('a script cannot simulate another one'));
-  const result = last.then(() => independently(() => carriedOut(seed, script, options, calledAt)));
+  const result = last.then(() => independently(() => executed(seed, script, options, calledAt)));
   last = result.catch(() => {});
   return result;
 }
 
-async function carriedOut(
+async function executed(
   seed: number | string,
   script: (world: ScriptWorld) => Promise<unknown>,
   { properties = [], timeout = '10min' }: SimulateOptions,
@@ -58,7 +58,7 @@ async function carriedOut(
   if (limit === null) throw new TypeError(`timeout: '${timeout}' is no length of time such as '10min'`);
   const trace = new RecordedEvents();
   const outcome: { failure: Failure | null } = { failure: 'unfinished' };
-  const carryOut = async (): Promise<void> => {
+  const execute = async (): Promise<void> => {
     const world = new RunningScript(run);
     try {
       await script(world);
@@ -69,7 +69,7 @@ async function carriedOut(
     }
     run.isOver = true;
   };
-  const run = new ScriptRun(() => void carryOut(), { seed, limit, properties, trace });
+  const run = new ScriptRun(() => void execute(), { seed, limit, properties, trace });
   const settling = new Settling(run);
   try {
     await run.load();

@@ -1,16 +1,16 @@
 import type { ServiceAnswer } from './routes.ts';
 
 /** An answer as it is sent. */
-export interface SentAnswer {
+export interface SentResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly bytes: Uint8Array;
 }
 
 /** Later changes of the state no longer change it. */
-export function asSent({ status = 200, headers = {}, body }: ServiceAnswer): SentAnswer {
+export function asSent({ status = 200, headers = {}, body }: ServiceAnswer): SentResponse {
   const own = Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
-  const sent = (type: string, bytes: Buffer): SentAnswer => ({
+  const sent = (type: string, bytes: Buffer): SentResponse => ({
     status,
     headers: { 'content-type': type, ...own },
     bytes,

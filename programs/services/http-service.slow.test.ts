@@ -5,7 +5,7 @@ import type { ScriptWorld } from '../script/script-world.ts';
 import { runToEnd } from '../runtime/settle.ts';
 import { httpService } from './http-service.ts';
 import type { HttpServiceOptions } from './http-service.ts';
-import { MISHAPS } from './service-faults.ts';
+import { SERVICE_FAULTS } from './service-faults.ts';
 import type { Mishap, ServiceNote } from './service-faults.ts';
 import { caller, post, withService } from './testing/with-service.ts';
 
@@ -98,9 +98,9 @@ describe('a service', () => {
 
   it('loses answers after the effect, and fails or refuses before it', async () => {
     await withService(mail(), async (ask, world) => {
-      const after = async (mishap: Mishap) => {
-        await world.call('api', 'mishap', mishap);
-        const { status, error } = await ask(URL, post(mishap));
+      const after = async (fault: Mishap) => {
+        await world.call('api', 'mishap', fault);
+        const { status, error } = await ask(URL, post(fault));
         return status ?? error;
       };
       const lost = new Set<unknown>();
@@ -136,12 +136,12 @@ describe('webhooks', () => {
     ['reorderedWebhook', ['m2', 'm1']],
     // The service keeps their order, so the second one waits.
     ['lateWebhook', ['m1', 'm2']],
-  ])('%s', async (mishap, ids) => {
+  ])('%s', async (fault, ids) => {
     await withService(mail(), async (ask, world) => {
-      await world.call('api', 'mishap', mishap);
+      await world.call('api', 'mishap', fault);
       for (const body of [1, 2]) await ask(URL, post(body));
-      if (mishap === 'lateWebhook') expect(hooksIn(world)).toEqual([]);
-      await world.sleep(mishap === 'lateWebhook' ? '31s' : '4s');
+      if (fault === 'lateWebhook') expect(hooksIn(world)).toEqual([]);
+      await world.sleep(fault === 'lateWebhook' ? '31s' : '4s');
       expect(hooksIn(world).map(({ id }) => id)).toEqual(ids);
     });
   });
@@ -190,7 +190,7 @@ describe('seeds', () => {
   }
 
   it('draw each mishap, and none in the recovery', async () => {
-    expect(await drawn(MISHAPS)).toEqual({ kinds: new Set(MISHAPS), isLate: false });
+    expect(await drawn(SERVICE_FAULTS)).toEqual({ kinds: new Set(SERVICE_FAULTS), isLate: false });
   });
 
   it('draw only those that are named', async () => {

@@ -9,7 +9,7 @@ import { expectKnown, folderInStack, pathOf } from '../runtime/program.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 import { Hosts } from './hosts.ts';
 import type { Hosted } from './hosts.ts';
-import { MISHAPS, expectMishap } from './service-faults.ts';
+import { SERVICE_FAULTS, expectServiceFault } from './service-faults.ts';
 import type { Mishap } from './service-faults.ts';
 import { describedBy } from './openapi/operations.ts';
 import type { OpenApiState } from './openapi/operations.ts';
@@ -107,7 +107,7 @@ export function serviceNode<State extends object>(
     program.hasLoaded = true;
     return {
       mishap(name: unknown): void {
-        expectMishap(name);
+        expectServiceFault(name);
         service.mishaps.order(name);
       },
     };
@@ -151,7 +151,7 @@ function definitionOf<State extends object>(options: HttpServiceOptions<State>):
     state = {} as State,
     routes,
     openapi,
-    mishaps = MISHAPS,
+    mishaps = SERVICE_FAULTS,
     quota,
     idempotencyKey = false,
     webhooks,
@@ -159,8 +159,9 @@ function definitionOf<State extends object>(options: HttpServiceOptions<State>):
   if (routes === undefined && openapi === undefined)
     throw new TypeError('it needs routes, or a file as openapi');
   if (typeof state !== 'object' || Array.isArray(state)) throw new TypeError('state must be an object');
-  if (!Array.isArray(mishaps)) throw new TypeError(`mishaps must be a list of some of ${MISHAPS.join(', ')}`);
-  mishaps.forEach(expectMishap);
+  if (!Array.isArray(mishaps))
+    throw new TypeError(`mishaps must be a list of some of ${SERVICE_FAULTS.join(', ')}`);
+  mishaps.forEach(expectServiceFault);
   if (idempotencyKey !== false && typeof idempotencyKey !== 'string')
     throw new TypeError("idempotencyKey is the name of a header, such as 'Idempotency-Key', or false");
   if (webhooks !== undefined && !/^https?:\/\/./.test(webhooks))

@@ -10,7 +10,7 @@ export const OF_WEBHOOKS = ['lateWebhook', 'repeatedWebhook', 'reorderedWebhook'
 export type Mishap = (typeof OF_REQUESTS)[number] | (typeof OF_WEBHOOKS)[number];
 
 /** All of them. */
-export const MISHAPS: readonly Mishap[] = [...OF_REQUESTS, ...OF_WEBHOOKS];
+export const SERVICE_FAULTS: readonly Mishap[] = [...OF_REQUESTS, ...OF_WEBHOOKS];
 
 /** What reports say of a service, after its name. `service`: it does what it promises. */
 export type ServiceNote =
@@ -18,14 +18,14 @@ export type ServiceNote =
   | { readonly kind: 'service'; readonly text: string };
 
 /** Whether a note tells of one. */
-export function isMishap(note: unknown): boolean {
+export function isServiceFault(note: unknown): boolean {
   return (note as Partial<ServiceNote> | null)?.kind === 'mishap';
 }
 
 /** Has reports say what the service does. */
-export function tell(text: string, mishap?: Mishap): void {
+export function recordFault(text: string, fault?: Mishap): void {
   const note: ServiceNote =
-    mishap === undefined ? { kind: 'service', text } : { kind: 'mishap', mishap, text };
+    fault === undefined ? { kind: 'service', text } : { kind: 'mishap', mishap: fault, text };
   program().kernel.note(note);
 }
 
@@ -35,41 +35,41 @@ export function areOver(): boolean {
 }
 
 /** @throws {TypeError} if it is no mishap */
-export function expectMishap(name: unknown): asserts name is Mishap {
-  if (!MISHAPS.includes(name as Mishap))
-    throw new TypeError(`there is no mishap '${String(name)}'; there are ${MISHAPS.join(', ')}`);
+export function expectServiceFault(name: unknown): asserts name is Mishap {
+  if (!SERVICE_FAULTS.includes(name as Mishap))
+    throw new TypeError(`there is no mishap '${String(name)}'; there are ${SERVICE_FAULTS.join(', ')}`);
 }
 
 /** How likely a mishap is in a run. Each is absent from half of them: what one hides, a run without it shows. */
 const RATES = [0, 0, 0, 0.02, 0.1, 0.3];
 
 /** Decides what goes wrong at one service in one run. */
-export class Mishaps {
+export class ServiceFaults {
   readonly random: Stream;
   private readonly rates: ReadonlyMap<Mishap, number>;
   private readonly ordered: Mishap[] = [];
 
   constructor(allowed: readonly Mishap[], random: Stream) {
     this.random = random;
-    const rates = MISHAPS.map((mishap) => [mishap, random.pick(RATES)] as const);
-    this.rates = new Map(rates.filter(([mishap]) => allowed.includes(mishap)));
+    const rates = SERVICE_FAULTS.map((fault) => [fault, random.pick(RATES)] as const);
+    this.rates = new Map(rates.filter(([fault]) => allowed.includes(fault)));
   }
 
   /** Whether seeds may draw it. */
-  allows(mishap: Mishap): boolean {
-    return this.rates.has(mishap);
+  allows(fault: Mishap): boolean {
+    return this.rates.has(fault);
   }
 
   /** It happens at the next occasion, whatever the seed is. */
-  order(mishap: Mishap): void {
-    this.ordered.push(mishap);
+  order(fault: Mishap): void {
+    this.ordered.push(fault);
   }
 
   /** Which of these happens now; null: none. Seeds draw none once the faults of the run are over. */
   next<M extends Mishap>(among: readonly M[]): M | null {
-    const at = this.ordered.findIndex((mishap) => among.includes(mishap as M));
+    const at = this.ordered.findIndex((fault) => among.includes(fault as M));
     if (at >= 0) return this.ordered.splice(at, 1)[0] as M;
     if (areOver()) return null;
-    return among.find((mishap) => this.random.chance(this.rates.get(mishap) ?? 0)) ?? null;
+    return among.find((fault) => this.random.chance(this.rates.get(fault) ?? 0)) ?? null;
   }
 }

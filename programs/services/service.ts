@@ -5,8 +5,8 @@ import type { Micros, Stream } from '../../sim/index.ts';
 import { program } from '../runtime/current.ts';
 import { short } from '../runtime/labels/short-text.ts';
 import { asSent, contentOf } from './content.ts';
-import type { SentAnswer } from './content.ts';
-import { Mishaps, OF_REQUESTS, areOver, tell } from './service-faults.ts';
+import type { SentResponse } from './content.ts';
+import { ServiceFaults, OF_REQUESTS, areOver, recordFault } from './service-faults.ts';
 import type { Mishap } from './service-faults.ts';
 import type { Router, ServiceAnswer } from './routes.ts';
 import { Webhooks } from './webhooks.ts';
@@ -44,14 +44,14 @@ export interface Arrived {
 /** What the client gets, and when. */
 export interface Outcome {
   /** Null: its connection is reset. */
-  readonly answer: SentAnswer | null;
+  readonly answer: SentResponse | null;
   readonly after: Micros;
 }
 
 /** What is kept of a request with an idempotency key. */
 interface Remembered {
   readonly digest: string;
-  readonly answer: SentAnswer;
+  readonly answer: SentResponse;
   /** Until then it counts as being under way. */
   readonly doneAt: Micros;
 }
@@ -62,7 +62,7 @@ const SILENCE = 30 * SECOND;
 /** One service throughout a run: a crash of its node is an outage, and it forgets nothing. */
 export class Service<State> {
   readonly state: State;
-  readonly mishaps: Mishaps;
+  readonly mishaps: ServiceFaults;
   readonly webhooks: Webhooks;
   private readonly definition: ServiceDefinition<State>;
   private readonly remembered = new Map<string, Remembered>();
@@ -74,7 +74,7 @@ export class Service<State> {
   constructor(definition: ServiceDefinition<State>, random: Stream) {
     this.definition = definition;
     this.state = structuredClone(definition.state);
-    this.mishaps = new Mishaps(definition.mishaps, random);
+    this.mishaps = new ServiceFaults(definition.mishaps, random);
     this.webhooks = new Webhooks(this.mishaps, definition.webhookHeaders);
   }
 
@@ -86,24 +86,24 @@ export class Service<State> {
       return this.limited(name, this.limitedUntil - now, 'rateLimit');
     const wait = this.waitForQuota(now);
     if (wait > 0) return this.limited(name, wait);
-    const mishap = this.mishaps.next(OF_REQUESTS);
-    switch (mishap) {
+    const fault = this.mishaps.next(OF_REQUESTS);
+    switch (fault) {
       case null:
         return { answer: this.once(request, name, now), after: 0 };
       case 'rateLimit':
         this.limitedUntil = now + random.int(1, 2) * SECOND;
-        return this.limited(name, this.limitedUntil - now, mishap);
+        return this.limited(name, this.limitedUntil - now, fault);
       case 'error': {
         const status = random.pick([500, 503]);
-        tell(`fails ${name} with ${status}, without any effect`, mishap);
+        recordFault(`fails ${name} with ${status}, without any effect`, fault);
         const message = 'The service has failed. Try again.';
         return { answer: this.refused({ reason: 'error', status, message }), after: 0 };
       }
       case 'slowAnswer': {
         const after = random.pick([100, 500]) * random.int(2, 20) * MILLISECOND;
-        const answer = this.once(request, name, now + after);
-        tell(`has handled ${name}, and delays its answer by ${durationOfMicros(after)}`, mishap);
-        return { answer, after };
+        const response = this.once(request, name, now + after);
+        recordFault(`has handled ${name}, and delays its answer by ${durationOfMicros(after)}`, fault);
+        return { answer: response, after };
       }
       case 'lostAnswer': {
         this.once(request, name, now);
@@ -112,7 +112,7 @@ export class Service<State> {
           ['the connection stays silent', { answer: null, after: SILENCE }],
           ['its gateway answers 504', { answer: asSent({ status: 504, body: 'Gateway Timeout' }), after: 0 }],
         ]);
-        tell(`has handled ${name}, and loses its answer: ${how}`, mishap);
+        recordFault(`has handled ${name}, and loses its answer: ${how}`, fault);
         return outcome;
       }
     }
@@ -129,60 +129,60 @@ export class Service<State> {
     return 0;
   }
 
-  private limited(name: string, wait: Micros, mishap?: Mishap): Outcome {
+  private limited(name: string, wait: Micros, fault?: Mishap): Outcome {
     const seconds = Math.ceil(wait / SECOND);
-    const why = mishap === undefined ? 'the quota is used up' : 'other clients have used up the quota';
-    tell(`refuses ${name} for ${seconds} s: ${why}`, mishap);
-    const answer = this.refused({ reason: 'rateLimit', status: 429, message: 'Too many requests.' });
+    const why = fault === undefined ? 'the quota is used up' : 'other clients have used up the quota';
+    recordFault(`refuses ${name} for ${seconds} s: ${why}`, fault);
+    const response = this.refused({ reason: 'rateLimit', status: 429, message: 'Too many requests.' });
     return {
-      answer: { ...answer, headers: { ...answer.headers, 'retry-after': String(seconds) } },
+      answer: { ...response, headers: { ...response.headers, 'retry-after': String(seconds) } },
       after: 0,
     };
   }
 
-  private refused(refusal: Refusal): SentAnswer {
+  private refused(refusal: Refusal): SentResponse {
     return asSent({ status: refusal.status, ...this.definition.refusal(refusal) });
   }
 
   /** Carries out a request, unless it has been with the same idempotency key. */
-  private once(request: Arrived, name: string, doneAt: Micros): SentAnswer {
+  private once(request: Arrived, name: string, doneAt: Micros): SentResponse {
     const { method, target, headers, bytes } = request;
     const header = this.definition.keyHeader(method, target.replace(/\?.*/s, ''));
     const key = header === null || method === 'GET' ? undefined : headers[header];
-    if (key === undefined || key === '') return this.carriedOut(request, name);
+    if (key === undefined || key === '') return this.executed(request, name);
     const digest = createHash('sha256').update(`${method} ${target} `).update(bytes).digest('hex');
     const known = this.remembered.get(key);
     if (known === undefined) {
-      const answer = this.carriedOut(request, name);
-      this.remembered.set(key, { digest, answer, doneAt });
-      return answer;
+      const response = this.executed(request, name);
+      this.remembered.set(key, { digest, answer: response, doneAt });
+      return response;
     }
     if (known.digest !== digest) {
-      tell(`refuses ${name}: the idempotency key ${short(key)} belongs to another request`);
+      recordFault(`refuses ${name}: the idempotency key ${short(key)} belongs to another request`);
       const message = 'This idempotency key was used for another request.';
       return this.refused({ reason: 'keyOfAnother', status: 422, message });
     }
     if (program().kernel.now < known.doneAt) {
-      tell(`refuses ${name}: the request with the idempotency key ${short(key)} is still under way`);
+      recordFault(`refuses ${name}: the request with the idempotency key ${short(key)} is still under way`);
       const message = 'A request with this idempotency key is still under way.';
       return this.refused({ reason: 'keyInUse', status: 409, message });
     }
-    tell(`knows the idempotency key ${short(key)}, and repeats its answer to ${name}`);
+    recordFault(`knows the idempotency key ${short(key)}, and repeats its answer to ${name}`);
     return { ...known.answer, headers: { ...known.answer.headers, 'idempotent-replayed': 'true' } };
   }
 
-  private carriedOut({ method, target, headers, bytes }: Arrived, name: string): SentAnswer {
+  private executed({ method, target, headers, bytes }: Arrived, name: string): SentResponse {
     const [path = '', ...query] = target.split('?');
     const found = this.definition.router.find(method, path);
     if (found === null) {
-      tell(`has no route for ${name}`);
+      recordFault(`has no route for ${name}`);
       return this.refused({
         reason: 'noRoute',
         status: 404,
         message: `There is no route for ${method} ${path}.`,
       });
     }
-    const answer: unknown = found.route({
+    const response: unknown = found.route({
       method,
       path,
       params: found.params,
@@ -202,13 +202,13 @@ export class Service<State> {
         if (to !== null) this.webhooks.add(to, event);
       },
     });
-    if (!isAnswer(answer))
+    if (!isAnswer(response))
       throw new TypeError(`the route for ${name} must return { status, headers, body }, and no promise`);
-    return asSent(answer);
+    return asSent(response);
   }
 }
 
-function isAnswer(answer: unknown): answer is ServiceAnswer {
-  if (typeof answer !== 'object' || answer === null || 'then' in answer) return false;
-  return Object.keys(answer).every((part) => ['status', 'headers', 'body'].includes(part));
+function isAnswer(response: unknown): response is ServiceAnswer {
+  if (typeof response !== 'object' || response === null || 'then' in response) return false;
+  return Object.keys(response).every((part) => ['status', 'headers', 'body'].includes(part));
 }

@@ -4,18 +4,18 @@ import type { Micros } from '../../sim/index.ts';
 import { program } from '../runtime/current.ts';
 import { fetch } from '../node/http/fetch.ts';
 import { short } from '../runtime/labels/short-text.ts';
-import { OF_WEBHOOKS, areOver, tell } from './service-faults.ts';
-import type { Mishaps } from './service-faults.ts';
+import { OF_WEBHOOKS, areOver, recordFault } from './service-faults.ts';
+import type { ServiceFaults } from './service-faults.ts';
 
 /** The headers of a webhook, such as its signature. `now`: milliseconds since 1970. */
 export type WebhookHeaders = (body: string, now: number) => Readonly<Record<string, string>>;
 
 /** So long the receiver has for its answer. */
-const PATIENCE = 5 * SECOND;
+const TIMEOUT = 5 * SECOND;
 /** The pause after a failed attempt doubles from a second up to this. */
-const LONGEST_PAUSE = 4 * SECOND;
+const MAX_PAUSE = 4 * SECOND;
 /** So long a webhook waits for a later one that is to overtake it. */
-const LONGEST_HELD = 10 * SECOND;
+const MAX_HELD = 10 * SECOND;
 
 /** A webhook that its receiver has not confirmed yet. */
 interface Delivery {
@@ -31,19 +31,19 @@ interface Delivery {
   failures: number;
   isRepeated: boolean;
   /** Ends its wait; null: it does not wait. */
-  goOn: (() => void) | null;
+  resume: (() => void) | null;
 }
 
 /** Delivers each webhook at least once: it is sent until its receiver answers with a status below 300, also after a crash. */
 export class Webhooks {
-  private readonly mishaps: Mishaps;
+  private readonly mishaps: ServiceFaults;
   private readonly headers: WebhookHeaders;
   private readonly open: Delivery[] = [];
   /** Those that this start of the service has taken up. */
   private readonly begun = new Set<Delivery>();
   private made = 0;
 
-  constructor(mishaps: Mishaps, headers: WebhookHeaders) {
+  constructor(mishaps: ServiceFaults, headers: WebhookHeaders) {
     this.mishaps = mishaps;
     this.headers = headers;
   }
@@ -56,7 +56,7 @@ export class Webhooks {
   add(url: string, event: unknown): void {
     const { mishaps } = this;
     const body = JSON.stringify(event);
-    const mishap = mishaps.next(OF_WEBHOOKS);
+    const fault = mishaps.next(OF_WEBHOOKS);
     this.made += 1;
     const delivery: Delivery = {
       url,
@@ -66,16 +66,16 @@ export class Webhooks {
       wait: 0,
       reason: 'late',
       failures: 0,
-      isRepeated: mishap === 'repeatedWebhook',
-      goOn: null,
+      isRepeated: fault === 'repeatedWebhook',
+      resume: null,
     };
-    if (mishap === 'lateWebhook') {
+    if (fault === 'lateWebhook') {
       delivery.wait = mishaps.random.pick([100, 1000]) * mishaps.random.int(2, 30) * MILLISECOND;
-      tell(`delays ${delivery.name} by ${durationOfMicros(delivery.wait)}`, mishap);
-    } else if (mishap === 'reorderedWebhook') {
-      delivery.wait = LONGEST_HELD;
+      recordFault(`delays ${delivery.name} by ${durationOfMicros(delivery.wait)}`, fault);
+    } else if (fault === 'reorderedWebhook') {
+      delivery.wait = MAX_HELD;
       delivery.reason = 'overtaken';
-      tell(`holds back ${delivery.name}, so that a later one comes first`, mishap);
+      recordFault(`holds back ${delivery.name}, so that a later one comes first`, fault);
     }
     this.open.push(delivery);
     this.proceed();
@@ -103,21 +103,21 @@ export class Webhooks {
       await waitOf(delivery);
       const failure = await this.attempt(delivery);
       if (failure !== null) {
-        delivery.wait = Math.min(LONGEST_PAUSE, SECOND * 2 ** delivery.failures);
+        delivery.wait = Math.min(MAX_PAUSE, SECOND * 2 ** delivery.failures);
         delivery.reason = 'failed';
         delivery.failures += 1;
-        tell(`will send ${delivery.name} again: ${failure}`);
+        recordFault(`will send ${delivery.name} again: ${failure}`);
       } else if (delivery.isRepeated && !areOver()) {
         delivery.wait = random.pick([1, 100]) * random.int(1, 30) * MILLISECOND;
         delivery.reason = 'late';
         delivery.isRepeated = false;
-        tell(`will send ${delivery.name} a second time, although it was confirmed`, 'repeatedWebhook');
+        recordFault(`will send ${delivery.name} a second time, although it was confirmed`, 'repeatedWebhook');
       } else break;
     }
     this.open.splice(this.open.indexOf(delivery), 1);
     this.begun.delete(delivery);
     for (const other of this.open)
-      if (other.reason === 'overtaken' && other.serial < delivery.serial) other.goOn?.();
+      if (other.reason === 'overtaken' && other.serial < delivery.serial) other.resume?.();
     this.proceed();
   }
 
@@ -126,7 +126,7 @@ export class Webhooks {
     const { kernel } = program();
     const headers = { 'content-type': 'application/json', ...this.headers(body, kernel.milliseconds) };
     const controller = new AbortController();
-    const timer = kernel.after(PATIENCE, () => controller.abort(new Error('there was no answer')));
+    const timer = kernel.after(TIMEOUT, () => controller.abort(new Error('there was no answer')));
     try {
       const response = await fetch(url, {
         method: 'POST',
@@ -153,12 +153,12 @@ async function waitOf(delivery: Delivery): Promise<void> {
     const part = delivery.reason === 'failed' ? delivery.wait : Math.min(delivery.wait, SECOND);
     const isOver = await new Promise<boolean>((resolve) => {
       const timer = kernel.after(part, () => resolve(false));
-      delivery.goOn = () => {
+      delivery.resume = () => {
         timer.callback = null;
         resolve(true);
       };
     });
-    delivery.goOn = null;
+    delivery.resume = null;
     delivery.wait = isOver ? 0 : delivery.wait - part;
   }
 }

@@ -24,7 +24,7 @@ export function statesSeenIn(properties: readonly Pick<CampaignProperty, 'kind' 
 }
 
 /** `15 of 27 states seen`. */
-export function statesInWords({ states, seen }: StatesSeen): string {
+export function formatStates({ states, seen }: StatesSeen): string {
   return `${count(seen)} of ${counted(states, 'state')} seen`;
 }
 

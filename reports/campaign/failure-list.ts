@@ -2,10 +2,10 @@ import { signatureOf } from '../../sim/index.ts';
 import type { CampaignFailure } from './campaign-summary.ts';
 
 /** Failures that are kept; the others are only counted, which bounds the memory of a campaign. */
-const MOST_KEPT = 10_000;
+const MAX_KEPT = 10_000;
 
 /** Kinds of failures that are distinguished. */
-const MOST_KINDS = 1_000;
+const MAX_KINDS = 1_000;
 
 /** Failures that are alike: of the same property, at the same kind of place, in the same words. */
 export interface FailureKind {
@@ -82,11 +82,11 @@ export class FailureList {
     const { property } = failure.violation;
     this.total += 1;
     this.byProperty.set(property, this.of(property) + 1);
-    if (this.kept.length < MOST_KEPT) this.kept.push(failure);
+    if (this.kept.length < MAX_KEPT) this.kept.push(failure);
     const signature = signatureOf(failure.violation);
     const alike = this.bySignature.get(signature);
     if (alike !== undefined) this.bySignature.set(signature, { ...alike, failures: alike.failures + 1 });
-    else if (this.bySignature.size < MOST_KINDS)
+    else if (this.bySignature.size < MAX_KINDS)
       this.bySignature.set(signature, { signature, property, failures: 1, first: failure });
   }
 
@@ -105,7 +105,7 @@ export class FailureList {
       const { signature } = kind;
       const known = this.bySignature.get(signature);
       const failures = (kindsBefore.get(signature)?.failures ?? 0) + kind.failures;
-      if (known !== undefined || this.bySignature.size < MOST_KINDS)
+      if (known !== undefined || this.bySignature.size < MAX_KINDS)
         this.bySignature.set(signature, { ...(known ?? kind), failures });
     }
   }

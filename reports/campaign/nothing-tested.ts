@@ -22,7 +22,7 @@ const NONE: Readonly<Record<AttemptKind, (tried: number) => string>> = {
  * nothing where all fails that clients, the plan or the programs try. Where there is nothing to try, programs at least have to run.
  */
 export function nothingTested({ attempts, programs }: Evidence): readonly string[] {
-  const ended = programs.filter(neverRuns).map(endInWords);
+  const ended = programs.filter(neverRuns).map(formatEnd);
   const inVain = attempts.filter(({ succeeded }) => succeeded === 0);
   // That a program fails matters alone where nothing else was tried.
   if (inVain.length === 0) return attempts.length === 0 ? ended : [];
@@ -72,7 +72,7 @@ function inWords({ kind, tried, failures }: Attempts): string {
   return `${NONE[kind](tried)}: ${reasons.join(', ')}${more > 0 ? ` and ${counted(more, 'other reason')}` : ''}`;
 }
 
-function endInWords({ node, starts, lastError }: ProgramEvidence): string {
+function formatEnd({ node, starts, lastError }: ProgramEvidence): string {
   const { message = '', place = null } = lastError ?? {};
   const times = starts === 1 ? 'its only start' : `each of ${count(starts)} starts`;
   return `${node} ended at ${times}, at last with: ${message}${place === null ? '' : ` (${place})`}`;

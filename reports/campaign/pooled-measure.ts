@@ -3,7 +3,7 @@ import { histogramOf } from './histogram.ts';
 import type { Histogram } from './histogram.ts';
 
 /** Different values that are distinguished, which bounds the memory of a campaign. */
-const MOST_VALUES = 32_768;
+const MAX_VALUES = 32_768;
 
 /** The finest grid that values are put on, once they are too many: about a microsecond, where they are milliseconds. */
 const FINEST_GRID = 2 ** -10;
@@ -53,7 +53,7 @@ export class PooledMeasure {
       this.min = Math.min(this.min, value);
       this.max = Math.max(this.max, value);
       this.count(value, 1);
-      if (this.counts.size > MOST_VALUES) this.coarsen();
+      if (this.counts.size > MAX_VALUES) this.coarsen();
     }
   }
 
@@ -115,7 +115,7 @@ export class PooledMeasure {
    * not from their order.
    */
   private coarsen(grid = 0): void {
-    while (this.grid < grid || this.counts.size > MOST_VALUES) {
+    while (this.grid < grid || this.counts.size > MAX_VALUES) {
       this.grid = this.grid === 0 ? FINEST_GRID : this.grid * 2;
       const finer = this.counts;
       this.counts = new Map();

@@ -5,7 +5,7 @@ import { decodeRecorded } from '../page/page-file.ts';
 import type { DecodedRun } from '../page/decoded-run.ts';
 import type { PageRun } from '../page/page-data.ts';
 import { RunRecorder } from '../page/run-recorder.ts';
-import { MOST_CHARACTERS, mermaidDiagram } from './mermaid-diagram.ts';
+import { MAX_CHARACTERS, mermaidDiagram } from './mermaid-diagram.ts';
 import { perfettoTrace } from './perfetto-trace.ts';
 import { shivizLog } from './shiviz-log.ts';
 
@@ -128,8 +128,8 @@ describe('a run in the format of another tool', () => {
 
   it('has the end of a long run in Mermaid, which draws no long diagrams', () => {
     const diagram = mermaidDiagram(runOf(2_000));
-    expect(diagram.length).toBeLessThanOrEqual(MOST_CHARACTERS);
-    expect(diagram.length).toBeGreaterThan(MOST_CHARACTERS * 0.8);
+    expect(diagram.length).toBeLessThanOrEqual(MAX_CHARACTERS);
+    expect(diagram.length).toBeGreaterThan(MAX_CHARACTERS * 0.8);
     expect(diagram).toMatch(/Note over n0,n1: after [\d,]+ other events\n/);
     expect(diagram).toMatch(/again .* 1999/);
   });

@@ -2,25 +2,25 @@ import { counted, moment } from '../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../page/decoded-run.ts';
 
 /** GitHub and GitLab draw no longer diagram. */
-export const MOST_CHARACTERS = 50_000;
+export const MAX_CHARACTERS = 50_000;
 
 /** Longest text of one arrow or note, longest name, and longest opening of a line: `  Note over n100,n101: `. */
-const LONGEST_TEXT = 120;
-const LONGEST_NAME = 40;
-const LONGEST_OPENING = 24;
+const MAX_TEXT_LENGTH = 120;
+const MAX_NAME_LENGTH = 40;
+const MAX_STARTUP_LENGTH = 24;
 
 /** Room for the line that says what was left out. */
 const RESERVED = 200;
 
 /** A run as a sequence diagram in Mermaid's language, which GitHub draws in issues. Of a long run it has the end. */
 export function mermaidDiagram(run: DecodedRun): string {
-  const names = run.nodes.map(({ name }, node) => `  participant n${node} as ${text(name, LONGEST_NAME)}`);
-  let left = MOST_CHARACTERS - RESERVED - names.reduce((sum, line) => sum + line.length + 1, 0);
+  const names = run.nodes.map(({ name }, node) => `  participant n${node} as ${text(name, MAX_NAME_LENGTH)}`);
+  let left = MAX_CHARACTERS - RESERVED - names.reduce((sum, line) => sum + line.length + 1, 0);
   const told: { readonly node: number; readonly from: number; readonly words: string }[] = [];
   let first = run.eventCount;
   for (; first > 0; first -= 1) {
     const line = lineOf(run, first);
-    left -= line.words.length + LONGEST_OPENING;
+    left -= line.words.length + MAX_STARTUP_LENGTH;
     if (left < 0) break;
     told.push(line);
   }
@@ -53,7 +53,7 @@ function lineOf(
 }
 
 /** A text in which nothing means anything to Mermaid or to HTML. */
-function text(words: string, longest = LONGEST_TEXT): string {
+function text(words: string, longest = MAX_TEXT_LENGTH): string {
   const short = words.length > longest ? `${words.slice(0, longest - 1)}…` : words;
   return short
     .replace(/\s+/g, ' ')

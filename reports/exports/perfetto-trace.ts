@@ -9,7 +9,7 @@ const EVENTS = 1;
 const ROLES = 2;
 
 /** An event takes no time, but a flow needs a slice at both ends. */
-const SHORTEST = 1;
+const MIN_DURATION = 1;
 
 /**
  * A run for ui.perfetto.dev: each node is a process with its events and its roles, each message a flow between the event that
@@ -43,7 +43,7 @@ function* faults({ faults: struck, times, eventCount }: DecodedRun): Generator<C
   for (const { event, from, until, words } of struck) {
     const common = { cat: 'fault', name: words, id: event, pid: 0, tid: FAULTS };
     yield { ...common, ph: 'b', ts: from };
-    yield { ...common, ph: 'e', ts: Math.max(from + SHORTEST, until ?? end) };
+    yield { ...common, ph: 'e', ts: Math.max(from + MIN_DURATION, until ?? end) };
   }
 }
 
@@ -66,7 +66,7 @@ function* events(run: DecodedRun): Generator<ChromeEvent> {
     const { at, node, from, cause, kind, text, effects } = run.event(n);
     if (node < 0) continue;
     const args = { event: n, ...(effects.length === 0 ? {} : { effects: effects.join('; ') }) };
-    yield { ph: 'X', cat: kind, name: text, pid: node + 1, tid: EVENTS, ts: at, dur: SHORTEST, args };
+    yield { ph: 'X', cat: kind, name: text, pid: node + 1, tid: EVENTS, ts: at, dur: MIN_DURATION, args };
     if (from < 0 || cause === 0 || run.nodeOf[cause] !== from) continue;
     // The number of the event that receives the message is that of no other flow.
     const flow = { cat: 'message', name: 'message', id: n };

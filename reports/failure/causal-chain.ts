@@ -2,14 +2,14 @@ import type { TraceEvent, Violation } from '../../sim/index.ts';
 import { Causes } from './causes.ts';
 import { conflictsOver } from './conflicts.ts';
 import { endedBetween } from './ended-between.ts';
-import { struckFaults } from './injected-faults.ts';
+import { injectedFaults } from './injected-faults.ts';
 import { effectsOf, isNoted, isOfPlan, nodeOf, shapeOf } from './trace-fields.ts';
 
 /** A fault that is further away than this explains nothing. */
 const FARTHEST = 20;
 
 /** Most events of a chain that no fault began. */
-const LONGEST_WITHOUT_FAULT = 10;
+const MAX_WITHOUT_FAULT = 10;
 
 /**
  * The shortest chains of causes from a fault to the violation, and to each of its witnesses, oldest first. Where no fault led there,
@@ -41,7 +41,7 @@ export function causalChain(
 /** The faults that were in force while something happened, or in vain did not: where nothing ended it, they explain the most. */
 function faultsDuring(events: readonly TraceEvent[], shown: readonly number[]): readonly number[] {
   const times = shown.flatMap((at) => events[at]?.t ?? []);
-  return struckFaults(events)
+  return injectedFaults(events)
     .filter(({ from, until }) => times.some((time) => from <= time && time < until))
     .map(({ at }) => at);
 }
@@ -83,7 +83,7 @@ function diskLossAfter(
   { node, event: last }: Violation,
   end: number,
 ): readonly number[] {
-  const loss = struckFaults(events).findLast(
+  const loss = injectedFaults(events).findLast(
     ({ at, fault }) =>
       at > end &&
       (events[at]?.n ?? 0) <= last &&
@@ -192,7 +192,7 @@ function fromTrigger(events: readonly TraceEvent[], causes: Causes, end: number)
     // A timer is known by what is done when it fires.
     const done = event.e === 'deliver' ? '' : JSON.stringify(effectsOf(event)).replace(/\d+/g, '#');
     const shape = `${shapeOf(event)} ${done}`;
-    if (isOfPlan(event) || (chain.size < LONGEST_WITHOUT_FAULT && !shapes.has(shape))) chain.add(at);
+    if (isOfPlan(event) || (chain.size < MAX_WITHOUT_FAULT && !shapes.has(shape))) chain.add(at);
     shapes.add(shape);
   };
   let at: number | null = end;

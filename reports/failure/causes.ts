@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Micros, TraceEvent } from '../../sim/index.ts';
-import type { StruckFault } from './injected-faults.ts';
-import { delays, silences, stops, struckFaults } from './injected-faults.ts';
+import type { InjectedFault } from './injected-faults.ts';
+import { delays, silences, stops, injectedFaults } from './injected-faults.ts';
 import { isSame } from './same-thing.ts';
 import type { Effect } from './trace-fields.ts';
 import { effectsOf, isLost, isNoted, lostBy, nodeOf, senderOf, sinceOf, usesOf } from './trace-fields.ts';
@@ -25,7 +25,7 @@ const STATE = 4;
 /** Finds the causes of events: the message received, the save that ended, the state of the node, the fault. */
 export class Causes {
   private readonly events: readonly TraceEvent[];
-  private readonly faults: readonly StruckFault[];
+  private readonly faults: readonly InjectedFault[];
   /** Positions of the events of each node. */
   private readonly byNode = new Map<string, number[]>();
   private readonly numbers: readonly number[];
@@ -36,7 +36,7 @@ export class Causes {
     this.events = events;
     this.numbers = events.map(({ n }) => n);
     this.end = end;
-    this.faults = struckFaults(events);
+    this.faults = injectedFaults(events);
     for (const [at, event] of events.entries()) {
       const node = nodeOf(event);
       if (node === null) continue;
@@ -214,7 +214,7 @@ export class Causes {
   }
 
   /** The latest fault that made it happen, or happen so late. */
-  private fault(event: TraceEvent, node: string, before: number): StruckFault | undefined {
+  private fault(event: TraceEvent, node: string, before: number): InjectedFault | undefined {
     const struck = this.faults.filter(({ at }) => at < before);
     switch (event.e) {
       case 'start': {
@@ -254,11 +254,11 @@ export class Causes {
 
   /** Why something is sent again: the fault that has lost it before. */
   private loss(
-    struck: readonly StruckFault[],
+    struck: readonly InjectedFault[],
     event: TraceEvent,
     node: string,
     before: number,
-  ): StruckFault | undefined {
+  ): InjectedFault | undefined {
     for (const { send, message } of effectsOf(event)) {
       if (typeof send !== 'string') continue;
       const lost = this.last(
@@ -279,11 +279,11 @@ export class Causes {
 
   /** Why a timer has fired that messages had put off: the fault that has kept them away since. */
   private silence(
-    struck: readonly StruckFault[],
+    struck: readonly InjectedFault[],
     timer: TraceEvent,
     node: string,
     before: number,
-  ): StruckFault | undefined {
+  ): InjectedFault | undefined {
     const heard = this.lastHeard(node, before);
     const arming = this.last(
       node,

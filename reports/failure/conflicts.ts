@@ -4,10 +4,10 @@ import { nodeOf, usesOf, wholesOf } from './trace-fields.ts';
 import type { Use } from './trace-fields.ts';
 
 /** Most steps that are told beside a chain, without the other parts of what they belong to. */
-const MOST = 16;
+const MAX_CONFLICTS = 16;
 
 /** Most of them that read the same thing before it is changed again: two are enough for a race. */
-const MOST_READERS = 2;
+const MAX_READERS = 2;
 
 /**
  * The steps over which a chain is in conflict with others: the last ones that have changed what it has read or changed, or have read
@@ -45,11 +45,11 @@ function usersOf(
   const users: number[] = [];
   /** What was read before the change that comes next. */
   let read: Use[] = [];
-  for (let at = end; at >= since && users.length < MOST; at--) {
+  for (let at = end; at >= since && users.length < MAX_CONFLICTS; at--) {
     const changes = usesOf(events[at], 'changes').filter((use) => has(told, use));
     const reads = usesOf(events[at], 'reads')
       .filter((use) => has(told, use))
-      .filter((use) => read.filter((each) => isSame(each, use)).length < MOST_READERS);
+      .filter((use) => read.filter((each) => isSame(each, use)).length < MAX_READERS);
     if (changes.length > 0 || reads.length > 0) users.push(at);
     read = [...read.filter((use) => !has(changes, use)), ...reads];
   }

@@ -1,6 +1,6 @@
 import { nodesOfFault } from '../../sim/index.ts';
 import type { Fault, Micros, TraceEvent } from '../../sim/index.ts';
-import { faultInWords } from '../../sim/format/text/fault.ts';
+import { formatFault } from '../../sim/format/text/fault.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import type { Effect } from './trace-fields.ts';
 import { effectsOf, isNote, sinceOf } from './trace-fields.ts';
@@ -88,7 +88,7 @@ export function cause(event: TraceEvent, vocabulary: Vocabulary): string {
     case 'durable':
       return 'save is durable';
     case 'start':
-      return `starts${'version' in event ? ` the ${text('version')} version` : ''}, disk ${diskInWords(text('disk'))}`;
+      return `starts${'version' in event ? ` the ${text('version')} version` : ''}, disk ${formatDisk(text('disk'))}`;
     case 'drop': {
       const why = event['why'] === 'down' ? 'as it is down' : 'as the link is cut';
       return event['from'] === null
@@ -96,11 +96,11 @@ export function cause(event: TraceEvent, vocabulary: Vocabulary): string {
         : `misses a message from ${text('from')}, ${why}`;
     }
     case 'fault':
-      return `FAULT ${faultInWords(event['fault'] as Fault)}`;
+      return `FAULT ${formatFault(event['fault'] as Fault)}`;
     case 'fault-end':
-      return `over: ${faultInWords(event['fault'] as Fault)}`;
+      return `over: ${formatFault(event['fault'] as Fault)}`;
     case 'flap':
-      return `${event['down'] === true ? 'down' : 'up'}: ${faultInWords(event['fault'] as Fault)}`;
+      return `${event['down'] === true ? 'down' : 'up'}: ${formatFault(event['fault'] as Fault)}`;
     case 'resume':
       return 'resumes after its pause';
     case 'recovery':
@@ -112,7 +112,7 @@ export function cause(event: TraceEvent, vocabulary: Vocabulary): string {
   }
 }
 
-function diskInWords(kind: string): string {
+function formatDisk(kind: string): string {
   return kind === 'durable' ? 'as saved' : kind;
 }
 
@@ -133,7 +133,7 @@ export function consequences(
         group = { verb: 'sends', words, to: [] };
         lines.push('');
       }
-      group.to.push(`${String(effect['send'])}${fateInWords(effect['fate'])}`);
+      group.to.push(`${String(effect['send'])}${formatDelivery(effect['fate'])}`);
       lines[lines.length - 1] = `${group.verb} ${words} to ${group.to.join(', ')}`;
       continue;
     }
@@ -148,14 +148,14 @@ export function consequences(
       if (words !== undefined && words !== lines.at(-1)) lines.push(words);
     } else if ('becomes' in effect) lines.push(`is now ${String(effect['becomes'])}`);
     else if ('save' in effect) lines.push('saves');
-    else if ('down' in effect) lines.push(downInWords(effect, node));
+    else if ('down' in effect) lines.push(formatDown(effect, node));
     else if ('isolated' in effect) lines.push('is cut off from the others');
-    else if ('skipped' in effect) lines.push(`skipped: ${skippedInWords(effect['skipped'])}`);
+    else if ('skipped' in effect) lines.push(`skipped: ${formatSkipped(effect['skipped'])}`);
   }
   return lines;
 }
 
-function fateInWords(fate: unknown): string {
+function formatDelivery(fate: unknown): string {
   switch (fate) {
     case 'lost':
       return ' (lost)';
@@ -169,12 +169,12 @@ function fateInWords(fate: unknown): string {
 }
 
 /** Traces say `nobody` where a symbol such as `@leader` fits no node. */
-function skippedInWords(why: unknown): string {
+function formatSkipped(why: unknown): string {
   if (why === 'fault model') return 'beyond the fault model';
   return why === 'nobody' ? 'no matching node' : String(why);
 }
 
-function downInWords({ down, reason }: Effect, node: string | null): string {
+function formatDown({ down, reason }: Effect, node: string | null): string {
   const who = down === node ? 'goes down' : `${String(down)} goes down`;
   return typeof reason === 'string' ? `${who}: ${reason}` : who;
 }

@@ -2,7 +2,7 @@ import type { Fault, LinkRef, Micros, NodeRef, TraceEvent } from '../../sim/inde
 import { effectsOf } from './trace-fields.ts';
 
 /** A fault of the plan that struck. */
-export interface StruckFault {
+export interface InjectedFault {
   /** Position in the list of events. */
   readonly at: number;
   readonly fault: Fault;
@@ -11,7 +11,7 @@ export interface StruckFault {
 }
 
 /** The faults that took effect, oldest first. */
-export function struckFaults(events: readonly TraceEvent[]): readonly StruckFault[] {
+export function injectedFaults(events: readonly TraceEvent[]): readonly InjectedFault[] {
   return events.flatMap((event, at) => {
     if (event.e !== 'fault' || effectsOf(event).some((effect) => 'skipped' in effect)) return [];
     const fault = event['fault'] as Fault;

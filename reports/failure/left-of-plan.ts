@@ -6,7 +6,7 @@ import { Causes } from './causes.ts';
 import type { ChainStep } from './chain-steps.ts';
 import { chainSteps } from './chain-steps.ts';
 import { cause } from './described-event.ts';
-import { struckFaults } from './injected-faults.ts';
+import { injectedFaults } from './injected-faults.ts';
 import type { Effect } from './trace-fields.ts';
 import { effectsOf, isOfPlan, nodeOf, senderOf } from './trace-fields.ts';
 
@@ -22,7 +22,7 @@ export function leftOfPlan(
   chain: readonly TraceEvent[],
 ): readonly TraceEvent[] {
   const told = originsOf(events, chain);
-  const struck = new Set(struckFaults(events).map(({ at }) => at));
+  const struck = new Set(injectedFaults(events).map(({ at }) => at));
   const left = events.filter(
     (event, at) => isOfPlan(event) && !told.has(at) && (event.e !== 'fault' || struck.has(at)),
   );
@@ -60,7 +60,7 @@ export function leftSteps(
     if (event === others[0]) return [{ n, at, node: null, words: `${counted(others.length, 'fault')} more` }];
     if (others.includes(event)) return [];
     if (event.e === 'fault') return chainSteps([event], vocabulary);
-    const words = operationInWords(event, events, vocabulary);
+    const words = formatOperation(event, events, vocabulary);
     return [{ n, at, node: nodeOf(event), words, isNeeded: true }];
   });
 }
@@ -80,11 +80,7 @@ function originsOf(events: readonly TraceEvent[], chain: readonly TraceEvent[]):
 }
 
 /** A request of the plan, and its answer if there was one. */
-function operationInWords(
-  request: TraceEvent,
-  events: readonly TraceEvent[],
-  vocabulary: Vocabulary,
-): string {
+function formatOperation(request: TraceEvent, events: readonly TraceEvent[], vocabulary: Vocabulary): string {
   const asked = cause(request, vocabulary);
   const answers = ({ respond }: Effect): boolean => respond === request['id'];
   const answered = events.find(

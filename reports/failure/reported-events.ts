@@ -60,7 +60,7 @@ export class ReportedEvents<T extends ProcessTypes> {
     // A client that only keeps its last answer tells nothing more than that.
     const answer = this.answers.get(event);
     if (answer !== undefined && JSON.stringify(after).includes(JSON.stringify(answer))) return null;
-    if (words.state === undefined) return changeInWords(before, after);
+    if (words.state === undefined) return formatChange(before, after);
     // That a node starts says what its state is then.
     const was = before === undefined ? undefined : words.state(before);
     if (was === undefined) return null;
@@ -119,10 +119,10 @@ export class ReportedEvents<T extends ProcessTypes> {
 const PARTS = 3;
 
 /** Longest value that is shown. */
-const LONGEST = 40;
+const MAX_LENGTH = 40;
 
 /** What has changed between two states, in words: `job becomes 1`. Null: nothing that JSON shows. */
-export function changeInWords(before: unknown, after: unknown): string | null {
+export function formatChange(before: unknown, after: unknown): string | null {
   const parts = changedParts(before, after, '');
   if (parts.length === 0) return null;
   const more = parts.length > PARTS ? ` and ${parts.length - PARTS} more` : '';
@@ -141,7 +141,7 @@ function changedParts(before: unknown, after: unknown, path: string): readonly s
   }
   if (is === undefined) return [`${path} is gone`];
   const value = is;
-  const shown = value.length > LONGEST ? `${value.slice(0, LONGEST)}…` : value;
+  const shown = value.length > MAX_LENGTH ? `${value.slice(0, MAX_LENGTH)}…` : value;
   return [`${path === '' ? 'the state' : path} becomes ${shown}`];
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { changeInWords } from './reported-events.ts';
+import { formatChange } from './reported-events.ts';
 
 it.each([
   [{ job: 0 }, { job: 1 }, 'job becomes 1'],
@@ -10,5 +10,5 @@ it.each([
   [{}, { a: 1, b: 2, c: 3, d: 4, e: 5 }, 'a becomes 1, b becomes 2, c becomes 3 and 2 more'],
   [{ job: 1 }, { job: 1 }, null],
 ])('%j and then %j', (before, after, words) => {
-  expect(changeInWords(before, after)).toBe(words);
+  expect(formatChange(before, after)).toBe(words);
 });

@@ -1,5 +1,5 @@
 import { COMMAND } from '../command-name.ts';
-import { missInWords } from '../mutants/mutants-summary.ts';
+import { formatMiss } from '../mutants/mutants-summary.ts';
 import type { MutantFinding, MutantsSummary } from '../mutants/mutants-summary.ts';
 import { mutantsReport } from '../terminal/mutants-report.ts';
 import { plainPaint } from '../terminal/paint.ts';
@@ -52,7 +52,7 @@ function outcomeOf(
   const text = [
     summary,
     '',
-    miss === undefined ? 'No property was violated with this bug in the code.' : missInWords(miss),
+    miss === undefined ? 'No property was violated with this bug in the code.' : formatMiss(miss),
     '',
     `Hunt for it alone: ${COMMAND} mutants --only ${id} --seeds ${range}`,
   ].join('\n');

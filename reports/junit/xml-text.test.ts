@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { xmlRoot } from '../testing/junit-reader.ts';
-import { LONGEST_LINE, xmlLine, xmlText } from './xml-text.ts';
+import { MAX_LINE_LENGTH, xmlLine, xmlText } from './xml-text.ts';
 
 const escaped = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
@@ -39,7 +39,7 @@ describe('a text for XML', () => {
 
   it('is one line in an attribute, so that a parser changes nothing of it', () => {
     expect(xmlLine('  first \n\n\t second\tthird ')).toBe('first second third');
-    expect(xmlLine('x'.repeat(2 * LONGEST_LINE)).length).toBeLessThan(LONGEST_LINE + 40);
+    expect(xmlLine('x'.repeat(2 * MAX_LINE_LENGTH)).length).toBeLessThan(MAX_LINE_LENGTH + 40);
     fc.assert(
       fc.property(anything, (text) => {
         const line = xmlLine(text);

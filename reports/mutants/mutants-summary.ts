@@ -19,7 +19,7 @@ export type Miss =
   | { readonly kind: 'other-property'; readonly property: string; readonly seed: number };
 
 /** The reason of a miss and what to do about it, in words. */
-export function missInWords(miss: Miss): string {
+export function formatMiss(miss: Miss): string {
   switch (miss.kind) {
     case 'not-reached':
       return 'Never reached: every run has the same events as without the bug. It needs other faults or requests, or more seeds.';

@@ -1,6 +1,6 @@
 import { faultWord, nodesOfFault } from '../../sim/index.ts';
 import type { Fault, LinkRef, Micros, NodeRef, TraceEvent } from '../../sim/index.ts';
-import { faultInWords } from '../../sim/format/text/fault.ts';
+import { formatFault } from '../../sim/format/text/fault.ts';
 import { effectsOf } from '../failure/trace-fields.ts';
 import type { FaultSpan } from './page-data.ts';
 
@@ -79,7 +79,7 @@ export class FaultSpans {
       until: Math.min(until, this.now),
       nodes: [...new Set(nodesOfFault(fault).map(positionOf))].filter((node) => node >= 0),
       label: ('signal' in fault ? fault.signal : undefined) ?? LABELS.get(fault.kind) ?? faultWord(fault),
-      description: faultInWords(fault),
+      description: formatFault(fault),
     }));
   }
 

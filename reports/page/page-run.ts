@@ -12,7 +12,7 @@ import { clientLines } from '../terminal/client-lines.ts';
 import { mostUsefulFirst } from '../terminal/attention-summary.ts';
 import { replayOf } from '../terminal/failure-summary.ts';
 import { STEPS_MAX } from './story.ts';
-import { versionsInWords } from '../text/versions.ts';
+import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import type { PageRun, PageViolation } from './page-data.ts';
 
@@ -67,7 +67,10 @@ export function pageRunOf(
     }),
     ...(clients.length > 0 && { clients }),
     ...(findings.length > 0 && {
-      findings: findings.map(({ text, remedy }) => ({ text, ...(remedy !== undefined && { remedy }) })),
+      findings: findings.map(({ text, remedy: hint }) => ({
+        text,
+        ...(hint !== undefined && { remedy: hint }),
+      })),
     }),
     rerun,
     replay: replay ?? replayOf(files.trace, mutant) ?? null,
@@ -88,7 +91,7 @@ function violationOf({ result, properties }: PagedRun): PageViolation | null {
   const { violation, waitingFor } = result;
   if (violation === null) return null;
   const { property, node, others, event } = violation;
-  const versions = versionsInWords(violation);
+  const versions = formatVersions(violation);
   const headline = headlineOf(violation, properties);
   return {
     property,

@@ -1,6 +1,6 @@
 import { nodesOfFault } from '../../sim/index.ts';
 import type { Fault, ProcessTypes, SystemWords, TraceEvent, Watch, WorldView } from '../../sim/index.ts';
-import { faultInWords } from '../../sim/format/text/fault.ts';
+import { formatFault } from '../../sim/format/text/fault.ts';
 import { consequences, toldInOrder } from '../failure/described-event.ts';
 import { effectsOf, isLost } from '../failure/trace-fields.ts';
 import type { Effect } from '../failure/trace-fields.ts';
@@ -161,7 +161,7 @@ export class RunRecorder<T extends ProcessTypes> {
       from: event.t,
       until: lasts === null ? null : event.t + lasts,
       nodes: nodesOfFault(fault).map((name) => this.positionOf(name)),
-      words: faultInWords(fault),
+      words: formatFault(fault),
     });
   }
 

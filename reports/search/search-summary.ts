@@ -99,7 +99,7 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
     ['stopped', stopOf(report)],
     [
       'bounds',
-      boundsInWords(report.bounds) + (report.isNarrowed ? "; only states within the system's limits" : ''),
+      formatBounds(report.bounds) + (report.isNarrowed ? "; only states within the system's limits" : ''),
     ],
     ['cut by', isComplete || report.failure !== null ? '' : reachedBoundsOf(report)],
     ...neverReachedOf(report).map((text, at) => [at === 0 ? 'unreached' : '', text] as const),
@@ -179,7 +179,7 @@ function stopOf({ ending, progress, memoryBytes }: SearchReport): string {
   return reasons.join('; ');
 }
 
-function boundsInWords({ requests, crashes, timers, duplicates }: Required<SearchBounds>): string {
+function formatBounds({ requests, crashes, timers, duplicates }: Required<SearchBounds>): string {
   const inWords = (bound: Bound, one: string, many = `${one}s`): string =>
     bound === 'any' ? `any ${many}` : bound === 0 ? `no ${many}` : counted(bound, one, many);
   const ofTimers =

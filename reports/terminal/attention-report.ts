@@ -44,12 +44,14 @@ function sectionsOf({ account, findings = [] }: RunReport): readonly FindingSect
 
 function sectionLines({ title, entries }: FindingSection, paint: Paint): string[] {
   const more = entries.length - SHOWN;
-  const rows = entries.slice(0, SHOWN).flatMap(([label, { text, reason = '', remedy = '' }]): Cell[][] => {
-    const found = [text, reason].filter(Boolean).flatMap((each) => wrapped(each, WIDTH));
-    const advice = remedy === '' ? [] : wrapped(remedy, WIDTH - 2);
-    const lines = [...found, ...advice.map((line, i) => `${i === 0 ? '→' : ' '} ${line}`)];
-    return lines.map((line, i) => [i === 0 ? { text: label, paint: paint.dim } : '', line]);
-  });
+  const rows = entries
+    .slice(0, SHOWN)
+    .flatMap(([label, { text, reason = '', remedy: hint = '' }]): Cell[][] => {
+      const found = [text, reason].filter(Boolean).flatMap((each) => wrapped(each, WIDTH));
+      const advice = hint === '' ? [] : wrapped(hint, WIDTH - 2);
+      const lines = [...found, ...advice.map((line, i) => `${i === 0 ? '→' : ' '} ${line}`)];
+      return lines.map((line, i) => [i === 0 ? { text: label, paint: paint.dim } : '', line]);
+    });
   return [
     `  ${paint.bold(title)}`,
     ...columns(LAYOUT, rows, paint.dim),

@@ -34,9 +34,8 @@ describe('what needs attention', () => {
   });
 
   it('stands in full with its reason and its remedy', () => {
-    const remedy =
-      'Start another node; or lower the number of nodes that each of them waits for at the start.';
-    expect(findingLines([finding('c1 is alone', { reason: 'nobody was found', remedy })])).toEqual([
+    const hint = 'Start another node; or lower the number of nodes that each of them waits for at the start.';
+    expect(findingLines([finding('c1 is alone', { reason: 'nobody was found', remedy: hint })])).toEqual([
       'c1 is alone',
       '  nobody was found',
       '  → Start another node; or lower the number of nodes that each of',

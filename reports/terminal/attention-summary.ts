@@ -9,23 +9,23 @@ import { SUMMARY_WIDTH } from './summary-facts.ts';
 const LINES = 8;
 
 /** That there is more says nothing if nothing is named. */
-const LEAST = 2;
+const MIN_COUNT = 2;
 
 /** What is found of a run in the order in which it is useful. */
 export function mostUsefulFirst(findings: readonly Finding[]): readonly Finding[] {
   // What can be repaired comes before what was only observed, but for the first of that, which is the worst.
-  const [first, ...others] = findings.filter(({ remedy }) => remedy === undefined);
-  const repairs = findings.filter(({ remedy }) => remedy !== undefined);
+  const [first, ...others] = findings.filter(({ remedy: hint }) => hint === undefined);
+  const repairs = findings.filter(({ remedy: hint }) => hint !== undefined);
   return [...(first === undefined ? [] : [first]), ...repairs, ...others];
 }
 
 /** What needs attention in a run, in as many lines as there is `room` for. */
 export function findingLines(findings: readonly Finding[], room = LINES): string[] {
-  const entries = findings.map(({ text, reason, remedy }) => ({
+  const entries = findings.map(({ text, reason, remedy: hint }) => ({
     what: text,
-    details: [...(reason === undefined ? [] : [reason]), ...(remedy === undefined ? [] : [`→ ${remedy}`])],
+    details: [...(reason === undefined ? [] : [reason]), ...(hint === undefined ? [] : [`→ ${hint}`])],
   }));
-  return fitted(entries, Math.max(LEAST, Math.min(room, LINES)));
+  return fitted(entries, Math.max(MIN_COUNT, Math.min(room, LINES)));
 }
 
 /** Something that needs attention; the reason and the remedy follow if there is space. */
@@ -53,9 +53,9 @@ export function campaignClientLines({ unserved, outages }: AttentionSummary): st
 /** What needs attention in a campaign: how often, and where it was seen first. */
 export function campaignAttentionLines({ refused, nonMembers, remarks = [] }: AttentionSummary): string[] {
   const texts = [
-    ...remarks.map(({ text, runs, firstSeed, remedy }) => {
+    ...remarks.map(({ text, runs, firstSeed, remedy: hint }) => {
       const what = `${text} (${runs > 1 ? `${counted(runs, 'run')}, e.g. ` : ''}seed ${firstSeed})`;
-      return remedy === undefined ? what : { what, details: [`→ ${remedy}`] };
+      return hint === undefined ? what : { what, details: [`→ ${hint}`] };
     }),
     ...nonMembers.map(({ status, nodes, firstSeed }) => {
       const what = status === 'removed' ? 'was removed, but runs' : 'runs, but has never joined';

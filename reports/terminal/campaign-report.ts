@@ -70,7 +70,7 @@ function skippedLines({ skipped: { items, runs } }: CampaignSummary): string[] {
 export function campaignVerdictLine(summary: CampaignSummary, paint: Paint): string {
   const { scenario, seeds, failed, virtualMs } = summary;
   const failures = failed === 0 ? 'no failure' : counted(failed, 'failure');
-  const seen = summary.untilCovered ? `, ${seenInWords(summary.coverage)}` : '';
+  const seen = summary.untilCovered ? `, ${formatSeen(summary.coverage)}` : '';
   const shown = `${failures}, ${duration(virtualMs)} of virtual time${seen}`;
   const word = paint.bold(verdictWord(summary, paint));
   if (summary.end !== 'ended') return `${word}  ${scenario}: ${howFar(summary)}: ${shown}`;
@@ -78,7 +78,7 @@ export function campaignVerdictLine(summary: CampaignSummary, paint: Paint): str
   return `${word}  ${scenario}: ${counted(seeds.done, 'run')} (seeds ${seeds.from}..${last}), ${shown}`;
 }
 
-function seenInWords({ seen, wanted }: Coverage): string {
+function formatSeen({ seen, wanted }: Coverage): string {
   return seen === wanted ? `all of ${count(wanted)} seen` : `${count(seen)} of ${count(wanted)} seen`;
 }
 

@@ -1,6 +1,6 @@
 import { signatureOf } from '../../sim/index.ts';
 import type { CampaignFailure, CampaignSummary } from '../campaign/campaign-summary.ts';
-import { statesInWords, statesSeenIn } from '../campaign/campaign-coverage.ts';
+import { formatStates, statesSeenIn } from '../campaign/campaign-coverage.ts';
 import { clearestFailure } from '../campaign/clearest-failure.ts';
 import { NOTHING_TESTED, notToldBefore, canBeBadLuck } from '../campaign/nothing-tested.ts';
 import {
@@ -66,7 +66,7 @@ function statesLines({ properties, checklist }: CampaignSummary): string[] {
   const states = statesSeenIn(
     properties.filter(({ id }) => !checklist.rows.some(({ property }) => property === id)),
   );
-  return states.states === 0 ? [] : [statesInWords(states)];
+  return states.states === 0 ? [] : [formatStates(states)];
 }
 
 /** A required property that fewer of the runs exercised was hardly tested, if there were enough of them. */

@@ -98,7 +98,7 @@ function shortened(
 }
 
 /** What is left of something that was said, at least. */
-const SHORTEST = 24;
+const MIN_WIDTH = 24;
 const CUT_AT_ONCE = 4;
 
 /** The longest things that are said lose their ends, so that something is left of each: what follows may matter more. */
@@ -106,7 +106,7 @@ function withoutEnds(words: string, width: number, most: number): string {
   const said = words.split('; ');
   while (wrapped(said.join('; '), width).length > most) {
     const longest = said.reduce((a, b) => (b.length > a.length ? b : a));
-    if (said.length === 1 || longest.length <= SHORTEST) break;
+    if (said.length === 1 || longest.length <= MIN_WIDTH) break;
     said[said.indexOf(longest)] = clipped(longest, [...longest].length - CUT_AT_ONCE);
   }
   return said.join('; ');

@@ -49,11 +49,11 @@ export function decisiveEventReport(found: DecisiveEvent, paint: Paint): string[
     ['next', next === undefined ? [] : [next]],
   ];
   const rows: [string, string[]][] = isCertain
-    ? [['violated', [`${shareInWords(before)} from the start, without any fault of the plan`]]]
+    ? [['violated', [`${formatShare(before)} from the start, without any fault of the plan`]]]
     : [
         ['event', isOne ? eventLines(first) : [`between ${moment(first.at)} and ${moment(latest.at)}`]],
-        ['before', [shareInWords(before)]],
-        ['after', [after.after === last ? 'always: this is the violation' : shareInWords(after)]],
+        ['before', [formatShare(before)]],
+        ['after', [after.after === last ? 'always: this is the violation' : formatShare(after)]],
       ];
   const place = isCertain ? 'from the start' : `${numbers} of ${count(last)}`;
   return [
@@ -70,7 +70,7 @@ function eventLines({ at, node, words }: DescribedEvent): string[] {
   return wrappedInto(3, text, SUMMARY_WIDTH);
 }
 
-function shareInWords({ runs, failed }: FailureShare): string {
+function formatShare({ runs, failed }: FailureShare): string {
   if (runs === 0) return 'not tried';
   return `violated in ${Math.round((100 * failed) / runs)} % of ${counted(runs, 'continuation')}`;
 }

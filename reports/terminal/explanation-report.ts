@@ -9,7 +9,7 @@ import type { Paint } from './paint.ts';
 import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
 
 /** Most clients that are named. */
-const MOST_NAMES = 3;
+const MAX_NAMES = 3;
 
 /** Why clients waited, for people. */
 export function explanationReport(explanation: Explanation, paint: Paint): string[] {
@@ -35,8 +35,8 @@ function explanationFacts({
     ...byCause(waits).map(
       ([wait, ...others]) => [minuteAndSecond(wait.from), linesOf(wait, others)] as const,
     ),
-    ...open.map((time) => [minuteAndSecond(time.from), hanging(openInWords(time), SUMMARY_WIDTH)] as const),
-    ['usual', usual === null ? [] : hanging(usualInWords(usual), SUMMARY_WIDTH)],
+    ...open.map((time) => [minuteAndSecond(time.from), hanging(formatOpen(time), SUMMARY_WIDTH)] as const),
+    ['usual', usual === null ? [] : hanging(formatUsual(usual), SUMMARY_WIDTH)],
     ['tried', [ending === 'complete' ? tried : `${tried}; ${left}`]],
   ];
 }
@@ -53,17 +53,17 @@ export function waitsOfPage({ waits, open }: Explanation): readonly PageWait[] {
     ...open.map((time) => ({
       from: time.from,
       until: time.until,
-      words: openInWords(time),
+      words: formatOpen(time),
       causes: [],
     })),
   ];
 }
 
-function openInWords(time: OpenWait): string {
-  return `${waitInWords(time)}: the search has not come to an end`;
+function formatOpen(time: OpenWait): string {
+  return `${formatWait(time)}: the search has not come to an end`;
 }
 
-function usualInWords({ start, outage, answer }: NonNullable<Explanation['usual']>): string {
+function formatUsual({ start, outage, answer }: NonNullable<Explanation['usual']>): string {
   if (start === Infinity) return 'a run without faults serves nobody';
   return `without faults, nobody is served for up to ${durationOfMicros(outage)}, and an answer takes up to ${durationOfMicros(answer)}`;
 }
@@ -101,7 +101,7 @@ function linesOf(wait: ExplainedWait, others: readonly ExplainedWait[]): string[
       causes.length === 0 || wait.because === 'unknown' ? what : `${what}, because of`,
       SUMMARY_WIDTH,
     ),
-    ...causes.flatMap((part) => hanging(partInWords(part), SUMMARY_WIDTH)),
+    ...causes.flatMap((part) => hanging(formatPart(part), SUMMARY_WIDTH)),
     ...proof.flatMap((sentence) => hanging(sentence, SUMMARY_WIDTH)),
     ...(others.length === 0
       ? []
@@ -112,7 +112,7 @@ function linesOf(wait: ExplainedWait, others: readonly ExplainedWait[]): string[
   ];
 }
 
-function partInWords({ at, words, roles = {} }: ExplainedPart): string {
+function formatPart({ at, words, roles = {} }: ExplainedPart): string {
   const those = Object.entries(roles).map(([node, role]) => `${node} is ${role}`);
   return `${minuteAndSecond(at)}  ${words}${those.length === 0 ? '' : ` (${those.join(', ')})`}`;
 }
@@ -120,7 +120,7 @@ function partInWords({ at, words, roles = {} }: ExplainedPart): string {
 /** What happened, and what shows that its causes are the ones. */
 function sentencesOf(wait: ExplainedWait): string[] {
   const { because, parts, since, again, left, remedies } = wait;
-  const what = waitInWords(wait);
+  const what = formatWait(wait);
   if (because === 'chance')
     return [`${what}: by chance, for with other delays the same faults do not lead to it`];
   if (because === 'no-fault')
@@ -129,7 +129,7 @@ function sentencesOf(wait: ExplainedWait): string[] {
       again.of === 0
         ? 'the same seed has this wait without any fault'
         : `${again.times} of ${again.of} runs without any fault have a wait about as long`,
-      ...remediesInWords(remedies),
+      ...formatHints(remedies),
     ];
   const isOpen = because === 'unknown';
   const open = `${what}: not explained by ${MOST_PARTS} faults or fewer`;
@@ -142,11 +142,11 @@ function sentencesOf(wait: ExplainedWait): string[] {
     isOpen ? `${open}, of which these matter most` : what,
     `with only ${these}${from}, the wait returns in ${again.times} of ${again.of} draws`,
     `without ${them}, ${rest} is left`,
-    ...remediesInWords(remedies),
+    ...formatHints(remedies),
   ];
 }
 
-function remediesInWords(remedies: ExplainedWait['remedies']): string[] {
+function formatHints(remedies: ExplainedWait['remedies']): string[] {
   const helps = remedies.map(({ setting, value, isTime, isDefault }) => {
     const shown = isTime ? durationOfMicros(Number(value)) : String(value);
     return `\`${setting}\` at ${shown}${isDefault ? ', its default' : ''}`;
@@ -154,10 +154,10 @@ function remediesInWords(remedies: ExplainedWait['remedies']): string[] {
   return helps.length === 0 ? [] : [`prevented by ${helps.join('; or ')}`];
 }
 
-function waitInWords({ kind, clients, ...time }: OpenWait): string {
+function formatWait({ kind, clients, ...time }: OpenWait): string {
   const long = durationOfMicros(lengthOf(time));
-  const others = clients.length > MOST_NAMES ? [`${clients.length - MOST_NAMES} more`] : [];
-  const whom = enumerated([...clients.slice(0, MOST_NAMES), ...others]);
+  const others = clients.length > MAX_NAMES ? [`${clients.length - MAX_NAMES} more`] : [];
+  const whom = enumerated([...clients.slice(0, MAX_NAMES), ...others]);
   if (kind === 'late') return `late answers for ${long} to ${whom}`;
   // Many short waits can add up to a time in which nobody was served.
   return clients.length === 0 ? `nobody served for ${long}` : `${whom} not served for ${long}`;

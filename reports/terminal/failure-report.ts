@@ -4,7 +4,7 @@ import type { DescribedEvent } from '../failure/described-event.ts';
 import type { FinalNodeState } from '../run/final-node-state.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { replayCommand, seedText } from '../seed.ts';
-import { skippedInWords } from '../text/skipped.ts';
+import { formatSkipped } from '../text/skipped.ts';
 import { attentionReport } from './attention-report.ts';
 import { chainLines } from './chain-lines.ts';
 import type { Cell } from './columns.ts';
@@ -13,7 +13,7 @@ import { operatorReport } from './operator-section.ts';
 import type { Ink, Paint } from './paint.ts';
 import { capital, count, counted, moment } from '../../sim/format/text/number-format.ts';
 import { speed } from './speed.ts';
-import { versionsInWords } from '../text/versions.ts';
+import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 
 /** The report of a run that violated a property: what, where, what led there, and how to see it again. */
@@ -58,12 +58,12 @@ type Fact = [name: string, text: string];
 function matter(report: RunReport, violation: Violation, paint: Paint): string[] {
   const { stalled, waitingFor } = report.result;
   const sentence = report.properties.find(({ id }) => id === violation.property)?.sentence;
-  const skipped = skippedInWords(report.plan);
+  const skipped = formatSkipped(report.plan);
   const where = `${report.scenario}, seed ${seedText(report.seed)}, ${counted(report.nodes, 'node')}`;
   const when = `${moment(violation.atMicros)}, event ${count(violation.event)}`;
   const nodes = [violation.node, ...violation.others].filter((node) => node !== null);
   const { message, expected, seen } = violationTexts(violation);
-  const versions = versionsInWords(violation);
+  const versions = formatVersions(violation);
   const rows: Fact[] = [
     ...(sentence === undefined ? [] : [['property', sentence] satisfies Fact]),
     ['found', message],

@@ -8,7 +8,7 @@ import { CHAIN_LINES, chainLines } from './chain-lines.ts';
 import { headed, wrappedInto } from './columns.ts';
 import type { Paint } from './paint.ts';
 import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
-import { versionsInWords } from '../text/versions.ts';
+import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 
 /** Most lines of one text; the report has it whole. */
@@ -74,7 +74,7 @@ export function violationLines(
         ['found', text(message === seen ? null : message, LINES_FOUND)],
         ['expected', text(expected)],
         ['actual', text(seen)],
-        ['versions', text(versionsInWords(violation))],
+        ['versions', text(formatVersions(violation))],
         ['waits for', text(waitingFor)],
         ['remedy', text(violation.remedy)],
       ],

@@ -1,4 +1,4 @@
-import { missInWords } from '../mutants/mutants-summary.ts';
+import { formatMiss } from '../mutants/mutants-summary.ts';
 import type { MutantFinding, MutantsSummary } from '../mutants/mutants-summary.ts';
 import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
@@ -32,7 +32,7 @@ export function mutantsReport(
   if (quiet) return [verdict];
   const missedLines = missed.flatMap(({ id, summary, miss }) => [
     `  ${id}: ${summary}`,
-    ...(miss === undefined ? [] : [`    ${missInWords(miss)}`]),
+    ...(miss === undefined ? [] : [`    ${formatMiss(miss)}`]),
   ]);
   const shrunk = findings.some(({ first }) => first?.shrunk !== undefined);
   const shown = LAYOUT.map((_, at) => at).filter((at) => shrunk || LAYOUT[at]?.title !== 'Shrunk to');

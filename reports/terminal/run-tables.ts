@@ -16,7 +16,7 @@ import { untestedLines } from './summary-facts.ts';
 import { speed } from './speed.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { faultsCounted } from '../text/fault-count.ts';
-import { skippedInWords } from '../text/skipped.ts';
+import { formatSkipped } from '../text/skipped.ts';
 
 /** The report of a run that violated nothing, as lines of at most about 100 columns. */
 export function runReport(report: RunReport, paint: Paint): string[] {
@@ -107,7 +107,7 @@ function whatHappened(
   const seen = sometimes.filter(({ exercised }) => exercised > 0);
   const unseen = sometimes.filter(({ exercised }) => exercised === 0);
   const faults = faultsCounted(counts.faults);
-  const skipped = skippedInWords(plan);
+  const skipped = formatSkipped(plan);
   const lost = `${count(counts.lost)} lost, ${count(counts.dropped)} dropped, ${count(counts.duplicated)} duplicated`;
   const sent = `${counted(counts.sent, 'message')} sent, ${count(counts.delivered)} delivered`;
   const stops = `${counted(counts.crashes, 'crash', 'crashes')}, ${counted(counts.restarts, 'restart')}`;

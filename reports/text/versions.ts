@@ -9,7 +9,7 @@ const WORDS: readonly (readonly [VersionState, string])[] = [
 ];
 
 /** What the nodes ran when a property was violated: `old version: a; next version: b, c`. Null: they have one version. */
-export function versionsInWords({ versions }: Pick<Violation, 'versions'>): string | null {
+export function formatVersions({ versions }: Pick<Violation, 'versions'>): string | null {
   if (versions === undefined) return null;
   const groups = WORDS.flatMap(([state, words]) => {
     const nodes = Object.keys(versions).filter((node) => versions[node] === state);

@@ -9,10 +9,10 @@ import { keyIn, valueIn } from './key-in.ts';
 import type { ControllerConfiguration } from './settings.ts';
 
 /** hashicorp/raft takes no more in one message. */
-const MOST_APPEND_ENTRIES = 1024;
+const MAX_APPEND_ENTRIES = 1024;
 
 /** Nor does it start with a shorter timeout. */
-const SHORTEST_TIMEOUT = 5 * MILLISECOND;
+const MIN_TIMEOUT = 5 * MILLISECOND;
 
 /** The longest in the documented conditions: 200 ms each way. */
 const ROUND_TRIP = 400 * MILLISECOND;
@@ -111,16 +111,16 @@ export function checkConfiguration(stated: ControllerConfiguration, root: Node, 
   checkSeeds(stated, root, top);
   for (const key of ['electionTimeout', 'heartbeatTimeout', 'leaderLeaseTimeout'] as const) {
     const node = nodeAt(root, ['raft', key]);
-    if (node === undefined || (stated.raft?.[key]?.[0] ?? Infinity) >= SHORTEST_TIMEOUT) continue;
+    if (node === undefined || (stated.raft?.[key]?.[0] ?? Infinity) >= MIN_TIMEOUT) continue;
     placeOf(top, root, ['raft', key]).complain(node, {
-      expected: `at least ${formatDuration(SHORTEST_TIMEOUT)}: hashicorp/raft does not start otherwise`,
+      expected: `at least ${formatDuration(MIN_TIMEOUT)}: hashicorp/raft does not start otherwise`,
     });
   }
   const entries = ['raft', 'maxAppendEntries'] as const;
   const node = nodeAt(root, entries);
-  if (node !== undefined && (valueAt(complete, entries) ?? 0) > MOST_APPEND_ENTRIES) {
+  if (node !== undefined && (valueAt(complete, entries) ?? 0) > MAX_APPEND_ENTRIES) {
     placeOf(top, root, entries).complain(node, {
-      expected: `at most ${MOST_APPEND_ENTRIES}: hashicorp/raft does not start otherwise`,
+      expected: `at most ${MAX_APPEND_ENTRIES}: hashicorp/raft does not start otherwise`,
     });
   }
 }

@@ -66,7 +66,7 @@ const UNITS: Readonly<Record<string, number>> = {
 };
 
 /** The longest duration of Go. */
-const LONGEST = 9_223_372_036_854_775_808;
+const MAX_DURATION_NANOS = 9_223_372_036_854_775_808;
 
 /** Nanoseconds of a duration, as `time.ParseDuration` reads it; null for anything else. */
 export function goDuration(text: string): number | null {
@@ -75,6 +75,6 @@ export function goDuration(text: string): number | null {
   let sum = 0;
   for (const [, count = '', unit = ''] of text.matchAll(/([\d.]+)([a-zµμ]+)/g))
     sum += Number(count) * (UNITS[unit] ?? 0);
-  if (sum >= LONGEST) return null;
+  if (sum >= MAX_DURATION_NANOS) return null;
   return text.startsWith('-') ? -sum : sum;
 }

@@ -93,12 +93,12 @@ function judgeKeys(keys: readonly NamedKey[], node: Node, place: Place, verdicts
 }
 
 /** What should stand there instead, and what was probably meant. */
-interface Complaint {
+interface Problem {
   readonly expected: string;
   readonly nearest?: string;
 }
 
-function complain(node: Node | undefined, place: Place, { expected, nearest }: Complaint): void {
+function complain(node: Node | undefined, place: Place, { expected, nearest }: Problem): void {
   if (node === undefined) return;
   place.complain(node, {
     expected: `${expected} (OpenZiti does not start otherwise)`,
@@ -110,7 +110,7 @@ function complain(node: Node | undefined, place: Place, { expected, nearest }: C
 type PlainRule = Exclude<Rule, { is: 'section' | 'list' }>;
 
 /** What is wrong if the word is right, but YAML 1.1 takes it for something else where it stands without quotation marks. */
-function quotedInstead(rule: PlainRule, node: Node | undefined, { type, text }: GoValue): Complaint | null {
+function quotedInstead(rule: PlainRule, node: Node | undefined, { type, text }: GoValue): Problem | null {
   const written = isScalar(node) && type === 'bool' ? (node.source ?? '') : '';
   if (written === '' || complaintOf(rule, { type: 'string', text: written }) !== null) return null;
   return {
@@ -120,7 +120,7 @@ function quotedInstead(rule: PlainRule, node: Node | undefined, { type, text }: 
 }
 
 /** Null if the value is right. */
-function complaintOf(rule: PlainRule, { type, text }: GoValue): Complaint | null {
+function complaintOf(rule: PlainRule, { type, text }: GoValue): Problem | null {
   switch (rule.is) {
     case 'anything':
       return null;

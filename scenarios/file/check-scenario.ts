@@ -80,7 +80,7 @@ function reread<T>(source: YamlSource, key: string, shape: Shape<T>): T | undefi
   return node === source.root ? undefined : shape.read(node as Found, new Place(source, key, [], []));
 }
 
-type Complain = (path: Path, found: string, expected: string) => void;
+type ReportProblem = (path: Path, found: string, expected: string) => void;
 
 interface Known {
   /** Null: not known, because the cluster's size could not be read. */
@@ -132,7 +132,7 @@ function checkMentions(mentions: readonly Mention[], known: Known): void {
   }
 }
 
-function checkTimes(scenario: Scenario, complain: Complain): void {
+function checkTimes(scenario: Scenario, complain: ReportProblem): void {
   const end = scenario.duration?.[1] ?? DEFAULTS.duration;
   const expected = `a time before the end of the run's ${formatDuration(end)} (duration)`;
   scenario.faults?.forEach((action, index) => {
@@ -143,7 +143,7 @@ function checkTimes(scenario: Scenario, complain: Complain): void {
   });
 }
 
-function checkSize(scenario: Scenario, complain: Complain): void {
+function checkSize(scenario: Scenario, complain: ReportProblem): void {
   const excess = tooLarge(scenario, scenario.duration?.[1] ?? DEFAULTS.duration);
   if (excess === null) return;
   const [section, key] = excess.path;
@@ -153,7 +153,7 @@ function checkSize(scenario: Scenario, complain: Complain): void {
   complain(stated === undefined ? ['duration'] : excess.path, excess.found, excess.expected);
 }
 
-function checkTimeouts(scenario: Scenario, complain: Complain): void {
+function checkTimeouts(scenario: Scenario, complain: ReportProblem): void {
   const raft = scenario.cluster?.config?.raft;
   if (raft === undefined) return;
   const path = ['cluster', 'config', 'raft'];
@@ -170,7 +170,7 @@ function checkTimeouts(scenario: Scenario, complain: Complain): void {
 }
 
 /** Two heartbeats go by before there is newer proof of a controller: with a shorter timeout it is offline again and again. */
-function checkHeartbeats(scenario: Scenario, complain: Complain): void {
+function checkHeartbeats(scenario: Scenario, complain: ReportProblem): void {
   const heartbeat = scenario.cluster?.config?.controller?.heartbeat;
   const { interval, base_timeout: stated } = heartbeat ?? {};
   const longest = 2 * (interval?.[1] ?? DEFAULTS.controller.heartbeat.interval);
@@ -187,7 +187,7 @@ function checkHeartbeats(scenario: Scenario, complain: Complain): void {
   }
 }
 
-function checkGroups(scenario: Scenario, complain: Complain): void {
+function checkGroups(scenario: Scenario, complain: ReportProblem): void {
   scenario.faults?.forEach((action, index) => {
     if (!('fault' in action)) return;
     const { fault } = action;
@@ -212,7 +212,7 @@ function checkGroups(scenario: Scenario, complain: Complain): void {
   });
 }
 
-function checkWeights(scenario: Scenario, complain: Complain): void {
+function checkWeights(scenario: Scenario, complain: ReportProblem): void {
   const tables: readonly (readonly [path: Path, table: Readonly<Record<string, number>> | undefined])[] = [
     [['chaos', 'kinds'], scenario.chaos?.kinds],
     [['chaos', 'partitions'], scenario.chaos?.partitions],
@@ -226,7 +226,7 @@ function checkWeights(scenario: Scenario, complain: Complain): void {
   }
 }
 
-function checkExercise(scenario: Scenario, complain: Complain): void {
+function checkExercise(scenario: Scenario, complain: ReportProblem): void {
   const { properties } = scenario;
   if (properties === undefined || properties === 'all') return;
   scenario.exercise?.forEach((id, index) => {
@@ -236,7 +236,7 @@ function checkExercise(scenario: Scenario, complain: Complain): void {
 }
 
 /** Only controllers answer HTTP and look for each other, and only what is there can be gone through. */
-function checkBalancer({ system, balancer, discovery, workload }: Scenario, complain: Complain): void {
+function checkBalancer({ system, balancer, discovery, workload }: Scenario, complain: ReportProblem): void {
   if (system !== 'controllers') {
     const expected = 'system: controllers, for plain Raft members answer no HTTP';
     if (balancer !== undefined) complain(['balancer'], 'a load balancer', expected);
@@ -256,7 +256,7 @@ function checkBalancer({ system, balancer, discovery, workload }: Scenario, comp
 }
 
 /** Plain members have neither founding nor join validation: their operator can add any node. */
-function checkOperator({ system, faults, chaos }: Scenario, complain: Complain): void {
+function checkOperator({ system, faults, chaos }: Scenario, complain: ReportProblem): void {
   if (system === 'controllers') return;
   if (chaos?.episodes !== undefined)
     complain(
@@ -279,7 +279,7 @@ function checkOperator({ system, faults, chaos }: Scenario, complain: Complain):
 }
 
 /** Settings that plain members ignore would silently have no effect. */
-function checkSystem(scenario: Scenario, source: YamlSource, complain: Complain): void {
+function checkSystem(scenario: Scenario, source: YamlSource, complain: ReportProblem): void {
   const expected = 'system: controllers or either, for plain Raft members do nothing of what it sets';
   for (const { path, found } of settingsUnheeded(scenario)) {
     // `cluster` is another name of the section `raft`.

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { HOUR, MINUTE, SECOND } from '../../sim/index.ts';
 import { scenarioText } from '../testing/scenario-files.ts';
 import { generateRun } from '../generate/generate-run.ts';
-import { LONGEST_RUN } from '../../sim/format/scenario-defaults.ts';
+import { MAX_RUN } from '../../sim/format/scenario-defaults.ts';
 import { tooLarge } from './plan-size.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -11,7 +11,7 @@ const quiet: Scenario = { name: 'x', summary: 'y', workload: { clients: [0, 0] }
 
 describe('the size of a plan', () => {
   it('is no matter without requests and faults', () => {
-    expect(tooLarge(quiet, LONGEST_RUN)).toBeNull();
+    expect(tooLarge(quiet, MAX_RUN)).toBeNull();
   });
 
   it('is reported with the setting that makes it so, what it asks for, and the longest run that it allows', () => {
@@ -25,7 +25,7 @@ describe('the size of a plan', () => {
   it('is small enough in every scenario that comes with Lockstep, and in runs of an hour of any swarm', () => {
     expect(scenarioText('swarm')).toContain('swarm: true');
     expect(tooLarge({ name: 'x', summary: 'y', chaos: { swarm: true } }, HOUR)).toBeNull();
-    expect(tooLarge({ name: 'x', summary: 'y', chaos: { swarm: true } }, LONGEST_RUN)).not.toBeNull();
+    expect(tooLarge({ name: 'x', summary: 'y', chaos: { swarm: true } }, MAX_RUN)).not.toBeNull();
   });
 
   it('is never estimated far below what is drawn, so that no plan can fill the memory', () => {

@@ -5,9 +5,9 @@ import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { Scenario } from './scenario.ts';
 
 /** What a plan may hold. It is drawn before the run and kept in memory, so a slip of the finger must not fill that. */
-const MOST_FAULTS = 100_000;
-const MOST_OPERATIONS = 500_000;
-const MOST_IDLE_SPELLS = 100_000;
+const MAX_FAULTS = 100_000;
+const MAX_OPERATIONS = 500_000;
+const MAX_IDLE_SPELLS = 100_000;
 
 /** A burst is two to six operations, four on average. */
 const OPERATIONS_IN_BURST = 4;
@@ -26,25 +26,25 @@ interface TooLarge {
 export function tooLarge(scenario: Scenario, duration: Micros): TooLarge | null {
   const { chaos } = scenario;
   const pause = chaos === undefined ? Infinity : faultPause(scenario);
-  if (duration / pause > MOST_FAULTS) {
-    const least = formatDuration(Math.ceil(duration / MOST_FAULTS));
-    return excess(['chaos', 'every'], 'faults', duration / pause, duration, MOST_FAULTS, {
+  if (duration / pause > MAX_FAULTS) {
+    const least = formatDuration(Math.ceil(duration / MAX_FAULTS));
+    return excess(['chaos', 'every'], 'faults', duration / pause, duration, MAX_FAULTS, {
       remedy: `at least ${least} between two on average`,
-      longest: pause * MOST_FAULTS,
+      longest: pause * MAX_FAULTS,
     });
   }
   const rate = operationRate(scenario);
-  if ((rate * duration) / SECOND > MOST_OPERATIONS) {
-    return excess(['workload', 'rate'], 'operations', (rate * duration) / SECOND, duration, MOST_OPERATIONS, {
+  if ((rate * duration) / SECOND > MAX_OPERATIONS) {
+    return excess(['workload', 'rate'], 'operations', (rate * duration) / SECOND, duration, MAX_OPERATIONS, {
       remedy: 'a lower rate',
-      longest: (MOST_OPERATIONS / rate) * SECOND,
+      longest: (MAX_OPERATIONS / rate) * SECOND,
     });
   }
   const idle = idlePause(scenario);
-  if (duration / idle > MOST_IDLE_SPELLS) {
-    return excess(['workload', 'idle'], 'idle spells', duration / idle, duration, MOST_IDLE_SPELLS, {
+  if (duration / idle > MAX_IDLE_SPELLS) {
+    return excess(['workload', 'idle'], 'idle spells', duration / idle, duration, MAX_IDLE_SPELLS, {
       remedy: 'longer ones',
-      longest: idle * MOST_IDLE_SPELLS,
+      longest: idle * MAX_IDLE_SPELLS,
     });
   }
   return null;

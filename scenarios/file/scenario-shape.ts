@@ -2,7 +2,7 @@ import { HOUR, MILLISECOND } from '../../sim/index.ts';
 import { faultVariants } from '../../sim/format/faults/fault-shapes.ts';
 import { keyedUnion } from '../../sim/format/yaml/keyed-union.ts';
 import { listOf } from '../../sim/format/yaml/list-shape.ts';
-import { LONGEST_RUN } from '../../sim/format/scenario-defaults.ts';
+import { MAX_RUN } from '../../sim/format/scenario-defaults.ts';
 import {
   bandwidths,
   durationRange,
@@ -72,7 +72,7 @@ const discoveryShape = record(
     ),
     optional(
       'truth',
-      durationRange(0, LONGEST_RUN),
+      durationRange(0, MAX_RUN),
       "From then on all services tell the truth, at the latest when the run's faults end. Default: `duration`, when they end.",
     ),
   ],
@@ -92,7 +92,7 @@ const someTime = durationRange(1, Infinity);
 /** Shorter ones have clients ask without end while they are refused. */
 const pause = durationRange(MILLISECOND, HOUR);
 /** Faults that come faster are all in force at once. */
-const pace = durationRange(10 * MILLISECOND, LONGEST_RUN);
+const pace = durationRange(10 * MILLISECOND, MAX_RUN);
 const share = single(percentages);
 
 /** `system:` */
@@ -117,7 +117,7 @@ export const clusterShape = record('the cluster: { nodes, spares, config, … }'
   ),
   optional(
     'starts',
-    durationRange(0, LONGEST_RUN),
+    durationRange(0, MAX_RUN),
     'Each node is powered on for the first time at a time drawn from this, such as `0s..60s`. Default: all at once, at the start.',
   ),
   optional(
@@ -295,12 +295,12 @@ export const scenarioShape: Shape<Scenario> = record(SCENARIO_DOCUMENT.expected,
   ),
   optional(
     'duration',
-    durationRange(1, LONGEST_RUN),
+    durationRange(1, MAX_RUN),
     "How long the faults and the workload go on; `--duration` overrides it. Of a range, each seed draws a length, short ones more often, so that long runs do not take most of a campaign's time. Default 5m.",
   ),
   optional(
     'recovery',
-    single(durations, [0, LONGEST_RUN]),
+    single(durations, [0, MAX_RUN]),
     'Then everything is healed and restarted, and this long is left for what must come true. Default: `60s`, or longer where the timeouts need it.',
   ),
   optional(

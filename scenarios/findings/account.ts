@@ -12,7 +12,7 @@ import type {
   UnservedOperations,
 } from '../../sim/index.ts';
 import { enumerated } from '../../sim/format/text/enumeration.ts';
-import { namesInWords } from './names-in-words.ts';
+import { formatNames } from './names-in-words.ts';
 
 /** What an operator has to look at after a run, whatever its verdict is. */
 export interface Found {
@@ -159,7 +159,7 @@ const NAMED = 2;
 export function serverLines({ down, absences, paused, cutOff }: RunFacts): readonly (readonly string[])[] {
   const majority = down?.hasMajority === false ? ': no majority' : '';
   return [
-    ...(down === undefined ? [] : [[`${namesInWords(down.servers)} down at the end of the plan${majority}`]]),
+    ...(down === undefined ? [] : [[`${formatNames(down.servers)} down at the end of the plan${majority}`]]),
     ...listed('down', absences, ({ times }) => (times === 1 ? '' : ` (${count(times)} ×)`)),
     ...listed('paused', paused),
     ...listed('cut off', cutOff),

@@ -1,4 +1,4 @@
-import { faultInWords } from '../../sim/format/text/fault.ts';
+import { formatFault } from '../../sim/format/text/fault.ts';
 import type { Fault } from '../../sim/index.ts';
 import type { Facts, Watcher } from '../facts/facts.ts';
 
@@ -28,7 +28,7 @@ export function watchIdleFaults({ generated: { plan, stated = [] } }: Facts): Wa
     findings() {
       const idle = [...skipped, ...waiting.values()].filter((fault) => inFile.has(fault));
       if (planned === 0 || (hasStruck && idle.length === 0)) return [];
-      const named = idle.slice(0, NAMED).map(faultInWords);
+      const named = idle.slice(0, NAMED).map(formatFault);
       const more = idle.length > NAMED ? [`and ${idle.length - NAMED} more`] : [];
       const which = named.length === 0 ? '' : `: ${[...named, ...more].join('; ')}`;
       const text = hasStruck

@@ -5,7 +5,7 @@ import { count } from '../../sim/format/text/number-format.ts';
 const NAMED = 3;
 
 /** The names of nodes in order, however many: `client1 and client3`, `client1 to client4`, `a, b, c and 2 more`. */
-export function namesInWords(names: readonly string[]): string {
+export function formatNames(names: readonly string[]): string {
   if (names.length <= NAMED) return enumerated(names);
   const [first = '', last = ''] = [names[0], names.at(-1)];
   if (areNumbered(names)) return `${first} to ${last}`;

@@ -5,7 +5,7 @@ import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 import { asMember } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
-import { actionInWords, joining } from '../labels/cluster-labels.ts';
+import { formatAction, joining } from '../labels/cluster-labels.ts';
 import type { MembershipChange } from '../../core/raft/index.ts';
 import { namedBy, actionOf } from '../file/scenario.ts';
 
@@ -59,7 +59,7 @@ export class RefusedRequests implements ClusterMonitor {
 
   /** The plan asks a client or a controller for something. */
   onRequest(node: number, id: number, body: ClusterTypes['Request'], origin: number, at: Micros): void {
-    const words = requestInWords(body, (each) => this.view.name(each));
+    const words = formatRequest(body, (each) => this.view.name(each));
     if (origin >= 0 || words === undefined) return;
     this.open.set(id, { ...words, node, at });
     const position = this.planned.findIndex((each) => each.at === at && each.action.kind === words.verb);
@@ -139,7 +139,7 @@ export class RefusedRequests implements ClusterMonitor {
   private neverAsked(at: Micros, action: OperatorAction): void {
     const via = action.kind === 'join' ? action.via : undefined;
     const node = via ?? ('node' in action ? action.node : 'the node');
-    const request = { verb: action.kind, request: actionInWords(action) };
+    const request = { verb: action.kind, request: formatAction(action) };
     const refusal = { found: `${node} was not running`, remedy: `Start ${node}, then ask again.` };
     this.refuse(request, { code: 'NOT_RUNNING', ...refusal }, at);
   }
@@ -179,20 +179,20 @@ interface RequestWords {
 }
 
 /** An operator's request in words; undefined for what only clients ask for. */
-function requestInWords(
+function formatRequest(
   body: ClusterTypes['Request'],
   name: (node: number) => string,
 ): RequestWords | undefined {
   if (body.kind === 'init') return { verb: 'init', request: 'found a cluster' };
-  if (body.kind === 'join') return verbInWords(body, name);
+  if (body.kind === 'join') return formatVerb(body, name);
   if (body.kind !== 'operation') return undefined;
   switch (body.op) {
     case 'change':
-      return changeInWords(body.change, name);
+      return formatChange(body.change, name);
     case 'transfer':
       return transferTo(body.target, name);
     case 'verb':
-      return verbInWords(body.verb, name);
+      return formatVerb(body.verb, name);
     case 'put':
     case 'cas':
     case 'get':
@@ -200,13 +200,13 @@ function requestInWords(
   }
 }
 
-function changeInWords(change: MembershipChange, name: (node: number) => string): RequestWords {
+function formatChange(change: MembershipChange, name: (node: number) => string): RequestWords {
   const node = name(change.id);
   if (change.kind !== 'add') return { verb: change.kind, request: `${change.kind} ${node}` };
   return { verb: 'join', request: joining(node, change.as === 'learner' ? 'learner' : 'voter') };
 }
 
-function verbInWords(verb: Verb, name: (node: number) => string): RequestWords {
+function formatVerb(verb: Verb, name: (node: number) => string): RequestWords {
   if (verb.kind === 'join') return { verb: 'join', request: joining(name(verb.node), verb.suffrage) };
   const { wish: operation } = verb;
   switch (operation.verb) {

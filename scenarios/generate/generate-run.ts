@@ -39,7 +39,7 @@ import { generateWorkload } from './client-workload.ts';
 import { given } from '../../sim/format/faults/fault-variant.ts';
 
 /** Where the network has no delay to speak of, clients still wait this long for an answer. */
-const SHORTEST_ATTEMPT: Micros = SECOND / 10;
+const MIN_ATTEMPT: Micros = SECOND / 10;
 
 /**
  * Settles everything in a scenario that the seed decides. Each concern draws from streams of its own: another rate of
@@ -200,7 +200,7 @@ function generateClientSettings(
   const stated = scenario.workload;
   const stream = streams.stream('draw/clients/settings');
   const swarm = scenario.chaos?.swarm === true;
-  const roundTrips = 5 * timing.latency[1] + SHORTEST_ATTEMPT;
+  const roundTrips = 5 * timing.latency[1] + MIN_ATTEMPT;
   const attempt = swarm ? swarmAttempt(stream, timing) : timing.electionTimeout;
   const attemptTimeout =
     stated?.attemptTimeout === undefined

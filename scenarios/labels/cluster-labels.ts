@@ -12,15 +12,15 @@ export function clusterWords(names: readonly string[]): SystemWords {
   const words = new MessageWords(names);
   return {
     message: (message: Parameters<MessageWords['message']>[0] | OperatorAction) =>
-      isOperatorAction(message) ? actionInWords(message) : words.message(message),
+      isOperatorAction(message) ? formatAction(message) : words.message(message),
     note: (note: ControllerNote) => words.note(note),
-    state: (state: ClusterTypes['State']) => stateInWords(state, names),
+    state: (state: ClusterTypes['State']) => formatState(state, names),
     operator: (state: ClusterTypes['State'], now) => operatorAnswers(state, now, names),
   };
 }
 
 /** How a member stands in Raft, as the columns of a table; undefined for clients, balancers and services. */
-function stateInWords(
+function formatState(
   state: ClusterTypes['State'],
   names: readonly string[],
 ): Readonly<Record<string, string>> | undefined {
@@ -46,7 +46,7 @@ function isOperatorAction(payload: { readonly kind: string }): payload is Operat
 }
 
 /** What a plan tells an operator to do, in words. */
-export function actionInWords(action: OperatorAction): string {
+export function formatAction(action: OperatorAction): string {
   switch (action.kind) {
     case 'join':
       return joining(action.node, action.as ?? 'voter');

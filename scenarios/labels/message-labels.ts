@@ -9,7 +9,7 @@ import type { ClusterTypes } from '../raft-cluster/types.ts';
 type Payload = ClusterTypes['Message'] | ClusterTypes['Request'] | ClusterTypes['Response'];
 
 /** Most entries of one append that are told one by one. */
-const ENTRIES_TOLD = 3;
+const MAX_ENTRIES_SHOWN = 3;
 
 /** What a service is told to answer. */
 const LIE_WORDS: Readonly<Record<Lie, string>> = {
@@ -66,7 +66,7 @@ export class MessageWords {
       case 'open-session':
         return 'request for a session';
       case 'command':
-        return `${commandInWords(payload.command)} (session ${payload.session}, number ${payload.sequence})`;
+        return `${formatCommand(payload.command)} (session ${payload.session}, number ${payload.sequence})`;
       case 'read':
         return `read of key ${payload.query.key}`;
       case 'change':
@@ -116,7 +116,7 @@ export class MessageWords {
       case 'operation':
         return this.operation(payload);
       case 'outcome':
-        return outcomeInWords(payload);
+        return formatOutcome(payload);
     }
   }
 
@@ -180,7 +180,7 @@ export class MessageWords {
   }
 
   private entries(entries: readonly Entry<Replicated>[]): string {
-    const told = entries.slice(0, ENTRIES_TOLD).map((entry) => this.entry(entry));
+    const told = entries.slice(0, MAX_ENTRIES_SHOWN).map((entry) => this.entry(entry));
     return entries.length > told.length ? `${told.join(', ')}, …` : told.join(', ');
   }
 
@@ -189,7 +189,7 @@ export class MessageWords {
       case 'noop':
         return `no-op of term ${entry.term}`;
       case 'command':
-        return `${commandInWords(entry.command)} of term ${entry.term}`;
+        return `${formatCommand(entry.command)} of term ${entry.term}`;
       case 'open-session':
         return `session of term ${entry.term}`;
       case 'configuration':
@@ -200,9 +200,9 @@ export class MessageWords {
   private operation(operation: ClientOperation): string {
     switch (operation.op) {
       case 'put':
-        return putInWords(operation);
+        return formatPut(operation);
       case 'cas':
-        return casInWords(operation);
+        return formatCas(operation);
       case 'get':
         return `read key ${operation.key}`;
       case 'change':
@@ -238,12 +238,12 @@ export class MessageWords {
   }
 }
 
-function commandInWords(command: Replicated['Command']): string {
+function formatCommand(command: Replicated['Command']): string {
   switch (command.kind) {
     case 'put':
-      return putInWords(command);
+      return formatPut(command);
     case 'cas':
-      return casInWords(command);
+      return formatCas(command);
     case 'bound':
       return `record that node ${command.node} is bound at ${command.address}`;
     case 'status':
@@ -251,11 +251,11 @@ function commandInWords(command: Replicated['Command']): string {
   }
 }
 
-function putInWords({ key, value }: { readonly key: number; readonly value: number }): string {
+function formatPut({ key, value }: { readonly key: number; readonly value: number }): string {
   return `put ${value} under key ${key}`;
 }
 
-function casInWords(cas: {
+function formatCas(cas: {
   readonly key: number;
   readonly expected: number | null;
   readonly value: number;
@@ -263,7 +263,7 @@ function casInWords(cas: {
   return `set key ${cas.key} from ${String(cas.expected)} to ${cas.value}`;
 }
 
-function outcomeInWords(outcome: ClientOutcome): string {
+function formatOutcome(outcome: ClientOutcome): string {
   switch (outcome.status) {
     case 'written':
       return `written at index ${outcome.index}`;

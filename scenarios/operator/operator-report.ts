@@ -11,7 +11,7 @@ import type {
   OperatorView,
   SeenEpisode,
 } from './operator-view.ts';
-import { measureInWords } from '../../sim/format/text/measure-name.ts';
+import { formatMeasure } from '../../sim/format/text/measure-name.ts';
 import {
   count,
   counted,
@@ -212,7 +212,7 @@ function boundLines(
   for (const { measure: name, bound, why } of bounds) {
     const measure = measures[name];
     if (measure === undefined) continue;
-    const words = measureInWords(name);
+    const words = formatMeasure(name);
     if (isShare(measure)) {
       const { n, right, share } = measure;
       const verdict = verdictCell(bound, bound !== null && share >= bound, why, paint);

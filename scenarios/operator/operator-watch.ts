@@ -1,6 +1,6 @@
 import { leaderlessLine, printLogLine } from '../../core/controller/index.ts';
 import type { ControllerNote, ControllerState, StatusAudit } from '../../core/controller/index.ts';
-import { faultInWords } from '../../sim/format/text/fault.ts';
+import { formatFault } from '../../sim/format/text/fault.ts';
 import type { Fault, Reporter, PropertyResult, RunResult, Watch } from '../../sim/index.ts';
 import type { ClusterMonitor, View, ClusterContext } from '../properties/cluster.ts';
 import { asController } from '../raft-cluster/types.ts';
@@ -60,7 +60,7 @@ class OperatorWatch implements ClusterMonitor {
       if (snapshot.observers > 0) this.taken.push({ snapshot, title: 'before the first fault' });
       this.phase = 'waiting';
     }
-    if (!ended && this.phase === 'waiting') this.lastFault = faultInWords(fault);
+    if (!ended && this.phase === 'waiting') this.lastFault = formatFault(fault);
     this.truth.fault(fault, ended);
   }
 

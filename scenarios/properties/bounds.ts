@@ -12,7 +12,7 @@ export const WORKING_LOSS = 0.05;
 const PROMPT_SAVE = 10_000;
 
 /** More voters than this need more luck than the bounds allow for. */
-const MOST_VOTERS = 9;
+const MAX_VOTERS = 9;
 
 /** The longest that a message between members is on its way where no fault slows the network. */
 export function longestTransit(context: ClusterContext): Micros {
@@ -115,5 +115,5 @@ export function answersLeave(context: ClusterContext): Micros {
 
 /** Whether that many voters are few enough for the bounds. */
 export function fewEnough(voters: number): boolean {
-  return voters <= MOST_VOTERS;
+  return voters <= MAX_VOTERS;
 }

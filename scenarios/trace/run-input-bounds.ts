@@ -1,6 +1,6 @@
 const MILLION = 1_000_000;
 /** A thousand hours in microseconds: as long as a scenario's longest run. */
-const LONGEST = 1000 * 3600 * MILLION;
+const MAX_MICROS = 1000 * 3600 * MILLION;
 
 /** Of a number: the least and the greatest that it may be. */
 type Bound = readonly [path: string, min: number, max: number];
@@ -13,10 +13,10 @@ const BOUNDS: readonly Bound[] = [
   ['voters', 1, 101],
   ['spares', 0, 101],
   ['clients', 0, 50],
-  ['options.heartbeatInterval', 1, LONGEST],
-  ['options.heartbeatTimeout', 1, LONGEST],
-  ['options.electionTimeout', 1, LONGEST],
-  ['options.leaderLeaseTimeout', 1, LONGEST],
+  ['options.heartbeatInterval', 1, MAX_MICROS],
+  ['options.heartbeatTimeout', 1, MAX_MICROS],
+  ['options.electionTimeout', 1, MAX_MICROS],
+  ['options.leaderLeaseTimeout', 1, MAX_MICROS],
   ['options.clockDriftPpm', 0, 100_000],
   ['options.maxAppendEntries', 1, MILLION],
   ['options.maxInflight', 1, MILLION],
@@ -25,18 +25,18 @@ const BOUNDS: readonly Bound[] = [
   ['options.maxPending', 1, MILLION],
   ['options.maxSessions', 1, MILLION],
   ['options.maxApplyBatch', 1, MILLION],
-  ['options.applyDelay', 0, 10 * LONGEST],
-  ['span.chaos', 0, LONGEST],
-  ['span.recovery', 0, 100 * LONGEST],
-  ['clientSettings.attemptTimeout', 1, 100 * LONGEST],
-  ['clientSettings.backoff.0', 0, LONGEST],
-  ['clientSettings.backoff.1', 1, LONGEST],
-  ['clientSettings.patience', 1, 1000 * LONGEST],
+  ['options.applyDelay', 0, 10 * MAX_MICROS],
+  ['span.chaos', 0, MAX_MICROS],
+  ['span.recovery', 0, 100 * MAX_MICROS],
+  ['clientSettings.attemptTimeout', 1, 100 * MAX_MICROS],
+  ['clientSettings.backoff.0', 0, MAX_MICROS],
+  ['clientSettings.backoff.1', 1, MAX_MICROS],
+  ['clientSettings.patience', 1, 1000 * MAX_MICROS],
   ['clientSettings.maxQueue', 1, MILLION],
-  ['profile.network.latency.0', 0, 10 * LONGEST],
-  ['profile.network.latency.1', 0, 10 * LONGEST],
-  ['profile.disk.latency.0', 0, 10 * LONGEST],
-  ['profile.disk.latency.1', 0, 10 * LONGEST],
+  ['profile.network.latency.0', 0, 10 * MAX_MICROS],
+  ['profile.network.latency.1', 0, 10 * MAX_MICROS],
+  ['profile.disk.latency.0', 0, 10 * MAX_MICROS],
+  ['profile.disk.latency.1', 0, 10 * MAX_MICROS],
   ['profile.clocks.driftPpm', 0, 100_000],
 ];
 
@@ -44,29 +44,29 @@ const BOUNDS: readonly Bound[] = [
 const CONTROLLER_BOUNDS: readonly Bound[] = [
   ['bootstrapExpect', 0, 101],
   ['preferredLeaders', 0, 101],
-  ['stateSyncInterval', 1, LONGEST],
-  ['heartbeat.interval', 1, LONGEST],
-  ['heartbeat.baseTimeout', 1, LONGEST],
-  ['leaderless.warnAfter', 1, LONGEST],
-  ['leaderless.criticalAfter', 1, 1000 * LONGEST],
-  ['leaderless.settledAfter', 0, LONGEST],
-  ['retry.min', 1, LONGEST],
-  ['retry.max', 1, LONGEST],
-  ['gossip.probeInterval', 1, LONGEST],
-  ['gossip.probeTimeout', 1, LONGEST],
+  ['stateSyncInterval', 1, MAX_MICROS],
+  ['heartbeat.interval', 1, MAX_MICROS],
+  ['heartbeat.baseTimeout', 1, MAX_MICROS],
+  ['leaderless.warnAfter', 1, MAX_MICROS],
+  ['leaderless.criticalAfter', 1, 1000 * MAX_MICROS],
+  ['leaderless.settledAfter', 0, MAX_MICROS],
+  ['retry.min', 1, MAX_MICROS],
+  ['retry.max', 1, MAX_MICROS],
+  ['gossip.probeInterval', 1, MAX_MICROS],
+  ['gossip.probeTimeout', 1, MAX_MICROS],
   ['gossip.indirectProbes', 0, 101],
   ['gossip.suspicionIntervals', 0, MILLION],
-  ['gossip.forgetAfter', 1, LONGEST],
-  ['join.timeout', 1, LONGEST],
-  ['join.stepTimeout', 1, LONGEST],
-  ['join.bindTimeout', 1, LONGEST],
-  ['join.reservationTime', 1, LONGEST],
-  ['join.retryInterval', 1, LONGEST],
-  ['join.standingInterval', 1, LONGEST],
-  ['operate.timeout', 1, LONGEST],
-  ['operate.leaderTimeout', 1, LONGEST],
-  ['operate.retryInterval', 1, LONGEST],
-  ['preference.preferredLeaderDelay', 0, LONGEST],
+  ['gossip.forgetAfter', 1, MAX_MICROS],
+  ['join.timeout', 1, MAX_MICROS],
+  ['join.stepTimeout', 1, MAX_MICROS],
+  ['join.bindTimeout', 1, MAX_MICROS],
+  ['join.reservationTime', 1, MAX_MICROS],
+  ['join.retryInterval', 1, MAX_MICROS],
+  ['join.standingInterval', 1, MAX_MICROS],
+  ['operate.timeout', 1, MAX_MICROS],
+  ['operate.leaderTimeout', 1, MAX_MICROS],
+  ['operate.retryInterval', 1, MAX_MICROS],
+  ['preference.preferredLeaderDelay', 0, MAX_MICROS],
   ['eviction.minimumVoters', 0, 101],
 ];
 
@@ -93,7 +93,7 @@ function wrongWithControllers(generated: unknown): string | null {
     if (wrong !== null) return wrong;
   }
   const after = at(generated, 'controller.eviction.after');
-  const wrong = after === null ? null : outside(generated, ['controller.eviction.after', 1, LONGEST]);
+  const wrong = after === null ? null : outside(generated, ['controller.eviction.after', 1, MAX_MICROS]);
   if (wrong !== null) return wrong;
   const adjusts = at(generated, 'controller.heartbeat.dynamicAdjustment');
   if (typeof adjusts !== 'boolean') {

@@ -20,10 +20,10 @@ const UNITS: Readonly<Record<string, bigint>> = {
 export const LONGEST_DURATION: Micros = 8760 * HOUR;
 
 /** Longer texts are no sensible durations; it bounds the arithmetic. */
-const LONGEST_TEXT = 200;
+const MAX_TEXT_LENGTH = 200;
 
 /** A microsecond in the unit in which pieces are added up. */
-const SCALED_MICRO = BigInt('1000'.padEnd(4 + LONGEST_TEXT, '0'));
+const SCALED_MICRO = BigInt('1000'.padEnd(4 + MAX_TEXT_LENGTH, '0'));
 
 /**
  * What {@link parseDuration} accepts, as a regular expression for editors. It reads each digit in one way only: with two, the
@@ -37,7 +37,7 @@ export const DURATION_PATTERN = '\\+?((\\d+(\\.\\d*)?|\\.\\d+)(h|ms|m|s|us|Âµs|Î
  * no finer than a microsecond and no longer than {@link LONGEST_DURATION}; else null. The arithmetic is exact.
  */
 export function parseDuration(text: string): Micros | null {
-  if (text.length > LONGEST_TEXT) return null;
+  if (text.length > MAX_TEXT_LENGTH) return null;
   const negative = text.startsWith('-');
   let rest = /^[+-]/.test(text) ? text.slice(1) : text;
   if (rest === '') return null;
@@ -48,7 +48,7 @@ export function parseDuration(text: string): Micros | null {
     if (match === null) return null;
     const [piece, whole = '', fraction = '', name = ''] = match;
     if (whole === '' && fraction === '') return null;
-    scaled += BigInt(whole + fraction.padEnd(LONGEST_TEXT, '0')) * (UNITS[name] ?? 0n);
+    scaled += BigInt(whole + fraction.padEnd(MAX_TEXT_LENGTH, '0')) * (UNITS[name] ?? 0n);
     rest = rest.slice(piece.length);
   }
   if (scaled % SCALED_MICRO !== 0n) return null;

@@ -24,8 +24,8 @@ import type { Trial, TrialOutcome } from './trial.ts';
 const CALM_RUNS = 3;
 
 /** So many disturbances are looked at, none of them shorter than this share of the longest. */
-const MOST_DISTURBANCES = 5;
-const LEAST_SHARE = 0.2;
+const MAX_DISTURBANCES = 5;
+const MIN_SHARE = 0.2;
 
 /** So many runs a search may make before another one has its turn. */
 const RUNS_IN_TURN = 60;
@@ -132,8 +132,8 @@ function calmTrials(input: SystemInput, parts: readonly Part[]): readonly Trial[
 /** The disturbances that are looked at. */
 function longestIn(actual: TrialOutcome, usual: Baseline): readonly Disturbance[] {
   const found = disturbancesIn(actual, usual);
-  const least = LEAST_SHARE * (found[0] === undefined ? 0 : lengthOf(found[0]));
-  return found.filter((time) => lengthOf(time) >= least).slice(0, MOST_DISTURBANCES);
+  const least = MIN_SHARE * (found[0] === undefined ? 0 : lengthOf(found[0]));
+  return found.filter((time) => lengthOf(time) >= least).slice(0, MAX_DISTURBANCES);
 }
 
 /** A search that others take turns with. */

@@ -14,4 +14,4 @@ export const SCENARIO_DEFAULTS = {
 } as const;
 
 /** The longest run, and the longest recovery: far above any practical length. */
-export const LONGEST_RUN: Micros = 1000 * HOUR;
+export const MAX_RUN: Micros = 1000 * HOUR;

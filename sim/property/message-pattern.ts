@@ -86,7 +86,7 @@ class Wording {
     let pattern = '';
     let end = 0;
     for (let at = 0; at < words.length;) {
-      let found = words.slice(at, at + MOST_WORDS);
+      let found = words.slice(at, at + MAX_WORDS);
       while (found.length > 1 && !isValue(found)) found = found.slice(0, -1);
       const part = textOf(found, text);
       const begin = found[0]?.index ?? end;
@@ -115,7 +115,7 @@ function hasPart(values: string, word: string): boolean {
 }
 
 /** So many words has a value at the most, such as a name. */
-const MOST_WORDS = 6;
+const MAX_WORDS = 6;
 
 /** The part of a message from the first of these words to the last. */
 function textOf(words: readonly RegExpExecArray[], message: string): string {

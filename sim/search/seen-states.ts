@@ -10,14 +10,14 @@ export interface SeenMemory {
 export const ENTRY = 4;
 
 const FIRST_SLOTS = 2 ** 12;
-const MOST_SLOTS = 2 ** 29;
-const MOST_LOAD = 0.8;
+const MAX_SLOTS = 2 ** 29;
+const MAX_LOAD = 0.8;
 
 /** How many words of a log and of a table hold the most states within so many bytes. */
 export function wordsWithin(bytes: number): { readonly log: number; readonly table: number } {
   let best = { log: ENTRY, table: 2 + 2 * FIRST_SLOTS };
-  for (let slots = FIRST_SLOTS; slots <= MOST_SLOTS; slots *= 2) {
-    const states = Math.floor(Math.min(slots * MOST_LOAD, (bytes - 8 * slots) / (4 * ENTRY)));
+  for (let slots = FIRST_SLOTS; slots <= MAX_SLOTS; slots *= 2) {
+    const states = Math.floor(Math.min(slots * MAX_LOAD, (bytes - 8 * slots) / (4 * ENTRY)));
     if (states * ENTRY > best.log) best = { log: states * ENTRY, table: 2 + 2 * slots };
   }
   return best;
@@ -65,7 +65,7 @@ export class SeenStates {
     log[at + 3] = move;
     this.size += 1;
     const slots = table[0] ?? 0;
-    if (this.size > slots * MOST_LOAD && 4 * slots < table.length) this.rebuild(2 * slots);
+    if (this.size > slots * MAX_LOAD && 4 * slots < table.length) this.rebuild(2 * slots);
   }
 
   parentOf(state: number): number {

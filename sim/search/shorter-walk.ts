@@ -1,7 +1,7 @@
 import type { Move, StateSpace, SystemState } from './state-space.ts';
 
 /** A second or less. */
-const MOST_STATES = 50_000;
+const MAX_STATES = 50_000;
 
 /** A way to a violation, made of the events of a longer one. */
 export function shorterWalk(space: StateSpace, walk: readonly Move[]): readonly Move[] {
@@ -38,7 +38,7 @@ function inAnotherOrder(space: StateSpace, moves: readonly Move[]): readonly Mov
   const seen = new Set<string>();
   const queue: Reached[] = [{ state: space.first, way: [] }];
   for (const { state, way } of queue) {
-    if (way.length + 1 >= moves.length || seen.size > MOST_STATES) break;
+    if (way.length + 1 >= moves.length || seen.size > MAX_STATES) break;
     for (const move of events.flatMap((event) => space.movesOf(state, event))) {
       if (space.isViolated(state, move)) return [...way, move];
       space.fingerprint(state, move);

@@ -12,7 +12,7 @@ export interface Mirrored<P> extends Digest {
 }
 
 /** Every step is taken, and every state is judged, once for each permutation. */
-const MOST_PERMUTATIONS = 48;
+const MAX_PERMUTATIONS = 48;
 
 /**
  * The permutations of nodes that leave a system as it is. Nothing tells where a state names nodes, so the image of a state is
@@ -106,7 +106,7 @@ function classesOf(
     const isLike = (other: number): boolean =>
       forms[other] === forms[node] && !unlike.some(([a, b]) => a === other && b === node);
     const own = classes.find(
-      (each) => each.every(isLike) && permutations * (each.length + 1) <= MOST_PERMUTATIONS,
+      (each) => each.every(isLike) && permutations * (each.length + 1) <= MAX_PERMUTATIONS,
     );
     if (own === undefined) classes.push([node]);
     else permutations *= own.push(node);

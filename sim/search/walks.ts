@@ -2,10 +2,10 @@ import type { Stream } from '../random/stream.ts';
 import type { Stimulus } from './parts.ts';
 import type { Move, StateSpace, SystemState } from './state-space.ts';
 
-const LONGEST = 200;
+const MAX_WALK_STEPS = 200;
 
 /** So many draws in a row without a move end a walk. */
-const MOST_MISSES = 30;
+const MAX_MISSES = 30;
 
 /** The chances of one walk. They differ much from walk to walk, for each bug needs another mixture. */
 interface Habits {
@@ -62,7 +62,7 @@ export class Walk {
   /** Goes on until nothing more happens, or until a violation: then it returns true. */
   go(): boolean {
     const { space, random } = this;
-    for (let misses = 0; misses < MOST_MISSES && this.moves.length < LONGEST; misses += 1) {
+    for (let misses = 0; misses < MAX_MISSES && this.moves.length < MAX_WALK_STEPS; misses += 1) {
       const choices = this.draw();
       if (choices.length === 0) continue;
       const move = random.chance(0.8) ? (choices[0] as Move) : random.pick(choices);

@@ -1,8 +1,8 @@
 import type { Violation } from '../world/run-spec.ts';
 
 /** The longest name, and the longest summary, that a scenario's file may have. */
-const LONGEST_NAME = 60;
-const LONGEST_SUMMARY = 300;
+const MAX_NAME_LENGTH = 60;
+const MAX_SUMMARY_LENGTH = 300;
 
 const MARK = '-shrunk';
 
@@ -20,7 +20,7 @@ export function shrunkTitle(
   const base = isShrunk(name) ? name.slice(0, -MARK.length) : name;
   const summary = `${violation.property} as in ${base}, seed ${seed}: ${violation.message}`;
   return {
-    name: `${base.slice(0, LONGEST_NAME - MARK.length).replace(/-+$/, '')}${MARK}`,
-    summary: summary.replace(/\s+/g, ' ').slice(0, LONGEST_SUMMARY),
+    name: `${base.slice(0, MAX_NAME_LENGTH - MARK.length).replace(/-+$/, '')}${MARK}`,
+    summary: summary.replace(/\s+/g, ' ').slice(0, MAX_SUMMARY_LENGTH),
   };
 }

@@ -51,14 +51,14 @@ const TOKEN = /[\w-]{10,}/g;
 const WORD = /[A-Z]?[a-z]+|[A-Z]+|\d+/g;
 
 /** So many characters have the words of a name on average, at the least, and those of a long one. */
-const SHORTEST = 2.4;
-const SHORTEST_OF_LONG = 3;
+const MIN_VALUE = 2.4;
+const MIN_OF_LONG = 3;
 const LONG = 16;
 
 /** An identifier of random characters, such as one of nanoid, looks like a name of very short words. */
 function withoutRandom(token: string): string {
   const words = token.match(WORD) ?? [];
-  const shortest = token.length < LONG ? SHORTEST : SHORTEST_OF_LONG;
+  const shortest = token.length < LONG ? MIN_VALUE : MIN_OF_LONG;
   return words.join('').length <= shortest * words.length ? '#' : token;
 }
 

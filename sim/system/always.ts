@@ -280,7 +280,7 @@ function kindOf(answer: unknown): string {
 }
 
 /** Ids are short enough for a command line. */
-const LONGEST_ID = 60;
+const MAX_ID_LENGTH = 60;
 
 /** The id of a property that has only a sentence: its words, as far as ids can hold them. */
 export function propertyIdOf(sentence: string): string {
@@ -288,9 +288,9 @@ export function propertyIdOf(sentence: string): string {
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-+|-+$/g, '');
-  const id = words.slice(0, LONGEST_ID).replace(/-+$/, '');
-  if (/^[a-z]/.test(id) && words.length <= LONGEST_ID) return id;
+  const id = words.slice(0, MAX_ID_LENGTH).replace(/-+$/, '');
+  if (/^[a-z]/.test(id) && words.length <= MAX_ID_LENGTH) return id;
   // A digest of the sentence keeps ids apart that were cut off, or lost characters.
   const digest = (digestOfText(sentence) >>> 0).toString(16);
-  return `${/^[a-z]/.test(id) ? id.slice(0, LONGEST_ID - 9) : 'invariant'}-${digest}`;
+  return `${/^[a-z]/.test(id) ? id.slice(0, MAX_ID_LENGTH - 9) : 'invariant'}-${digest}`;
 }

@@ -32,8 +32,8 @@ export interface FailedAttempts {
 }
 
 /** Other reasons, and other things that were asked for, are counted together: they can have any text. */
-const MOST_REASONS = 20;
-const MOST_ALIKE = 100;
+const MAX_REASONS = 20;
+const MAX_SIMILAR = 100;
 const OTHERS = 'other reasons';
 const OTHER_ATTEMPTS = 'others';
 
@@ -49,7 +49,7 @@ class OutcomeCounter {
 
   fail(reason: string, first = reason, times = 1): void {
     this.tried += times;
-    const known = this.failures.has(reason) || this.failures.size < MOST_REASONS ? reason : OTHERS;
+    const known = this.failures.has(reason) || this.failures.size < MAX_REASONS ? reason : OTHERS;
     const before = this.failures.get(known) ?? { reason: known, first, times: 0 };
     this.failures.set(known, { ...before, times: before.times + times });
   }
@@ -88,7 +88,7 @@ export class AttemptCounter {
 
   /** Counts those that ask for the same; they count among all only if they are counted there, too. */
   of(what: string): OutcomeCounter {
-    const known = this.alike.has(what) || this.alike.size < MOST_ALIKE ? what : OTHER_ATTEMPTS;
+    const known = this.alike.has(what) || this.alike.size < MAX_SIMILAR ? what : OTHER_ATTEMPTS;
     const counter = this.alike.get(known) ?? new OutcomeCounter();
     this.alike.set(known, counter);
     return counter;

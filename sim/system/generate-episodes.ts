@@ -22,7 +22,7 @@ const TROUBLES = { crash: 3, kill: 3, diskFull: 3, diskSlow: 3, pause: 1, lossy:
 type Trouble = keyof typeof TROUBLES;
 
 /** Restarts take real time, above all those of a database. */
-const MOST_FAULTS = 24;
+const MAX_FAULTS = 24;
 
 /**
  * The input with episodes in half of the runs: a server gets into trouble just before a request, and is restarted a few requests
@@ -72,7 +72,7 @@ function episodesOfOneServer(
     timed.push({ at, fault });
     return at + ('for' in fault ? (fault.for ?? 0) : 0);
   };
-  for (let over = 0; timed.length < MOST_FAULTS;) {
+  for (let over = 0; timed.length < MAX_FAULTS;) {
     const rested = over + stream.int(1, longestRest) * MILLISECOND;
     const request = busy.find((at) => at >= rested);
     if (request === undefined) break;
@@ -100,7 +100,7 @@ function lastAnswers(
   const from = serverFrom(stream, servers, habits);
   const others = servers.filter((node) => node !== from);
   const timed: TimedFault[] = [];
-  for (let at = shortTime(stream); at < chaos && timed.length < MOST_FAULTS; at += shortTime(stream)) {
+  for (let at = shortTime(stream); at < chaos && timed.length < MAX_FAULTS; at += shortTime(stream)) {
     const to = stream.pick(others);
     // The longer delays of a program are its timeouts.
     const timeout = Math.max(stream.pick(delays), stream.pick(delays));

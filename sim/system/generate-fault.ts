@@ -21,7 +21,7 @@ export interface FaultTargets {
 }
 
 /** The greatest error of a clock in parts per million. */
-const MOST_DRIFT = 500;
+const MAX_DRIFT = 500;
 
 /** A fault of a kind, drawn from a stream; null if it makes no sense among so few nodes. */
 export function generateFault(kind: DrawnFault, targets: FaultTargets, stream: Stream): Fault | null {
@@ -93,7 +93,7 @@ function faultOf(
       return { kind, target: targetFrom(stream, nodes), up, down, for: lasts };
     }
     case 'drift':
-      return { kind, node, ppm: stream.pick([-MOST_DRIFT, MOST_DRIFT, stream.int(-MOST_DRIFT, MOST_DRIFT)]) };
+      return { kind, node, ppm: stream.pick([-MAX_DRIFT, MAX_DRIFT, stream.int(-MAX_DRIFT, MAX_DRIFT)]) };
     case 'diskSlow':
       return { kind, node, latency: [0, durationFrom(stream)], for: lasts };
     case 'restart':

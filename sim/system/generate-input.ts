@@ -19,8 +19,8 @@ interface InputChoices extends FaultTargets {
   readonly span: RunSpan;
 }
 
-const MOST_FAULTS = 20;
-const MOST_REQUESTS = 40;
+const MAX_FAULTS = 20;
+const MAX_REQUESTS = 40;
 /**
  * The time from one request to the next to a program: they come all the time, as those of users do. Most bugs need some that
  * overlap with a fault.
@@ -92,7 +92,7 @@ function faultsFrom(stream: Stream, choices: InputChoices): readonly TimedFault[
   // Requests to programs overlap in every run: one without faults shows little that others do not.
   const some = programs !== null && drawn.length === 0 && stream.chance(0.75) ? choices.faults : drawn;
   const kinds = some.map((kind) => [kind, weights[kind] ?? 1] as const);
-  const count = stream.int(0, MOST_FAULTS);
+  const count = stream.int(0, MAX_FAULTS);
   if (kinds.length === 0 || choices.span.chaos === 0) return [];
   const isLate = programs !== null && choices.faults.includes('pause') && stream.chance(0.2);
   const faults: TimedFault[] = isLate ? [...lateCallbacks(stream, choices.nodes, choices.span.chaos)] : [];
@@ -108,7 +108,7 @@ function faultsFrom(stream: Stream, choices: InputChoices): readonly TimedFault[
 function requestsFrom(stream: Stream, choices: InputChoices): readonly TimedRequest[] {
   const { chaos } = choices.span;
   if (choices.programs !== null) return steadyRequests(stream, choices, chaos);
-  return chaos === 0 ? [] : someRequests(stream, choices, () => stream.int(1, MOST_REQUESTS), chaos);
+  return chaos === 0 ? [] : someRequests(stream, choices, () => stream.int(1, MAX_REQUESTS), chaos);
 }
 
 /** Programs are asked on when the faults are over, to see that they work again; half of that time is left for the answers. */

@@ -2,14 +2,14 @@
 export type StatePath = readonly string[];
 
 /** Most states that are tried for one violation. */
-const MOST_TRIED = 2_000;
+const MAX_TRIED = 2_000;
 
 /**
  * The parts of a state that something depends on, as paths: of a list that has a key twice, these two places. `isSo`: whether it is
  * still so with another state in its place.
  */
 export function neededParts(state: unknown, isSo: (state: unknown) => boolean): readonly StatePath[] {
-  let left = MOST_TRIED;
+  let left = MAX_TRIED;
   const isEnough = (tried: unknown): boolean => {
     left -= 1;
     return left >= 0 && isSo(tried);

@@ -2,7 +2,7 @@ import { toPortable } from '../trace/portable-json.ts';
 import { digestOfText } from '../world/rolling-hash.ts';
 
 /** More kinds than these share one random stream on each link. */
-const MOST_KINDS = 100;
+const MAX_KINDS = 100;
 
 /** The kinds of message of a run: those that are known beforehand, and the others as they occur, by their `kind`. */
 export class PayloadKinds {
@@ -12,7 +12,7 @@ export class PayloadKinds {
   private readonly positions = new Map<string, number>();
 
   constructor(known: readonly string[]) {
-    this.found = Array.from({ length: Math.max(MOST_KINDS, known.length + 1) }, (_, at) => known[at] ?? '');
+    this.found = Array.from({ length: Math.max(MAX_KINDS, known.length + 1) }, (_, at) => known[at] ?? '');
     this.found[this.found.length - 1] = 'other';
     this.names = this.found;
     known.forEach((name, at) => this.positions.set(name, at));

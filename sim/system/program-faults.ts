@@ -17,14 +17,14 @@ export interface ProgramHabits {
   readonly changing?: readonly string[];
 }
 
-const LONGEST = 30 * SECOND;
+const MAX_DURATION = 30 * SECOND;
 
 /** How long a fault lasts: often a little shorter or longer than a program waits, for each shows other bugs. */
 export function durationForPrograms(stream: Stream, { delays }: ProgramHabits): Micros {
   if (delays.length > 0 && stream.chance(0.5)) {
     const percent = stream.chance(0.5) ? stream.int(30, 95) : stream.int(105, 300);
     const lasts = Math.round((stream.pick(delays) * percent) / 100 / MILLISECOND) * MILLISECOND;
-    return Math.min(LONGEST, Math.max(MILLISECOND, lasts));
+    return Math.min(MAX_DURATION, Math.max(MILLISECOND, lasts));
   }
   return stream.int(10, 80) * 100 * MILLISECOND;
 }

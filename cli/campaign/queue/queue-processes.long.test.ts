@@ -65,9 +65,9 @@ it('gives the result of a single machine', async () => {
 });
 
 /** Six processes start, and locks have to expire, on a machine that may be busy. */
-const PATIENCE_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 
-it('counts every seed once, whatever happens to workers and server', { timeout: PATIENCE_MS }, async () => {
+it('counts every seed once, whatever happens to workers and server', { timeout: TIMEOUT_MS }, async () => {
   const text = readFileSync(LOCK, 'utf8').replace(
     'lockSystem({ saves: false })',
     'lockSystem({ saves: true })',

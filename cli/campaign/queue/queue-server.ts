@@ -18,7 +18,7 @@ const LOCK_MS = 10_000;
 const STALLED_EVERY_MS = 5_000;
 
 /** A range that so many workers have died of is given up. */
-const MOST_STALLED = 10;
+const MAX_STALLED = 10;
 
 /** The connection to the server that keeps the queues. It reports when the connection is lost, and when it is back. */
 export class QueueServer {
@@ -75,7 +75,7 @@ export class QueueServer {
       concurrency: jobsAtATime,
       lockDuration: LOCK_MS,
       stalledInterval: STALLED_EVERY_MS,
-      maxStalledCount: MOST_STALLED,
+      maxStalledCount: MAX_STALLED,
       runRetryDelay: RETRY_MS,
     };
     return this.watched(new Worker(name, process, settings, backend));

@@ -10,7 +10,7 @@ import { asCommandError } from '../workers/worker-tasks.ts';
 import { packed } from './range-result.ts';
 
 /** No part takes much longer: that is how often progress is seen, and what is lost with a worker. */
-export const LONGEST_MS = 10_000;
+export const MAX_MS = 10_000;
 
 /** Makes runs in this thread, and adds them up here: only what they come to has to be passed on. */
 export class RangeRuns {
@@ -40,7 +40,7 @@ export class RangeRuns {
     let fault: CommandError | null = null;
     try {
       for (let seed = from; seed <= to; seed += 1) {
-        if (seed > from && host.clock() - start > LONGEST_MS) break;
+        if (seed > from && host.clock() - start > MAX_MS) break;
         const made = await tasks.runs({ from: seed, to: seed });
         if (made.fault !== null) throw made.fault;
         for (const run of made.runs) {

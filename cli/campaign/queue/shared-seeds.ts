@@ -9,10 +9,10 @@ import { unpacked } from './range-result.ts';
 import { SeedRanges } from './seed-ranges.ts';
 
 /** So many ranges wait in the queue at least, and as many as are under way: more workers may come, and none is to wait for the start. */
-const FEWEST_WAITING = 128;
+const MIN_WAITING = 128;
 
 /** The queue has at most so many times as many, done or not: what is done and cannot be counted yet is kept there. */
-const MOST_AHEAD = 16;
+const MAX_AHEAD = 16;
 
 /** So many ranges are asked for at once: the start would otherwise wait for the server at each. */
 const ASKED_AT_ONCE = 64;
@@ -137,14 +137,14 @@ export class SharedSeeds {
   /** Finds the ranges that the queue has from before, and adds as many as it should have. */
   private async fill(): Promise<void> {
     const { waiting = 0, active = 0 } = await this.queue.getJobCounts('waiting', 'active');
-    const wanted = Math.max(FEWEST_WAITING, active);
+    const wanted = Math.max(MIN_WAITING, active);
     const added: SeedRange[] = [];
     const jobs: NewJob[] = [];
     for (;;) {
       const next = ((added.at(-1) ?? this.ahead.at(-1))?.to ?? this.due - 1) + 1;
       const count = this.ahead.length + added.length;
       // Whatever else waits, the seeds that are due must be there.
-      const isFull = count > 0 && (waiting + jobs.length >= wanted || count >= MOST_AHEAD * wanted);
+      const isFull = count > 0 && (waiting + jobs.length >= wanted || count >= MAX_AHEAD * wanted);
       if (next > this.seeds.to || (isFull && !this.mayHaveMore)) break;
       const known = this.mayHaveMore ? await this.queue.getJob(idOf(next)) : undefined;
       this.mayHaveMore = known !== undefined;

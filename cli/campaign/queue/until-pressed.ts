@@ -36,10 +36,10 @@ export function pause(milliseconds: number): Promise<void> {
 export async function briefly(action: () => Promise<unknown>): Promise<void> {
   let timer: NodeJS.Timeout | undefined;
   const over = new Promise((resolve) => {
-    timer = setTimeout(resolve, PATIENCE_MS);
+    timer = setTimeout(resolve, TIMEOUT_MS);
   });
   await Promise.race([action().catch(() => undefined), over]);
   clearTimeout(timer);
 }
 
-const PATIENCE_MS = 2_000;
+const TIMEOUT_MS = 2_000;

@@ -30,7 +30,7 @@ export interface WorkerRequest extends Request {
 }
 
 /** So many workers that refuse a campaign are named where it was started. */
-const MOST_REFUSALS = 20;
+const MAX_REFUSALS = 20;
 
 /** How often it is looked which campaigns there are. */
 const LOOK_EVERY_MS = 1_000;
@@ -78,7 +78,7 @@ export function work(
         refused.add(next.id);
         for (const line of [`not taking part in ${next.title}: ${error.line()}`, ...error.notes]) say(line);
         await patiently(() =>
-          server.insist(() => campaigns.addJobLog(next.id, `${hostname()}: ${error.line()}`, MOST_REFUSALS)),
+          server.insist(() => campaigns.addJobLog(next.id, `${hostname()}: ${error.line()}`, MAX_REFUSALS)),
         );
       }
     }
@@ -150,7 +150,7 @@ same version of Lockstep, and the files that the campaign names, below the folde
       throw new CommandError('usage', 'worker needs --queue, the address that the campaign was given');
     return { queue: queueAddress(raw.queue), jobs: jobsOf(raw), mutant: raw.mutant ?? null };
   },
-  carryOut(request, show, host, backend) {
+  execute(request, show, host, backend) {
     expectBundledWith(request.mutant, host, backend);
     return work(request, show, host, backend);
   },

@@ -175,28 +175,28 @@ describe('--resume is refused, with exit code 2,', () => {
     sandbox.onYield = () => undefined;
   });
 
-  const complaint = async (...argv: string[]): Promise<string> => {
+  const problem = async (...argv: string[]): Promise<string> => {
     expect(await run(...argv, '--resume', '--json')).toBe(2);
     return errorDocumentSchema.parse(JSON.parse(sandbox.stdout)).error.message;
   };
 
   it('if options differ, and says which', async () => {
-    expect(await complaint('--seeds', '1..30', '--nodes', '5')).toMatch(
+    expect(await problem('--seeds', '1..30', '--nodes', '5')).toMatch(
       /^--resume: reports\/out\/chaos-campaign-\w+\.record is of another campaign: --seeds was 1\.\.20, and is 1\.\.30; --nodes was 3, and is 5\n/,
     );
-    expect(await complaint('--seeds', '1..20')).toContain(': --nodes was 3, and is not given');
+    expect(await problem('--seeds', '1..20')).toContain(': --nodes was 3, and is not given');
   });
 
   it('if the code differs', async () => {
     sandbox.codeDigest = '0123456789abcdef';
-    expect(await complaint('--seeds', '1..20', '--nodes', '3')).toContain(
+    expect(await problem('--seeds', '1..20', '--nodes', '3')).toContain(
       '--resume: the code of Lockstep has changed (it was c0de00000000c0de, and is 0123456789abcdef) since ',
     );
   });
 
   it('if the scenario has changed', async () => {
     bench.scenarioDigest = 'another';
-    expect(await complaint('--seeds', '1..20', '--nodes', '3')).toContain(
+    expect(await problem('--seeds', '1..20', '--nodes', '3')).toContain(
       '--resume: what the scenario or the configuration says has changed since ',
     );
   });
@@ -206,7 +206,7 @@ describe('--resume is refused, with exit code 2,', () => {
     const text = readFileSync(path, 'utf8');
     for (const damaged of [text.replace('"done":', '"done":1'), text.slice(0, -9), '', '{}\n{}\n']) {
       writeFileSync(path, damaged);
-      expect(await complaint('--seeds', '1..20', '--nodes', '3')).toMatch(/is no record .* or was damaged/);
+      expect(await problem('--seeds', '1..20', '--nodes', '3')).toMatch(/is no record .* or was damaged/);
     }
   });
 

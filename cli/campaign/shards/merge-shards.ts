@@ -21,7 +21,7 @@ import { partFilesOf, readShard } from './shard-file.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 import { SHOWING } from '../../subcommand.ts';
 import { asCalled } from '../../../reports/index.ts';
-import { MOST_LINES_BYTES } from '../../input/input-file.ts';
+import { MAX_LINES_BYTES } from '../../input/input-file.ts';
 import type { JunitOptions } from '../../options/command-request.ts';
 import { junitOf, outOf } from '../../options/raw-options.ts';
 import { pathValue } from '../../options/values.ts';
@@ -134,6 +134,6 @@ Example:
     junit: junitOf(raw),
   }),
   inputs: ({ files }) => files,
-  mostBytes: MOST_LINES_BYTES,
-  carryOut: mergeShards,
+  mostBytes: MAX_LINES_BYTES,
+  execute: mergeShards,
 };

@@ -11,7 +11,7 @@ export interface Shard {
 }
 
 /** More than any CI server starts for one job. */
-const MOST_SHARDS = 1_000;
+const MAX_SHARDS = 1_000;
 
 /**
  * Reads a part and the number of parts, such as 3/16. `name`: of the option or variable.
@@ -21,10 +21,10 @@ const MOST_SHARDS = 1_000;
 export function partValue(name: string, text: string): Pick<Shard, 'number' | 'of'> {
   const match = /^\s*(\d{1,4})\s*\/\s*(\d{1,4})\s*$/.exec(text);
   const [number, of] = [Number(match?.[1]), Number(match?.[2])];
-  if (number >= 1 && number <= of && of <= MOST_SHARDS) return { number, of };
+  if (number >= 1 && number <= of && of <= MAX_SHARDS) return { number, of };
   throw new CommandError(
     'usage',
-    `${name} takes a part and the number of parts, such as 3/16, from 1/1 to ${MOST_SHARDS}/${MOST_SHARDS}, not '${text}'`,
+    `${name} takes a part and the number of parts, such as 3/16, from 1/1 to ${MAX_SHARDS}/${MAX_SHARDS}, not '${text}'`,
   );
 }
 

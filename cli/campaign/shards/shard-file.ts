@@ -5,7 +5,7 @@ import type { CampaignFrame, Rerun, SlowSeed } from '../../../reports/index.ts';
 import { runDirectory } from '../../../reports/index.ts';
 import { CommandError, messageOf } from '../../command-error.ts';
 import type { Host } from '../../host.ts';
-import { MOST_LINES_BYTES, readInputFile } from '../../input/input-file.ts';
+import { MAX_LINES_BYTES, readInputFile } from '../../input/input-file.ts';
 import type { CampaignRequest, GateIdentity } from '../../options/command-request.ts';
 import { writeFileWhole } from '../../output/output-file.ts';
 import { optionsOf } from '../record/campaign-record.ts';
@@ -73,7 +73,7 @@ export function partFilesOf(paths: readonly string[], { directory }: Host): read
 export function readShard(path: string, { directory }: Host): ShardContent {
   let text: string;
   try {
-    text = readInputFile(resolve(directory, path), MOST_LINES_BYTES).toString('utf8');
+    text = readInputFile(resolve(directory, path), MAX_LINES_BYTES).toString('utf8');
   } catch (error) {
     throw new CommandError('usage', `cannot read ${path}: ${messageOf(error)}`, { cause: error });
   }

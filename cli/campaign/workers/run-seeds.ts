@@ -2,7 +2,7 @@ import type { WorkerPool, CompletedRun, CompletedRange, SeedRange } from './work
 import { SeedChunks } from './seed-chunks.ts';
 
 /** Seeds that may be done while an earlier one is still running: their results are kept in memory. */
-const MOST_AHEAD = 1_024;
+const MAX_AHEAD = 1_024;
 
 /** What is done with the runs of a campaign. */
 interface SeedRunConsumer {
@@ -75,7 +75,7 @@ export async function runSeeds(pool: WorkerPool, seeds: SeedRange, consumer: See
         done += made.runs.length;
         consumer.ready(done);
         await takeDue();
-        while (!ended && chunks.upcoming - due > MOST_AHEAD) {
+        while (!ended && chunks.upcoming - due > MAX_AHEAD) {
           await new Promise<void>((go) => {
             paused.push(go);
           });

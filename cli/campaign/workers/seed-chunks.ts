@@ -4,7 +4,7 @@ import type { SeedRange } from './worker-pool.ts';
 const CHUNK_MS = 200;
 
 /** No chunk is longer, however short its runs are: what is known of them changes. */
-const LONGEST = 256;
+const MAX_CHUNK_SEEDS = 256;
 
 /**
  * Hands out the seeds of a campaign in chunks, in order. How large they are follows how long the runs take, and nothing
@@ -34,7 +34,7 @@ export class SeedChunks {
     const left = this.last - this.next + 1;
     if (left <= 0) return null;
     const share = Math.ceil(left / (this.workers * 4));
-    const size = this.workers === 1 ? 1 : Math.max(1, Math.min(this.timely(), share, LONGEST));
+    const size = this.workers === 1 ? 1 : Math.max(1, Math.min(this.timely(), share, MAX_CHUNK_SEEDS));
     const from = this.next;
     this.next += size;
     return { from, to: from + size - 1 };

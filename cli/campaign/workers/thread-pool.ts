@@ -7,7 +7,7 @@ import { deserializeError } from './serialized-error.ts';
 import type { ThreadAnswer, ThreadTask, ThreadSetup } from './thread-worker.ts';
 
 /** How long a thread may take to stop: it checks every few milliseconds, unless a step never returns. */
-const PATIENCE_MS = 5_000;
+const TIMEOUT_MS = 5_000;
 
 /**
  * A pool of worker threads. Each loads this very program, so that it has the same code and the same known bug.
@@ -35,7 +35,7 @@ export async function threadPool(
   });
   // The caller of a task gets the error that ended its thread; an error without a task ends the next task as well.
   pool.on('error', () => undefined);
-  let patience: NodeJS.Timeout | undefined;
+  let timeout: NodeJS.Timeout | undefined;
   const stopped = (): boolean => Atomics.load(stop, 0) !== 0;
 
   /** A thread that ends, out of memory or because of an uncaught error, fails its task. */
@@ -88,10 +88,10 @@ export async function threadPool(
     },
     stop() {
       Atomics.store(stop, 0, 1);
-      patience ??= setTimeout(() => void pool.destroy(), PATIENCE_MS);
+      timeout ??= setTimeout(() => void pool.destroy(), TIMEOUT_MS);
     },
     async close() {
-      clearTimeout(patience);
+      clearTimeout(timeout);
       await pool.destroy();
     },
   };

@@ -5,8 +5,8 @@ import type { Service } from './service.ts';
 import { FEW_KEYS, SMALL_VALUE, figuresOf, fill, servedBy } from './write-load.ts';
 import type { Served, WriteFigures } from './write-load.ts';
 
-const MOST_CLIENTS = 128;
-const CLIENTS = [1, 16, MOST_CLIENTS];
+const MAX_CLIENTS = 128;
+const CLIENTS = [1, 16, MAX_CLIENTS];
 
 /** How much is measured. */
 export interface LiveSize {
@@ -59,8 +59,8 @@ export async function liveSamples(
       const store = { service, keys, running: await start(), turns: [] };
       stores.push(store);
       // Either way, the engine has compiled the code of a write before the first turn.
-      if (keys === 0) await turn(store, MOST_CLIENTS, seconds);
-      else await fill(await store.running.connect(MOST_CLIENTS), keys, () => SMALL_VALUE);
+      if (keys === 0) await turn(store, MAX_CLIENTS, seconds);
+      else await fill(await store.running.connect(MAX_CLIENTS), keys, () => SMALL_VALUE);
     }
     for (let round = 0; round < rounds; round += 1) {
       tell(`round ${String(round + 1)} of ${String(rounds)}`);

@@ -14,7 +14,7 @@ const SHARED = [7, 8];
 const KEYS = 10_000;
 
 const ATTEMPTS = 8;
-const LONGEST_PAUSE_MS = 300;
+const MAX_PAUSE_MS = 300;
 
 /** What this client has written for good, by key. */
 const written = new Map<number, number>();
@@ -30,7 +30,7 @@ class User {
 
   async run(): Promise<never> {
     for (;;) {
-      await wait(random(LONGEST_PAUSE_MS));
+      await wait(random(MAX_PAUSE_MS));
       const chosen = random(10);
       if (chosen < 4) await this.write(SHARED[random(SHARED.length)] ?? 0);
       else if (chosen < 5) await this.claim(random(KEYS));
@@ -84,7 +84,7 @@ class User {
       const outcome = await this.client.ask('PUT', path, String(value));
       if (outcome.kind === 'done') return outcome;
       if (outcome.kind === 'unknown') isCertain = false;
-      await wait(random(LONGEST_PAUSE_MS));
+      await wait(random(MAX_PAUSE_MS));
     }
     this.session = null;
     return { kind: isCertain ? 'refused' : 'unknown' };

@@ -4,7 +4,7 @@ import type { MariaServer } from './server.ts';
 import type { Connection } from './server-threads.ts';
 
 /** A session of the simulator itself, for use while the server's clock may run ahead or stand still. */
-export class OwnSession {
+export class AdminSession {
   private readonly server: MariaServer;
   private readonly connection: Connection;
 
@@ -14,13 +14,13 @@ export class OwnSession {
   }
 
   /** Lets time pass until a server that has been started takes it. */
-  static async open(server: MariaServer): Promise<OwnSession> {
+  static async open(server: MariaServer): Promise<AdminSession> {
     let connection = await server.threads.connect();
     while (connection.take().length === 0) {
       await server.wait();
       if (connection.isClosed) connection = await server.threads.connect();
     }
-    const session = new OwnSession(server, connection);
+    const session = new AdminSession(server, connection);
     await server.threads.send(connection, login('lockstep', CAN.multiResults));
     await session.awaited();
     return session;
@@ -34,8 +34,8 @@ export class OwnSession {
 
   /** @throws {Error} if the server rejects the statement */
   async expect(statement: string): Promise<void> {
-    const answer = await this.ask(statement);
-    if (answer.kind === 'error') throw new Error(`MariaDB rejects '${statement}': ${answer.message}`);
+    const response = await this.ask(statement);
+    if (response.kind === 'error') throw new Error(`MariaDB rejects '${statement}': ${response.message}`);
   }
 
   send(statement: string): Promise<void> {
@@ -45,10 +45,10 @@ export class OwnSession {
   /** The answer to what was sent; null: the server is not done yet. @throws {Error} if it never will be */
   answer(): Answer | null {
     const { connection } = this;
-    const answer = answerIn(packetsIn(Buffer.concat(connection.said)).packets);
-    if (answer !== null) connection.take();
+    const response = answerIn(packetsIn(Buffer.concat(connection.said)).packets);
+    if (response !== null) connection.take();
     else if (connection.isClosed) throw new Error("the server has closed Lockstep's own session");
-    return answer;
+    return response;
   }
 
   close(): Promise<void> {
@@ -57,8 +57,8 @@ export class OwnSession {
 
   private async awaited(): Promise<Answer> {
     for (;;) {
-      const answer = this.answer();
-      if (answer !== null) return answer;
+      const response = this.answer();
+      if (response !== null) return response;
       await this.server.wait();
     }
   }

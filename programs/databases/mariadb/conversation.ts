@@ -1,8 +1,8 @@
 import type { ToldAction } from '../../../sim/index.ts';
-import { toldStatement, toldWait } from '../shared/statement-action.ts';
+import { tracedStatement, toldWait } from '../shared/statement-action.ts';
 import { CAN, COMMAND, answerIn, encoded, packetsIn } from './protocol.ts';
 import type { Packet } from './protocol.ts';
-import { resultInWords, unquoted } from './format-packets.ts';
+import { formatResult, unquoted } from './format-packets.ts';
 
 /** What a client says to have its connection encrypted has this length. */
 const TLS_REQUEST_BYTES = 32;
@@ -53,28 +53,29 @@ export class Conversation {
     if (asked === null) return data;
     this.answered = Buffer.concat([this.answered, data]);
     const { packets } = packetsIn(this.answered);
-    const answer = answerIn(packets);
+    const response = answerIn(packets);
     const before = this.transaction;
-    if (answer === null) {
+    if (response === null) {
       if (!asked.waits && !/\bsleep\s*\(/i.test(asked.text)) tell(() => toldWait(before));
       asked.waits = true;
       return data;
     }
     this.asked = null;
-    if (asked.prepares && answer.kind !== 'error') {
+    if (asked.prepares && response.kind !== 'error') {
       this.prepared.set(packets[0]?.body.readUInt32LE(1) ?? 0, asked.text);
       return data;
     }
     const goesOn =
-      answer.kind === 'error' ? before !== null && answer.code !== DEADLOCK : answer.isInTransaction;
-    const commitsFirst = before !== null && answer.kind !== 'error' && DEFINITION.test(asked.text) && !goesOn;
-    if (commitsFirst) tell(() => toldStatement('commit', 'COMMIT', { transaction: before, then: 'ends' }));
+      response.kind === 'error' ? before !== null && response.code !== DEADLOCK : response.isInTransaction;
+    const commitsFirst =
+      before !== null && response.kind !== 'error' && DEFINITION.test(asked.text) && !goesOn;
+    if (commitsFirst) tell(() => tracedStatement('commit', 'COMMIT', { transaction: before, then: 'ends' }));
     const transaction = commitsFirst ? null : (before ?? (goesOn ? this.nextTransaction() : null));
     this.transaction = goesOn ? transaction : null;
     const text = unquoted(asked.text);
-    const result = resultInWords(answer, text);
+    const result = formatResult(response, text);
     tell(() =>
-      toldStatement(
+      tracedStatement(
         text,
         result,
         transaction === null ? {} : { transaction, ...(!goesOn && { then: 'ends' }) },

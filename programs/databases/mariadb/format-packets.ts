@@ -10,24 +10,24 @@ export function unquoted(statement: string): string {
 const rowCount = (count: number): string => (count === 1 ? '1 row' : `${count} rows`);
 
 /** What has come of a statement, in the words that reports have for all databases: `UPDATE 1`, `1 row: 5`. */
-export function resultInWords(answer: Answer, statement = ''): string {
-  if (answer.kind === 'error') return `the error ${answer.code}: ${answer.message}`;
-  if (answer.kind === 'done') {
+export function formatResult(response: Answer, statement = ''): string {
+  if (response.kind === 'error') return `the error ${response.code}: ${response.message}`;
+  if (response.kind === 'done') {
     const verb = /^\s*([a-z]+)/i.exec(statement)?.[1]?.toUpperCase() ?? 'OK';
-    if (/^(INSERT|UPDATE|DELETE|REPLACE)$/.test(verb)) return `${verb} ${answer.changed}`;
-    return answer.changed === 0 ? verb : `${verb} for ${rowCount(answer.changed)}`;
+    if (/^(INSERT|UPDATE|DELETE|REPLACE)$/.test(verb)) return `${verb} ${response.changed}`;
+    return response.changed === 0 ? verb : `${verb} for ${rowCount(response.changed)}`;
   }
-  const [row, ...others] = answer.rows;
-  const count = rowCount(answer.rows.length);
+  const [row, ...others] = response.rows;
+  const count = rowCount(response.rows.length);
   // The rows of a prepared statement begin with 0, and are no texts.
   if (row === undefined || row[0] === 0 || others.length > 0) return count;
-  return `${count}: ${Object.values(rowsOf(answer)[0] ?? {})
+  return `${count}: ${Object.values(rowsOf(response)[0] ?? {})
     .map(String)
     .join(', ')}`;
 }
 
 /** What a client and MariaDB say to each other; null: these are other bytes. */
-export function packetsInWords(bytes: Buffer): string | null {
+export function formatPackets(bytes: Buffer): string | null {
   const { packets, rest } = packetsIn(bytes);
   const [first] = packets;
   if (first === undefined || rest.length > 0 || first.sequence > 3) return null;
@@ -35,8 +35,8 @@ export function packetsInWords(bytes: Buffer): string | null {
   if (body.includes('mysql_native_password\0') && body[0] !== COMMAND.query)
     return sequence === 0 ? 'a greeting' : 'a request for a session';
   if (sequence > 0) {
-    const answer = body.length === 0 ? null : answerIn(packets);
-    return answer === null ? null : resultInWords(answer);
+    const response = body.length === 0 ? null : answerIn(packets);
+    return response === null ? null : formatResult(response);
   }
   const text = body.toString('utf8', 1);
   const statement = /^\s*[a-z(/-]/i.test(text) ? shortStatements([unquoted(text)]) : null;

@@ -5,7 +5,7 @@ import type { Timer } from '../../runtime/timer-queue.ts';
 import { whenItSpeaks } from '../../node/tls/provided-server.ts';
 import { RealTasks } from '../shared/real-tasks.ts';
 import { Conversation } from './conversation.ts';
-import type { OwnSession } from './admin-session.ts';
+import type { AdminSession } from './admin-session.ts';
 import { COMMAND, encoded } from './protocol.ts';
 import type { MariaServer, Moment } from './server.ts';
 import type { Connection } from './server-threads.ts';
@@ -42,19 +42,19 @@ export function momentOf({ kernel }: RunningProgram): Moment {
 export class MariaMachine {
   private readonly database: Database;
   private readonly program: RunningProgram;
-  private readonly own: OwnSession;
+  private readonly own: AdminSession;
   private readonly tasks: RealTasks;
   private readonly clients = new Set<Client>();
   private alarm: Timer | null = null;
   /** Whether what is watched may have changed. */
   private isStale = true;
 
-  constructor(database: Database, program: RunningProgram, own: OwnSession) {
+  constructor(database: Database, program: RunningProgram, own: AdminSession) {
     this.database = database;
     this.program = program;
     this.own = own;
     this.tasks = new RealTasks(program);
-    this.afterwards(() => database.server.threads.run());
+    this.enqueue(() => database.server.threads.run());
   }
 
   accept(socket: Socket): void {
@@ -63,26 +63,26 @@ export class MariaMachine {
     const conversation = new Conversation(() => (database.transactions += 1));
     const client: Client = { socket, conversation, connection: null, answersAt: 0 };
     this.clients.add(client);
-    this.afterwards(async () => {
+    this.enqueue(async () => {
       client.connection = await threads.connect();
     });
-    const hear = (data: Buffer): void => {
+    const receive = (data: Buffer): void => {
       const { passed, encrypted } = conversation.fromClient(data);
       if (encrypted !== undefined) {
-        socket.off('data', hear);
+        socket.off('data', receive);
         whenItSpeaks(socket, (end) => {
-          client.socket = end.on('data', hear);
+          client.socket = end.on('data', receive);
         });
         if (encrypted.length > 0) socket.emit('data', encrypted);
       } else if (passed.length > 0) {
-        this.afterwards(async () => {
+        this.enqueue(async () => {
           if (client.connection !== null) await threads.send(client.connection, passed);
         });
       }
     };
-    socket.on('error', () => {}).on('data', hear);
+    socket.on('error', () => {}).on('data', receive);
     socket.on('close', () => {
-      this.afterwards(async () => {
+      this.enqueue(async () => {
         this.clients.delete(client);
         if (client.connection !== null) await threads.hangUp(client.connection);
         // Its locks are gone.
@@ -91,7 +91,7 @@ export class MariaMachine {
     });
   }
 
-  private afterwards(work: () => Promise<void>): void {
+  private enqueue(work: () => Promise<void>): void {
     this.tasks.add(async () => {
       const { program, database } = this;
       const { server, watched } = database;
@@ -156,6 +156,6 @@ export class MariaMachine {
     if (this.alarm !== null) this.alarm.callback = null;
     if (threads.due === null) return;
     const delay = threads.due - Math.round(START_OF_RUN * 1000 + kernel.now);
-    this.alarm = kernel.after(delay, () => this.afterwards(() => threads.run()));
+    this.alarm = kernel.after(delay, () => this.enqueue(() => threads.run()));
   }
 }

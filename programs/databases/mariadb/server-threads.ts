@@ -4,7 +4,7 @@ import type { Server, Socket } from 'node:net';
 /** As in `clock/server-threads.c`. */
 const [CONNECT, DATA, CLOSE, REST] = [0, 1, 2, 3];
 const HEAD_BYTES = 16;
-const MOST_BYTES = 32_768;
+const MAX_BYTES = 32_768;
 
 /** A connection to the real server. */
 export class Connection {
@@ -40,7 +40,7 @@ export class ServerThreads {
     this.listener = listener.unref();
     listener.on('connection', (server) => {
       this.server = server.unref();
-      server.on('data', (data) => this.hear(data));
+      server.on('data', (data) => this.receive(data));
       server.on('error', () => {});
     });
   }
@@ -76,8 +76,8 @@ export class ServerThreads {
   }
 
   async send(connection: Connection, data: Buffer): Promise<void> {
-    for (let at = 0; at < data.length && !connection.isClosed; at += MOST_BYTES)
-      await this.order(DATA, connection.number, data.subarray(at, at + MOST_BYTES));
+    for (let at = 0; at < data.length && !connection.isClosed; at += MAX_BYTES)
+      await this.order(DATA, connection.number, data.subarray(at, at + MAX_BYTES));
   }
 
   async hangUp(connection: Connection): Promise<void> {
@@ -108,7 +108,7 @@ export class ServerThreads {
     if (this.hasEnded) throw new Error('the server has ended');
   }
 
-  private hear(data: Buffer): void {
+  private receive(data: Buffer): void {
     this.unread = Buffer.concat([this.unread, data]);
     while (this.unread.length >= HEAD_BYTES) {
       const { unread } = this;

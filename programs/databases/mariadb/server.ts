@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { MACHINE_CLOCK } from '../shared/clock/machine-clock.generated.ts';
 import { SERVER_THREADS } from '../shared/clock/server-threads.generated.ts';
-import { Keeper } from '../shared/server-supervisor.ts';
+import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import { MachineFile } from '../shared/machine-file.ts';
-import { OwnSession } from './admin-session.ts';
+import { AdminSession } from './admin-session.ts';
 import { ServerThreads } from './server-threads.ts';
 
 /** Small files, which each run copies; and no work that Linux does beside the server's threads. */
@@ -36,11 +36,11 @@ const SETTINGS = [
 const START_MICROS = 5_000_000;
 
 /** What starts the servers at this path, and leaves nothing of them. */
-export function keeperOf(server: string): Keeper {
+export function supervisorOf(server: string): ServerSupervisor {
   const places = ['datadir="$PWD/$name"', 'tmpdir="$PWD/$name"', 'socket="$PWD/$name.machine.socket"'];
   const user = process.getuid?.() === 0 ? ['user=root'] : [];
   const options = [...places, ...user, ...SETTINGS].map((option) => `--${option}`);
-  return new Keeper({
+  return new ServerSupervisor({
     name: 'mariadb',
     programs: server,
     user: null,
@@ -62,38 +62,38 @@ export class MariaServer {
   readonly threads: ServerThreads;
   /** Where its data are. */
   readonly folder: string;
-  private readonly keeper: Keeper;
+  private readonly supervisor: ServerSupervisor;
   private readonly name: string;
   private readonly machine: MachineFile;
   private moment: Moment = { now: 0, random: 0 };
   private hasStarted = false;
 
-  private constructor(keeper: Keeper, name: string, threads: ServerThreads) {
-    this.keeper = keeper;
+  private constructor(supervisor: ServerSupervisor, name: string, threads: ServerThreads) {
+    this.supervisor = supervisor;
     this.name = name;
     this.threads = threads;
-    this.folder = join(keeper.folder, name);
+    this.folder = join(supervisor.folder, name);
     this.machine = new MachineFile(`${this.folder}.machine`);
   }
 
-  static async named(keeper: Keeper, name: string): Promise<MariaServer> {
+  static async named(supervisor: ServerSupervisor, name: string): Promise<MariaServer> {
     return new MariaServer(
-      keeper,
+      supervisor,
       name,
-      await ServerThreads.at(join(keeper.folder, `${name}.machine.rounds`)),
+      await ServerThreads.at(join(supervisor.folder, `${name}.machine.rounds`)),
     );
   }
 
   /** Starts it on a copy of these data; or kills it, and starts it again on what it has written. */
-  async start({ now, random }: Moment, source?: string): Promise<OwnSession> {
-    const { keeper, name, threads } = this;
+  async start({ now, random }: Moment, source?: string): Promise<AdminSession> {
+    const { supervisor, name, threads } = this;
     this.set({ now: now - START_MICROS, random });
-    if (this.hasStarted) keeper.restart(name);
-    else keeper.start(name, () => threads.end(), source);
+    if (this.hasStarted) supervisor.restart(name);
+    else supervisor.start(name, () => threads.end(), source);
     this.hasStarted = true;
     try {
       await threads.begin();
-      return await OwnSession.open(this);
+      return await AdminSession.open(this);
     } catch (error) {
       throw this.explained(error);
     }
@@ -116,11 +116,11 @@ export class MariaServer {
   explained(error: unknown): unknown {
     if (!this.threads.hasEnded) return error;
     const said = readFileSync(`${this.folder}.log`, 'utf8').trim().split('\n').slice(-20).join('\n');
-    return new Error(`the MariaDB server ${this.keeper.kind.programs} has ended: ${said}`);
+    return new Error(`the MariaDB server ${this.supervisor.kind.programs} has ended: ${said}`);
   }
 
   /** Ends it in good order, so that its data can be copied. */
-  async shutDown(session: OwnSession): Promise<void> {
+  async shutDown(session: AdminSession): Promise<void> {
     try {
       await session.expect('set global innodb_fast_shutdown = 0');
       await session.send('shutdown');
@@ -135,6 +135,6 @@ export class MariaServer {
   end(): void {
     this.threads.end();
     this.machine.close();
-    this.keeper.end(this.name);
+    this.supervisor.end(this.name);
   }
 }

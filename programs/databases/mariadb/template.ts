@@ -2,21 +2,21 @@ import { readFileSync } from 'node:fs';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
 import { ProgramError } from '../../runtime/program-error.ts';
-import type { Keeper } from '../shared/server-supervisor.ts';
+import type { ServerSupervisor } from '../shared/server-supervisor.ts';
 import type { SchemaFile } from '../shared/schema-files.ts';
 import { installedServer } from './installation.ts';
-import { OwnSession } from './admin-session.ts';
-import { MariaServer, keeperOf } from './server.ts';
+import { AdminSession } from './admin-session.ts';
+import { MariaServer, supervisorOf } from './server.ts';
 import { statementsIn } from './statements-in.ts';
 
 /** The data that a schema makes, of which each run gets a copy. */
 export class Template {
   readonly folder: string;
-  private readonly keeper: Keeper;
+  private readonly supervisor: ServerSupervisor;
   private started = 0;
 
-  private constructor(keeper: Keeper, folder: string) {
-    this.keeper = keeper;
+  private constructor(supervisor: ServerSupervisor, folder: string) {
+    this.supervisor = supervisor;
     this.folder = folder;
   }
 
@@ -27,19 +27,19 @@ export class Template {
    */
   static async of(database: string, schema: readonly SchemaFile[], digest: string): Promise<Template> {
     const { server, systemTables } = installedServer();
-    const keeper = keeperOf(server);
+    const supervisor = supervisorOf(server);
     const name = JSON.stringify(['lockstep', server, database, digest]);
     const folder =
       (getEnvironmentData(name) as string | undefined) ??
-      (await made(keeper, systemTables, database, schema));
+      (await made(supervisor, systemTables, database, schema));
     setEnvironmentData(name, folder);
-    return new Template(keeper, folder);
+    return new Template(supervisor, folder);
   }
 
   /** A server for one run, not started yet. All have names of the same length, since clients can ask for them. */
   server(): Promise<MariaServer> {
     this.started += 1;
-    return MariaServer.named(this.keeper, `run${String(this.started).padStart(8, '0')}`);
+    return MariaServer.named(this.supervisor, `run${String(this.started).padStart(8, '0')}`);
   }
 }
 
@@ -49,18 +49,18 @@ export function identifier(name: string): string {
 }
 
 async function made(
-  keeper: Keeper,
+  supervisor: ServerSupervisor,
   systemTables: string,
   database: string,
   schema: readonly SchemaFile[],
 ): Promise<string> {
-  const server = await MariaServer.named(keeper, 'template');
+  const server = await MariaServer.named(supervisor, 'template');
   const own = await server.start({ now: START_OF_RUN * 1000, random: 1 });
   try {
     await load(own, 'mysql', [{ file: systemTables, up: readFileSync(systemTables, 'utf8') }]);
     // That file has changed the settings of its session.
     await own.close();
-    const session = await OwnSession.open(server);
+    const session = await AdminSession.open(server);
     await load(session, database, schema);
     await server.shutDown(session);
   } catch (error) {
@@ -72,7 +72,7 @@ async function made(
 }
 
 async function load(
-  session: OwnSession,
+  session: AdminSession,
   database: string,
   files: readonly Omit<SchemaFile, 'text'>[],
 ): Promise<void> {
@@ -80,8 +80,8 @@ async function load(
   await session.expect(`use ${identifier(database)}`);
   for (const { file, up } of files) {
     for (const { text, line } of statementsIn(up)) {
-      const answer = await session.ask(text);
-      if (answer.kind === 'error') throw new ProgramError(answer.message, { file, line });
+      const response = await session.ask(text);
+      if (response.kind === 'error') throw new ProgramError(response.message, { file, line });
     }
   }
 }

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ProgramError } from '../../runtime/program-error.ts';
 import type { InvariantNote, Row, Watched } from '../shared/invariants.ts';
-import type { OwnSession } from './admin-session.ts';
+import type { AdminSession } from './admin-session.ts';
 import { rowsOf } from './protocol.ts';
 
 /** Errors: a table is not there yet, or a client has locked it. */
@@ -21,7 +21,7 @@ export class WatchedRows {
   }
 
   /** Returns what has become known of the invariants. @throws {ProgramError} if the server rejects a statement */
-  async look(session: OwnSession): Promise<readonly InvariantNote[]> {
+  async look(session: AdminSession): Promise<readonly InvariantNote[]> {
     const { state, invariants } = this.watched;
     if (state !== null) this.rows = (await selected(session, state)) ?? this.rows;
     const notes: InvariantNote[] = [];
@@ -35,12 +35,12 @@ export class WatchedRows {
   }
 }
 
-async function selected(session: OwnSession, statement: string): Promise<readonly Row[] | null> {
+async function selected(session: AdminSession, statement: string): Promise<readonly Row[] | null> {
   await session.send(statement);
-  const answer = session.answer();
-  if (answer?.kind === 'rows') return rowsOf(answer);
-  if (answer?.kind === 'error' && UNSEEN.has(answer.code)) return null;
+  const response = session.answer();
+  if (response?.kind === 'rows') return rowsOf(response);
+  if (response?.kind === 'error' && UNSEEN.has(response.code)) return null;
   const wrong =
-    answer === null ? 'it waits' : answer.kind === 'error' ? answer.message : 'it selects nothing';
+    response === null ? 'it waits' : response.kind === 'error' ? response.message : 'it selects nothing';
   throw new ProgramError(`what is asked of a database, '${statement}': ${wrong}`, null);
 }

@@ -8,7 +8,7 @@ export const SETTING = 'synchronous_commit';
 const WRITTEN_AFTER = [1, 600_000] as const;
 
 /** Commits that are confirmed before they are written, as `synchronous_commit = off` has it: a crash of the machine loses them. */
-export class LateCommits {
+export class AsyncCommits {
   private readonly data: DatabaseData;
   private readonly program: RunningProgram;
   /** Whether the server writes only what it is told to write. */

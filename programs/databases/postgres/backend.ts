@@ -21,7 +21,7 @@ export class Backend {
     this.socket = socket;
     socket.unref();
     socket.on('data', (data) => {
-      for (const message of this.reader.take(data)) this.hear(message);
+      for (const message of this.reader.take(data)) this.receive(message);
       this.wake?.();
     });
     socket.on('error', () => {});
@@ -105,7 +105,7 @@ export class Backend {
     this.socket.destroy();
   }
 
-  private hear(message: Message): void {
+  private receive(message: Message): void {
     const { kind, body } = message;
     if (kind === 'K') this.pid = body.readInt32BE(0);
     if (kind === 'Z') this.isReady = true;

@@ -5,7 +5,7 @@ import type { Timer } from '../../runtime/timer-queue.ts';
 import { whenItSpeaks } from '../../node/tls/provided-server.ts';
 import { RealTasks } from '../shared/real-tasks.ts';
 import type { Backend } from './backend.ts';
-import { LateCommits } from './async-commits.ts';
+import { AsyncCommits } from './async-commits.ts';
 import { bytesOf } from './messages.ts';
 import type { Message, Opening } from './messages.ts';
 import type { ProcessState } from '../shared/machine-file.ts';
@@ -14,13 +14,13 @@ import type { Server } from './server.ts';
 import { Session } from './session.ts';
 import type { Template } from './template.ts';
 import type { WatchedState } from './watched-state.ts';
-import { toldStatement, toldWait } from '../shared/statement-action.ts';
+import { tracedStatement, toldWait } from '../shared/statement-action.ts';
 import { beginsTransaction, endsTransaction, resultsIn, statementsIn } from './statements.ts';
 
 /** How long the server takes for an exchange, in microseconds of the run. */
 const SERVICE_MICROS = [50, 2000] as const;
 /** After so many real milliseconds without an answer, it is asked whether the session waits. */
-const PATIENCE_MS = { first: 1, most: 50 };
+const TIMEOUT_MS = { first: 1, most: 50 };
 
 /** A session, and what its process does. */
 interface Seen {
@@ -56,7 +56,7 @@ export class DatabaseMachine {
   private opened = 0;
   private transactions = 0;
   private readonly tasks: RealTasks;
-  private readonly late: LateCommits;
+  private readonly late: AsyncCommits;
   private alarm: Timer | null = null;
 
   constructor(data: DatabaseData, program: RunningProgram, watched: WatchedState) {
@@ -64,7 +64,7 @@ export class DatabaseMachine {
     this.program = program;
     this.watched = watched;
     this.tasks = new RealTasks(program);
-    this.late = new LateCommits(data, program);
+    this.late = new AsyncCommits(data, program);
   }
 
   accept(socket: Socket): void {
@@ -72,17 +72,17 @@ export class DatabaseMachine {
     const session = new Session(this.opened, socket);
     this.sessions.push(session);
     socket.on('close', () => {
-      this.afterwards(() => this.end(session));
+      this.enqueue(() => this.end(session));
     });
-    this.hear(session);
+    this.attach(session);
   }
 
-  private hear(session: Session): void {
+  private attach(session: Session): void {
     whenItSpeaks(session.socket, (end) => {
       session.socket = end;
       end.on('data', (data: Buffer) => {
         session.take(data);
-        this.afterwards(() => this.serve(session));
+        this.enqueue(() => this.serve(session));
       });
     });
   }
@@ -97,16 +97,16 @@ export class DatabaseMachine {
     for (const session of [...this.sessions]) await this.end(session);
   }
 
-  private afterwards(work: () => Promise<void>): void {
+  private enqueue(work: () => Promise<void>): void {
     this.tasks.add(async () => {
       this.setMachine();
       await work();
       if (this.data.server === null) return;
-      await this.goOn();
+      await this.resumeBlocked();
       await this.deliver();
       for (const news of await this.watched.look(this.data.server)) this.program.kernel.note(news);
       await this.late.follow((task) => {
-        this.afterwards(task);
+        this.enqueue(task);
       });
       this.setAlarm();
     });
@@ -143,7 +143,7 @@ export class DatabaseMachine {
       if (opening.kind === 'tls') {
         session.socket.write('S');
         session.socket.removeAllListeners('data');
-        this.hear(session);
+        this.attach(session);
       }
       if (opening.kind === 'gssapi') session.socket.write('N');
       if (opening.kind === 'unknown') session.socket.end();
@@ -168,11 +168,11 @@ export class DatabaseMachine {
     };
     let isDone = await isOpen();
     if (isDone && session.isRefused && (await server.admit(user))) isDone = await isOpen();
-    if (isDone) this.pass(session);
+    if (isDone) this.forwardResponse(session);
   }
 
   private async answer(session: Session): Promise<void> {
-    if (await this.isDone(session)) this.pass(session);
+    if (await this.isDone(session)) this.forwardResponse(session);
   }
 
   /** Waits until the server has answered, or until it cannot before others go on. */
@@ -180,10 +180,10 @@ export class DatabaseMachine {
     const { backend } = session;
     const { server } = this.data;
     if (backend === null || server === null) return false;
-    let patience = PATIENCE_MS.first;
+    let timeout = TIMEOUT_MS.first;
     while (!session.isAnswered) {
-      await backend.changed(patience);
-      patience = Math.min(PATIENCE_MS.most, 2 * patience);
+      await backend.changed(timeout);
+      timeout = Math.min(TIMEOUT_MS.most, 2 * timeout);
       if (session.isAnswered || !(await server.isWaiting(backend.pid)) || session.isAnswered) continue;
       const { real, waitsFor } = server.machine.process(backend.pid);
       signal(real, 'SIGSTOP');
@@ -199,13 +199,13 @@ export class DatabaseMachine {
   }
 
   /** The answer goes to the client. */
-  private pass(session: Session): void {
-    this.tell(session);
+  private forwardResponse(session: Session): void {
+    this.traceStatements(session);
     this.reply(session, session.backend?.take() ?? []);
   }
 
   /** What was done stands in the trace. */
-  private tell(session: Session): void {
+  private traceStatements(session: Session): void {
     const heard = session.backend?.heard ?? [];
     // What it copies is still to come.
     if (heard.at(-1)?.kind === 'G') return;
@@ -213,7 +213,7 @@ export class DatabaseMachine {
       if (beginsTransaction(statement)) session.transaction ??= this.transactions += 1;
       const { transaction } = session;
       this.program.files.disk.tell(() =>
-        toldStatement(statement, resultsIn(heard)[at] ?? '', {
+        tracedStatement(statement, resultsIn(heard)[at] ?? '', {
           ...(transaction === null ? {} : { transaction }),
           ...(transaction !== null && endsTransaction(statement) ? { then: 'ends' } : {}),
         }),
@@ -247,7 +247,7 @@ export class DatabaseMachine {
   }
 
   /** Sessions that have waited go on, one by one, in the order in which they came. */
-  private async goOn(): Promise<void> {
+  private async resumeBlocked(): Promise<void> {
     for (let next = this.nextFree(); next !== null; next = this.nextFree()) {
       signal(next.state.real, 'SIGCONT');
       await this.answer(next.session);
@@ -307,7 +307,7 @@ export class DatabaseMachine {
     if (due.length === 0) return;
     this.alarm = kernel.after(Math.min(...due) - this.now, () => {
       this.alarm = null;
-      this.afterwards(async () => {
+      this.enqueue(async () => {
         for (const session of [...this.sessions]) {
           const [seen] = this.look([session]);
           if (seen !== undefined && (seen.state.due ?? Infinity) <= this.now) await this.wake(seen);

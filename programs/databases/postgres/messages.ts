@@ -53,13 +53,14 @@ const VERSION = 196_608;
 const CANCEL = 80_877_102;
 const TLS = 80_877_103;
 /** The first message is no longer: this is another protocol. */
-const LONGEST_OPENING = 10_000;
+const MAX_STARTUP_LENGTH = 10_000;
 
 /** The first message of a client, and what follows it; null: it is not whole. */
 export function openingOf(bytes: Buffer): { readonly opening: Opening; readonly rest: Buffer } | null {
   if (bytes.length < 8) return null;
   const length = bytes.readInt32BE(0);
-  if (length < 8 || length > LONGEST_OPENING) return { opening: { kind: 'unknown' }, rest: Buffer.alloc(0) };
+  if (length < 8 || length > MAX_STARTUP_LENGTH)
+    return { opening: { kind: 'unknown' }, rest: Buffer.alloc(0) };
   if (bytes.length < length) return null;
   const code = bytes.readInt32BE(4);
   const rest = bytes.subarray(length);

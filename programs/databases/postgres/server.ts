@@ -2,7 +2,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
 import { Backend } from './backend.ts';
-import type { Keeper } from '../shared/server-supervisor.ts';
+import type { ServerSupervisor } from '../shared/server-supervisor.ts';
 import type { EmptyDatabase } from './load-schema.ts';
 import { MachineFile } from '../shared/machine-file.ts';
 import { signal } from '../shared/real-process.ts';
@@ -39,14 +39,20 @@ export class Server {
   readonly database: string;
   /** Whether some sessions may confirm commits before they are written. */
   confirmsEarly: boolean;
-  private readonly keeper: Keeper;
+  private readonly supervisor: ServerSupervisor;
   private readonly name: string;
   private readonly port: number;
   /** The simulator's own session. Most runs need none. */
   private control: Backend | null = null;
 
-  private constructor(keeper: Keeper, name: string, port: number, machine: MachineFile, data?: Data) {
-    this.keeper = keeper;
+  private constructor(
+    supervisor: ServerSupervisor,
+    name: string,
+    port: number,
+    machine: MachineFile,
+    data?: Data,
+  ) {
+    this.supervisor = supervisor;
     this.name = name;
     this.port = port;
     this.machine = machine;
@@ -54,18 +60,22 @@ export class Server {
     this.confirmsEarly = data?.confirmsEarly ?? false;
   }
 
-  static async start(keeper: Keeper, name: string, { data, port = PORT }: Start): Promise<Server> {
-    const machine = new MachineFile(join(keeper.folder, `${name}.machine`));
+  static async start(
+    supervisor: ServerSupervisor,
+    name: string,
+    { data, port = PORT }: Start,
+  ): Promise<Server> {
+    const machine = new MachineFile(join(supervisor.folder, `${name}.machine`));
     machine.set(START_OF_RUN * 1000, 1);
-    keeper.start(name, undefined, data?.folder);
-    const server = new Server(keeper, name, port, machine, data);
+    supervisor.start(name, undefined, data?.folder);
+    const server = new Server(supervisor, name, port, machine, data);
     await server.ready();
     return server;
   }
 
   /** A session for a client. */
   open(settings: Readonly<Record<string, string>>): Promise<Backend> {
-    return Backend.open(socketOf(this.keeper, this.name, this.port), settings);
+    return Backend.open(socketOf(this.supervisor, this.name, this.port), settings);
   }
 
   /** One for the simulator itself. */
@@ -135,8 +145,8 @@ export class Server {
   /** The power is gone, and comes back: only what was written is there. */
   async restart(): Promise<void> {
     const { last } = this.machine;
-    rmSync(join(this.keeper.folder, this.name, 'postmaster.pid'));
-    this.keeper.restart(this.name);
+    rmSync(join(this.supervisor.folder, this.name, 'postmaster.pid'));
+    this.supervisor.restart(this.name);
     this.control?.close();
     await this.ready(last);
   }
@@ -145,17 +155,17 @@ export class Server {
   end(): void {
     this.control?.close();
     this.machine.close();
-    this.keeper.end(this.name);
+    this.supervisor.end(this.name);
   }
 
   /** Resolves when it takes clients. `before`: the number of the process that began last before it. */
   private async ready(before = 0): Promise<void> {
-    const { keeper, name } = this;
+    const { supervisor, name } = this;
     // Each question whether it is ready would cost it a process.
-    while (!isReady(join(keeper.folder, name)) || !this.isAtRest(before)) {
-      if (keeper.hasEnded(name)) {
-        const log = readFileSync(join(keeper.folder, `${name}.log`), 'utf8').trim();
-        throw new Error(`the PostgreSQL server in ${keeper.kind.programs} does not start: ${log}`);
+    while (!isReady(join(supervisor.folder, name)) || !this.isAtRest(before)) {
+      if (supervisor.hasEnded(name)) {
+        const log = readFileSync(join(supervisor.folder, `${name}.log`), 'utf8').trim();
+        throw new Error(`the PostgreSQL server in ${supervisor.kind.programs} does not start: ${log}`);
       }
       await new Promise((resolve) => setTimeout(resolve, 5));
     }
@@ -169,22 +179,22 @@ export class Server {
 
   /** The database that the schema makes. */
   first(): EmptyDatabase {
-    const { kind, folder } = this.keeper;
+    const { kind, folder } = this.supervisor;
     const place = ['-h', join(folder, this.name), '-p', String(this.port), '-U', 'postgres', '-d', FIRST];
     return { programs: kind.programs, place, folder, session: () => this.session(FIRST) };
   }
 
   /** Ends it in good order, so that its data can be copied. */
   async shutDown(): Promise<void> {
-    process.kill(Number(readFileSync(join(this.keeper.folder, `${this.name}.pid`), 'utf8')), 'SIGINT');
-    while (!this.keeper.hasEnded(this.name)) await new Promise((resolve) => setTimeout(resolve, 5));
+    process.kill(Number(readFileSync(join(this.supervisor.folder, `${this.name}.pid`), 'utf8')), 'SIGINT');
+    while (!this.supervisor.hasEnded(this.name)) await new Promise((resolve) => setTimeout(resolve, 5));
     this.machine.close();
     // The server would write into this one, and so into those of the runs.
-    rmSync(join(this.keeper.folder, this.name, 'postmaster.opts'));
+    rmSync(join(this.supervisor.folder, this.name, 'postmaster.opts'));
   }
 }
 
-function socketOf({ folder }: Keeper, name: string, port: number): string {
+function socketOf({ folder }: ServerSupervisor, name: string, port: number): string {
   return join(folder, name, `.s.PGSQL.${port}`);
 }
 

@@ -16,7 +16,7 @@ import { ProgramError } from '../../runtime/program-error.ts';
 import { MACHINE_CLOCK } from '../shared/clock/machine-clock.generated.ts';
 import { SERVER_PROCESSES } from '../shared/clock/server-processes.generated.ts';
 import { installedServer, serverUser } from './installation.ts';
-import { Keeper } from '../shared/server-supervisor.ts';
+import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import type { ServerKind } from '../shared/server-supervisor.ts';
 import { SETTING as EARLY } from './async-commits.ts';
 import { loadSchema } from './load-schema.ts';
@@ -112,12 +112,12 @@ interface Made {
 
 /** A server with a schema, of which each run gets a copy. */
 export class Template {
-  private readonly keeper: Keeper;
+  private readonly supervisor: ServerSupervisor;
   private readonly made: Made;
   private started = 0;
 
-  private constructor(keeper: Keeper, made: Made) {
-    this.keeper = keeper;
+  private constructor(supervisor: ServerSupervisor, made: Made) {
+    this.supervisor = supervisor;
     this.made = made;
   }
 
@@ -132,16 +132,22 @@ export class Template {
     const files = [...schema.map(({ file }) => file), migrate];
     const name = JSON.stringify(['lockstep', kind.programs, digest, files, watched]);
     const known = getEnvironmentData(name) as Made | undefined;
-    const keeper = new Keeper(kind);
-    const made = known ?? { first: await Template.make(keeper, beginning), named: new Map<string, Data>() };
+    const supervisor = new ServerSupervisor(kind);
+    const made = known ?? {
+      first: await Template.make(supervisor, beginning),
+      named: new Map<string, Data>(),
+    };
     setEnvironmentData(name, made);
-    return new Template(keeper, made);
+    return new Template(supervisor, made);
   }
 
   /** Makes the first data from files with SQL, and then a program. `watched`: what will be asked of them. */
-  private static async make(keeper: Keeper, { schema, migrate, watched }: Beginning): Promise<Data> {
-    const data = join(keeper.folder, 'template');
-    await initialise(data, keeper.kind);
+  private static async make(
+    supervisor: ServerSupervisor,
+    { schema, migrate, watched }: Beginning,
+  ): Promise<Data> {
+    const data = join(supervisor.folder, 'template');
+    await initialise(data, supervisor.kind);
     const version = Number.parseInt(readFileSync(join(data, 'PG_VERSION'), 'utf8'));
     // Its processes that read and write for others do so when it suits them.
     const reading = version >= 18 ? 'io_method = sync\n' : '';
@@ -149,7 +155,7 @@ export class Template {
     const access = migrate === null ? null : await newAccess();
     const changed = join(data, 'postgresql.auto.conf');
     if (access !== null) writeFileSync(changed, `listen_addresses = '127.0.0.1'\nport = ${access.port}\n`);
-    const server = await Server.start(keeper, 'template', { port: access?.port });
+    const server = await Server.start(supervisor, 'template', { port: access?.port });
     const first = await server.session('template1');
     await first.ask(`alter database template0 is_template false allow_connections true`);
     await first.ask(`alter database template0 rename to ${OWN}`);
@@ -181,13 +187,13 @@ export class Template {
     const data = named.get(names) ?? (await this.dataFor(user, database));
     named.set(names, data);
     this.started += 1;
-    return Server.start(this.keeper, `run${this.started}`, { data });
+    return Server.start(this.supervisor, `run${this.started}`, { data });
   }
 
   /** Has the user, and gives the database its name, where the schema has not. */
   private async dataFor(user: string, database: string): Promise<Data> {
     const name = `template${this.made.named.size + 1}`;
-    const server = await Server.start(this.keeper, name, { data: this.made.first });
+    const server = await Server.start(this.supervisor, name, { data: this.made.first });
     await server.admit(user);
     if (!(await server.isThere('pg_database', 'datname', database))) {
       await server.ask(`alter database ${FIRST} rename to ${identifier(database)}`);
@@ -197,8 +203,8 @@ export class Template {
     for (const each of [OWN, database]) (await server.session(each)).close();
     const used = await server.ask(`select oid from pg_database where datname = ${literal(database)}`);
     await server.shutDown();
-    const folder = join(this.keeper.folder, name);
-    leaveOnly(folder, String(used), this.keeper.kind.user);
+    const folder = join(this.supervisor.folder, name);
+    leaveOnly(folder, String(used), this.supervisor.kind.user);
     return { folder, database, confirmsEarly };
   }
 }

@@ -1,25 +1,25 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { exchangeInWords, toldCommand, valueInWords } from './command-action.ts';
+import { formatExchange, tracedCommand, formatValue } from './command-action.ts';
 import { Commands } from './commands.ts';
 import { Conversation } from './conversation.ts';
 import { commandBytes } from './protocol.ts';
 
 it('puts what clients and servers say into words', () => {
   const asked = Buffer.concat([commandBytes(['SET', 'name', 'two words']), commandBytes(['INCR', 'stock'])]);
-  expect(exchangeInWords(asked, 'server')).toBe('SET name "two words"; INCR stock');
-  expect(exchangeInWords(Buffer.from('+OK\r\n:3\r\n'), 'client')).toBe('OK; 3');
-  expect(exchangeInWords(Buffer.from('*3\r\n$1\r\na\r\n$-1\r\n%1\r\n+b\r\n#t\r\n'), 'client')).toBe(
+  expect(formatExchange(asked, 'server')).toBe('SET name "two words"; INCR stock');
+  expect(formatExchange(Buffer.from('+OK\r\n:3\r\n'), 'client')).toBe('OK; 3');
+  expect(formatExchange(Buffer.from('*3\r\n$1\r\na\r\n$-1\r\n%1\r\n+b\r\n#t\r\n'), 'client')).toBe(
     '[a, nothing, { b: true }]',
   );
-  expect(exchangeInWords(Buffer.from('-ERR no\r\n'), 'client')).toBe('the error "ERR no"');
+  expect(formatExchange(Buffer.from('-ERR no\r\n'), 'client')).toBe('the error "ERR no"');
 });
 
 it('leaves other data alone', () => {
-  expect(exchangeInWords(Buffer.from('GET /orders HTTP/1.1\r\n\r\n'), 'server')).toBeNull();
+  expect(formatExchange(Buffer.from('GET /orders HTTP/1.1\r\n\r\n'), 'server')).toBeNull();
   fc.assert(
     fc.property(fc.string(), fc.constantFrom('client' as const, 'server' as const), (text, to) => {
-      expect(exchangeInWords(Buffer.from(text.replaceAll('\n', ' ')), to)).toBeNull();
+      expect(formatExchange(Buffer.from(text.replaceAll('\n', ' ')), to)).toBeNull();
     }),
     { seed: 1 },
   );
@@ -68,7 +68,7 @@ it.each([
   ['MSET a 1 b 2', [], ['a', 'b']],
   ['PING', [], []],
 ])('knows what is touched by %s', (command, reads, changes) => {
-  expect(toldCommand({ command: command.split(' '), answer: 'OK' }, commands)).toMatchObject({
+  expect(tracedCommand({ command: command.split(' '), answer: 'OK' }, commands)).toMatchObject({
     reads,
     changes,
   });
@@ -82,7 +82,7 @@ it('gives each command its answer, also those of a transaction', () => {
   const answers = (text: string): readonly string[] =>
     conversation
       .answer(Buffer.from(text))
-      .map(({ command, answer }) => `${command.join(' ')}: ${valueInWords(answer)}`);
+      .map(({ command, answer: response }) => `${command.join(' ')}: ${formatValue(response)}`);
   ask('SUBSCRIBE one two', 'PING');
   const subscribed = (name: string): string => `*3\r\n$9\r\nsubscribe\r\n$3\r\n${name}\r\n:1\r\n`;
   expect(

@@ -6,39 +6,39 @@ import { CommandReader, Failure, ValueReader, textIn } from './protocol.ts';
 import type { Value } from './protocol.ts';
 
 /** A command as the trace has it, with the keys that it depends on, and those that it changes. */
-export function toldCommand({ command, answer }: Done, commands: Commands): ToldAction {
+export function tracedCommand({ command, answer: response }: Done, commands: Commands): ToldAction {
   const { reads, changes } = commands.keysIn(command);
   const did = {
     kind: 'statement',
     reads: reads.filter((key) => !changes.includes(key)),
-    changes: answer instanceof Failure ? [] : changes,
-    result: valueInWords(answer),
+    changes: response instanceof Failure ? [] : changes,
+    result: formatValue(response),
   } satisfies StatementAction;
   return { did, reads, changes: did.changes };
 }
 
 /** What the server answers, as a person reads it. */
-export function valueInWords(value: Value): string {
+export function formatValue(value: Value): string {
   if (value === null) return 'nothing';
   if (value instanceof Failure) return `the error "${value.message}"`;
   if (value instanceof Map) {
     const fields = [...(value as ReadonlyMap<Value, Value>)];
-    return `{ ${fields.map(([name, each]) => `${valueInWords(name)}: ${valueInWords(each)}`).join(', ')} }`;
+    return `{ ${fields.map(([name, each]) => `${formatValue(name)}: ${formatValue(each)}`).join(', ')} }`;
   }
-  if (Array.isArray(value)) return `[${(value as readonly Value[]).map(valueInWords).join(', ')}]`;
+  if (Array.isArray(value)) return `[${(value as readonly Value[]).map(formatValue).join(', ')}]`;
   return textIn(value);
 }
 
 /** What a client says to a Redis server, or the server to it; null: these are other bytes. */
-export function exchangeInWords(bytes: Buffer, to: 'client' | 'server'): string | null {
+export function formatExchange(bytes: Buffer, to: 'client' | 'server'): string | null {
   if (bytes.length === 0 || !isWhole(bytes)) return null;
   if (to === 'client') {
     const found = new ValueReader().take(bytes);
-    return found.length === 0 ? null : found.map(({ value }) => valueInWords(value)).join('; ');
+    return found.length === 0 ? null : found.map(({ value }) => formatValue(value)).join('; ');
   }
   if (!bytes.subarray(0, 1).equals(Buffer.from('*'))) return null;
   const commands = new CommandReader().take(bytes);
-  return commands.length === 0 ? null : commands.map((words) => words.map(wordInWords).join(' ')).join('; ');
+  return commands.length === 0 ? null : commands.map((words) => words.map(formatWord).join(' ')).join('; ');
 }
 
 function isWhole(bytes: Buffer): boolean {
@@ -48,6 +48,6 @@ function isWhole(bytes: Buffer): boolean {
 }
 
 /** As it is typed. */
-function wordInWords(word: string): string {
+function formatWord(word: string): string {
   return word === '' || /[\s"']/.test(word) ? JSON.stringify(word) : word;
 }

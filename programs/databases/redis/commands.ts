@@ -26,8 +26,8 @@ export interface Touched {
 export class Commands {
   private readonly described = new Map<string, Described>();
 
-  constructor(answer: Value) {
-    for (const entry of listIn(answer)) this.add(entry);
+  constructor(response: Value) {
+    for (const entry of listIn(response)) this.add(entry);
   }
 
   /** Whether a command changes nothing, and waits for nothing. */

@@ -48,7 +48,7 @@ export class EventLoop {
     listener.unref();
     listener.on('connection', (server) => {
       this.server = server.unref();
-      server.on('data', (data) => this.hear(data));
+      server.on('data', (data) => this.receive(data));
       server.on('error', () => {});
       server.on('close', () => this.end());
     });
@@ -147,7 +147,7 @@ export class EventLoop {
     );
   }
 
-  private hear(data: Buffer): void {
+  private receive(data: Buffer): void {
     this.unread = Buffer.concat([this.unread, data]);
     const whole = this.unread.length - (this.unread.length % REPORT_BYTES);
     if (whole === 0) return;

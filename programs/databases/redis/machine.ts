@@ -5,7 +5,7 @@ import type { Timer } from '../../runtime/timer-queue.ts';
 import { whenItSpeaks } from '../../node/tls/provided-server.ts';
 import { RealTasks } from '../shared/real-tasks.ts';
 import type { AppendOnlyFile } from './append-only-file.ts';
-import { toldCommand } from './command-action.ts';
+import { tracedCommand } from './command-action.ts';
 import type { Commands } from './commands.ts';
 import { Conversation } from './conversation.ts';
 import type { Connection } from './event-loop.ts';
@@ -78,7 +78,7 @@ export class RedisMachine {
 
   accept(socket: Socket): void {
     let client: Client | null = null;
-    this.afterwards(async () => {
+    this.enqueue(async () => {
       const connection = await this.server.connect();
       client = { socket, connection, conversation: new Conversation(), answersAt: 0 };
       this.clients.add(client);
@@ -86,7 +86,7 @@ export class RedisMachine {
     whenItSpeaks(socket, (end) => {
       if (client !== null) client.socket = end;
       end.on('data', (data: Buffer) => {
-        this.afterwards(async () => {
+        this.enqueue(async () => {
           if (client === null) return;
           for (const command of client.conversation.ask(data)) {
             refuseCommand(this.program.name, command);
@@ -97,7 +97,7 @@ export class RedisMachine {
       });
     });
     socket.on('close', () => {
-      this.afterwards(() => {
+      this.enqueue(() => {
         if (client === null) return;
         client.connection.close();
         this.clients.delete(client);
@@ -127,7 +127,7 @@ export class RedisMachine {
   }
 
   /** Virtual time stands still until the server has done all that follows from this. */
-  private afterwards(work: () => void | Promise<void>, bytes = 0): void {
+  private enqueue(work: () => void | Promise<void>, bytes = 0): void {
     this.tasks.add(async () => {
       const { program, server } = this;
       this.setMachine();
@@ -142,7 +142,7 @@ export class RedisMachine {
         program.termination.exit(program.process, 1);
         return;
       }
-      this.observer.hear();
+      this.observer.receive();
       this.log?.keep();
       for (const client of this.clients) this.reply(client);
       this.setAlarm();
@@ -162,7 +162,7 @@ export class RedisMachine {
     const isOver = connection.isClosed;
     const bytes = masked(connection.take(), this.server.folder);
     if (bytes.length === 0 && !isOver) return;
-    for (const done of conversation.answer(bytes)) files.disk.tell(() => toldCommand(done, this.commands));
+    for (const done of conversation.answer(bytes)) files.disk.tell(() => tracedCommand(done, this.commands));
     if (isOver) this.clients.delete(client);
     // Answers on a connection stay in order.
     client.answersAt = Math.max(kernel.now + kernel.random.int(...SERVICE_MICROS), client.answersAt + 1);
@@ -185,7 +185,7 @@ export class RedisMachine {
     if (this.alarm !== null || !(this.observer.goesOn || this.triesAgain)) return;
     this.alarm = this.program.kernel.after(this.server.wait * 1000, () => {
       this.alarm = null;
-      this.afterwards(() => {});
+      this.enqueue(() => {});
     });
   }
 }

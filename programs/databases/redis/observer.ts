@@ -7,7 +7,7 @@ import type { RedisServer } from './server.ts';
 
 /** Asked each time, besides the commands of a state: whether clients wait for a time, and whether keys expire. */
 const QUESTIONS = ['INFO clients', 'INFO keyspace'];
-const GOES_ON = /^clients_in_timeout_table:[1-9]|,expires=[1-9]/m;
+const HAS_TIMERS = /^clients_in_timeout_table:[1-9]|,expires=[1-9]/m;
 
 /** Asks the server what it has, on a connection of the simulator's own, together with what clients ask for. */
 export class Observer {
@@ -47,7 +47,7 @@ export class Observer {
   async look(): Promise<void> {
     await this.ask();
     await this.server.run();
-    this.hear();
+    this.receive();
   }
 
   /** The server answers after what it has been asked for before. */
@@ -63,12 +63,12 @@ export class Observer {
    *
    * @throws {ProgramError} if it rejects a command
    */
-  hear(): void {
+  receive(): void {
     const answers = new ValueReader()
       .take(this.connection?.take() ?? Buffer.alloc(0))
       .map(({ value }) => value);
     const state = answers.splice(answers.length - this.state.length);
-    this.goesOn = GOES_ON.test(answers.map(textIn).join('\n'));
+    this.goesOn = HAS_TIMERS.test(answers.map(textIn).join('\n'));
     this.seen = Object.fromEntries(
       this.state.map(([name, command], at) => {
         const value = state[at] ?? null;

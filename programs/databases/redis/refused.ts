@@ -35,10 +35,10 @@ const REFUSED: Readonly<Record<string, string>> = {
 export function refuseCommand(node: string, words: readonly string[]): void {
   for (let count = 1; count <= 3; count += 1) {
     const name = words.slice(0, count).join(' ').toUpperCase();
-    const remedy = REFUSED[name];
+    const hint = REFUSED[name];
     // This switches off what is off already.
-    if (remedy === undefined || (name === 'CONFIG SET SAVE' && words[3] === '')) continue;
-    const message = `${node} is asked for ${name}, which redis() does not simulate. ${remedy}`;
+    if (hint === undefined || (name === 'CONFIG SET SAVE' && words[3] === '')) continue;
+    const message = `${node} is asked for ${name}, which redis() does not simulate. ${hint}`;
     throw new ImpureProcessError('call', message, new Error(name));
   }
 }

@@ -36,7 +36,7 @@ export function invariant(sentence: string): PropertyFamily<ProcessTypes> {
         if (!isInvariantNote(note) || note.sentence !== sentence) return;
         report.exercise(id);
         if (note.broken.length === 0) return;
-        const seen = rowsInWords(note.broken);
+        const seen = formatRows(note.broken);
         report.violate(id, { node, others: [], message: seen, expected: sentence, seen });
       },
     }),
@@ -44,7 +44,7 @@ export function invariant(sentence: string): PropertyFamily<ProcessTypes> {
 }
 
 /** `id 'lamp', stock -1` */
-export function rowsInWords(rows: readonly Row[]): string {
+export function formatRows(rows: readonly Row[]): string {
   const words = (value: unknown): string =>
     typeof value === 'string' ? `'${value}'` : JSON.stringify(value ?? null);
   return short(

@@ -47,7 +47,7 @@ function isWayBack(name: string, there: ReadonlySet<string>): boolean {
 }
 
 /** Where a file has both ways, the comment before each of them: of dbmate, goose, sql-migrate and node-pg-migrate. */
-const WAY = /^\s*--\s*(?:\+?(?:migrate|goose)[:\s]\s*(up|down)\b|(up|down)\s+migration\b)/i;
+const DIRECTION = /^\s*--\s*(?:\+?(?:migrate|goose)[:\s]\s*(up|down)\b|(up|down)\s+migration\b)/i;
 
 /** The users to whom statements give something. A dump names the one of the real database, which it does not make. */
 const GIVEN_TO = /\b(?:owner\s+to|for\s+role|grant\b[^;]*?\bto)\s+("[^"]+"|[\w$]+)/gi;
@@ -70,7 +70,7 @@ export function usersExpected(files: readonly SchemaFile[]): readonly string[] {
 function withoutWayBack(text: string): string {
   let isBack = false;
   const lines = text.split('\n').map((line) => {
-    const [, one, other] = WAY.exec(line) ?? [];
+    const [, one, other] = DIRECTION.exec(line) ?? [];
     const way = one ?? other;
     if (way !== undefined) isBack = way.toLowerCase() === 'down';
     return isBack ? '' : line;

@@ -99,7 +99,7 @@ function temporaryFolder(user: object | null): string {
 }
 
 /** Owns a temporary folder, and the servers in it. */
-export class Keeper {
+export class ServerSupervisor {
   readonly folder: string;
   readonly kind: ServerKind;
   private readonly shell: ChildProcess;

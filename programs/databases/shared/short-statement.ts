@@ -1,16 +1,16 @@
 import { withRunTimes } from '../../../sim/format/text/run-times.ts';
-import { LONGEST } from '../../runtime/labels/short-text.ts';
+import { MAX_TEXT_LENGTH } from '../../runtime/labels/short-text.ts';
 
 /** Shorter than this, a statement says nothing. */
-const LEAST = 30;
+const MIN_LENGTH = 30;
 
 /**
  * Statements in one line that a report shows whole. What tells one from another stays the longest: what it does, its table, and the
  * condition.
  */
 export function shortStatements(statements: readonly string[]): string {
-  const room = Math.floor((LONGEST + 2) / statements.length) - 2;
-  return statements.map((statement) => shortStatement(statement, Math.max(room, LEAST))).join('; ');
+  const room = Math.floor((MAX_TEXT_LENGTH + 2) / statements.length) - 2;
+  return statements.map((statement) => shortStatement(statement, Math.max(room, MIN_LENGTH))).join('; ');
 }
 
 /** What tells least is left out first: each pattern finds it, and what stands for it. */

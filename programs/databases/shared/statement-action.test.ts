@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bytesOf, startMessage } from '../postgres/messages.ts';
-import { conversationInWords, statementInWords, toldStatement, toldWait } from './statement-action.ts';
+import { formatConversation, formatStatement, tracedStatement, toldWait } from './statement-action.ts';
 import { beginsTransaction, endsTransaction } from '../postgres/statements.ts';
 import type { StatementAction } from './statement-action.ts';
 
 const said = (...messages: readonly (readonly [string, string])[]): string | null =>
-  conversationInWords(
+  formatConversation(
     Buffer.concat(messages.map(([kind, body]) => bytesOf({ kind, body: Buffer.from(body, 'latin1') }))),
   );
 
@@ -31,21 +31,21 @@ it('puts what clients and servers say into words', () => {
   );
   expect(said(['d', '1\n'], ['c', ''])).toBe('rows to copy');
   expect(said(['A', '\0\0\0\x07news\0first\0'])).toBe("the notification on news: 'first'");
-  expect(conversationInWords(startMessage({ user: 'ann', database: 'shop' }))).toBe(
+  expect(formatConversation(startMessage({ user: 'ann', database: 'shop' }))).toBe(
     'a request for a session of ann in shop',
   );
   const whole = bytesOf({ kind: 'P', body: Buffer.from('\0select stock from items\0\0\0') });
-  expect(conversationInWords(whole.subarray(0, 18))).toBe('the beginning of select stock');
+  expect(formatConversation(whole.subarray(0, 18))).toBe('the beginning of select stock');
   const encrypt = Buffer.from('0000000804d2162f', 'hex');
-  expect(conversationInWords(encrypt)).toBe('a request for an encrypted connection');
+  expect(formatConversation(encrypt)).toBe('a request for an encrypted connection');
 });
 
 it('leaves other data alone', () => {
   for (const method of ['GET', 'PUT', 'POST', 'PATCH', 'QUERY'])
-    expect(conversationInWords(Buffer.from(`${method} /orders HTTP/1.1\r\n\r\n`))).toBeNull();
+    expect(formatConversation(Buffer.from(`${method} /orders HTTP/1.1\r\n\r\n`))).toBeNull();
   fc.assert(
     fc.property(fc.string({ minLength: 1 }), (text) => {
-      expect(conversationInWords(Buffer.from(text.replaceAll('\0', ' ')))).toBeNull();
+      expect(formatConversation(Buffer.from(text.replaceAll('\0', ' ')))).toBeNull();
     }),
     { seed: 1 },
   );
@@ -57,15 +57,15 @@ it.each([
   ["update items set stock = 1 where id = 'lamp'", 'UPDATE 0', 'reads items: UPDATE 0'],
   ['commit', 'COMMIT', undefined],
 ])('says what comes of %s', (statement, result, words) => {
-  expect(statementInWords(toldStatement(statement, result).did as StatementAction)).toBe(words);
+  expect(formatStatement(tracedStatement(statement, result).did as StatementAction)).toBe(words);
 });
 
 it('names the transaction of a statement, and what becomes of it', () => {
-  const words = ({ did }: { readonly did?: unknown }) => statementInWords(did as StatementAction);
-  expect(words(toldStatement('select 1 from items', '1 row: 1', { transaction: 2 }))).toBe(
+  const words = ({ did }: { readonly did?: unknown }) => formatStatement(did as StatementAction);
+  expect(words(tracedStatement('select 1 from items', '1 row: 1', { transaction: 2 }))).toBe(
     'transaction 2 reads items: 1 row: 1',
   );
-  expect(words(toldStatement('commit', 'COMMIT', { transaction: 2, then: 'ends' }))).toBe(
+  expect(words(tracedStatement('commit', 'COMMIT', { transaction: 2, then: 'ends' }))).toBe(
     'transaction 2 ends: COMMIT',
   );
   expect(words(toldWait(2))).toBe('transaction 2 waits for a lock');

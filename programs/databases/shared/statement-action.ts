@@ -35,7 +35,7 @@ export function isRejected(action: object): boolean {
 const UNCHANGED = /^(?:INSERT 0|UPDATE|DELETE|MERGE) 0$/;
 
 /** A statement as the trace has it, with the rows that it depends on, and those that it changes. */
-export function toldStatement(statement: string, result: string, within: Surrounding = {}): ToldAction {
+export function tracedStatement(statement: string, result: string, within: Surrounding = {}): ToldAction {
   const touched = touchedBy(statement);
   const done = ({ reads, changes }: typeof touched.rows): typeof touched.rows =>
     UNCHANGED.test(result)
@@ -65,7 +65,7 @@ export function toldWait(transaction: number | null): ToldAction {
 }
 
 /** What a database did for a client, following the name of its node. */
-export function statementInWords(action: StatementAction): string | undefined {
+export function formatStatement(action: StatementAction): string | undefined {
   const { reads, changes, result, transaction, then } = action;
   const subject = transaction === undefined ? '' : `transaction ${transaction} `;
   if (then === 'waits') return `${subject}waits for a lock`;
@@ -78,19 +78,19 @@ export function statementInWords(action: StatementAction): string | undefined {
 }
 
 /** The kinds of messages that only a client sends, and those that only a server does. */
-const ASKED = /^[QPBDECSHFX]+$/;
+const FRONTEND_MESSAGES = /^[QPBDECSHFX]+$/;
 const ANSWERED = /^[12CDEGHIKNRSTWZnst3Adc]+$/;
 /** Rows that a client copies into a table. */
 const COPIED = /^d+[cf]?$|^[cf]$/;
 
 /** What a client and a database say to each other; null: these are other bytes. */
-export function conversationInWords(bytes: Buffer): string | null {
+export function formatConversation(bytes: Buffer): string | null {
   const messages = wholeMessages(bytes);
-  if (messages === null) return startInWords(bytes) ?? cutInWords(bytes);
+  if (messages === null) return formatStart(bytes) ?? formatCut(bytes);
   const kinds = messages.map(({ kind }) => kind).join('');
   if (kinds === 'X') return 'the end of a session';
   // Both sides have messages of the kinds C, D, E, H and S: a client's end with one of these, a server's never do.
-  if (ASKED.test(kinds) && /[QSHF]$/.test(kinds)) {
+  if (FRONTEND_MESSAGES.test(kinds) && /[QSHF]$/.test(kinds)) {
     const statements = statementsIn(messages);
     return statements.length === 0 ? 'a statement to prepare' : shortStatements(statements);
   }
@@ -108,7 +108,7 @@ function wholeMessages(bytes: Buffer): readonly Message[] | null {
 }
 
 /** The first part of a statement that did not fit into one segment. Its length begins with a zero, and no text does: `PUT /items`. */
-function cutInWords(bytes: Buffer): string | null {
+function formatCut(bytes: Buffer): string | null {
   const [, kind, text = ''] = /^([PQ])\0[^]{3}([^]*)$/.exec(bytes.toString('latin1')) ?? [];
   if (kind === undefined || bytes.readUInt32BE(1) < bytes.length) return null;
   // The name of a prepared statement goes before it.
@@ -117,7 +117,7 @@ function cutInWords(bytes: Buffer): string | null {
   return isText ? `the beginning of ${short(Buffer.from(statement, 'latin1').toString())}` : null;
 }
 
-function startInWords(bytes: Buffer): string | null {
+function formatStart(bytes: Buffer): string | null {
   const found = openingOf(bytes);
   if (found === null || found.rest.length > 0) return null;
   if (found.opening.kind === 'tls') return 'a request for an encrypted connection';

@@ -43,7 +43,7 @@ const SECTOR = 4096;
 /** The operation by which a file learns of a pragma before SQLite carries it out. */
 const PRAGMA = 14;
 
-const LONGEST_PATH = 512;
+const MAX_PATH_LENGTH = 512;
 /** The time since noon on 24 November in 4714 BC, which SQLite counts from, until 1970. */
 const DAYS_BEFORE_1970 = 2_440_587.5;
 const DAY_MS = 86_400_000;
@@ -117,7 +117,7 @@ export class FileSystem {
     const vfs = structOf(library, [
       2,
       8,
-      LONGEST_PATH,
+      MAX_PATH_LENGTH,
       0,
       name,
       0,
@@ -341,8 +341,8 @@ export class FileSystem {
 function expectOneMachine({ index, program: { kernel } }: Opened): void {
   if ([...index.users].every(({ program: other }) => other.isGone || other.kernel.host === kernel.host))
     return;
-  const remedy = 'SQLite does not support that either. Use journal_mode = delete on a shared disk.';
-  unsupported('a write-ahead log of SQLite together with another machine', remedy, expectOneMachine);
+  const hint = 'SQLite does not support that either. Use journal_mode = delete on a shared disk.';
+  unsupported('a write-ahead log of SQLite together with another machine', hint, expectOneMachine);
 }
 
 /** A structure of 32-bit fields, which stays in the memory. */

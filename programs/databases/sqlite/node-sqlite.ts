@@ -155,7 +155,7 @@ class DatabaseSync {
   }
 }
 
-for (const [name, remedy] of Object.entries({
+for (const [name, hint] of Object.entries({
   createSession: SESSIONS,
   applyChangeset: SESSIONS,
   setAuthorizer: 'Check the statements before they are prepared.',
@@ -163,7 +163,7 @@ for (const [name, remedy] of Object.entries({
   loadExtension: EXTENSIONS,
   createModule: 'Insert the rows into a temporary table.',
 }))
-  Object.defineProperty(DatabaseSync.prototype, name, { value: refusing(`DatabaseSync.${name}`, remedy) });
+  Object.defineProperty(DatabaseSync.prototype, name, { value: refusing(`DatabaseSync.${name}`, hint) });
 
 /** Statements by the text around their values, which are kept for the next time. */
 class SQLTagStore {

@@ -1,4 +1,4 @@
-import { toldStatement } from '../shared/statement-action.ts';
+import { tracedStatement } from '../shared/statement-action.ts';
 import type { Connection } from './connection.ts';
 import type { Library } from './library.ts';
 import { giveValue, valueAt } from './values.ts';
@@ -11,7 +11,7 @@ const ROW = 100;
 const CHANGING = /^\s*(?:insert|update|delete|replace)\b/i;
 
 /** Most rows of a result that the trace has. */
-const ROWS_TOLD = 3;
+const MAX_TRACED_ROWS = 3;
 
 /** Where a column of a result comes from; null: from no table. */
 export interface Column {
@@ -105,7 +105,7 @@ export class Prepared {
     const values = Array.from({ length: this.columnCount }, (_, column) =>
       valueAt(this.library, 'column', [this.handle, column], reading),
     );
-    if (this.rows <= ROWS_TOLD) this.told.push(values);
+    if (this.rows <= MAX_TRACED_ROWS) this.told.push(values);
     return values;
   }
 
@@ -126,10 +126,10 @@ export class Prepared {
     const failure = status === OK ? null : this.connection.failure();
     this.connection.store.tell(() => {
       const text = this.expanded;
-      if (failure !== null) return toldStatement(text, `the error "${failure.message}"`);
-      if (rows > 0) return toldStatement(text, resultInWords(rows, told));
+      if (failure !== null) return tracedStatement(text, `the error "${failure.message}"`);
+      if (rows > 0) return tracedStatement(text, formatResult(rows, told));
       const changed = this.library.calls.sqlite3_changes(this.connection.handle);
-      return toldStatement(text, CHANGING.test(text) ? `${rowsInWords(changed)}, ${text}` : text);
+      return tracedStatement(text, CHANGING.test(text) ? `${formatRows(changed)}, ${text}` : text);
     });
     if (failure !== null) throw failure;
   }
@@ -140,13 +140,13 @@ export class Prepared {
   }
 }
 
-function resultInWords(rows: number, told: readonly unknown[]): string {
+function formatResult(rows: number, told: readonly unknown[]): string {
   const more = rows > told.length ? '; …' : '';
   const texts = told.map((row) => JSON.stringify(row, shown).slice(1, -1));
-  return `${rowsInWords(rows)}: ${texts.join('; ')}${more}`;
+  return `${formatRows(rows)}: ${texts.join('; ')}${more}`;
 }
 
-function rowsInWords(rows: number): string {
+function formatRows(rows: number): string {
   return rows === 1 ? '1 row' : `${rows} rows`;
 }
 

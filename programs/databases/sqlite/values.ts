@@ -8,7 +8,7 @@ const BLOB = 4;
 /** SQLite copies what it is given at once. */
 const TRANSIENT = -1;
 
-const LEAST = -(2n ** 63n);
+const MIN_INT64 = -(2n ** 63n);
 const GREATEST = 2n ** 63n - 1n;
 
 /** How values of SQLite become values of JavaScript where there is a choice. */
@@ -58,7 +58,7 @@ export function giveValue(
   const { calls } = library;
   if (typeof value === 'number') calls[`sqlite3_${to}_double`](...at, value);
   else if (typeof value === 'bigint') {
-    if (value < LEAST || value > GREATEST) return 'size';
+    if (value < MIN_INT64 || value > GREATEST) return 'size';
     calls[`sqlite3_${to}_int64`](...at, value);
   } else if (typeof value === 'string')
     library.withText(value, (text, length) => calls[`sqlite3_${to}_text`](...at, text, length, TRANSIENT));

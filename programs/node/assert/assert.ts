@@ -1,7 +1,7 @@
 import { program } from '../../runtime/current.ts';
 import type { AssertionNote } from '../../properties/notes.ts';
 
-function tell(note: AssertionNote): void {
+function record(note: AssertionNote): void {
   program().kernel.note(note);
 }
 
@@ -9,7 +9,7 @@ function told(
   kind: 'always' | 'sometimes',
 ): (sentence: string, condition: unknown, details?: unknown) => void {
   return (sentence, condition, details) =>
-    tell({ kind, sentence, holds: Boolean(condition), ...(details === undefined ? {} : { details }) });
+    record({ kind, sentence, holds: Boolean(condition), ...(details === undefined ? {} : { details }) });
 }
 
 const sometimes = told('sometimes');
@@ -22,13 +22,13 @@ export const assertions = {
   note: (observation: unknown): void => program().kernel.note(observation),
   operation(input: unknown): { ok(output?: unknown): void; fail(): void } {
     const id = program().nextOperation();
-    tell({ kind: 'operation', id, input });
+    record({ kind: 'operation', id, input });
     return {
-      ok: (output?: unknown) => tell({ kind: 'operation-ok', id, output }),
-      fail: () => tell({ kind: 'operation-failed', id }),
+      ok: (output?: unknown) => record({ kind: 'operation-ok', id, output }),
+      fail: () => record({ kind: 'operation-failed', id }),
     };
   },
-  done: (job: unknown): void => tell({ kind: 'done', job: String(job) }),
+  done: (job: unknown): void => record({ kind: 'done', job: String(job) }),
   owning(given: unknown = 'the lock'): { end(): void } {
     const { kernel, termination } = program();
     // Threads and child processes of the node have claims, too.
@@ -38,7 +38,7 @@ export const assertions = {
         kernel.note({ kind: 'owns-no-more', ...claim } satisfies AssertionNote);
     };
     termination.atEnd.add(end);
-    tell({ kind: 'owns', ...claim });
+    record({ kind: 'owns', ...claim });
     return { end };
   },
 };

@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import type { InspectOptions } from 'node:util';
 import { BroadcastChannel as RealChannel } from 'node:worker_threads';
-import { tell } from '../../os/processes/notify.ts';
+import { notify } from '../../os/processes/notify.ts';
 import { program } from '../../runtime/current.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { coded } from '../internal/argument-errors.ts';
@@ -32,7 +32,7 @@ export class BroadcastChannel extends EventTarget {
     if (given.length === 0) throw missing('name');
     super();
     this.#name = `${given[0] as string}`;
-    const { broadcasts } = this.#owner.companions;
+    const { broadcasts } = this.#owner.childProcesses;
     this.#channels = broadcasts.get(this.#name) ?? new Set();
     broadcasts.set(this.#name, this.#channels);
     this.#channels.add(this);
@@ -89,7 +89,7 @@ export class BroadcastChannel extends EventTarget {
 
   #receive(message: Message): void {
     this.#queue.push(message);
-    tell(this.#owner, () => {
+    notify(this.#owner, () => {
       const next = this.take();
       if (next !== undefined && this.#channels.has(this))
         this.dispatchEvent(new MessageEvent('message', { data: next.message }));

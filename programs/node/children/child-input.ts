@@ -1,5 +1,5 @@
 import { Readable, Writable } from 'node:stream';
-import { tell } from '../../os/processes/notify.ts';
+import { notify } from '../../os/processes/notify.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 
@@ -7,18 +7,18 @@ import type { Timer } from '../../runtime/timer-queue.ts';
 const FOR_EVER = 1e13;
 
 /** The input of a thread or a child process. */
-interface CompanionInput {
+interface ChildInput {
   /** What its parent writes to. */
   readonly stdin: Writable;
   readonly giveTo: (process: object) => void;
 }
 
 /** The input of another program on the machine. One that reads it waits for its end. */
-export function inputOf(companion: () => RunningProgram): CompanionInput {
+export function inputOf(child: () => RunningProgram): ChildInput {
   let waiting: Timer | null = null;
   const inside = new Readable({
     read() {
-      waiting ??= companion().kernel.after(FOR_EVER, () => undefined, {
+      waiting ??= child().kernel.after(FOR_EVER, () => undefined, {
         hasRef: () => true,
         resource: 'PipeWrap',
       });
@@ -26,7 +26,7 @@ export function inputOf(companion: () => RunningProgram): CompanionInput {
   });
   Object.assign(inside, { fd: 0 });
   const push = (chunk: unknown): void =>
-    tell(companion(), () => {
+    notify(child(), () => {
       inside.push(chunk);
       if (chunk === null && waiting !== null) waiting.callback = null;
     });

@@ -4,8 +4,8 @@ import { Duplex } from 'node:stream';
 import type { Readable, Writable } from 'node:stream';
 import { inspect, promisify } from 'node:util';
 import type { Ending } from '../../os/processes/child-processes.ts';
-import { startCompanion } from '../../os/processes/start-child.ts';
-import { tell } from '../../os/processes/notify.ts';
+import { startChild } from '../../os/processes/start-child.ts';
+import { notify } from '../../os/processes/notify.ts';
 import type { Source } from '../../os/processes/start-child.ts';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
@@ -19,7 +19,7 @@ import type { Done } from './collected-output.ts';
 import { inputOf } from './child-input.ts';
 import { log } from '../process/console.ts';
 import { pathOf } from '../fs/arguments.ts';
-import { tellChannel } from '../diagnostics/diagnostics-channel.ts';
+import { publishTo } from '../diagnostics/diagnostics-channel.ts';
 import { MessagePort } from './message-ports.ts';
 import { clearTimeout, setTimeout } from '../timers/timers.ts';
 
@@ -181,9 +181,9 @@ export class ChildProcess extends EventEmitter {
   constructor({ spawned, source, args, execArgv, options, stdio }: ChildStart) {
     super();
     const parent = program();
-    const { companions, kernel } = parent;
-    companions.processes += 1;
-    this.pid = parent.process.pid + 1000 * companions.processes;
+    const { childProcesses, kernel } = parent;
+    childProcesses.processes += 1;
+    this.pid = parent.process.pid + 1000 * childProcesses.processes;
     this.spawnfile = spawned[0];
     this.spawnargs = spawned;
     const [input, ...outputs] = [0, ...STREAMS].map((at) => stdio[at] ?? 'pipe');
@@ -222,10 +222,10 @@ export class ChildProcess extends EventEmitter {
       const kind = outputs[descriptor - 1];
       if (kind === 'inherit') return false;
       const stream = [stdout, stderr][descriptor - 1];
-      if (kind === 'pipe') tell(parent, () => stream?.push(text));
+      if (kind === 'pipe') notify(parent, () => stream?.push(text));
       return true;
     };
-    this.child = startCompanion({
+    this.child = startChild({
       source,
       invocation: {
         file: source.place,
@@ -245,7 +245,7 @@ export class ChildProcess extends EventEmitter {
         if (source.text !== undefined) Object.assign(started.process, { argv: argv.toSpliced(1, 1) });
         Object.assign(started.process, { execArgv: [...execArgv] });
         if (inside !== null) connectTo(started, inside, this.serialise);
-        tell(parent, () => this.hasSpawned());
+        notify(parent, () => this.hasSpawned());
       },
       ended: (ending) => this.ended(ending),
       left: () => own?.close(),
@@ -253,7 +253,7 @@ export class ChildProcess extends EventEmitter {
     if (options.cwd !== undefined)
       this.child.files.directory = parent.files.resolved(pathOf(options.cwd, 'options.cwd'));
     this.endWith(options);
-    tellChannel('child_process', { process: this });
+    publishTo('child_process', { process: this });
   }
 
   private disconnectFrom(port: MessagePort): void {
@@ -294,7 +294,7 @@ export class ChildProcess extends EventEmitter {
     if (name === null) return true;
     if (STOPPING.includes(name))
       return unsupported(`child.kill with ${name}`, 'Use SIGTERM or SIGKILL.', Reflect.get(this, 'kill'));
-    tell(this.child, () => this.child.termination.signal(this.child.process, name));
+    notify(this.child, () => this.child.termination.signal(this.child.process, name));
     return true;
   }
 
@@ -343,7 +343,7 @@ export class ChildProcess extends EventEmitter {
         open -= 1;
         closed();
       });
-    if (open === 0) tell(program(), closed);
+    if (open === 0) notify(program(), closed);
   }
 }
 

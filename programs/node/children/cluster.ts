@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import { tell } from '../../os/processes/notify.ts';
+import { notify } from '../../os/processes/notify.ts';
 import { program } from '../../runtime/current.ts';
 import type { SimulatedProcess } from '../process/process.ts';
 import type { ChildOptions, ChildProcess } from './child-process.ts';
@@ -57,7 +57,7 @@ class Worker extends EventEmitter {
   disconnect(): this {
     this.exitedAfterDisconnect = true;
     const { process: child } = this;
-    if ('child' in child) tell(child.child, leave);
+    if ('child' in child) notify(child.child, leave);
     else leave();
     return this;
   }
@@ -118,7 +118,7 @@ class Primary extends EventEmitter {
     this.workers[id] = worker;
     const { anyPorts } = this;
     const listening = (address: object | string | null): void =>
-      tell(primary, () =>
+      notify(primary, () =>
         this.both(worker, 'listening', { addressType: 4, fd: undefined, ...(address as object) }),
       );
     joinCluster(child.child, { id, anyPorts, asked: 0, servers: new Set(), listening });

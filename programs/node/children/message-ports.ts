@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 import { MessagePort as RealPort } from 'node:worker_threads';
-import { tell } from '../../os/processes/notify.ts';
+import { notify } from '../../os/processes/notify.ts';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
@@ -62,7 +62,7 @@ class End {
   /** Has the port hear of the next message, if it listens. */
   deliver(): void {
     const isNear = this.owner === program();
-    tell(this.owner, () => this.next(), isNear ? SAME_THREAD_MICROS : undefined);
+    notify(this.owner, () => this.next(), isNear ? SAME_THREAD_MICROS : undefined);
   }
 
   /** It is no longer used. The program hears of it before it ends. */
@@ -75,7 +75,7 @@ class End {
       hasRef: () => true,
       resource: 'MessagePort',
     });
-    tell(owner, () => {
+    notify(owner, () => {
       last.callback = null;
       port?.dispatchEvent(new MessagePortCloseEvent());
     });
@@ -99,7 +99,7 @@ class End {
     if (queue[0] === CLOSED) this.close();
     else if (this.isStarted) {
       const message = this.take();
-      if (message !== undefined) this.inOwnContext(() => port.hear(message));
+      if (message !== undefined) this.inOwnContext(() => port.receive(message));
     }
     if (queue[0] === CLOSED) this.deliver();
   }
@@ -223,7 +223,7 @@ export class MessagePort extends NodeEventTarget {
   }
 
   /** A message has come. */
-  hear({ data, ports }: Message): void {
+  receive({ data, ports }: Message): void {
     this.#received = ports;
     this.emit('message', data);
     this.#received = [];

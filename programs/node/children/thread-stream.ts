@@ -78,7 +78,7 @@ export class ThreadStream extends EventEmitter {
     };
     const own = { eval: true, workerData: data, transferList: [input] };
     this.worker = new Forwarder(FORWARDING, { ...workerOpts, ...own });
-    this.worker.on('message', (message: Message) => this.hear(message));
+    this.worker.on('message', (message: Message) => this.receive(message));
     this.worker.on('error', (error) => this.destroy(error));
     this.worker.on('exit', (code) => this.destroy(code === 0 ? null : new Error('the worker thread exited')));
     this.on('message', (message, transferList) => this.worker.postMessage(message, transferList));
@@ -121,7 +121,7 @@ export class ThreadStream extends EventEmitter {
     this.output.postMessage({});
   }
 
-  private hear({ code, err, flush, name, args }: Message): void {
+  private receive({ code, err, flush, name, args }: Message): void {
     if (code === 'READY') {
       this.ready = true;
       this.emit('ready');

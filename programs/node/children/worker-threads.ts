@@ -2,13 +2,13 @@ import { EventEmitter } from 'node:events';
 import { Readable } from 'node:stream';
 import type { Writable } from 'node:stream';
 import real from 'node:worker_threads';
-import { startCompanion } from '../../os/processes/start-child.ts';
-import { tell } from '../../os/processes/notify.ts';
+import { startChild } from '../../os/processes/start-child.ts';
+import { notify } from '../../os/processes/notify.ts';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { refusing } from '../unsupported/unsupported.ts';
-import { tellChannel } from '../diagnostics/diagnostics-channel.ts';
+import { publishTo } from '../diagnostics/diagnostics-channel.ts';
 import { coded } from '../internal/argument-errors.ts';
 import { BroadcastChannel } from './broadcast-channel.ts';
 import { inputOf } from './child-input.ts';
@@ -117,9 +117,9 @@ export class Worker extends EventEmitter {
     expectStart(file, options);
     super();
     const parent = program();
-    const { companions, kernel, files } = parent;
-    companions.threads += 1;
-    this.#threadId = companions.threads;
+    const { childProcesses, kernel, files } = parent;
+    childProcesses.threads += 1;
+    this.#threadId = childProcesses.threads;
     const [own, inside] = MessagePort.pair();
     this.#port = own;
     for (const name of ['message', 'messageerror']) own.on(name, (value) => this.emit(name, value));
@@ -153,7 +153,7 @@ export class Worker extends EventEmitter {
     const place = text === undefined ? files.resolved(pathOf(file, 'filename')) : '/[worker eval]';
     const isOwn = typeof env === 'object' && env !== null;
     const variables = Object.entries(isOwn ? env : parent.process.env);
-    this.#thread = startCompanion({
+    this.#thread = startChild({
       source: { place, ...(text !== undefined && { text }) },
       invocation: {
         file: place,
@@ -163,7 +163,7 @@ export class Worker extends EventEmitter {
         pid: parent.process.pid,
         output: (descriptor, written) => {
           const [stream, isCaptured] = descriptor === 1 ? [streams.stdout, stdout] : [streams.stderr, stderr];
-          tell(parent, () => stream.push(written));
+          notify(parent, () => stream.push(written));
           return Boolean(isCaptured) || parent.invocation.output?.(descriptor, written) === true;
         },
       },
@@ -184,14 +184,14 @@ export class Worker extends EventEmitter {
           workerData: data.data,
           resourceLimits: { ...USUAL_LIMITS, stackSizeMb: 4, ...options.resourceLimits },
         };
-        tell(parent, () => {
+        notify(parent, () => {
           this.#isOnline = true;
           this.emit('online');
         });
       },
       ended: ({ exitCode, thrown }) => {
         // The error comes as a message, before the thread is gone.
-        tell(parent, () => this.#ended(exitCode));
+        notify(parent, () => this.#ended(exitCode));
         if (thrown !== null) this.emit('error', thrown.error);
       },
       left: () => this.left(),
@@ -200,7 +200,7 @@ export class Worker extends EventEmitter {
     if (!stdout) streams.stdout.resume();
     if (!stderr) streams.stderr.resume();
     process.nextTick(() => parent.process.emit('worker', this));
-    tellChannel('worker_threads', { worker: this });
+    publishTo('worker_threads', { worker: this });
   }
 
   get threadId(): number {
@@ -281,8 +281,8 @@ function expectPort(port: unknown): asserts port is MessagePort {
 
 /** `node:worker_threads`, as the thread sees it that asks for it. */
 export function workerThreads(): object {
-  const { thread, companions } = program();
-  const { shared } = companions;
+  const { thread, childProcesses } = program();
+  const { shared } = childProcesses;
   return {
     BroadcastChannel,
     MessageChannel,

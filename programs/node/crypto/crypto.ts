@@ -4,7 +4,7 @@ import { createDiffieHellman, createECDH, getDiffieHellman } from './key-exchang
 import { seededBytes as bytesOf } from './seeded-bytes.ts';
 import { refusing } from '../unsupported/unsupported.ts';
 import { expectFunction } from '../internal/argument-errors.ts';
-import { calledLater } from '../internal/callbackify.ts';
+import { callbackify } from '../internal/callbackify.ts';
 import { generateKeyPair, generateKeyPairSync, generateKeySync, generatePrimeSync } from './keys.ts';
 import { createSign, publicEncrypt, sign } from './signing.ts';
 import { subtle } from './subtle.ts';
@@ -14,11 +14,11 @@ type Done<T> = (error: Error | null, result: T) => void;
 
 type Call = (...given: unknown[]) => unknown;
 
-const MOST_BYTES = 2 ** 31 - 1;
+const MAX_BYTES = 2 ** 31 - 1;
 
 function randomBytes(size: number, done?: Done<Buffer>): Buffer | undefined {
   // Whatever is wrong, Node says.
-  if (!(size >= 0 && size <= MOST_BYTES) || typeof size !== 'number') crypto.randomBytes(size);
+  if (!(size >= 0 && size <= MAX_BYTES) || typeof size !== 'number') crypto.randomBytes(size);
   if (done !== undefined) expectFunction('callback', done);
   const bytes = bytesOf(Math.trunc(size));
   if (done === undefined) return bytes;
@@ -90,7 +90,7 @@ function calledBackLater(name: string): [name: string, call: unknown][] {
   const work = Reflect.get(crypto, name) as ((...given: unknown[]) => unknown) | undefined;
   if (work === undefined) return [];
   const call = (...given: unknown[]): unknown =>
-    typeof given.at(-1) === 'function' ? calledLater(work)(...given) : work(...given);
+    typeof given.at(-1) === 'function' ? callbackify(work)(...given) : work(...given);
   return [[name, call]];
 }
 
@@ -145,7 +145,7 @@ export const simulatedCrypto = {
   ...Object.fromEntries(
     WITH_SYNCHRONOUS_FORM.map((name) => [
       name,
-      calledLater(
+      callbackify(
         Reflect.get(crypto, `${name}Sync`) as () => unknown,
         Reflect.get(crypto, name),
         (result) => [result],
@@ -166,11 +166,11 @@ export const simulatedCrypto = {
   ...madeBy('DiffieHellmanGroup', getDiffieHellman, 'createDiffieHellmanGroup', 'getDiffieHellman'),
   ...madeBy('ECDH', createECDH, 'createECDH'),
   ...madeBy('Sign', createSign, 'createSign'),
-  generateKey: calledLater(generateKeySync, crypto.generateKey),
+  generateKey: callbackify(generateKeySync, crypto.generateKey),
   generateKeyPair,
   generateKeyPairSync,
   generateKeySync,
-  generatePrime: calledLater(generatePrimeSync, crypto.generatePrime, (prime) => [prime], { is: undefined }),
+  generatePrime: callbackify(generatePrimeSync, crypto.generatePrime, (prime) => [prime], { is: undefined }),
   generatePrimeSync,
   getRandomValues,
   prng: randomBytes,

@@ -5,7 +5,7 @@ import { orderOf } from './curves.ts';
 import { bitsOf, bytesFor, numberIn, randomBelow, randomPrime } from './numbers.ts';
 
 /** OpenSSL refuses shorter primes, and there may be none. */
-export const LEAST_PRIME_BITS = 512;
+export const MIN_PRIME_BITS = 512;
 
 /** `crypto.createECDH`, whose keys follow from the seed. */
 export function createECDH(curve: string): ECDH {
@@ -22,7 +22,7 @@ export function createECDH(curve: string): ECDH {
 export function createDiffieHellman(...given: unknown[]): DiffieHellman {
   const [first, ...others] = given;
   const real = crypto.createDiffieHellman as (...values: unknown[]) => DiffieHellman;
-  if (typeof first !== 'number' || !Number.isInteger(first) || first < LEAST_PRIME_BITS)
+  if (typeof first !== 'number' || !Number.isInteger(first) || first < MIN_PRIME_BITS)
     return seeded(real(...given));
   const prime = randomPrime(program().kernel.random, first, { kind: 'safe' });
   return seeded(real(bytesFor(prime, Math.ceil(first / 8)), ...others));

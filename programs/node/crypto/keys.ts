@@ -3,13 +3,13 @@ import type { KeyObject } from 'node:crypto';
 import { promisify } from 'node:util';
 import { exportedKey } from './exported-keys.ts';
 import type { Encoding } from './exported-keys.ts';
-import { LEAST_PRIME_BITS } from './key-exchange.ts';
+import { MIN_PRIME_BITS } from './key-exchange.ts';
 import { newKeyPair } from './key-pairs.ts';
 import type { KeyOptions, KeyPair } from './key-pairs.ts';
 import { bytesFor, numberIn, randomPrime } from './numbers.ts';
 import { seededBytes } from './seeded-bytes.ts';
 import { program } from '../../runtime/current.ts';
-import { calledLater } from '../internal/callbackify.ts';
+import { callbackify } from '../internal/callbackify.ts';
 
 interface PairOptions extends KeyOptions {
   readonly publicKeyEncoding?: Encoding;
@@ -26,16 +26,16 @@ type RealPair = (type: string, options?: object) => unknown;
 /** To make long keys takes long: Node checks the other options with short ones. */
 const SHORT = { modulusLength: 1024, divisorLength: 160 };
 
-const MOST_PRIME_BITS = 2 ** 14;
+const MAX_PRIME_BITS = 2 ** 14;
 
 /** Above this, no length is valid. */
-const MOST_BITS = 2 ** 31 - 1;
+const MAX_BITS = 2 ** 31 - 1;
 
 /** Whether options of Diffie-Hellman say how long a prime is to be, and nothing that could be wrong. */
 function isLengthAlone({ primeLength = 0, prime, group, generator = 2 }: PairOptions = {}): boolean {
   return (
-    [primeLength, generator].every((each) => Number.isInteger(each) && each > 0 && each < MOST_PRIME_BITS) &&
-    primeLength >= LEAST_PRIME_BITS &&
+    [primeLength, generator].every((each) => Number.isInteger(each) && each > 0 && each < MAX_PRIME_BITS) &&
+    primeLength >= MIN_PRIME_BITS &&
     prime === undefined &&
     group === undefined
   );
@@ -54,7 +54,7 @@ function renamed({ hash, mgf1Hash, ...others }: OldOptions): KeyOptions {
 export function generateKeyPairSync(type: string, options?: PairOptions): KeyPair<unknown> {
   const short = Object.entries(SHORT).filter(([name, least]) => {
     const bits: unknown = Reflect.get(Object(options) as object, name);
-    return Number.isInteger(bits) && Number(bits) > least && Number(bits) <= MOST_BITS;
+    return Number.isInteger(bits) && Number(bits) > least && Number(bits) <= MAX_BITS;
   });
   // Node would look for a prime.
   if (type !== 'dh' || !isLengthAlone(options))
@@ -71,7 +71,7 @@ export function generateKeyPairSync(type: string, options?: PairOptions): KeyPai
 }
 
 /** `crypto.generateKeyPair`. */
-export const generateKeyPair = calledLater(
+export const generateKeyPair = callbackify(
   generateKeyPairSync,
   crypto.generateKeyPair,
   ({ publicKey, privateKey }) => [publicKey, privateKey],
@@ -115,7 +115,7 @@ const SHORT_PRIME = 32;
 export function generatePrimeSync(size: number, options: PrimeOptions = {}): bigint | ArrayBuffer {
   // Whether the step fits depends on the size.
   const checked =
-    size > SHORT_PRIME && Number.isInteger(size) && size <= MOST_BITS && options?.add === undefined
+    size > SHORT_PRIME && Number.isInteger(size) && size <= MAX_BITS && options?.add === undefined
       ? SHORT_PRIME
       : size;
   crypto.generatePrimeSync(checked, options as crypto.GeneratePrimeOptions);

@@ -54,15 +54,15 @@ export function randomBelow(random: Stream, limit: bigint): bigint {
   }
 }
 
-const MOST_SMALL = 2000;
+const MAX_SMALL = 2000;
 
 /** Most numbers have one of these as a factor, which is found soon. */
-const SMALL_PRIMES = Array.from({ length: MOST_SMALL }, (_, at) => at).filter((each) => {
+const SMALL_PRIMES = Array.from({ length: MAX_SMALL }, (_, at) => at).filter((each) => {
   for (let factor = 2; factor * factor <= each; factor += 1) if (each % factor === 0) return false;
   return each > 2;
 });
 /** Smaller numbers may be such a prime themselves. */
-const LEAST_BITS = 12;
+const MIN_BITS = 12;
 /** So far from a random number is looked for a prime. */
 const WINDOW = 2 ** 13;
 
@@ -83,7 +83,7 @@ export function randomPrime(random: Stream, bits: number, wanted: Wanted = {}): 
   const first = bits > 2 && offset === undefined ? 3n << BigInt(bits - 2) : 1n << BigInt(bits - 1);
   const isPrime = (value: bigint): boolean =>
     (kind === 'any' || checkPrimeSync(value >> 1n)) && checkPrimeSync(value);
-  const small = bits < LEAST_BITS ? [] : SMALL_PRIMES;
+  const small = bits < MIN_BITS ? [] : SMALL_PRIMES;
   const steps = small.map((prime) => Number(factor % BigInt(prime)));
   for (;;) {
     const any = randomNumber(random, bits) | first;

@@ -6,7 +6,7 @@ import { seededBytes } from './seeded-bytes.ts';
 
 /** Keys by what they follow from. A run may be repeated many times, and to find primes takes long. */
 const known = new Map<string, KeyObject>();
-const MOST_KNOWN = 200;
+const MAX_KNOWN = 200;
 
 const text = (value: bigint): string =>
   bytesFor(value, Math.ceil(value.toString(16).length / 2)).toString('base64url');
@@ -20,7 +20,7 @@ export function rsaKey(bits: number, exponent: number): KeyObject {
   const seed = seededBytes(16).toString('hex');
   const name = `${seed} ${bits} ${exponent}`;
   const key = known.get(name) ?? found(seed, bits, BigInt(exponent));
-  if (known.size === MOST_KNOWN) known.clear();
+  if (known.size === MAX_KNOWN) known.clear();
   known.set(name, key);
   return key;
 }

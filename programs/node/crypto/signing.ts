@@ -4,7 +4,7 @@ import { encryptedFor } from './encryption.ts';
 import type { EncryptionOptions } from './encryption.ts';
 import { isRandom, randomSignature } from './signatures.ts';
 import type { SigningOptions } from './signatures.ts';
-import { calledLater } from '../internal/callbackify.ts';
+import { callbackify } from '../internal/callbackify.ts';
 
 type Given = Parameters<typeof crypto.createPrivateKey>[0];
 type Data = NodeJS.ArrayBufferView;
@@ -47,7 +47,7 @@ function signed(algorithm: string | null | undefined, data: Data, given: Given):
 /** `crypto.sign`. */
 export function sign(...given: unknown[]): unknown {
   return given.length > 3 && given[3] !== undefined
-    ? calledLater(signed, crypto.sign)(...given)
+    ? callbackify(signed, crypto.sign)(...given)
     : signed(...(given as Parameters<typeof signed>));
 }
 

@@ -28,13 +28,13 @@ export function channelOfNode(name: string | symbol): Channel {
 }
 
 /** Publishes to such a channel what simulated code does in the place of Node's. */
-export function tellChannel(name: string, message: object): void {
+export function publishTo(name: string, message: object): void {
   const channel = channelOfNode(name);
   if (channel.hasSubscribers) channel.publish(message);
 }
 
 /** Has a program hear of what Node publishes while its code runs, until the run is over. */
-export function hearChannel<M>(name: string | symbol, listener: (message: M) => void): void {
+export function subscribeTo<M>(name: string | symbol, listener: (message: M) => void): void {
   const owner = program();
   const channel = channelOfNode(name);
   const forward: ChannelListener = (message) => {
@@ -54,7 +54,7 @@ export function diagnosticsChannel(): object {
   const made = (name: string | symbol): Channel => {
     // Before there is one of the program, which would be found in the place of Node's.
     if (OF_NODE.test(String(name)))
-      hearChannel(name, (message) => {
+      subscribeTo(name, (message) => {
         if (own.hasSubscribers) own.publish(message);
       });
     const own = new OwnChannel(name);

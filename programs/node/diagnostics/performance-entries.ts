@@ -39,7 +39,7 @@ export class PerformanceEntry {
 export type Measured = Pick<PerformanceEntry, 'name' | 'entryType' | 'startTime' | 'duration'>;
 
 /** Tells those who observe such entries. */
-export function tellObservers(entry: Measured): void {
+export function notifyObservers(entry: Measured): void {
   for (const each of program().observers) each.notice(entry);
 }
 
@@ -48,7 +48,7 @@ export function observed(type: string, name: string, startTime: number, detail: 
   const { observers } = program();
   if (observers.size === 0) return;
   const entry = new PerformanceEntry(OWN, name, type, startTime, elapsed() - startTime);
-  tellObservers(Object.assign(entry, { detail }));
+  notifyObservers(Object.assign(entry, { detail }));
 }
 
 interface MarkOptions {
@@ -208,7 +208,7 @@ export function timed(
     histogram?.record(Math.max(1, Math.ceil(duration * 1e6)));
     const entry = new PerformanceEntry(OWN, callee.name, 'function', startTime, duration);
     Object.assign(entry, { detail: values }, values);
-    tellObservers(entry);
+    notifyObservers(entry);
   };
   function timerified(this: unknown, ...values: unknown[]): unknown {
     const start = now();

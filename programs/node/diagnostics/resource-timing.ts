@@ -1,7 +1,7 @@
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { BOOT_MS } from './event-loop-load.ts';
-import { OWN, PerformanceEntry, tellObservers } from './performance-entries.ts';
+import { OWN, PerformanceEntry, notifyObservers } from './performance-entries.ts';
 import type { Measured } from './performance-entries.ts';
 import { setImmediate } from '../timers/timers.ts';
 
@@ -101,7 +101,7 @@ export function setCount(count: number): void {
 export function remember(entry: Measured, tellFull: (() => void) | null): void {
   const own = program();
   const known = resourcesOf(own);
-  tellObservers(entry);
+  notifyObservers(entry);
   if (known.waiting.length === 0 && known.count < known.limit) {
     own.measured.push(entry);
     known.count += 1;
@@ -128,7 +128,7 @@ export function timeOfRequest(): number {
 }
 
 /** Remembers an answer to `fetch`, which has come as a whole. */
-export function rememberAnswer(url: string, startTime: number, bytes: number): void {
+export function rememberResponse(url: string, startTime: number, bytes: number): void {
   const duration = timeOfRequest() - startTime;
   remember(new PerformanceResourceTiming(OWN, url, startTime, duration, bytes), null);
 }

@@ -119,7 +119,7 @@ interface Resolver {
   _handle: NameServer;
 }
 
-const MOST = 2 ** 31 - 1;
+const MAX_INT32 = 2 ** 31 - 1;
 
 /** A class of resolvers that ask the nodes. Its methods are Node's own, whose constructor would open a channel of the real machine. */
 function resolverOf(Real: { readonly prototype: object }): new (options?: ResolverOptions) => Resolver {
@@ -129,8 +129,8 @@ function resolverOf(Real: { readonly prototype: object }): new (options?: Resolv
     constructor(options?: ResolverOptions) {
       inContextOf('DNSCHANNEL');
       const { timeout = -1, tries = 4 } = { ...options };
-      expectInteger('options.timeout', timeout, -1, MOST);
-      expectInteger('options.tries', tries, 1, MOST);
+      expectInteger('options.timeout', timeout, -1, MAX_INT32);
+      expectInteger('options.tries', tries, 1, MAX_INT32);
       this._handle = new NameServer(timeout, tries);
     }
   }

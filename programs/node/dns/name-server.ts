@@ -6,7 +6,7 @@ import { coded } from '../internal/argument-errors.ts';
 import { missingHost } from '../net/missing-server.ts';
 import { typeOf } from './messages.ts';
 import type { Answer } from './messages.ts';
-import { askServers } from './query.ts';
+import { queryServers } from './query.ts';
 import { inContextOf } from '../timers/timers.ts';
 
 /** An address, as `dns.lookup` gives it. */
@@ -26,8 +26,8 @@ interface Request {
 const ERRNO: Readonly<Record<string, number>> = { getaddrinfo: -3008 };
 
 function failure(code: string, syscall: string, hostname: string, isOfNodes = true): Error {
-  const remedy = code === 'ENOTFOUND' && isOfNodes ? `: ${missingHost(hostname)}` : '';
-  return Object.assign(new Error(`${syscall} ${code} ${hostname}${remedy}`), {
+  const hint = code === 'ENOTFOUND' && isOfNodes ? `: ${missingHost(hostname)}` : '';
+  return Object.assign(new Error(`${syscall} ${code} ${hostname}${hint}`), {
     errno: ERRNO[syscall],
     code,
     syscall,
@@ -137,7 +137,7 @@ export class NameServer {
     });
     const type = typeOf(syscall);
     if (servers.length > 0 && type !== undefined) {
-      const inOwnContext = inContextOf('QUERYWRAP');
+      const inSocketContext = inContextOf('QUERYWRAP');
       const told = (answer: Answer): void => {
         this.#open.delete(request);
         if (typeof answer === 'string') fail(answer, false);
@@ -145,7 +145,7 @@ export class NameServer {
       };
       const name = syscall === 'getHostByAddr' ? reversed(host) : host;
       const query = { name, type, servers, timeoutMs: this.#timeoutMs, rounds: this.#rounds };
-      const stop = askServers(query, (answer) => inOwnContext(() => told(answer)));
+      const stop = queryServers(query, (answer) => inSocketContext(() => told(answer)));
       this.#open.set(request, () => {
         stop();
         process.nextTick(fail, 'ECANCELLED');

@@ -16,7 +16,7 @@ export interface Query {
 }
 
 /** Asks DNS servers that are nodes, one after the other until one answers. Returns what gives up. */
-export function askServers(query: Query, done: (answer: Answer) => void): () => void {
+export function queryServers(query: Query, done: (answer: Answer) => void): () => void {
   const { name, type, servers, timeoutMs, rounds } = query;
   const { kernel } = program();
   const { ports } = kernel;

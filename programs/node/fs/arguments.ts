@@ -45,7 +45,7 @@ interface RemovalOptions {
   readonly force: boolean;
 }
 
-const MOST_RETRIES = 2 ** 32 - 1;
+const MAX_RETRIES = 2 ** 32 - 1;
 
 /** What `rm` and `rmdir` take: an object and nothing else. */
 export function removalOptionsOf(given: unknown): RemovalOptions {
@@ -53,8 +53,8 @@ export function removalOptionsOf(given: unknown): RemovalOptions {
   const usual = { recursive: false, force: false, retryDelay: 100, maxRetries: 0 };
   const options = { ...usual, ...given };
   expectBoolean('options.recursive', options.recursive);
-  expectInteger('options.retryDelay', options.retryDelay, 0, MOST_INT);
-  expectInteger('options.maxRetries', options.maxRetries, 0, MOST_RETRIES);
+  expectInteger('options.retryDelay', options.retryDelay, 0, MAX_INT);
+  expectInteger('options.maxRetries', options.maxRetries, 0, MAX_RETRIES);
   expectBoolean('options.force', options.force);
   return options;
 }
@@ -70,11 +70,11 @@ export function pathOf(given: unknown, name = 'path'): string {
   return path;
 }
 
-const MOST_INT = 2 ** 31 - 1;
+const MAX_INT = 2 ** 31 - 1;
 
 /** The number of an open file. */
 export function descriptorOf(given: unknown): number {
-  expectInteger('fd', given, 0, MOST_INT);
+  expectInteger('fd', given, 0, MAX_INT);
   return given;
 }
 
@@ -109,7 +109,7 @@ export function namedAs(name: string, { encoding }: FileOptions): string {
   return decoded(Buffer.from(name), { encoding }) as string;
 }
 
-const MOST_MODE = 2 ** 32 - 1;
+const MAX_MODE = 2 ** 32 - 1;
 
 /** Permissions as they are given: a number, or a text with its octal digits. */
 export function bitsOf(given: unknown, name = 'mode'): number {
@@ -119,11 +119,11 @@ export function bitsOf(given: unknown, name = 'mode'): number {
     return Number.parseInt(given, 8);
   }
   const mode = given ?? undefined;
-  expectInteger(name, mode, 0, MOST_MODE);
+  expectInteger(name, mode, 0, MAX_MODE);
   return mode;
 }
 
-const MOST_ACCESS = 7;
+const MAX_ACCESS = 7;
 
 /** What is asked about access, or of a copy. This is read by another part of Node, with errors of its own. */
 export function accessOf(given: unknown): number {
@@ -131,8 +131,8 @@ export function accessOf(given: unknown): number {
   if (typeof given !== 'number')
     throw coded(new TypeError('mode must be int32 or null/undefined'), 'ERR_INVALID_ARG_TYPE');
   const problem = Number.isFinite(given)
-    ? given < 0 || given > MOST_ACCESS
-      ? `: >= 0 && <= ${MOST_ACCESS}`
+    ? given < 0 || given > MAX_ACCESS
+      ? `: >= 0 && <= ${MAX_ACCESS}`
       : null
     : '';
   if (problem !== null) throw coded(new RangeError(`mode is out of range${problem}`), 'ERR_OUT_OF_RANGE');
@@ -166,7 +166,7 @@ const FLAGS: Readonly<Record<string, number>> = {
 /** How a file is to be opened: `'a+'`, or the number that stands for it. The letters after the first may come in any order. */
 export function flagsOf(given: unknown, usual = 'r'): number {
   if (typeof given === 'number') {
-    expectInteger('flags', given, -(2 ** 31), MOST_INT);
+    expectInteger('flags', given, -(2 ** 31), MAX_INT);
     return given;
   }
   const name = given ?? usual;
@@ -219,15 +219,15 @@ export function partToFill(buffer: unknown, given: readonly unknown[]): Part {
   };
 }
 
-const MOST_BIGINT = 2n ** 63n - 1n;
+const MAX_BIGINT = 2n ** 63n - 1n;
 
 function positionToRead(given: unknown): number | null {
   if (given === null || given === undefined) return null;
   if (typeof given !== 'number' && typeof given !== 'bigint')
     throw invalidType('position', 'of type bigint or integer', given);
   if (typeof given === 'number') expectInteger('position', given, -1);
-  else if (given < -MOST_BIGINT - 1n || given > MOST_BIGINT)
-    throw outOfRange('position', `>= ${-MOST_BIGINT - 1n} && <= ${MOST_BIGINT}`, given);
+  else if (given < -MAX_BIGINT - 1n || given > MAX_BIGINT)
+    throw outOfRange('position', `>= ${-MAX_BIGINT - 1n} && <= ${MAX_BIGINT}`, given);
   return given < 0 ? null : Number(given);
 }
 
@@ -249,7 +249,7 @@ export function partToWrite(buffer: Uint8Array, given: readonly unknown[]): Part
   if (from > buffer.byteLength) throw outOfRange('offset', `<= ${buffer.byteLength}`, from);
   if (size > buffer.byteLength - from) throw outOfRange('length', `<= ${buffer.byteLength - from}`, size);
   if (size < 0) throw outOfRange('length', '>= 0', size);
-  expectInteger('length', size, 0, MOST_INT);
+  expectInteger('length', size, 0, MAX_INT);
   return {
     part: new Uint8Array(buffer.buffer, buffer.byteOffset + from, size),
     position: positionOf(position),

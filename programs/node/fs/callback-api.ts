@@ -48,10 +48,10 @@ export function called<A extends unknown[], R>(
 ): (...given: unknown[]) => void {
   return (...given) => {
     const { done, rest, action } = checked(given, call, form);
-    const answer = inContext(done);
+    const response = inContext(done);
     callLater(action, CALL, (outcome) => {
-      if ('result' in outcome) answer(null, ...resultsOf(outcome.result, rest));
-      else answer(outcome.error, ...resultsOf(undefined, rest));
+      if ('result' in outcome) response(null, ...resultsOf(outcome.result, rest));
+      else response(outcome.error, ...resultsOf(undefined, rest));
     });
   };
 }
@@ -64,11 +64,11 @@ export function calledAfter<A extends unknown[], R>(
 ): (...given: unknown[]) => void {
   return (...given) => {
     const { done, rest } = checked(given, check, form);
-    const answer = inContext(done);
+    const response = inContext(done);
     // What the callback throws is none of the promise.
     void work(...rest).then(
-      (result) => process.nextTick(answer, null, ...(result === undefined ? [] : [result])),
-      (error: unknown) => process.nextTick(answer, error),
+      (result) => process.nextTick(response, null, ...(result === undefined ? [] : [result])),
+      (error: unknown) => process.nextTick(response, error),
     );
   };
 }

@@ -54,12 +54,12 @@ export interface StatOptions {
 }
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
-const MOST_OWNERS = 2 ** 32 - 1;
-const MOST_BYTES = 2 ** 31 - 1;
+const MAX_OWNERS = 2 ** 32 - 1;
+const MAX_BYTES = 2 ** 31 - 1;
 
 function expectOwner(user: unknown, group: unknown): void {
-  expectInteger('uid', user, -1, MOST_OWNERS);
-  expectInteger('gid', group, -1, MOST_OWNERS);
+  expectInteger('uid', user, -1, MAX_OWNERS);
+  expectInteger('gid', group, -1, MAX_OWNERS);
 }
 
 function whileOpen<R>(path: string, flags: number, action: (descriptor: number) => R, mode?: number): R {
@@ -85,7 +85,7 @@ function synced(descriptor: number): void {
 function wholeOf(descriptor: number): Buffer {
   const node = files().nodeOf('read', descriptor);
   if (node.kind !== 'file') throw systemError('EISDIR', 'read');
-  if (node.size > MOST_BYTES)
+  if (node.size > MAX_BYTES)
     throw Object.assign(new RangeError(`File size (${node.size}) is greater than 2 GiB`), {
       code: 'ERR_FS_FILE_TOO_LARGE',
     });

@@ -97,14 +97,14 @@ export class Dir {
   }
 }
 
-const MOST_ENTRIES = 2 ** 32 - 1;
+const MAX_ENTRIES = 2 ** 32 - 1;
 
 /** `fs.opendir`. */
 export function openFolder(path: unknown, given?: unknown): () => Dir {
   const at = pathOf(path);
   const options = optionsOf(given);
   const { bufferSize = 32 } = options as { readonly bufferSize?: unknown };
-  expectInteger('options.bufferSize', bufferSize, 1, MOST_ENTRIES);
+  expectInteger('options.bufferSize', bufferSize, 1, MAX_ENTRIES);
   const { recursive = false, encoding = null } = options;
   const read = calls.readdir(at, { recursive, encoding, withFileTypes: true });
   const open = (): Dir => {

@@ -36,7 +36,7 @@ type Operation =
   | 'writev';
 
 /** An object like those that Node answers with, which inherits nothing. */
-const answer = <A extends object>(values: A): A => Object.assign(Object.create(null), values) as A;
+const response = <A extends object>(values: A): A => Object.assign(Object.create(null), values) as A;
 
 /** What `open` of `fs/promises` returns. */
 export class FileHandle extends EventEmitter {
@@ -99,28 +99,28 @@ export class FileHandle extends EventEmitter {
         : named;
       const at = positionOf((options as { position?: unknown }).position);
       const bytesRead = await later(calls.read(fd, buffer, { ...options, position: at }));
-      return answer({ bytesRead, buffer });
+      return response({ bytesRead, buffer });
     });
   }
 
   write<D>(data: D, ...given: unknown[]): Promise<{ bytesWritten: number; buffer: D }> {
     return this.doing('write', async (fd) => {
       const bytesWritten = await later(calls.write(fd, data, ...given));
-      return answer({ bytesWritten, buffer: data });
+      return response({ bytesWritten, buffer: data });
     });
   }
 
   writev<B>(buffers: B, position?: unknown): Promise<{ bytesWritten: number; buffers: B }> {
     return this.doing('writev', async (fd) => {
       const bytesWritten = await later(calls.writev(fd, buffers, position));
-      return answer({ bytesWritten, buffers });
+      return response({ bytesWritten, buffers });
     });
   }
 
   readv<B>(buffers: B, position?: unknown): Promise<{ bytesRead: number; buffers: B }> {
     return this.doing('readv', async (fd) => {
       const bytesRead = await later(calls.readv(fd, buffers, position));
-      return answer({ bytesRead, buffers });
+      return response({ bytesRead, buffers });
     });
   }
 

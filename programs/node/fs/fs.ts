@@ -145,7 +145,7 @@ const callbacks = {
   writev: withBuffer(calls.writev, ['bytesWritten', 'buffer']),
 };
 
-const REMEDY = 'Programs can read, write, move, watch and sync files and folders. Use these functions.';
+const HINT = 'Programs can read, write, move, watch and sync files and folders. Use these functions.';
 
 /** `node:fs`, on the disk of the program's machine. Made for each program, which may change it. */
 export function fsModule(): object {
@@ -174,11 +174,8 @@ export function fsModule(): object {
     },
     openAsBlob,
     opendirSync: openFolderNow,
-    promises: refusingAll('fs.promises', fs.promises, REMEDY, promises),
+    promises: refusingAll('fs.promises', fs.promises, HINT, promises),
     watch,
   };
-  return Object.defineProperties(
-    module,
-    Object.getOwnPropertyDescriptors(refusingAll('fs', fs, REMEDY, own)),
-  );
+  return Object.defineProperties(module, Object.getOwnPropertyDescriptors(refusingAll('fs', fs, HINT, own)));
 }

@@ -25,7 +25,7 @@ export type Outcome<R> = { readonly result: R } | { readonly error: unknown };
 const PIECE_BYTES = 512 * 1024;
 
 /** A program that makes so many synchronous calls in one step is taken to wait for something. */
-const MOST_CALLS = 100_000;
+const MAX_CALLS = 100_000;
 
 /** The piece that is written next, when so many bytes have been. */
 export function pieceOf(data: Uint8Array, written: number): Uint8Array {
@@ -100,10 +100,10 @@ function restOf(store: FileStore): Micros {
 /** Ends the run if the program waits for another one without letting that run. */
 function expectProgress(store: FileStore, kernel: Kernel): void {
   kernel.calls += 1;
-  if (store.timeline === null || kernel.calls < MOST_CALLS) return;
-  const remedy =
+  if (store.timeline === null || kernel.calls < MAX_CALLS) return;
+  const hint =
     'No other program runs meanwhile, so a lock is never given back. Await a timer between two tries.';
-  unsupported('a loop of synchronous file operations that waits for another program', remedy, callNow);
+  unsupported('a loop of synchronous file operations that waits for another program', hint, callNow);
 }
 
 /** Null: the program has ended in it. */

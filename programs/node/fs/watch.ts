@@ -1,6 +1,6 @@
 import { EventEmitter, on } from 'node:events';
 import { posix } from 'node:path';
-import { tell } from '../../os/processes/notify.ts';
+import { notify } from '../../os/processes/notify.ts';
 import { program } from '../../runtime/current.ts';
 import type { FileAction } from '../../os/disk/file-action.ts';
 import { abortError } from '../internal/abort-error.ts';
@@ -28,7 +28,7 @@ const EVENTS: Partial<Readonly<Record<FileAction['kind'], 'change' | 'rename'>>>
 };
 
 /** So long the system takes to tell of a change. */
-const TELL_MICROS = 50;
+const NOTIFY_MICROS = 50;
 /** A watcher keeps its program running for longer than any run. */
 const FOR_EVER = 1e13;
 
@@ -44,7 +44,7 @@ export class FSWatcher extends EventEmitter {
 
   constructor(path: string, options: WatchOptions) {
     super();
-    const inOwnContext = inContextOf('FSEVENTWRAP');
+    const inSocketContext = inContextOf('FSEVENTWRAP');
     const { recursive = false, persistent = true, signal } = options;
     const owner = program();
     const { files, kernel } = owner;
@@ -65,12 +65,12 @@ export class FSWatcher extends EventEmitter {
       for (const each of event === undefined ? [] : changed) {
         const name = each === undefined ? null : nameOf(each);
         if (name !== null)
-          tell(
+          notify(
             owner,
             () => {
-              if (!this.isClosed) inOwnContext(() => this.emit('change', event, namedAs(name, options)));
+              if (!this.isClosed) inSocketContext(() => this.emit('change', event, namedAs(name, options)));
             },
-            TELL_MICROS,
+            NOTIFY_MICROS,
           );
       }
     };
@@ -152,7 +152,7 @@ export class StatWatcher extends EventEmitter {
 
   constructor(path: string, interval: number, isPersistent: boolean, bigint = false) {
     super();
-    const inOwnContext = inContextOf('STATWATCHER');
+    const inSocketContext = inContextOf('STATWATCHER');
     const none = new Stats(...NOTHING);
     const look = (): AnyStats =>
       (exists(path)() ? calls.stat(path, { bigint })() : undefined) ??
@@ -164,7 +164,7 @@ export class StatWatcher extends EventEmitter {
       const last = before;
       before = now;
       if (TELLING.some((name) => Reflect.get(now, name) !== Reflect.get(last, name)))
-        inOwnContext(() => this.emit('change', now, last));
+        inSocketContext(() => this.emit('change', now, last));
     }, interval);
     if (!isPersistent) this.timer.unref();
   }

@@ -36,10 +36,10 @@ const STORAGE = 'Keep the values in a variable, or in a file.';
 const navigator = {
   hardwareConcurrency: 1,
   get language(): string {
-    return program().region.language;
+    return program().locale.language;
   },
   get languages(): readonly string[] {
-    return [program().region.language];
+    return [program().locale.language];
   },
   platform: 'linux',
   userAgent: 'Node.js',

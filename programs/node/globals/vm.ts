@@ -16,9 +16,9 @@ const OF_PROGRAM = [
   'WebAssembly',
 ];
 /** The same for functions that read the language of the machine. */
-const REGIONAL =
+const LOCALE_DEPENDENT =
   'for (const [name, keys] of given) for (const key of keys) globalThis[name].prototype[key] = own[name].prototype[key]';
-const REGIONAL_KEYS = [
+const LOCALE_VARIABLES = [
   ['Number', ['toLocaleString']],
   ['BigInt', ['toLocaleString']],
   ['String', ['localeCompare', 'toLocaleLowerCase', 'toLocaleUpperCase']],
@@ -40,8 +40,8 @@ function createContext(given?: unknown, options?: object): Context {
         writable: true,
         configurable: true,
       });
-  const prepare = real.compileFunction(REGIONAL, ['given', 'own'], { parsingContext: context });
-  Reflect.apply(prepare, undefined, [REGIONAL_KEYS, { Number, BigInt, String }]);
+  const prepare = real.compileFunction(LOCALE_DEPENDENT, ['given', 'own'], { parsingContext: context });
+  Reflect.apply(prepare, undefined, [LOCALE_VARIABLES, { Number, BigInt, String }]);
   return context;
 }
 

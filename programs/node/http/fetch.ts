@@ -5,7 +5,7 @@ import type { ClientResponse } from './client/client-connection.ts';
 import type { Bytes } from '../../os/tcp/connection.ts';
 import { headerOf } from './client/header-of.ts';
 import { FetchResponse } from './fetch-response.ts';
-import { rememberAnswer, timeOfRequest } from '../diagnostics/resource-timing.ts';
+import { rememberResponse, timeOfRequest } from '../diagnostics/resource-timing.ts';
 import { setTimeout } from '../timers/timers.ts';
 
 type Options = RequestInit & { readonly signal?: AbortSignal | null };
@@ -19,7 +19,7 @@ interface Sent {
 }
 
 const REDIRECTS: ReadonlySet<number> = new Set([301, 302, 303, 307, 308]);
-const MOST_REDIRECTS = 20;
+const MAX_REDIRECTS = 20;
 const HEADERS = {
   connection: 'keep-alive',
   accept: '*/*',
@@ -49,7 +49,7 @@ export async function fetch(input: string | URL | Request, options: Options = {}
       return new FetchResponse(response, { url: sent.url.href, redirected: redirects > 0 });
     response.body.discard();
     if (redirect === 'error') throw failed(new Error('unexpected redirect'));
-    if (redirects === MOST_REDIRECTS) throw failed(new Error('redirect count exceeded'));
+    if (redirects === MAX_REDIRECTS) throw failed(new Error('redirect count exceeded'));
     sent = redirected(sent, status, new URL(location, sent.url));
   }
 }
@@ -80,7 +80,7 @@ function check({ url, method, body }: Sent): void {
 
 /** The addresses that were asked for last, which programs never get to see: most are asked for again. */
 const urls = new Map<string, URL>();
-const MOST_URLS = 256;
+const MAX_URLS = 256;
 
 function urlOf(input: string | URL): URL {
   if (input instanceof URL) return input;
@@ -88,7 +88,7 @@ function urlOf(input: string | URL): URL {
   const known = urls.get(input);
   if (known !== undefined) return known;
   const url = parsed(input);
-  if (urls.size === MOST_URLS) urls.clear();
+  if (urls.size === MAX_URLS) urls.clear();
   urls.set(input, url);
   return url;
 }
@@ -157,7 +157,7 @@ function answered(sent: Sent, signal: AbortSignal | null): Promise<ClientRespons
       failed: (error) => reject(failed(error)),
       ended() {
         signal?.removeEventListener('abort', abort);
-        if (response !== null) rememberAnswer(url.href, start, response.body.bytes);
+        if (response !== null) rememberResponse(url.href, start, response.body.bytes);
       },
     });
     signal?.addEventListener('abort', abort, { once: true });

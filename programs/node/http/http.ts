@@ -193,7 +193,7 @@ const NOT_SIMULATED = Object.fromEntries(
     WebSocket: 'Use the package ws.',
   })
     .filter(([name]) => name in http)
-    .map(([name, remedy]) => [name, refusing(`http.${name}`, remedy)]),
+    .map(([name, hint]) => [name, refusing(`http.${name}`, hint)]),
 );
 
 /** `node:http`: Node's own, on the simulated network. Made for each program, which may change it. */

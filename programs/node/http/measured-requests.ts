@@ -1,7 +1,7 @@
 import type { ClientRequest, IncomingMessage, ServerResponse } from 'node:http';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
-import { hearChannel } from '../diagnostics/diagnostics-channel.ts';
+import { subscribeTo } from '../diagnostics/diagnostics-channel.ts';
 import { elapsed } from '../diagnostics/event-loop-load.ts';
 import { observed } from '../diagnostics/performance-entries.ts';
 import type { Socket } from '../net/socket.ts';
@@ -35,21 +35,21 @@ const MEASURES: Readonly<Record<string, () => void>> = {
       const [start, req] = starts.get(key) ?? [elapsed(), {}];
       observed('http', name, start, { req, res: answer });
     };
-    hearChannel('http.client.request.start', ({ request }: Exchange) =>
+    subscribeTo('http.client.request.start', ({ request }: Exchange) =>
       starts.set(request, [elapsed(), sentBy(request)]),
     );
-    hearChannel('http.server.request.start', ({ request }: Exchange) =>
+    subscribeTo('http.server.request.start', ({ request }: Exchange) =>
       starts.set(request, [elapsed(), requestOf(request)]),
     );
-    hearChannel('http.client.response.finish', ({ request, response }: Exchange) =>
+    subscribeTo('http.client.response.finish', ({ request, response }: Exchange) =>
       end('HttpClient', request, answerOf(response, response.headers)),
     );
-    hearChannel('http.server.response.finish', ({ request, response }: Exchange) =>
+    subscribeTo('http.server.response.finish', ({ request, response }: Exchange) =>
       end('HttpRequest', request, answerOf(response, response.getHeaders())),
     );
   },
   net() {
-    hearChannel('net.client.socket', ({ socket }: { readonly socket: Socket }) => {
+    subscribeTo('net.client.socket', ({ socket }: { readonly socket: Socket }) => {
       const start = elapsed();
       socket.prependOnceListener('connect', () => {
         const { remoteAddress: host, remotePort: port } = socket;

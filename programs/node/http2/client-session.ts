@@ -9,7 +9,7 @@ import { ClientHttp2Stream } from './stream.ts';
 import type { RequestOptions } from './stream.ts';
 
 /** So many requests are sent before the server has told how many it takes. */
-const MOST_CONCURRENT = 100;
+const MAX_CONCURRENT = 100;
 
 /** `ClientHttp2Session`. */
 export class ClientHttp2Session extends Http2Session {
@@ -28,7 +28,7 @@ export class ClientHttp2Session extends Http2Session {
   ) {
     super(carrier, options);
     this.place = place;
-    this.mostBefore = options.peerMaxConcurrentStreams ?? MOST_CONCURRENT;
+    this.mostBefore = options.peerMaxConcurrentStreams ?? MAX_CONCURRENT;
     this.on('connect', () => this.openWaiting());
     this.on('remoteSettings', () => {
       this.isSettled = true;

@@ -28,14 +28,14 @@ const UNKNOWN_PROTOCOL_MS = 10_000;
 const FORBIDDEN =
   'HTTP/1.0 403 Forbidden\r\nContent-Type: text/plain\r\n\r\nThis server speaks HTTP/2 only.\n';
 
-const MOST_CUSTOM_SETTINGS = 10;
+const MAX_CUSTOM_SETTINGS = 10;
 
 /** @throws if settings that a program has invented are given, but not as a list, or too many */
 export function expectCustomSettings(options: object): void {
   const { remoteCustomSettings: given } = options as { remoteCustomSettings?: unknown };
   if (given === undefined) return;
   if (!Array.isArray(given)) throw invalidType('options.remoteCustomSettings', 'an instance of Array', given);
-  if (given.length > MOST_CUSTOM_SETTINGS) throw http2Error('ERR_HTTP2_TOO_MANY_CUSTOM_SETTINGS');
+  if (given.length > MAX_CUSTOM_SETTINGS) throw http2Error('ERR_HTTP2_TOO_MANY_CUSTOM_SETTINGS');
 }
 
 const COUNTS = ['maxSessionInvalidFrames', 'maxSessionRejectedStreams', 'unknownProtocolTimeout'];

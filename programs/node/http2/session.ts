@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 import { program } from '../../runtime/current.ts';
-import { Allowance } from './protocol/receive-window.ts';
+import { ReceiveWindow } from './protocol/receive-window.ts';
 import { CODE, canceled, http2Error, protocolError, sessionError } from './protocol/errors.ts';
 import {
   ACKNOWLEDGED,
@@ -17,7 +17,7 @@ import { decodedFields, encodedFields } from './protocol/header-block.ts';
 import type { Field } from './protocol/header-block.ts';
 import { FIRST_SETTINGS, settingsIn, packedSettings } from './protocol/settings.ts';
 import type { Settings } from './protocol/settings.ts';
-import { Turns } from './protocol/task-queue.ts';
+import { TaskQueue } from './protocol/task-queue.ts';
 import {
   coded,
   expectBuffer,
@@ -55,7 +55,7 @@ type PingDone = (error: Error | null, duration: number, payload: Buffer) => void
 type SettingsDone = (error: Error | null, settings?: Settings, duration?: number) => void;
 
 const FIRST_WINDOW = 65_535;
-const MOST_PINGS = 10;
+const MAX_PINGS = 10;
 
 /** `Http2Session`: one end of a connection. */
 export abstract class Http2Session extends EventEmitter {
@@ -79,9 +79,9 @@ export abstract class Http2Session extends EventEmitter {
   private readonly options: SessionOptions;
   private readonly guardedSocket: object;
   private readonly reader = new FrameReader();
-  private readonly turns = new Turns();
+  private readonly turns = new TaskQueue();
   private readonly idle = new IdleTimeout(this);
-  private readonly allowance = new Allowance(FIRST_WINDOW);
+  private readonly allowance = new ReceiveWindow(FIRST_WINDOW);
   private readonly pings: { payload: Buffer; since: number; done: PingDone }[] = [];
   private readonly unsettled: {
     settings: Partial<Settings>;
@@ -179,7 +179,7 @@ export abstract class Http2Session extends EventEmitter {
       throw coded(new RangeError('HTTP2 ping payload must be 8 bytes'), 'ERR_HTTP2_PING_LENGTH');
     expectFunction('callback', done);
     const { now } = program().kernel;
-    if (this.connecting || this.closed || this.pings.length >= MOST_PINGS) {
+    if (this.connecting || this.closed || this.pings.length >= MAX_PINGS) {
       process.nextTick(done, http2Error('ERR_HTTP2_PING_CANCEL'), 0, payload);
       return false;
     }

@@ -4,7 +4,7 @@ import { END_STREAM, FRAME } from './protocol/frames.ts';
 import { fieldsOf, headersOf, rawHeadersOf } from './protocol/headers.ts';
 import type { Headers } from './protocol/headers.ts';
 import type { Field } from './protocol/header-block.ts';
-import { Allowance } from './protocol/receive-window.ts';
+import { ReceiveWindow } from './protocol/receive-window.ts';
 import { expectFunction, expectInteger, invalidType } from '../internal/argument-errors.ts';
 import type { Http2Session } from './session.ts';
 import { IdleTimeout } from '../net/idle-timeout.ts';
@@ -44,7 +44,7 @@ export abstract class Http2Stream extends Duplex {
   protected hasSentEnd = false;
   protected hasReceivedEnd = false;
   private readonly idle = new IdleTimeout(this);
-  private readonly allowance: Allowance;
+  private readonly allowance: ReceiveWindow;
   /** So many bytes wait for the program to read them. */
   private unread = 0;
   private unsent: Unsent | null = null;
@@ -52,7 +52,7 @@ export abstract class Http2Stream extends Duplex {
   constructor(session: Http2Session) {
     super({ allowHalfOpen: true, autoDestroy: false, highWaterMark: BUFFERED_BYTES });
     this.session = session;
-    this.allowance = new Allowance(session.localSettings.initialWindowSize);
+    this.allowance = new ReceiveWindow(session.localSettings.initialWindowSize);
     this.on('finish', () => this.destroyIfOver());
     this.on('end', () => this.destroyIfOver());
   }

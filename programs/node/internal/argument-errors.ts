@@ -1,10 +1,10 @@
 import { inspect } from 'node:util';
 
-const MOST_CHARACTERS = 28;
+const MAX_CHARACTERS = 28;
 const CUT_AT = 25;
 
 const shortened = (text: string): string =>
-  text.length > MOST_CHARACTERS ? `${text.slice(0, CUT_AT)}...` : text;
+  text.length > MAX_CHARACTERS ? `${text.slice(0, CUT_AT)}...` : text;
 
 /** What was given, as errors of Node describe it: `type number (5)`. */
 export function received(value: unknown): string {
@@ -124,11 +124,11 @@ export function expectInteger(
 }
 
 /** The longest delay that Node's timers know, in milliseconds. */
-const LONGEST_DELAY = 2 ** 31 - 1;
+const MAX_DELAY = 2 ** 31 - 1;
 
 /** The milliseconds that something may be idle, as far as Node can count them. @throws if they are no such number */
 export function expectDelay(given: unknown): number {
   if (typeof given !== 'number') throw invalidType('msecs', 'of type number', given);
   if (given < 0 || !Number.isFinite(given)) throw outOfRange('msecs', 'a non-negative finite number', given);
-  return Math.min(given, LONGEST_DELAY);
+  return Math.min(given, MAX_DELAY);
 }

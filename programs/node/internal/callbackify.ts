@@ -31,7 +31,7 @@ type Call = (...given: unknown[]) => unknown;
  * This does it at once, and calls back in the next turn of the event loop. `real`: Node's own, which throws if it is given no function.
  * `resultsOf`: what the callback is given, after `noError`.
  */
-export function calledLater<R>(
+export function callbackify<R>(
   work: (...values: never[]) => R,
   real: unknown = expectFunction.bind(undefined, 'callback', undefined),
   resultsOf: (result: R) => readonly unknown[] = (result) => [result],

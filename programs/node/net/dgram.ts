@@ -57,10 +57,10 @@ function ownOf(handle: object): object {
   return Object.fromEntries(noted.map((name) => [name, Reflect.get(handle, name) as unknown]));
 }
 
-const REMEDY = 'Programs can send datagrams to each other. Use these functions.';
+const HINT = 'Programs can send datagrams to each other. Use these functions.';
 
 /** `node:dgram`, on the simulated network. */
-export const dgram = refusingAll('dgram', real, REMEDY, {
+export const dgram = refusingAll('dgram', real, HINT, {
   Socket,
   createSocket: (...given: ConstructorParameters<typeof Socket>) => new Socket(...given),
 });

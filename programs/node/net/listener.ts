@@ -7,7 +7,7 @@ import type { Connection } from '../../os/tcp/connection.ts';
 import { coded, invalidType, invalidValue } from '../internal/argument-errors.ts';
 import { inContextOf } from '../timers/timers.ts';
 import { member } from '../children/cluster-member.ts';
-import { tellChannel } from '../diagnostics/diagnostics-channel.ts';
+import { publishTo } from '../diagnostics/diagnostics-channel.ts';
 import { Socket } from './socket.ts';
 import { endsOf } from './socket-ends.ts';
 import { normalised } from './socket-options.ts';
@@ -172,7 +172,7 @@ export class Listener {
     expectPlace(given);
     const [first, second] = given;
     const options = (typeof first === 'object' && first !== null ? first : {}) as ListenOptions;
-    tellChannel('tracing:net.server.listen:asyncStart', { server, options: normalised(given)[0] });
+    publishTo('tracing:net.server.listen:asyncStart', { server, options: normalised(given)[0] });
     const listener = given.find((value) => typeof value === 'function');
     if (listener !== undefined) server.once('listening', listener as () => void);
     const { signal } = options;
@@ -204,7 +204,7 @@ export class Listener {
     const port = refusal === null ? this.open(wanted) : null;
     if (port === null) {
       const error = refusal ?? portTaken(address, wanted);
-      tellChannel('tracing:net.server.listen:error', { server, error });
+      publishTo('tracing:net.server.listen:error', { server, error });
       process.nextTick(() => server.emit('error', error));
       return;
     }
@@ -212,7 +212,7 @@ export class Listener {
     if (typeof port === 'string') server._pipeName = host;
     else server._connectionKey = `${isIP(address)}:${address}:${Number(wanted)}`;
     if (server._unref) server._handle.unref();
-    tellChannel('tracing:net.server.listen:asyncEnd', { server });
+    publishTo('tracing:net.server.listen:asyncEnd', { server });
     program().servers.add(server);
     const worker = member();
     worker?.servers.add(server);
@@ -264,7 +264,7 @@ export class Listener {
       server._emitCloseIfDrained();
     });
     server.emit('connection', socket);
-    tellChannel('net.server.socket', { socket });
+    publishTo('net.server.socket', { socket });
   }
 
   /** It takes no more connections. Those that there are go on. */

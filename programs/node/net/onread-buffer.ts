@@ -9,7 +9,7 @@ export interface OnRead {
 const NOTHING = Buffer.alloc(0);
 
 /** Puts what comes on a socket into a buffer of the program, as often as it takes. */
-export class OwnBuffer {
+export class OnReadBuffer {
   private readonly socket: Socket;
   private readonly given: OnRead;
   private next: Uint8Array;

@@ -9,7 +9,7 @@ import type { Target } from './socket-target.ts';
 import { portAt, unreachedPath } from './unix-socket.ts';
 
 /** Node waits at least so long for each address. */
-const LEAST_MS = 10;
+const MIN_MS = 10;
 
 /** Connects a socket: tries the addresses of a name one after the other, until one of them answers. */
 export class Attempts {
@@ -51,7 +51,7 @@ export class Attempts {
   /** The attempt that goes on has failed. */
   failed(error: Error): void {
     this.socket.emit('connectionAttemptFailed', ...this.current, error);
-    this.goOn(error);
+    this.tryNext(error);
   }
 
   /** The socket is connected, or closed. */
@@ -67,7 +67,7 @@ export class Attempts {
     tried.push(`${address}:${port}`);
     const peer = nodeOf(kernel, address);
     if (peer === null) {
-      this.goOn(hostNotFound(address, port));
+      this.tryNext(hostNotFound(address, port));
       return;
     }
     socket.open(peer, port, target, address);
@@ -75,7 +75,7 @@ export class Attempts {
     if (tried.length < addresses.length)
       this.timer = kernel.after(this.patienceMs * 1000, () => {
         socket.emit('connectionAttemptTimeout', ...this.current);
-        this.goOn(systemFailure('ETIMEDOUT', true, address, port));
+        this.tryNext(systemFailure('ETIMEDOUT', true, address, port));
       });
     this.current = [socket.ends?.peer.address, port, address.includes(':') ? 6 : 4];
     socket.emit('connectionAttempt', ...this.current);
@@ -83,10 +83,10 @@ export class Attempts {
 
   private get patienceMs(): number {
     const usual = familySettings.get(program())?.attemptTimeout ?? getDefaultAutoSelectFamilyAttemptTimeout;
-    return Math.max(LEAST_MS, this.target.autoSelectFamilyAttemptTimeout ?? usual());
+    return Math.max(MIN_MS, this.target.autoSelectFamilyAttemptTimeout ?? usual());
   }
 
-  private goOn(error: Error): void {
+  private tryNext(error: Error): void {
     const { socket, errors } = this;
     if (this.isOver) return;
     if (this.timer !== null) this.timer.callback = null;

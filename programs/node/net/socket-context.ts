@@ -3,7 +3,7 @@ import { program } from '../../runtime/current.ts';
 import { inContextOf } from '../timers/timers.ts';
 
 /** Has a socket hear of its connection with the values that `AsyncLocalStorage` has now, or in the context that is `given`, as Node does. */
-export function inOwnContext(user: User, type: string, given?: (action: () => void) => void): User {
+export function inSocketContext(user: User, type: string, given?: (action: () => void) => void): User {
   if (!program().keepsContext) return user;
   const tell = given ?? inContextOf(type);
   return {

@@ -20,7 +20,7 @@ import {
 import { lookup as usualLookup } from '../dns/dns.ts';
 import { asReplaced } from '../internal/replaced-functions.ts';
 
-const MOST_PORTS = 65_536;
+const MAX_PORTS = 65_536;
 const OWN_ADDRESS = /^(?:127\.|0\.0\.0\.0$|::1?$|localhost$)/;
 
 /** Where to connect to. */
@@ -45,7 +45,7 @@ export function expectPort(name: string, port: unknown): void {
     (typeof port === 'number' || (typeof port === 'string' && port.trim() !== '')) &&
     Number.isInteger(Number(port)) &&
     Number(port) >= 0 &&
-    Number(port) < MOST_PORTS;
+    Number(port) < MAX_PORTS;
   if (isValid) return;
   const message = `${name} should be >= 0 and < 65536. Received ${received(port)}.`;
   throw coded(new RangeError(message), 'ERR_SOCKET_BAD_PORT');
@@ -145,8 +145,9 @@ function lookUp(
     hints: isEither && !hints ? ADDRCONFIG : hints,
     ...(triesAll && { all: true }),
   };
-  lookup(host, wanted, (error, answer, given) => {
-    const all = triesAll && Array.isArray(answer) ? answer : [{ address: answer as string, family: given }];
+  lookup(host, wanted, (error, response, given) => {
+    const all =
+      triesAll && Array.isArray(response) ? response : [{ address: response as string, family: given }];
     for (const each of all) socket.emit('lookup', error, each.address, each.family, host);
     const valid = all.filter((each) => isAddress(each.address) && [4, 6].includes(each.family ?? 0));
     const [first] = all;

@@ -6,11 +6,11 @@ import type { Reader } from '../../os/tcp/receiver.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { systemFailure } from '../../os/tcp/failures.ts';
 import { LOOP_TURN_MICROS, inContextOf } from '../timers/timers.ts';
-import { tellChannel } from '../diagnostics/diagnostics-channel.ts';
+import { publishTo } from '../diagnostics/diagnostics-channel.ts';
 import { IdleTimeout } from './idle-timeout.ts';
 import { expectString } from '../internal/argument-errors.ts';
-import { inOwnContext } from './socket-context.ts';
-import { OwnBuffer } from './onread-buffer.ts';
+import { inSocketContext } from './socket-context.ts';
+import { OnReadBuffer } from './onread-buffer.ts';
 import { Attempts } from './socket-attempts.ts';
 import { SocketDetails } from './socket-details.ts';
 import { NOWHERE, endAt, endsOf } from './socket-ends.ts';
@@ -43,7 +43,7 @@ export class Socket extends SocketDetails implements User {
   declare timeout?: number;
   readonly #whenClosed: (() => void)[] = [];
   /** In the place of the stream, if the program has said so. */
-  readonly #ownBuffer: OwnBuffer | null;
+  readonly #ownBuffer: OnReadBuffer | null;
   /** Paused before anything was read, or full: nobody hears of what comes. */
   #isHeld = false;
   /** Whether the stream has ever asked for data. */
@@ -71,7 +71,7 @@ export class Socket extends SocketDetails implements User {
     super({ allowHalfOpen: false, ...others, autoDestroy: true, decodeStrings: false, emitClose: false });
     this.#program = program();
     this.#program.sockets.add(this);
-    this.#ownBuffer = typeof onread?.callback === 'function' ? new OwnBuffer(this, onread) : null;
+    this.#ownBuffer = typeof onread?.callback === 'function' ? new OnReadBuffer(this, onread) : null;
     this.on('end', () => this.endedByOther());
     if (signal !== undefined && signal !== null) addAbortSignal(signal, this);
   }
@@ -199,7 +199,7 @@ export class Socket extends SocketDetails implements User {
     this.connecting = true;
     this.#hasPath = path !== null;
     this._handle = this.newHandle();
-    tellChannel('net.client.socket', { socket: this });
+    publishTo('net.client.socket', { socket: this });
     this.#attempts = new Attempts(this, target);
     this.#attempts.begin(path);
     return this;
@@ -235,7 +235,7 @@ export class Socket extends SocketDetails implements User {
     const ends = endsOf(kernel, connection, address);
     const isBound = kernel.host.has(peer) && /^127\./.test(localAddress);
     this.ends = isBound ? { ...ends, own: endAt(localAddress, connection.sender) } : ends;
-    connection.use(inOwnContext(this, 'TCPWRAP'));
+    connection.use(inSocketContext(this, 'TCPWRAP'));
   }
 
   connected(): void {
@@ -458,7 +458,7 @@ export class Socket extends SocketDetails implements User {
     this._handle = this.newHandle();
     this.#hasPath = typeof connection.port === 'string';
     this.ends = endsOf(program().kernel, connection, host);
-    connection.use(inOwnContext(this, 'TCPWRAP', inContext));
+    connection.use(inSocketContext(this, 'TCPWRAP', inContext));
     this.begin();
   }
 

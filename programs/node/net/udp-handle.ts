@@ -9,13 +9,13 @@ import { inContextOf } from '../timers/timers.ts';
 /** What the system answers where something is wrong. */
 const [NOT_OPEN, INVALID, TAKEN, NO_SUCH_ADDRESS, TOO_LONG] = [-9, -22, -98, -99, -90];
 /** More does not fit into one datagram. */
-const MOST_BYTES = 65_507;
+const MAX_BYTES = 65_507;
 const FOR_EVER = 1e13;
 const USUAL_BUFFER = 212_992;
-const MOST_BUFFER = 2 ** 22;
+const MAX_BUFFER = 2 ** 22;
 /** For what is received, and for what is sent. */
-const LEAST_BUFFERS = [2304, 4608];
-const MOST_HOPS = 255;
+const MIN_BUFFERS = [2304, 4608];
+const MAX_HOPS = 255;
 
 interface Place {
   readonly address: string;
@@ -74,7 +74,7 @@ export class UdpHandle {
     const [port, address] = given;
     const to = given.length > 1 ? { port: Number(port), address: String(address) } : this.#remote;
     const message = Buffer.concat(parts);
-    if (message.length > MOST_BYTES) return TOO_LONG;
+    if (message.length > MAX_BYTES) return TOO_LONG;
     const { kernel } = this.#owner;
     const data = message.toString('latin1');
     const sender = this.#place?.port ?? 0;
@@ -140,17 +140,17 @@ export class UdpHandle {
       return undefined;
     }
     // Linux sets twice as much.
-    const doubled = Math.max(2 * Math.min(size, MOST_BUFFER), LEAST_BUFFERS[which] ?? 0);
+    const doubled = Math.max(2 * Math.min(size, MAX_BUFFER), MIN_BUFFERS[which] ?? 0);
     if (size > 0) this.#buffers[which] = doubled;
     return this.#buffers[which];
   }
 
   setTTL(hops: number): number {
-    return this.#set(hops >= 1 && hops <= MOST_HOPS);
+    return this.#set(hops >= 1 && hops <= MAX_HOPS);
   }
 
   setMulticastTTL(hops: number): number {
-    return this.#set(hops >= 0 && hops <= MOST_HOPS);
+    return this.#set(hops >= 0 && hops <= MAX_HOPS);
   }
 
   setBroadcast(): number {

@@ -15,16 +15,16 @@ function interfaceOf(address: string, internal: boolean): object {
 
 /** Those that programs have set for themselves. */
 const priorities = new WeakMap<object, number>();
-const [LEAST_PID, MOST_PID] = [-(2 ** 31), 2 ** 31 - 1];
+const [MIN_PID, MAX_PID] = [-(2 ** 31), 2 ** 31 - 1];
 
 function getPriority(pid: unknown = 0): number {
-  expectInteger('pid', pid, LEAST_PID, MOST_PID);
+  expectInteger('pid', pid, MIN_PID, MAX_PID);
   return priorities.get(program()) ?? 0;
 }
 
 function setPriority(...given: unknown[]): void {
   const [pid, priority] = given[1] === undefined ? [0, given[0]] : given;
-  expectInteger('pid', pid, LEAST_PID, MOST_PID);
+  expectInteger('pid', pid, MIN_PID, MAX_PID);
   expectInteger('priority', priority, -20, 19);
   priorities.set(program(), priority);
 }

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { format, parseEnv } from 'node:util';
-import { tell } from '../../os/processes/notify.ts';
+import { notify } from '../../os/processes/notify.ts';
 import { ExitError, program } from '../../runtime/current.ts';
 import { HARMLESS, SIGNAL_NUMBERS, STOPPING, signalNamed } from '../../runtime/signals.ts';
 import { refusing, unsupported } from '../unsupported/unsupported.ts';
@@ -47,7 +47,7 @@ function sendSignal(pid: number, number: number): number {
     end();
     throw new ExitError();
   }
-  tell(found, end, 0);
+  notify(found, end, 0);
   return 0;
 }
 
@@ -176,7 +176,7 @@ export const processCalls = withDetailsOf(process, {
   ...Object.fromEntries(
     Object.entries(REFUSED)
       .filter(([name]) => name in process)
-      .map(([name, remedy]) => [name, refusing(`process.${name}`, remedy)]),
+      .map(([name, hint]) => [name, refusing(`process.${name}`, hint)]),
   ),
   assert: deprecate(
     assert,

@@ -5,11 +5,11 @@ export const USER_ID = 1000;
 /** Those that a machine has, each with a group of the same name. */
 const IDS: Readonly<Record<string, number>> = { root: 0, node: USER_ID, nobody: 65_534 };
 
-const MOST = 2 ** 32 - 1;
+const MAX_UINT32 = 2 ** 32 - 1;
 
 /** @throws if it can be no id, nor the name of something that has one */
 function expectId(name: string, given: unknown): void {
-  if (typeof given === 'number') expectInteger(name, given, 0, MOST);
+  if (typeof given === 'number') expectInteger(name, given, 0, MAX_UINT32);
   else if (typeof given !== 'string') throw invalidType(name, 'one of type number or string', given);
 }
 

@@ -2,7 +2,7 @@ import type { Micros } from '../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 
 /** A timer fires up to this much late, even on a machine with little to do: Node counts in milliseconds. */
-const MOST_LATE_MICROS = 1000;
+const MAX_LATE_MICROS = 1000;
 
 /**
  * When the timers of a program fire. Those that are due at nearly the same time, or when data arrives, come in any order, with one
@@ -25,7 +25,7 @@ export class TimerLists {
   /** After how long a timer fires that is set now. */
   waitFor(delay: number): Micros {
     const { now, random } = this.kernel;
-    const due = Math.max(this.last.get(delay) ?? 0, now + delay * 1000 + random.int(0, MOST_LATE_MICROS));
+    const due = Math.max(this.last.get(delay) ?? 0, now + delay * 1000 + random.int(0, MAX_LATE_MICROS));
     this.last.set(delay, due);
     return due - now;
   }

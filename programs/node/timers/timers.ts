@@ -16,7 +16,7 @@ const REFED = Symbol('refed');
 const NO_VALUES: readonly unknown[] = [];
 
 /** The longest delay that Node allows; a longer one becomes 1 ms there. */
-const MOST_MS = 2 ** 31 - 1;
+const MAX_MS = 2 ** 31 - 1;
 /** A turn of the event loop takes some time, or a program that waits for one after the other would stop the clock. */
 export const LOOP_TURN_MICROS = 5;
 
@@ -46,8 +46,8 @@ export class Timeout {
   constructor(callback: Callback, delay: unknown, values: readonly unknown[], repeats: boolean) {
     if (typeof callback !== 'function') throw invalidCallback(callback);
     const ms = (delay as number) * 1;
-    this._idleTimeout = ms >= 1 && ms <= MOST_MS ? ms : 1;
-    if (ms > MOST_MS) warnOfOverflow(ms);
+    this._idleTimeout = ms >= 1 && ms <= MAX_MS ? ms : 1;
+    if (ms > MAX_MS) warnOfOverflow(ms);
     this._onTimeout = inContext(callback, 'Timeout', repeats, this);
     this._timerArgs = values.length === 0 ? undefined : values;
     this._repeat = repeats ? this._idleTimeout : null;

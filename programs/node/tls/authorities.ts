@@ -9,7 +9,7 @@ import { certificatesIn } from './certificate-chain.ts';
 const trusted = new WeakMap<RunningProgram, readonly X509Certificate[]>();
 
 /** How to trust more, since the machines of a simulation are all the same: they trust nobody. */
-export const TRUST_REMEDY =
+export const TRUST_HINT =
   ": a simulated machine trusts no authority of its own accord: set the option ca, or env: { NODE_EXTRA_CA_CERTS: 'ca.pem' } and files: { 'ca.pem': … }";
 
 /** Those of the file that `NODE_EXTRA_CA_CERTS` names at the start of the program. */

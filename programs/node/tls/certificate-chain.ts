@@ -30,20 +30,20 @@ const PURPOSES: Readonly<Record<Purpose, string>> = {
 };
 
 /** The problem as the error that Node makes of it. */
-export function chainError(code: ChainProblem, remedy = ''): Error {
-  return Object.assign(new Error(`${PROBLEMS[code]}${remedy}`), { code });
+export function chainError(code: ChainProblem, hint = ''): Error {
+  return Object.assign(new Error(`${PROBLEMS[code]}${hint}`), { code });
 }
 
 /** Certificates by their DER, as base64. To read one takes longer than the rest of a handshake, and runs have the same ones. */
 const known = new Map<string, X509Certificate>();
-const MOST_KNOWN = 1000;
+const MAX_KNOWN = 1000;
 
 /** The certificate that was sent as base64. */
 export function sentCertificate(der: string): X509Certificate {
   const before = known.get(der);
   if (before !== undefined) return before;
   const certificate = new X509Certificate(Buffer.from(der, 'base64'));
-  if (known.size === MOST_KNOWN) known.clear();
+  if (known.size === MAX_KNOWN) known.clear();
   known.set(der, certificate);
   return certificate;
 }

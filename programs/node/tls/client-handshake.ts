@@ -1,7 +1,7 @@
 import type { X509Certificate } from 'node:crypto';
 import { program } from '../../runtime/current.ts';
 import type { Agreement, SecureEnd } from './agreement.ts';
-import { TRUST_REMEDY } from './authorities.ts';
+import { TRUST_HINT } from './authorities.ts';
 import { chainError, chainProblem, sentCertificate } from './certificate-chain.ts';
 import type { Channel, Negotiator } from './channel.ts';
 import { sslError, writeError } from './errors.ts';
@@ -63,13 +63,13 @@ export class ClientHandshake implements Negotiator {
         return;
       }
       const certificates = message.wantsCertificate ? sentCertificates(this.context) : [];
-      const answer = (): void => channel.send({ kind: 'client-finished', certificates, shared });
+      const response = (): void => channel.send({ kind: 'client-finished', certificates, shared });
       this.agreement = agreement;
       // In TLS 1.3, the client knows all by now. A server that wants another certificate says so later.
-      if (message.version === 'TLSv1.3') this.secure(agreement, channel, answer);
+      if (message.version === 'TLSv1.3') this.secure(agreement, channel, response);
       else {
         this.end.agreed?.(agreement);
-        if (!this.end.destroyed) answer();
+        if (!this.end.destroyed) response();
       }
     } else if (message.kind === 'server-finished') {
       channel.open();
@@ -87,8 +87,8 @@ export class ClientHandshake implements Negotiator {
   }
 
   /** If this end does not want the connection, the server learns only that it has ended. */
-  private secure(agreement: Agreement, channel: Channel, answer: () => void): void {
-    channel.saysLast(answer);
+  private secure(agreement: Agreement, channel: Channel, response: () => void): void {
+    channel.saysLast(response);
     this.end.secured(agreement);
     if (!this.end.destroyed) channel.secure();
   }
@@ -110,8 +110,6 @@ export class ClientHandshake implements Negotiator {
   private problemOf([own, ...issuers]: readonly X509Certificate[]): Error | null {
     if (own === undefined) return chainError('UNABLE_TO_GET_ISSUER_CERT');
     const problem = chainProblem([own, ...issuers], this.context, 'server', program().kernel.milliseconds);
-    return problem === null
-      ? null
-      : chainError(problem, this.context.trusted.length === 0 ? TRUST_REMEDY : '');
+    return problem === null ? null : chainError(problem, this.context.trusted.length === 0 ? TRUST_HINT : '');
   }
 }

@@ -74,9 +74,9 @@ export class SecureContext {
   constructor(options: SecureContextOptions = {}, made: Native | null = null) {
     const { ca, cert, ciphers, ecdhCurve, pfx, sessionTimeout } = options;
     this.options = options;
-    for (const [name, remedy] of Object.entries(ENGINES))
+    for (const [name, hint] of Object.entries(ENGINES))
       if (typeof Reflect.get(options, name) === 'string' && isNamed(options))
-        unsupported(`the option ${name} of tls`, remedy, createSecureContext);
+        unsupported(`the option ${name} of tls`, hint, createSecureContext);
     // Node's own finds what is wrong. To make one takes time.
     const isChecked = made !== null || !Object.keys(options).some((name) => isGiven(options, name));
     this.native = isChecked ? made : nativeOf(options);

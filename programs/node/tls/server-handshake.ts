@@ -110,25 +110,25 @@ export class ServerHandshake implements Negotiator {
   }
 
   /** A server that gives no tickets continues only the sessions that its program finds. It asks for whatever id a client has sent. */
-  private recall(hello: ClientHello, version: SecureVersion, goOn: (hello: ClientHello) => void): void {
+  private recall(hello: ClientHello, version: SecureVersion, resume: (hello: ClientHello) => void): void {
     const { ticket, versions } = hello;
     const { sessions } = this.options;
     const isTicket = ticket !== null && version !== 'TLSv1.3' && this.context.hasTickets;
     const told = (session: Buffer | null): void => {
       const isKnown = this.context.hasTickets || session?.toString('base64') === ticket;
-      goOn(isKnown ? hello : { ...hello, ticket: null });
+      resume(isKnown ? hello : { ...hello, ticket: null });
     };
     if (sessions === null || isTicket || (ticket === null && versions[1] < NEWEST)) told(null);
     else sessions.find(idOf(ticket ?? uniqueText()), told);
   }
 
   /** Has the program keep the sessions that are new, and goes on when it has done so. */
-  private keep(tickets: readonly string[], version: SecureVersion, goOn: () => void): void {
+  private keep(tickets: readonly string[], version: SecureVersion, resume: () => void): void {
     const { sessions } = this.options;
     const [first, ...others] = tickets;
     if (sessions === null || first === undefined || (version !== 'TLSv1.3' && this.context.hasTickets))
-      goOn();
-    else sessions.keep(idOf(first), Buffer.from(first, 'base64'), () => this.keep(others, version, goOn));
+      resume();
+    else sessions.keep(idOf(first), Buffer.from(first, 'base64'), () => this.keep(others, version, resume));
   }
 
   /** Finds the certificate for the name that the client has asked for. */

@@ -99,8 +99,8 @@ export function statusFinder(socket: Socket, server: EventEmitter | undefined): 
   return (context, found) => {
     const take = (value: unknown): void => found(Boolean(value) ? Buffer.from(value as Uint8Array) : null);
     const [own, issuer] = withIssuer(context);
-    const answer = onceFor(socket, take);
-    if (server?.emit('OCSPRequest', own?.raw ?? null, issuer?.raw ?? null, answer) !== true) found(null);
+    const response = onceFor(socket, take);
+    if (server?.emit('OCSPRequest', own?.raw ?? null, issuer?.raw ?? null, response) !== true) found(null);
   };
 }
 
@@ -134,13 +134,13 @@ function withIssuer({ certificates, authorities }: SecureContext): readonly (X50
 }
 
 /** What OpenSSL takes. */
-const MOST_KEY_BYTES = 512;
-const MOST_IDENTITY_BYTES = 256;
+const MAX_KEY_BYTES = 512;
+const MAX_IDENTITY_BYTES = 256;
 
 function expectKey(key: unknown): asserts key is Uint8Array {
   expectBuffer('psk', key);
-  if (key.length > MOST_KEY_BYTES)
-    throw invalidValue('psk', key, `Pre-shared key exceeds ${MOST_KEY_BYTES} bytes`);
+  if (key.length > MAX_KEY_BYTES)
+    throw invalidValue('psk', key, `Pre-shared key exceeds ${MAX_KEY_BYTES} bytes`);
 }
 
 /** Has the program say which key it has in common with the server. What is wrong with it ends the connection. */
@@ -157,8 +157,8 @@ export function clientKeys(
       const { psk, identity } = found as { psk?: unknown; identity?: unknown };
       expectKey(psk);
       expectString('identity', identity);
-      if (Buffer.byteLength(identity) > MOST_IDENTITY_BYTES)
-        throw invalidValue('identity', identity, `PSK identity exceeds ${MOST_IDENTITY_BYTES} bytes`);
+      if (Buffer.byteLength(identity) > MAX_IDENTITY_BYTES)
+        throw invalidValue('identity', identity, `PSK identity exceeds ${MAX_IDENTITY_BYTES} bytes`);
       return { identity, proof: proofOf(psk) };
     } catch (error) {
       socket.destroy(error as Error);

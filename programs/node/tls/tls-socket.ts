@@ -58,10 +58,10 @@ export interface SecureOptions extends TlsCallbacks {
 
 type Writable = { -readonly [name in keyof SecureOptions]: SecureOptions[name] };
 
-const MOST = 2 ** 32 - 1;
-const MOST_HINT_BYTES = 256;
-const LEAST_FRAGMENT = 512;
-const MOST_FRAGMENT = 16_384;
+const MAX_UINT32 = 2 ** 32 - 1;
+const MAX_HINT_BYTES = 256;
+const MIN_FRAGMENT = 512;
+const MAX_FRAGMENT = 16_384;
 
 /** What happens to the socket that is connected below, and to this one. */
 const OF_BOTH = ['lookup', 'connectionAttempt', 'connectionAttemptFailed', 'connectionAttemptTimeout'];
@@ -187,7 +187,7 @@ export class TLSSocket extends Socket implements SecureEnd {
 
   private expectHint(hint: unknown): void {
     expectString('options.pskIdentityHint', hint);
-    if (Buffer.byteLength(hint) > MOST_HINT_BYTES)
+    if (Buffer.byteLength(hint) > MAX_HINT_BYTES)
       this.refused(
         coded(new Error('Failed to set PSK identity hint'), 'ERR_TLS_PSK_SET_IDENTIY_HINT_FAILED'),
       );
@@ -406,7 +406,7 @@ export class TLSSocket extends Socket implements SecureEnd {
   }
 
   exportKeyingMaterial(length: unknown, label: unknown, context?: Uint8Array): Buffer {
-    expectInteger('length', length, 1, MOST);
+    expectInteger('length', length, 1, MAX_UINT32);
     expectString('label', label);
     if (context !== undefined) expectBuffer('context', context);
     if (this.#agreement === null || !this._secureEstablished)
@@ -417,7 +417,7 @@ export class TLSSocket extends Socket implements SecureEnd {
 
   setMaxSendFragment(size: unknown): boolean {
     expectInteger('size', size, -(2 ** 31), 2 ** 31 - 1);
-    return size >= LEAST_FRAGMENT && size <= MOST_FRAGMENT;
+    return size >= MIN_FRAGMENT && size <= MAX_FRAGMENT;
   }
 
   override _write(...given: Parameters<Socket['_write']>): void {

@@ -158,7 +158,7 @@ export class Server extends PlainServer {
 }
 Object.defineProperties(Server.prototype, Object.getOwnPropertyDescriptors(secureMethods));
 
-const REMEDY = 'Use tls.connect and tls.createServer with key, cert and ca.';
+const HINT = 'Use tls.connect and tls.createServer with key, cert and ca.';
 const toPem = (certificates: readonly { toString(): string }[]): readonly string[] =>
   certificates.map(String);
 
@@ -182,6 +182,6 @@ const kept = {
 export const simulatedTls = refusingAll(
   'tls',
   tls,
-  REMEDY,
+  HINT,
   Object.defineProperties(kept, Object.getOwnPropertyDescriptors(defaultProperties)),
 );

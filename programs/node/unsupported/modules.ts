@@ -28,16 +28,16 @@ const UNSUPPORTED: Readonly<Record<string, Unsupported>> = {
 
 /** What programs do instead of using a module, by its name. */
 export function remedies(): readonly (readonly [module: string, remedy: string])[] {
-  return Object.entries(UNSUPPORTED).map(([name, { remedy }]) => [name, remedy]);
+  return Object.entries(UNSUPPORTED).map(([name, { remedy: hint }]) => [name, hint]);
 }
 
 const OTHER = 'Use one of the modules that docs/compatibility.md lists.';
 
 /** A module of Node that is not simulated, as programs see it; null if Node has none of this name. */
 export function unsupportedModule(name: string): object | null {
-  const { remedy, kept, names } = UNSUPPORTED[name] ?? { remedy: OTHER };
+  const { remedy: hint, kept, names } = UNSUPPORTED[name] ?? { remedy: OTHER };
   if (names !== undefined)
-    return Object.fromEntries(names.map((each) => [each, refusing(`${name}.${each}`, remedy)]));
+    return Object.fromEntries(names.map((each) => [each, refusing(`${name}.${each}`, hint)]));
   const real = process.getBuiltinModule(`node:${name}`);
-  return real === undefined ? null : refusingAll(name, real, remedy, kept?.());
+  return real === undefined ? null : refusingAll(name, real, hint, kept?.());
 }

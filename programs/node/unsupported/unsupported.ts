@@ -4,36 +4,36 @@ import { program } from '../../runtime/current.ts';
 type Callee = (...values: never[]) => unknown;
 
 /** Libraries call from deep down: the stack has to reach the user's code. */
-const MOST_FRAMES = 60;
+const MAX_FRAMES = 60;
 
 /**
  * Ends the run: a program uses what is not simulated, and nobody could say what would come of it.
  *
  * @param api as programs call it: `child_process.spawn`
- * @param remedy what to do instead, as a sentence
+ * @param hint what to do instead, as a sentence
  * @param callee the function that the program has called, for the place
  */
-export function unsupported(api: string, remedy: string, callee: Callee): never {
-  const error = unsupportedError(api, remedy, callee);
+export function unsupported(api: string, hint: string, callee: Callee): never {
+  const error = unsupportedError(api, hint, callee);
   program().termination.refuse(error);
   throw error;
 }
 
 /** The same error, for what programs may try out: it ends the run if they do not catch it. */
-export function unsupportedError(api: string, remedy: string, callee: Callee): ImpureProcessError {
+export function unsupportedError(api: string, hint: string, callee: Callee): ImpureProcessError {
   const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = MOST_FRAMES;
+  Error.stackTraceLimit = MAX_FRAMES;
   const at = new Error(api);
   Error.captureStackTrace(at, callee);
   Error.stackTraceLimit = stackTraceLimit;
-  const message = `${program().name} uses ${api}, which is not simulated. ${remedy}`;
+  const message = `${program().name} uses ${api}, which is not simulated. ${hint}`;
   return new ImpureProcessError('call', message, at);
 }
 
 /** A function or class in the place of one that is not simulated. It can be passed around, and extended, but not called. */
-export function refusing(api: string, remedy: string): Callee {
+export function refusing(api: string, hint: string): Callee {
   const callee = function (): never {
-    return unsupported(api, remedy, callee);
+    return unsupported(api, hint, callee);
   };
   return Object.defineProperty(callee, 'name', { value: api.slice(api.lastIndexOf('.') + 1) });
 }
@@ -42,13 +42,13 @@ export function refusing(api: string, remedy: string): Callee {
  * A module or object in which nothing can be called but what is `kept`. Its constants are those of the real one, since libraries
  * read them as they are loaded.
  */
-export function refusingAll(api: string, real: object, remedy: string, kept: object = {}): object {
+export function refusingAll(api: string, real: object, hint: string, kept: object = {}): object {
   const standIn: Record<string, unknown> = {};
   for (const name of Object.getOwnPropertyNames(real)) {
     if (name === 'default' || name in kept) continue;
     const read = (): unknown => {
       const value: unknown = Reflect.get(real, name);
-      return typeof value === 'function' ? refusing(`${api}.${name}`, remedy) : value;
+      return typeof value === 'function' ? refusing(`${api}.${name}`, hint) : value;
     };
     // Node warns of some when they are read.
     if (Object.getOwnPropertyDescriptor(real, name)?.get === undefined) standIn[name] = read();

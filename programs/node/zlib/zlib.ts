@@ -22,7 +22,7 @@ let areHandlesWatched = false;
 
 /** Has a handle do its work in the next turn of the program's event loop. `written`: Node's own function, which goes on from there. */
 function workInTurns(handle: Handle, written: Call): void {
-  const inOwnContext = inContextOf('ZLIB');
+  const inSocketContext = inContextOf('ZLIB');
   const { close } = handle;
   let isClosed = false;
   handle.close = () => {
@@ -41,7 +41,7 @@ function workInTurns(handle: Handle, written: Call): void {
     if (!hasFailed) written.call(handle);
   };
   handle.write = (...given) =>
-    program().kernel.after(LOOP_TURN_MICROS, () => inOwnContext(() => work(given)), CALL);
+    program().kernel.after(LOOP_TURN_MICROS, () => inSocketContext(() => work(given)), CALL);
 }
 
 /** Node tells a handle what to call after its work when it sets it up, and nowhere else. */

@@ -44,7 +44,7 @@ export function isChange(kind: FileAction['kind']): boolean {
 }
 
 /** An action as the trace has it, with what it depends on and what depends on it. `mount`: the folder at which its disk begins. */
-export function toldFileAction(did: FileAction, mount = ''): ToldAction {
+export function tracedFileAction(did: FileAction, mount = ''): ToldAction {
   const { kind } = did;
   const file = did.file.slice(mount.length);
   const to = did.to?.slice(mount.length);
@@ -83,7 +83,7 @@ const FAILURES: Readonly<Record<string, string>> = {
 };
 
 /** What a program did with a file, following the name of its node. */
-export function fileActionInWords(action: FileAction): string {
+export function formatFileAction(action: FileAction): string {
   const { before } = action;
   return before === undefined ? inWords(action) : `${inWords(action)} (just before the change by ${before})`;
 }

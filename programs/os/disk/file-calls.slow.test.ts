@@ -49,11 +49,11 @@ describe('node:fs on a simulated disk', () => {
 
 describe('a loss of power', () => {
   /** How many lines a server has confirmed and does not have after a crash, by seed. */
-  async function lostBy(answer: 'first' | 'last', fault: Fault): Promise<number[]> {
+  async function lostBy(response: 'first' | 'last', fault: Fault): Promise<number[]> {
     const system = defineSystem({
       nodes: {
         server: program('../../testing/journal-server.ts', {
-          env: { ANSWER: answer },
+          env: { ANSWER: response },
           state: ({ lines }: { lines: string[] }) => lines,
         }),
         client: program('../../testing/journal-client.ts', {

@@ -2,7 +2,7 @@ import { constants } from 'node:fs';
 import { posix } from 'node:path';
 import { program } from '../../runtime/current.ts';
 import type { Disk } from './disk.ts';
-import { contentOf, isChange, toldFileAction } from './file-action.ts';
+import { contentOf, isChange, tracedFileAction } from './file-action.ts';
 import type { FileAction } from './file-action.ts';
 import type { FileStore } from './file-store.ts';
 import { crashAt } from './sudden-crash.ts';
@@ -31,8 +31,8 @@ interface Place {
 type Last = 'link' | 'target';
 
 /** More links are not followed. */
-const MOST_LINKS = 40;
-const MOST_NAME_BYTES = 255;
+const MAX_LINKS = 40;
+const MAX_NAME_BYTES = 255;
 const BLOCK_BYTES = 4096;
 const NAME_AND_PARENT = /^((?:.*?\/)??(?!\.\.?\/)[^/]+)\/+\.\.(?=\/|$)(.*)$/;
 
@@ -356,7 +356,7 @@ export class Files {
       store.tell(() => {
         const before = store.timeline?.unseen ?? null;
         const [mount] = [...this.mounts].find(([, each]) => each === store) ?? [];
-        return toldFileAction(
+        return tracedFileAction(
           { kind, file: this.resolved(path), ...more(), ...(before !== null && { before }) },
           mount,
         );
@@ -396,7 +396,7 @@ export class Files {
     const isFolder = path.endsWith('/');
     const last = isFolder ? 'target' : (how.last ?? 'target');
     let whole = this.resolved(path.includes('..') ? this.withoutParents(call, path, said) : path);
-    for (let links = 0; links < MOST_LINKS; links += 1) {
+    for (let links = 0; links < MAX_LINKS; links += 1) {
       const names = whole.split('/').filter((name) => name !== '');
       const name = names.at(-1);
       if (name === undefined) return { store: disk, folder: root, name: '.', node: root, path: whole };
@@ -416,7 +416,7 @@ export class Files {
           next = posix.resolve(posix.dirname(here), found.target, ...names.slice(at + 1));
           break;
         }
-        if (found === undefined && Buffer.byteLength(step) > MOST_NAME_BYTES)
+        if (found === undefined && Buffer.byteLength(step) > MAX_NAME_BYTES)
           throw systemError('ENAMETOOLONG', call, ...said);
         if (isLast && !(isFolder && found?.kind === 'file'))
           return { store, folder, name, node: found ?? null, path: whole };

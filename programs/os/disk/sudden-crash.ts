@@ -10,7 +10,7 @@ import { SIGNALS } from '../../runtime/signals.ts';
 export function crashAt(moment: DiskMoment): void {
   const { kernel, process, termination } = program();
   // Signals of the plan are for the program that the machine has started.
-  const isOwn = kernel.companions !== null;
+  const isOwn = kernel.childProcesses !== null;
   const handled = !isOwn ? SIGNALS : process.listenerCount('SIGTERM') > 0 ? ['SIGTERM'] : [];
   const crash = kernel.out.takeCrash?.(moment, handled) ?? null;
   if (crash === null) return;

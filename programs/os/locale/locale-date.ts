@@ -1,5 +1,5 @@
-import { region } from './locale.ts';
-import type { Region } from './locale.ts';
+import { locale } from './locale.ts';
+import type { Locale } from './locale.ts';
 
 const RealDate = Date;
 
@@ -11,14 +11,14 @@ const HAS_ZONE = /(?<![a-z])(?:Z|UTC?|GMT|[ECMP][SD]T)(?![a-z])|\d:\d\d.*[+-]\d/
 const IS_ISO = /^\s*[+-]?\d{4,6}-\d\d(?:-\d\d)?T/;
 
 /** A text as a time. Where it says no time zone, it is that of the region, wherever the real machine is. */
-function parsed(text: string, { zone }: Region): number {
+function parsed(text: string, { zone }: Locale): number {
   const said = text.replace(/\([^)]*\)/g, '');
   if (IS_DAY.test(said) || HAS_ZONE.test(said)) return RealDate.parse(text);
   return zone.timeOf(RealDate.parse(IS_ISO.test(text) ? `${text.trimEnd()}Z` : `${text} UTC`));
 }
 
 /** What the constructor is given, without what would depend on the real machine. */
-function independentOf(values: readonly unknown[], where: Region): readonly unknown[] {
+function independentOf(values: readonly unknown[], where: Locale): readonly unknown[] {
   const [first] = values;
   if (values.length === 1) return [typeof first === 'string' ? parsed(first, where) : first];
   const [year, month, ...rest] = values.map(Number) as [number, number, ...number[]];
@@ -28,13 +28,13 @@ function independentOf(values: readonly unknown[], where: Region): readonly unkn
 /** `Date` with another clock, and with the time zone of the region. */
 export function dateWith(now: () => number): DateConstructor {
   const parse = (text: unknown): number => {
-    const where = region();
+    const where = locale();
     return where === null ? RealDate.parse(String(text)) : parsed(String(text), where);
   };
   return new Proxy(RealDate, {
     apply: () => new RealDate(now()).toString(),
     construct(real, values: unknown[], made) {
-      const where = region();
+      const where = locale();
       const given = values.length === 0 ? [now()] : where === null ? values : independentOf(values, where);
       return Reflect.construct(real, given, made as typeof Date) as Date;
     },
@@ -45,10 +45,10 @@ export function dateWith(now: () => number): DateConstructor {
 type Method = (this: Date, ...values: unknown[]) => unknown;
 
 /** A method of dates as it is in a region. */
-export type MethodIn = (where: Region, date: Date, values: readonly unknown[]) => unknown;
+export type MethodIn = (where: Locale, date: Date, values: readonly unknown[]) => unknown;
 
 /** A date whose fields in UTC are those that the clocks in the region show. */
-function shown(date: Date, { zone }: Region): Date {
+function shown(date: Date, { zone }: Locale): Date {
   const time = RealDate.prototype.getTime.call(date);
   return new RealDate(time + zone.offsetAt(time));
 }
@@ -58,7 +58,7 @@ function dayOf(date: Date): string {
   return [day, month, dayOfMonth, year].join(' ');
 }
 
-function timeOf(date: Date, where: Region): string {
+function timeOf(date: Date, where: Locale): string {
   const time = date.getTime();
   const minutes = Math.trunc(where.zone.offsetAt(time) / 60_000);
   const [hour, minute] = [Math.floor(Math.abs(minutes) / 60), Math.abs(minutes) % 60];
@@ -68,7 +68,7 @@ function timeOf(date: Date, where: Region): string {
 }
 
 const valid =
-  (text: (date: Date, where: Region) => string): MethodIn =>
+  (text: (date: Date, where: Locale) => string): MethodIn =>
   (where, date) =>
     Number.isNaN(date.getTime()) ? 'Invalid Date' : text(date, where);
 

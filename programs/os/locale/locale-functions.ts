@@ -1,23 +1,23 @@
 import { defineConstructor } from '../../runtime/patches/constructor-property.ts';
 import { isRunning } from '../../runtime/current.ts';
 import { SimulatedDate } from '../../node/timers/date.ts';
-import { ENGLISH, region } from './locale.ts';
-import type { Region } from './locale.ts';
+import { ENGLISH, locale } from './locale.ts';
+import type { Locale } from './locale.ts';
 import { DATE_METHODS, dateWith } from './locale-date.ts';
 
 type Callable = (...values: unknown[]) => unknown;
-type Inner = (where: Region, self: unknown, values: readonly unknown[]) => unknown;
+type Inner = (where: Locale, self: unknown, values: readonly unknown[]) => unknown;
 
 const RealDate = Date;
 
 /** `Date` for code that is no program: the time is that of the real machine, where such code may ask for it at all. */
-export const RegionalDate = dateWith(() => RealDate.now());
+export const LocaleDate = dateWith(() => RealDate.now());
 
 /** The languages that this version of Node has data for, by what was asked for; false: it would take the machine's own instead. */
 const known = new Map<string, boolean>();
 
 /** What is asked for, such that the language of the real machine never takes the place of one that is missing. */
-function languagesOf(asked: unknown, { language }: Region): unknown {
+function languagesOf(asked: unknown, { language }: Locale): unknown {
   if (asked === undefined) return language;
   if (typeof asked !== 'string') return [...Intl.getCanonicalLocales(asked as string[]), language];
   let isKnown = known.get(asked);
@@ -30,7 +30,7 @@ function languagesOf(asked: unknown, { language }: Region): unknown {
 }
 
 /** The settings of a date format, with the region's time zone if they name none. */
-function inZone(options: unknown, { zone }: Region): unknown {
+function inZone(options: unknown, { zone }: Locale): unknown {
   const given = (options ?? {}) as Intl.DateTimeFormatOptions;
   if (given.timeZone !== undefined) return given;
   return Object.create(given, { timeZone: { value: zone.name } }) as unknown;
@@ -39,7 +39,7 @@ function inZone(options: unknown, { zone }: Region): unknown {
 /** What a function is given that takes languages and settings, and before them so many other values. */
 function localized(
   values: readonly unknown[],
-  where: Region,
+  where: Locale,
   at: 0 | 1,
   isDated: boolean,
 ): readonly unknown[] {
@@ -51,11 +51,11 @@ function localized(
 /** Puts another method in the place of one, where code runs that must not depend on this machine. */
 function replace(owner: object, key: string, inner: (real: Callable) => Inner): void {
   const real = Reflect.get(owner, key) as Callable;
-  const inRegion = inner(real);
+  const inLocale = inner(real);
   const method = {
     [key](this: unknown, ...values: unknown[]): unknown {
-      const where = region();
-      return where === null ? Reflect.apply(real, this, values) : inRegion(where, this, values);
+      const where = locale();
+      return where === null ? Reflect.apply(real, this, values) : inLocale(where, this, values);
     },
   }[key];
   Object.defineProperty(method, 'length', { value: real.length, configurable: true });
@@ -89,7 +89,7 @@ function replaceFormats(): void {
     if (!('supportedLocalesOf' in Real)) continue;
     const isDated = name === 'DateTimeFormat';
     const made = (values: readonly unknown[], target: Callable): object => {
-      const where = region();
+      const where = locale();
       const given = where === null ? values : localized(values, where, 0, isDated);
       const format = Reflect.construct(Real, given, target) as object;
       return isDated && isRunning() ? dated(format as Intl.DateTimeFormat) : format;
@@ -125,7 +125,7 @@ function replaceNavigator(): void {
   for (const [key, from] of Object.entries(languages)) {
     const real = Reflect.get(navigator, key) as unknown;
     const get = (): unknown => {
-      const where = region();
+      const where = locale();
       return where === null ? real : from(where.language);
     };
     Object.defineProperty(Object.getPrototypeOf(navigator), key, {
@@ -142,7 +142,7 @@ let isReplaced = false;
  * From now on, whatever reads the language or the time zone of the real machine asks for the region first. Without one, it works as
  * before.
  */
-export function guardRegion(): void {
+export function guardLocale(): void {
   if (isReplaced) return;
   isReplaced = true;
   replaceFormats();
@@ -162,7 +162,7 @@ export function guardRegion(): void {
     );
   for (const key of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'])
     replaceLocalized(RealDate.prototype, key, 0, true);
-  for (const [key, inRegion] of DATE_METHODS)
-    replace(RealDate.prototype, key, () => (where, self, values) => inRegion(where, self as Date, values));
-  defineConstructor(RealDate.prototype, SimulatedDate, () => (region() === null ? RealDate : RegionalDate));
+  for (const [key, inLocale] of DATE_METHODS)
+    replace(RealDate.prototype, key, () => (where, self, values) => inLocale(where, self as Date, values));
+  defineConstructor(RealDate.prototype, SimulatedDate, () => (locale() === null ? RealDate : LocaleDate));
 }

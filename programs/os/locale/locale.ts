@@ -2,7 +2,7 @@ import { running } from '../../runtime/current.ts';
 import { TimeZone } from './time-zone.ts';
 
 /** What a machine's language and time zone are set to. */
-export interface Region {
+export interface Locale {
   /** Such as `de-DE`. */
   readonly language: string;
   readonly zone: TimeZone;
@@ -14,13 +14,13 @@ type Variables = Readonly<Record<string, string | undefined>>;
 export const ENGLISH = 'en-US';
 
 /** What machines are set to of which nothing is said, as most servers are. */
-const USUAL: Region = { language: ENGLISH, zone: new TimeZone('UTC') };
+const USUAL: Locale = { language: ENGLISH, zone: new TimeZone('UTC') };
 
 /** The constructor of the machine that simulates: `Intl` may be another one for programs. */
 const { Collator } = Intl;
 
 /** The region that a program's environment variables name. It can change its time zone while it runs, as in Node. */
-export class OwnRegion implements Region {
+export class ProgramLocale implements Locale {
   readonly language: string;
   private readonly variables: () => Variables;
   private known = USUAL.zone;
@@ -46,8 +46,8 @@ export class OwnRegion implements Region {
 let isIndependent = false;
 
 /** What language and time zone the code that runs finds; null: those of this machine. */
-export function region(): Region | null {
-  return running()?.region ?? (isIndependent ? USUAL : null);
+export function locale(): Locale | null {
+  return running()?.locale ?? (isIndependent ? USUAL : null);
 }
 
 /** Whether code that is no program finds the usual language and time zone from now on, or those of this machine. */

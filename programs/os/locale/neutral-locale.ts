@@ -1,6 +1,6 @@
 import { renewConstructors } from '../../runtime/patches/constructor-property.ts';
 import { setIndependent } from './locale.ts';
-import { RegionalDate, guardRegion } from './locale-functions.ts';
+import { LocaleDate, guardLocale } from './locale-functions.ts';
 
 /** So many actions go on. */
 let actions = 0;
@@ -10,11 +10,11 @@ let usualDate = Date;
  * From now on, no code of this thread finds the language and the time zone of the machine: a property that writes a number says the
  * same everywhere. Returns what ends that.
  */
-export function leaveRegion(): () => void {
-  guardRegion();
+export function useNeutralLocale(): () => void {
+  guardLocale();
   if (actions === 0) {
     usualDate = Date;
-    globalThis.Date = RegionalDate;
+    globalThis.Date = LocaleDate;
     setIndependent(true);
     renewConstructors();
   }
@@ -25,13 +25,13 @@ export function leaveRegion(): () => void {
     setIndependent(false);
     renewConstructors();
     // Fake timers may have put another one in its place.
-    if (Date === RegionalDate) globalThis.Date = usualDate;
+    if (Date === LocaleDate) globalThis.Date = usualDate;
   };
 }
 
 /** Carries something out that must be the same on every machine. */
 export async function independently<R>(action: () => Promise<R>): Promise<R> {
-  const end = leaveRegion();
+  const end = useNeutralLocale();
   try {
     return await action();
   } finally {

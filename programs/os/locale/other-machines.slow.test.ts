@@ -7,9 +7,9 @@ const ROOT = join(import.meta.dirname, '../../..');
 const SYSTEM = './programs/testing/regional-system.ts';
 
 /** What the command says on a machine with these variables. */
-async function said(region: Record<string, string>, ...options: string[]): Promise<unknown> {
+async function said(locale: Record<string, string>, ...options: string[]): Promise<unknown> {
   const argv = ['cli/launch.mjs', 'sim', '--system', SYSTEM, '--no-shrink', '--json', ...options];
-  const env = { ...process.env, ...region };
+  const env = { ...process.env, ...locale };
   const failed = await promisify(execFile)(process.execPath, argv, { cwd: ROOT, env }).catch(
     (error: unknown) => error as { readonly stdout: string },
   );

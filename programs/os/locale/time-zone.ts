@@ -8,7 +8,7 @@ const STEP_MS = 15 * MINUTE_MS;
 /** The last time that a `Date` can have. */
 const LAST = 8.64e15;
 /** So many steps are remembered. */
-const MOST_OFFSETS = 10_000;
+const MAX_OFFSETS = 10_000;
 
 /** A time zone. Times are in milliseconds since 1970, and local ones are what a clock in the zone shows, counted in the same way. */
 export class TimeZone {
@@ -35,7 +35,7 @@ export class TimeZone {
       /([+-])(\d\d):(\d\d)(?::(\d\d))?$/.exec(this.format.format(time)) ?? [];
     const ahead = ((Number(hours ?? 0) * 60 + Number(minutes ?? 0)) * 60 + Number(seconds)) * 1000;
     const offset = sign === '-' ? -ahead : ahead;
-    if (this.offsets.size === MOST_OFFSETS) this.offsets.clear();
+    if (this.offsets.size === MAX_OFFSETS) this.offsets.clear();
     this.offsets.set(step, offset);
     return offset;
   }

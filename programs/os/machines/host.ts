@@ -77,7 +77,7 @@ export class Host {
   /** The process with this id, if it runs. */
   processWith(pid: number): RunningProgram | undefined {
     return [...this.programs.values()]
-      .flatMap((main) => [main, ...main.companions.all.map(({ program }) => program)])
+      .flatMap((main) => [main, ...main.childProcesses.all.map(({ program }) => program)])
       .find((each) => each.process.pid === pid && !each.isGone);
   }
 

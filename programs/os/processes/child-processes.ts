@@ -13,15 +13,15 @@ export interface Ending {
 }
 
 /** A program that another one has started on the same machine: a thread, or a process of its own. */
-export interface Companion {
+export interface Child {
   readonly program: RunningProgram;
   /** The program that the machine itself has started has ended. */
   readonly left: () => void;
 }
 
 /** The programs of a machine besides the one that it has started itself. */
-export class Companions {
-  readonly all: Companion[] = [];
+export class ChildProcesses {
+  readonly all: Child[] = [];
   /** So many threads and processes have been started. */
   threads = 0;
   processes = 0;

@@ -5,7 +5,7 @@ import type { Invocation } from '../../node/process/process.ts';
 import { waitedFor } from '../../runtime/real-work.ts';
 import { RunningProgram } from '../../runtime/running-program.ts';
 import type { Ending } from './child-processes.ts';
-import { tell } from './notify.ts';
+import { notify } from './notify.ts';
 
 /** What runs in a companion. */
 export interface Source {
@@ -16,7 +16,7 @@ export interface Source {
 }
 
 /** A start of a companion. */
-export interface CompanionStart {
+export interface ChildStart {
   readonly source: Source;
   readonly invocation: Invocation;
   /** How long it takes until its code runs. */
@@ -45,19 +45,19 @@ function failureOf(error: unknown, { place, text }: Source): unknown {
 }
 
 /** Starts another program on the machine. */
-export function startCompanion(start: CompanionStart): RunningProgram {
+export function startChild(start: ChildStart): RunningProgram {
   const parent = program();
-  const { kernel, files, companions } = parent;
+  const { kernel, files, childProcesses } = parent;
   const own = files.another();
   files.disk.timeline ??= new Timeline();
   own.directory = files.directory;
-  const ended = (ending: Ending): void => tell(parent, () => start.ended(ending));
+  const ended = (ending: Ending): void => notify(parent, () => start.ended(ending));
   const started = new RunningProgram(kernel.companion(kernel.random.int(1, 2 ** 52)), own, start.invocation, {
-    companions,
+    childProcesses,
     ended,
   });
   hasStarted(started);
-  companions.all.push({ program: started, left: () => start.left(started) });
+  childProcesses.all.push({ program: started, left: () => start.left(started) });
   let run = (): unknown => {
     throw new Error('this code is not loaded');
   };

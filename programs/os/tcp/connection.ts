@@ -2,12 +2,12 @@ import { inspect } from 'node:util';
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros, NodeIndex } from '../../../sim/index.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
-import { Asked } from './pending-requests.ts';
-import { Receiving } from './receiver.ts';
+import { PendingRequests } from './pending-requests.ts';
+import { Receiver } from './receiver.ts';
 import type { Reader } from './receiver.ts';
 import type { Segment, Side } from './segment.ts';
-import { Sending } from './sender.ts';
-import type { Way } from './sender.ts';
+import { Sender } from './sender.ts';
+import type { Path } from './sender.ts';
 
 /** Between whom a connection is, and which end of it this is. */
 export interface ConnectionEnd {
@@ -72,22 +72,22 @@ export type FailureCode = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT';
 
 /** The first wait for an answer to the opening, and how often it is repeated with twice the wait, as Linux has them. */
 const FIRST_OPENING_WAIT = SECOND;
-const MOST_OPENINGS = 7;
+const MAX_OPENINGS = 7;
 
 /**
  * One end of a TCP connection over a network that loses, repeats and reorders: what was written arrives whole and in order, or the
  * connection fails. Nothing tells it that the other end has vanished but its silence, or the machine's answer after a restart.
  */
-export class Connection implements Transport, Way {
+export class Connection implements Transport, Path {
   readonly id: string;
   readonly side: Side;
   readonly peer: NodeIndex;
   readonly port: number | string;
   readonly sender: number;
   private link: Link;
-  private readonly sending = new Sending(this);
-  private readonly receiving = new Receiving();
-  private readonly asked = new Asked();
+  private readonly sending = new Sender(this);
+  private readonly receiving = new Receiver();
+  private readonly asked = new PendingRequests();
   private user: User | null = null;
   /** `done`: both ends have said all, and know it. */
   private phase: 'opening' | 'open' | 'done' | 'broken' = 'opening';
@@ -147,7 +147,7 @@ export class Connection implements Transport, Way {
     const { id: connection, port, sender } = this;
     this.link.send(this.peer, { kind: 'syn', connection, port, sender });
     this.openingTimer = this.link.after(FIRST_OPENING_WAIT * 2 ** (attempt - 1), () => {
-      if (attempt === MOST_OPENINGS) this.fail('ETIMEDOUT');
+      if (attempt === MAX_OPENINGS) this.fail('ETIMEDOUT');
       else this.open(attempt + 1);
     });
   }

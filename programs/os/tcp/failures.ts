@@ -27,9 +27,9 @@ export function systemFailure(
   const syscall = refused ? 'connect' : 'read';
   const where = refused ? ` ${address}:${port}` : '';
   const isMissing = code === 'ECONNREFUSED' && (address === '127.0.0.1' || address === '::1');
-  const remedy = isMissing ? missingServer(port ?? 0) : '';
+  const hint = isMissing ? missingServer(port ?? 0) : '';
   const details = { errno: ERRNO[code], code, syscall, ...(refused ? { address, port } : {}) };
-  const error = Object.assign(new Error(`${syscall} ${code}${where}${remedy}`), details);
+  const error = Object.assign(new Error(`${syscall} ${code}${where}${hint}`), details);
   return refused ? unreached(error) : error;
 }
 

@@ -2,11 +2,11 @@
 export const ROOM = 65_536;
 
 /** The system takes some more than it has asked for, and from here on nothing. */
-const MOST_UNREAD = 4 * 2 ** 20;
+const MAX_UNREAD = 4 * 2 ** 20;
 
 /** Who reads. */
 export interface Reader {
-  /** Returns whether more is welcome; otherwise {@link Receiving.resume} is called later. */
+  /** Returns whether more is welcome; otherwise {@link Receiver.resume} is called later. */
   received(data: Buffer): boolean;
   /** The same for a reader that needs no buffer: the text has a character for each byte. */
   receivedText?(data: string): boolean;
@@ -15,7 +15,7 @@ export interface Reader {
 }
 
 /** What comes in on a connection: put in order, and kept while the reader has no room. */
-export class Receiving {
+export class Receiver {
   /** How many bytes have come without gaps. */
   count = 0;
   /** The reader has been told that all has come. */
@@ -40,7 +40,7 @@ export class Receiving {
   }
 
   accept(at: number, data: string): void {
-    if (this.unreadBytes >= MOST_UNREAD) return;
+    if (this.unreadBytes >= MAX_UNREAD) return;
     if (at > this.count) {
       // What is sent again may hold more than the first time.
       this.early ??= new Map();

@@ -3,12 +3,12 @@ import type { Micros } from '../../../sim/index.ts';
 
 /** The wait of a connection that has not measured anything yet, and the longest one. */
 const FIRST_WAIT = SECOND;
-const LONGEST_WAIT = 120 * SECOND;
+const MAX_WAIT = 120 * SECOND;
 /** An answer may come so much later than usual, however regular the others were. */
-const LEAST_SLACK = 200 * MILLISECOND;
+const MIN_SLACK = 200 * MILLISECOND;
 
 /** How long a connection waits for an acknowledgement before it sends again: RFC 6298, with the bounds of Linux. */
-export class Patience {
+export class RetransmissionTimeout {
   private roundTrip: Micros | null = null;
   private variation: Micros = 0;
 
@@ -29,9 +29,9 @@ export class Patience {
    */
   waitAfter(tries: number, areSeveral: boolean): Micros {
     const { roundTrip } = this;
-    if (roundTrip === null) return Math.min(FIRST_WAIT * 2 ** tries, LONGEST_WAIT);
-    const usual = roundTrip + Math.max(LEAST_SLACK, 4 * this.variation);
+    if (roundTrip === null) return Math.min(FIRST_WAIT * 2 ** tries, MAX_WAIT);
+    const usual = roundTrip + Math.max(MIN_SLACK, 4 * this.variation);
     if (tries === 0) return areSeveral ? Math.min(2 * roundTrip, usual) : usual;
-    return Math.min(usual * 2 ** (tries - 1), LONGEST_WAIT);
+    return Math.min(usual * 2 ** (tries - 1), MAX_WAIT);
   }
 }

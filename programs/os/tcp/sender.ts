@@ -1,10 +1,10 @@
 import type { Micros } from '../../../sim/index.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
-import { Patience } from './retransmission-timeout.ts';
+import { RetransmissionTimeout } from './retransmission-timeout.ts';
 import { ROOM } from './receiver.ts';
 
 /** What sending needs of its connection. */
-export interface Way {
+export interface Path {
   readonly now: Micros;
   /** Whether the other end is on the same machine, where nothing is cut. */
   readonly isLocal: boolean;
@@ -32,20 +32,20 @@ const endOf = (part: Part | undefined): number =>
   part === undefined ? Infinity : part.at + part.data.length;
 
 /** Most bytes in one segment between machines. Within one, a program reads as much at once as there is. */
-const MOST_BYTES = 16_384;
+const MAX_BYTES = 16_384;
 /** One write in so many is cut in two. */
 const CUT = 16;
 /** So many waits pass without an answer before a connection is given up, as on Linux. */
-const MOST_TRIES = 15;
+const MAX_TRIES = 15;
 /** Waits grow no further while the other end answers that it takes nothing. */
-const MOST_PROBE_TRIES = 8;
+const MAX_PROBE_TRIES = 8;
 
 /** What goes out on a connection: sent again until the other end has acknowledged it. */
-export class Sending {
+export class Sender {
   /** The other end knows that all has been said. */
   isOver = false;
-  private readonly way: Way;
-  private readonly patience = new Patience();
+  private readonly way: Path;
+  private readonly rto = new RetransmissionTimeout();
   /** What is not acknowledged yet, sent or not, in order. */
   private readonly parts: Part[] = [];
   private written = 0;
@@ -63,11 +63,11 @@ export class Sending {
   /** The other end has taken nothing of what was sent last, for lack of room. */
   private isBlocked = false;
 
-  constructor(way: Way) {
+  constructor(way: Path) {
     this.way = way;
   }
 
-  /** Returns whether there is room for more; otherwise {@link Way.drained} is called later. */
+  /** Returns whether there is room for more; otherwise {@link Path.drained} is called later. */
   write(data: Buffer | string): boolean {
     let text = typeof data === 'string' ? data : data.toString('latin1');
     const last = this.parts.at(-1);
@@ -128,7 +128,7 @@ export class Sending {
   /** The other end is there, however long its program does not read. */
   private probed(): void {
     this.isBlocked = this.room === 0;
-    this.tries = this.isBlocked ? Math.min(this.tries, MOST_PROBE_TRIES) : 0;
+    this.tries = this.isBlocked ? Math.min(this.tries, MAX_PROBE_TRIES) : 0;
     if (this.isBlocked) return;
     this.resend();
     this.restart();
@@ -141,7 +141,7 @@ export class Sending {
 
   /** How long the other end has taken to answer. */
   measure(roundTrip: Micros): void {
-    this.patience.measure(roundTrip);
+    this.rto.measure(roundTrip);
   }
 
   stop(): void {
@@ -153,10 +153,10 @@ export class Sending {
   restart(): void {
     this.stop();
     if (!this.isWaiting) return;
-    this.timer = this.way.after(this.patience.waitAfter(this.tries, this.areSeveral), () => {
+    this.timer = this.way.after(this.rto.waitAfter(this.tries, this.areSeveral), () => {
       this.timer = null;
       this.tries += 1;
-      if (this.tries > MOST_TRIES) {
+      if (this.tries > MAX_TRIES) {
         this.way.gaveUp();
         return;
       }
@@ -167,7 +167,7 @@ export class Sending {
   }
 
   private get most(): number {
-    return this.way.isLocal ? ROOM : MOST_BYTES;
+    return this.way.isLocal ? ROOM : MAX_BYTES;
   }
 
   private get hasRoom(): boolean {

@@ -2,14 +2,14 @@ import { SECOND } from '../../../sim/index.ts';
 import type { PropertyWithWorkload, Workload } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { isServed } from '../responses.ts';
-import { targetInWords } from '../../runtime/requests/requests.ts';
+import { formatTarget } from '../../runtime/requests/requests.ts';
 import { runsAfter } from '../../runtime/termination.ts';
-import { askedInWords, eventsOf, hasSucceeded, inWords, operations } from './operations.ts';
+import { formatRequests, eventsOf, hasSucceeded, inWords, operations } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { repeatedRequest } from './repeated-request.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
-import { ASKING, PATIENCE, Quiet, QuietTime } from './timing.ts';
+import { REQUEST_WINDOW, DEFAULT_TIMEOUT, Quiet, QuietTime } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
 /** What {@link answersInTheEnd} asks for. */
@@ -25,7 +25,7 @@ const TRIES = 3;
 
 /** Requests that differ only in what they give along are of one kind. */
 function kindOf(request: unknown): string {
-  return targetInWords(request) ?? JSON.stringify(request);
+  return formatTarget(request) ?? JSON.stringify(request);
 }
 
 /**
@@ -56,7 +56,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
       const kinds = new Map(before.map(({ node, body }) => [`${node} ${kindOf(body)}`, { node, body }]));
       const last = Array.from({ length: TRIES }, () => [...kinds.values()]).flat();
       // A repeated write would hide a lost one from the last reads of other properties, or come between two that are compared.
-      const wait = run.planned.some(({ at: time }) => time >= run.chaos) ? ASKING : 0;
+      const wait = run.planned.some(({ at: time }) => time >= run.chaos) ? REQUEST_WINDOW : 0;
       return [...added, ...quiet.after(run, last).map((request) => ({ ...request, at: request.at + wait }))];
     },
   };
@@ -71,7 +71,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
       },
     ],
     workload,
-    recovery: quiet.recovery + ASKING,
+    recovery: quiet.recovery + REQUEST_WINDOW,
     monitor(view, report) {
       const time = new QuietTime(view, report, quiet);
       /** Those whose program still runs. */
@@ -100,7 +100,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
           remedy: quiet.remedy,
         });
       const judgeLater = (): void => {
-        judgedAt = view.now + PATIENCE;
+        judgedAt = view.now + DEFAULT_TIMEOUT;
         report.wakeAt(judgedAt);
       };
       return {
@@ -144,7 +144,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
             if (failed === undefined || earlier === undefined) continue;
             report.exercise(ID);
             if (tries.some((each) => hasSucceeded(each) || isServed(each.answer) === null)) continue;
-            const expected = `${askedInWords(failed)} is served as before, after ${quiet.words} without faults and requests`;
+            const expected = `${formatRequests(failed)} is served as before, after ${quiet.words} without faults and requests`;
             violate('What was served before is not served any more.', expected, failed, earlier);
           }
         },

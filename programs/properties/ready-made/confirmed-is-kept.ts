@@ -3,7 +3,7 @@ import { expectKnown } from '../../runtime/program.ts';
 import { isServed } from '../responses.ts';
 import {
   Interruptions,
-  askedInWords,
+  formatRequests,
   contentOf,
   eventsOf,
   inWords,
@@ -15,7 +15,7 @@ import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
 import { storeWorkload } from './store-workload.ts';
-import { PATIENCE, Quiet, QuietTime } from './timing.ts';
+import { DEFAULT_TIMEOUT, Quiet, QuietTime } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
 /** How {@link confirmedIsKept} uses a store. */
@@ -101,7 +101,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           node: reading.node,
           others: lost.operation.node === reading.node ? [] : [lost.operation.node],
           message: isRead ? 'A confirmed write is lost.' : 'A confirmed write cannot be read.',
-          expected: `${lost.value.replace(/-+$/, '')}, since ${askedInWords(lost.operation)} was confirmed`,
+          expected: `${lost.value.replace(/-+$/, '')}, since ${formatRequests(lost.operation)} was confirmed`,
           seen: inWords(reading),
           evidence: [
             ...eventsOf(...found.slice(0, 1).map(({ operation }) => operation), lost.operation, reading),
@@ -133,7 +133,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           const asked = time.isOver ? read.fieldsOf(operation.request) : null;
           if (asked === null) return null;
           unanswered.set(operation, asked.key);
-          report.wakeAt(view.now + PATIENCE);
+          report.wakeAt(view.now + DEFAULT_TIMEOUT);
           return () => judge(operation, asked.key);
         }),
         onNote(_node, note) {
@@ -145,7 +145,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         },
         onWake() {
           for (const [reading, key] of unanswered)
-            if (view.now >= reading.askedAt + PATIENCE) judge(reading, key);
+            if (view.now >= reading.askedAt + DEFAULT_TIMEOUT) judge(reading, key);
         },
       };
     },

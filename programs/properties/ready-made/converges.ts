@@ -57,7 +57,9 @@ export function converges(options: ConvergesOptions = {}): PropertyWithWorkload 
     ...(read !== null && { workload: storeWorkload({ write, read, at, quiet }) }),
     recovery: quiet.recovery,
     monitor: (view, report) =>
-      read === null ? sameStates(view, report, quiet, at) : sameAnswers(view, report, quiet, { write, read }),
+      read === null
+        ? sameStates(view, report, quiet, at)
+        : sameResponses(view, report, quiet, { write, read }),
   };
 }
 
@@ -70,7 +72,7 @@ function differing(quiet: Quiet): {
   return { message: 'Two nodes differ in the end.', expected, remedy: quiet.remedy };
 }
 
-function sameAnswers(
+function sameResponses(
   view: WorldView<ProcessTypes>,
   report: Reporter,
   quiet: Quiet,

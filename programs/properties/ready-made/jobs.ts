@@ -1,7 +1,7 @@
 import type { PropertyWithWorkload, Workload } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { assertionNote } from '../notes.ts';
-import { Interruptions, askedInWords, eventsOf, isConfirmed, operations } from './operations.ts';
+import { Interruptions, formatRequests, eventsOf, isConfirmed, operations } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
@@ -86,7 +86,7 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
           report.violate(id, {
             node: operation.node,
             message: 'A job that was accepted is not done.',
-            expected: `${job} is done, since ${askedInWords(operation)} was confirmed`,
+            expected: `${job} is done, since ${formatRequests(operation)} was confirmed`,
             seen: `not done after ${quiet.words} without faults and new jobs`,
             evidence: [...eventsOf(operation), ...interruptions.since(operation)],
             remedy: `${unreported}${quiet.remedy}`,

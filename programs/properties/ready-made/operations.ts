@@ -1,7 +1,7 @@
 import type { Micros, Monitor, NodeIndex, ProcessTypes, WorldView } from '../../../sim/index.ts';
 import type { LostNote } from '../../os/disk/lost-files.ts';
 import { isServed } from '../responses.ts';
-import { requestInWords } from '../../runtime/requests/requests.ts';
+import { formatRequest } from '../../runtime/requests/requests.ts';
 import type { HttpResponse } from '../../runtime/requests/requests.ts';
 import { short } from '../../runtime/labels/short-text.ts';
 import { runsAfter } from '../../runtime/termination.ts';
@@ -29,11 +29,11 @@ export function operations(
       const operation = { node, request, askedAt: view.now, askedIn: view.events, answeredIn: Infinity };
       open.set(`${node} ${id}`, { operation, answered: asked(operation) });
     },
-    onRespond(node, id, answer, origin) {
+    onRespond(node, id, response, origin) {
       const found = origin < 0 ? open.get(`${node} ${id}`) : undefined;
       if (found === undefined) return;
       open.delete(`${node} ${id}`);
-      Object.assign(found.operation, { answer, answeredIn: view.events });
+      Object.assign(found.operation, { answer: response, answeredIn: view.events });
       found.answered?.();
     },
   };
@@ -91,15 +91,15 @@ export function contentOf(operation: Operation): string {
 /** `get("key1") returns "value2"`, or how else it has ended. */
 export function inWords(operation: Operation): string {
   const { status, error } = outcomeOf(operation);
-  const asked = askedInWords(operation);
+  const asked = formatRequests(operation);
   if (!isAnswered(operation)) return `${asked} gets no answer`;
   if (error !== undefined) return `${asked} fails: ${short(error.split('\n', 1)[0] ?? '')}`;
   return `${asked} ${status === undefined ? 'returns' : `gets ${status}`} ${short(contentOf(operation))}`;
 }
 
 /** `get("key1")`. */
-export function askedInWords({ request }: Operation): string {
-  return short(requestInWords(request) ?? JSON.stringify(request));
+export function formatRequests({ request }: Operation): string {
+  return short(formatRequest(request) ?? JSON.stringify(request));
 }
 
 /** The events that a report shows of them. */
@@ -107,6 +107,6 @@ export function eventsOf(...shown: readonly Operation[]): readonly number[] {
   return shown.flatMap((each) => (isAnswered(each) ? [each.askedIn, each.answeredIn] : [each.askedIn]));
 }
 
-function outcomeOf({ answer }: Operation): HttpResponse & { readonly result?: unknown } {
-  return typeof answer === 'object' && answer !== null ? answer : { result: answer };
+function outcomeOf({ answer: response }: Operation): HttpResponse & { readonly result?: unknown } {
+  return typeof response === 'object' && response !== null ? response : { result: response };
 }

@@ -12,9 +12,9 @@ export interface QuietOptions {
 }
 
 /** The last requests of a run are spread over this time, */
-export const ASKING = 5 * SECOND;
+export const REQUEST_WINDOW = 5 * SECOND;
 /** and each has so long to be answered. */
-export const PATIENCE = 20 * SECOND;
+export const DEFAULT_TIMEOUT = 20 * SECOND;
 
 /** The quiet time of a property, and the last requests, which follow it. */
 export class Quiet {
@@ -35,7 +35,7 @@ export class Quiet {
 
   /** What a run needs after its faults for the quiet time, the last requests and their answers. */
   get recovery(): Micros {
-    return this.length + ASKING + PATIENCE + SECOND;
+    return this.length + REQUEST_WINDOW + DEFAULT_TIMEOUT + SECOND;
   }
 
   /** The last requests with their times, one after the other. */
@@ -43,7 +43,7 @@ export class Quiet {
     { chaos }: WorkloadRun,
     asked: readonly A[],
   ): readonly (A & { readonly at: Micros })[] {
-    const apart = Math.floor(ASKING / asked.length / MILLISECOND) * MILLISECOND;
+    const apart = Math.floor(REQUEST_WINDOW / asked.length / MILLISECOND) * MILLISECOND;
     return asked.map((each, position) => ({ at: chaos + this.length + position * apart, ...each }));
   }
 

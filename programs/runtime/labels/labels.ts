@@ -1,25 +1,25 @@
 import type { SystemWords } from '../../../sim/index.ts';
-import { exchangeInWords } from '../../databases/redis/command-action.ts';
-import { packetsInWords } from '../../databases/mariadb/format-packets.ts';
-import { rowsInWords } from '../../databases/shared/invariants.ts';
+import { formatExchange } from '../../databases/redis/command-action.ts';
+import { formatPackets } from '../../databases/mariadb/format-packets.ts';
+import { formatRows } from '../../databases/shared/invariants.ts';
 import type { InvariantNote } from '../../databases/shared/invariants.ts';
 import {
-  conversationInWords,
+  formatConversation,
   isRejected,
   isStatementAction,
-  statementInWords,
+  formatStatement,
 } from '../../databases/shared/statement-action.ts';
 import type { StatementAction } from '../../databases/shared/statement-action.ts';
-import { fileActionInWords } from '../../os/disk/file-action.ts';
+import { formatFileAction } from '../../os/disk/file-action.ts';
 import type { FileAction } from '../../os/disk/file-action.ts';
 import type { SyncNote } from '../../os/disk/files.ts';
 import type { LostNote } from '../../os/disk/lost-files.ts';
 import type { AssertionNote } from '../../properties/notes.ts';
 import { readableLine } from './log-lines.ts';
 import type { LogNote } from '../../node/process/console.ts';
-import { framesInWords } from '../../node/http2/protocol/format-frames.ts';
-import { answerInWords, requestInWords } from '../requests/requests.ts';
-import { isMishap } from '../../services/service-faults.ts';
+import { formatFrames } from '../../node/http2/protocol/format-frames.ts';
+import { formatResponse, formatRequest } from '../requests/requests.ts';
+import { isServiceFault } from '../../services/service-faults.ts';
 import type { ServiceNote } from '../../services/service-faults.ts';
 import { short, shortContent } from './short-text.ts';
 import { isSignal } from '../signals.ts';
@@ -38,16 +38,16 @@ const SEGMENTS: Readonly<Record<Exclude<Segment['kind'], 'data' | 'datagram'>, s
 };
 
 /** Words for what programs send, and for what they say of themselves. */
-export const programWords: SystemWords = {
+export const programLabels: SystemWords = {
   message(payload: unknown) {
     if (!isSegment(payload)) {
-      const asked = answerInWords(payload) ?? requestInWords(payload);
+      const asked = formatResponse(payload) ?? formatRequest(payload);
       return asked === undefined ? undefined : short(asked);
     }
     if (payload.kind === 'datagram') return `a datagram ${quoted(payload.data)}`;
     if (payload.kind !== 'data') return SEGMENTS[payload.kind];
     const { data, request, to } = payload;
-    return data === '' ? 'a part of a message' : dataInWords(data, to, request);
+    return data === '' ? 'a part of a message' : formatData(data, to, request);
   },
   isRoutine(payload: unknown) {
     if (isSegment(payload)) return payload.kind !== 'rst' && (payload.kind !== 'data' || payload.data === '');
@@ -55,12 +55,12 @@ export const programWords: SystemWords = {
   },
   isAnswer: (payload: unknown) =>
     isSegment(payload) && payload.kind === 'data' && payload.data.startsWith('HTTP/1.'),
-  isFault: isMishap,
+  isFault: isServiceFault,
   joined,
   action: (action) =>
     isStatementAction(action as FileAction | StatementAction)
-      ? statementInWords(action as StatementAction)
-      : fileActionInWords(action as FileAction),
+      ? formatStatement(action as StatementAction)
+      : formatFileAction(action as FileAction),
   hasFailed: (action) => isRejected(action as FileAction | StatementAction),
   // The machine has one timer for all that a program waits for.
   timer: (name) => (isSignal(name) ? `receives ${name}` : 'goes on after a wait'),
@@ -106,7 +106,7 @@ export const programWords: SystemWords = {
       case 'invariant':
         return told.broken.length === 0
           ? `finds that ${quoted(told.sentence)}`
-          : `now has ${rowsInWords(told.broken)}`;
+          : `now has ${formatRows(told.broken)}`;
       case 'operation':
         return `begins ${shortContent(JSON.stringify(told.input))}`;
       case 'operation-ok':
@@ -154,18 +154,18 @@ function joined(messages: readonly unknown[]): readonly unknown[] {
 }
 
 /** An HTTP message by its first line and its body; other data by its beginning. */
-function dataInWords(bytes: string, to: Side, answered?: string): string {
+function formatData(bytes: string, to: Side, answered?: string): string {
   const frame = textOfFrame(Buffer.from(bytes, 'latin1'));
   if (frame !== null) return `a WebSocket message ${quoted(frame)}`;
   const sent = Buffer.from(bytes, 'latin1');
   if (isHandshake(sent)) {
     // The first request travels with the end of the handshake.
     const request = afterHandshake(sent);
-    return request.length === 0 ? 'a TLS handshake' : dataInWords(request.toString('latin1'), to, answered);
+    return request.length === 0 ? 'a TLS handshake' : formatData(request.toString('latin1'), to, answered);
   }
-  const said = conversationInWords(sent) ?? exchangeInWords(sent, to) ?? packetsInWords(sent);
+  const said = formatConversation(sent) ?? formatExchange(sent, to) ?? formatPackets(sent);
   if (said !== null) return short(said);
-  const framed = framesInWords(sent);
+  const framed = formatFrames(sent);
   if (framed !== null) return short(framed);
   const data = Buffer.from(bytes, 'latin1').toString('utf8');
   const [head = '', ...rest] = data.split('\r\n\r\n');

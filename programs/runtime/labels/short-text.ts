@@ -1,11 +1,11 @@
 import { withRunTimes } from '../../../sim/format/text/run-times.ts';
 
 /** No text in a report is longer. */
-export const LONGEST = 80;
+export const MAX_TEXT_LENGTH = 80;
 
 /** Long values of JSON, and what is left of them. */
-const LONGEST_STRING = 24;
-const MOST_ITEMS = 3;
+const MAX_STRING_LENGTH = 24;
+const MAX_ITEMS = 3;
 
 /** As deep as JSON is shown at first; deeper parts are left out one level after the other until the rest is short. */
 const DEEPEST = 6;
@@ -13,12 +13,12 @@ const DEEPEST = 6;
 /** A text in one line, cut where it gets too long. */
 export function short(text: string): string {
   const line = withRunTimes(text).replace(/\s+/g, ' ');
-  return line.length > LONGEST ? `${line.slice(0, LONGEST)}…` : line;
+  return line.length > MAX_TEXT_LENGTH ? `${line.slice(0, MAX_TEXT_LENGTH)}…` : line;
 }
 
 /** As {@link short}; but of long JSON, inner values are cut first, so that all of its fields are seen. */
 export function shortContent(text: string): string {
-  if (text.length <= LONGEST || !/^\s*[[{]/.test(text)) return short(text);
+  if (text.length <= MAX_TEXT_LENGTH || !/^\s*[[{]/.test(text)) return short(text);
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -28,7 +28,7 @@ export function shortContent(text: string): string {
   }
   for (let depth = DEEPEST; depth > 1; depth -= 1) {
     const outline = JSON.stringify(outlined(value, depth)).replaceAll('"…"', '…');
-    if (outline.length <= LONGEST) return outline;
+    if (outline.length <= MAX_TEXT_LENGTH) return outline;
   }
   return short(JSON.stringify(value, (_key, each: unknown) => shortValue(each)));
 }
@@ -42,7 +42,8 @@ function outlined(value: unknown, depth: number): unknown {
 }
 
 function shortValue(value: unknown): unknown {
-  if (typeof value === 'string' && value.length > LONGEST_STRING) return `${value.slice(0, LONGEST_STRING)}…`;
-  if (!Array.isArray(value) || value.length <= MOST_ITEMS) return value;
-  return [...(value as unknown[]).slice(0, MOST_ITEMS), `… ${value.length - MOST_ITEMS} more`];
+  if (typeof value === 'string' && value.length > MAX_STRING_LENGTH)
+    return `${value.slice(0, MAX_STRING_LENGTH)}…`;
+  if (!Array.isArray(value) || value.length <= MAX_ITEMS) return value;
+  return [...(value as unknown[]).slice(0, MAX_ITEMS), `… ${value.length - MAX_ITEMS} more`];
 }

@@ -14,9 +14,9 @@ import { Loader } from './loader.ts';
 import type { LaterModule } from './loader.ts';
 import { moduleCompiler } from './module-compiler.ts';
 import { modulesIn, ownModules, withPlaces } from './module-places.ts';
-import { Places } from './source-locations.ts';
+import { SourceLocations } from './source-locations.ts';
 import { ProjectFiles } from './project-files.ts';
-import { guardRegion } from '../../os/locale/locale-functions.ts';
+import { guardLocale } from '../../os/locale/locale-functions.ts';
 
 /** What else the code is given. The names with `lockstep` in them are written into it when it is bundled. */
 const PARAMETERS = [
@@ -72,14 +72,14 @@ export async function codeOf(file: string, written?: string): Promise<Code> {
   const project = new ProjectFiles(file);
   const placeOf = (each: string): string => project.placeOf(each);
   const { text, declarations } = withPlaces(await bundleOf(file, placeOf, written), file, placeOf);
-  const places = new Places(file, text, placeOf);
+  const places = new SourceLocations(file, text, placeOf);
   const names = [...PARAMETERS, ...Object.keys(GLOBALS)];
   const free = [...Object.keys(GLOBALS), 'process', 'console'];
   const body = inFunction(text, declarations, free) + (isDebugged() ? places.forDebugger() : '');
   const run = compileFunction(body, names, { filename: places.script });
   guardConstructors();
   guardEvents();
-  guardRegion();
+  guardLocale();
   project.modules = () => modulesIn(text, file, placeOf);
   const compile = moduleCompiler(transformSync);
   const others = new Map<string, Promise<Code>>();

@@ -8,7 +8,7 @@ const END = /, "([\w$]+)"\)/g;
 /** or else that of the variable or property which it is given. */
 const GIVEN = /([\w$]+)(?: =|:) $/;
 /** No name is longer. */
-const MOST_LETTERS = 100;
+const MAX_LETTERS = 100;
 
 /** In the place of a text: all that follows stays where it is. */
 const blank = (text: string): string => text.replace(/[^\n]/g, ' ');
@@ -38,7 +38,7 @@ export function withFewNames(bundle: string): string {
   const cuts: [from: number, to: number, instead: string][] = [];
   // The innermost call comes first, and takes its end away from what surrounds it.
   for (const { 0: call, 1: own, index: from } of [...text.matchAll(IN_EXPRESSION)].reverse()) {
-    const name = own ?? GIVEN.exec(text.slice(Math.max(0, from - MOST_LETTERS), from))?.[1] ?? '';
+    const name = own ?? GIVEN.exec(text.slice(Math.max(0, from - MAX_LETTERS), from))?.[1] ?? '';
     const to = from + call.length;
     const possible = ends.get(name) ?? [];
     const found = possible.findIndex(

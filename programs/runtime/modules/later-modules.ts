@@ -9,7 +9,7 @@ const COMPUTED = /\b(?:import|require)\((?!\s*(?:'[^'\n]*'|"[^"\n]*"|`[^`$\n]*`)
 const SOURCE = /^(?!.*\.(?:test|spec|d)\.).*\.[cm]?[jt]sx?$/;
 const SKIPPED: ReadonlySet<string> = new Set(['node_modules', 'dist', 'build', 'coverage', '.git']);
 /** More are not looked through. */
-const MOST_FILES = 500;
+const MAX_FILES = 500;
 
 /** Whether a file of the program itself asks for modules by computed names. */
 export function asksLater(file: string): boolean {
@@ -29,7 +29,7 @@ export function modulesBeside(askers: readonly string[]): readonly string[] {
       if (entry.isDirectory() && !SKIPPED.has(entry.name)) folders.add(path);
       else if (entry.isFile() && SOURCE.test(entry.name)) found.add(path);
     }
-    if (found.size > MOST_FILES) return [];
+    if (found.size > MAX_FILES) return [];
   }
   return [...found].sort();
 }

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { bundleOf } from './bundle.ts';
-import { Places } from './source-locations.ts';
+import { SourceLocations } from './source-locations.ts';
 
 it('stack traces that a program logs name its own files, and nothing of the machine', async () => {
   const file = join(import.meta.dirname, '../../testing/echo-server.ts');
   const bundle = await bundleOf(file);
-  const places = new Places(file, bundle);
+  const places = new SourceLocations(file, bundle);
   const line = bundle.split('\n').findIndex((text) => text.startsWith('server.listen(')) + 1;
   const logged = `Error: refused
     at listen (${places.script}:${line}:8)
@@ -23,7 +23,7 @@ it('stack traces that a program logs name its own files, and nothing of the mach
 it('does not take what surrounds a program for a part of it', async () => {
   const file = join(import.meta.dirname, '../../testing/echo-server.ts');
   const bundle = await bundleOf(file);
-  const places = new Places(file, bundle);
+  const places = new SourceLocations(file, bundle);
   const line = bundle.split('\n').findIndex((text) => text.startsWith('server.listen(')) + 1;
   const error = new Error('refused');
   error.stack = `Error: refused

@@ -4,7 +4,7 @@ import type { SourceMapPayload } from 'node:module';
 import { basename, dirname, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ImpureProcessError, LocatedError } from '../../../sim/index.ts';
-import { remedyFor } from '../hints.ts';
+import { hintFor } from '../hints.ts';
 
 /** A function in a stack trace, with the place where it was. */
 const FRAME = /^(\s*at (?:.* )?\(?)(lockstep-program:|file:\/\/)(.*):(\d+):(\d+)(\)?)$/;
@@ -16,7 +16,7 @@ const LOGGED_FRAME = /\n\s+at [^\n]*:\d+:\d+\)?(?=\n| \{|$)/g;
 const MAP = /\n\/\/# sourceMappingURL=data:application\/json;base64,([\w+/=]+)\s*$/;
 
 /** So many functions are named. */
-const MOST_PLACES = 4;
+const MAX_LOCATIONS = 4;
 
 /** The text of the file in which an error was made, a package's too. */
 function sourceOf({ stack = '' }: Error): string | undefined {
@@ -25,7 +25,7 @@ function sourceOf({ stack = '' }: Error): string | undefined {
 }
 
 /** Finds the places of a program's bundle in the files that it was made from. */
-export class Places {
+export class SourceLocations {
   /** What stack traces call the bundle. */
   readonly script: string;
   private readonly directory: string;
@@ -108,7 +108,7 @@ export class Places {
     this.restore(error instanceof ImpureProcessError ? error.cause : error);
     if (error instanceof ImpureProcessError || !(error instanceof Error)) return error;
     const places = this.passedBy(error);
-    return places === null ? error : new LocatedError(places, error, remedyFor(error), sourceOf(error));
+    return places === null ? error : new LocatedError(places, error, hintFor(error), sourceOf(error));
   }
 
   /** The functions of the program that an error has passed through, the innermost first; null for none. */
@@ -120,7 +120,7 @@ export class Places {
       const place = `${relative(this.directory, file)}:${line}:${column}`;
       return [name === undefined ? place : `${name} (${place})`];
     });
-    return found.length === 0 ? null : found.slice(0, MOST_PLACES).join(', called by ');
+    return found.length === 0 ? null : found.slice(0, MAX_LOCATIONS).join(', called by ');
   }
 
   /** A line of a stack with the file that its author knows; null if it is none of the program. */

@@ -20,5 +20,5 @@ function feedbackAfter(first: string): readonly string[] {
 
 it.runIf(process.versions.node.startsWith('20.'))('keeps V8 from giving up on the objects of ticks', () => {
   expect(feedbackAfter('')).toContain('MEGAMORPHIC');
-  expect(feedbackAfter('keepTicksQuick()')).toEqual(['MONOMORPHIC']);
+  expect(feedbackAfter('keepTicksFast()')).toEqual(['MONOMORPHIC']);
 });

@@ -9,7 +9,7 @@ const kept: object[] = [];
  * long from then on. That happens when a full collection finds no tick alive, or when an id is first stored as a fraction. An object
  * of the same shape, with fractions, prevents both. It has to exist before many ticks have passed.
  */
-export function keepTicksQuick(): void {
+export function keepTicksFast(): void {
   const [id = '', trigger = ''] = Object.getOwnPropertySymbols(new AsyncResource('TickObject'));
-  kept.push({ [id]: 0.5, [trigger]: 0.5, callback: keepTicksQuick, args: undefined });
+  kept.push({ [id]: 0.5, [trigger]: 0.5, callback: keepTicksFast, args: undefined });
 }

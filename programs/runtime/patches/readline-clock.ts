@@ -15,7 +15,7 @@ const seenAt = new WeakMap<object, number | null>();
  * Has `readline` measure `crlfDelay` on the virtual clock while programs run. Otherwise the speed of the real machine would decide
  * whether a line end that arrives in two pieces is one or two. Returns what undoes it.
  */
-export function setLineEnds(): () => void {
+export function useVirtualReadlineClock(): () => void {
   const now = (): number => running()?.kernel.milliseconds ?? Date.now();
   Object.defineProperty(SHARED, FIELD, {
     configurable: true,

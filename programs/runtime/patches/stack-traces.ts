@@ -1,4 +1,4 @@
-import type { Places } from '../modules/source-locations.ts';
+import type { SourceLocations } from '../modules/source-locations.ts';
 
 /** What stack traces call the bundles of programs, and files that they have loaded later. */
 const OWN = /(lockstep-program|lockstep-file):(\/.*?):(\d+):(\d+)/;
@@ -12,7 +12,7 @@ type Place = NodeJS.CallSite & { toString(): string };
 let usual: Format;
 
 /** Whose stacks are formatted. */
-let owner: { readonly places: Places | null } | null = null;
+let owner: { readonly places: SourceLocations | null } | null = null;
 
 /**
  * The stack of an error as its program sees it: with its own functions alone, at their lines in the files of its machine. Those of the
@@ -34,7 +34,7 @@ function ownStack(error: Error, frames: readonly NodeJS.CallSite[]): string {
 }
 
 /** From now on, stacks are formatted for a program, or for everything else. */
-export function showOwnStacks(program: { readonly places: Places | null } | null): void {
+export function installStackTraces(program: { readonly places: SourceLocations | null } | null): void {
   owner = program;
   const isProgram = program !== null;
   if (isProgram === (Error.prepareStackTrace === ownStack)) return;

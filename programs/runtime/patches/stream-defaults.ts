@@ -4,7 +4,7 @@ import { getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
 const STREAM_BYTES = 16_384;
 
 /** Has streams do the same in each version of Node while programs run. Returns what undoes it. */
-export function setStreams(): () => void {
+export function setStreamDefaults(): () => void {
   const bytes = getDefaultHighWaterMark(false);
   const stream: unknown = Reflect.get(Blob.prototype, 'stream');
   // They hold more since version 22, and a program would stop writing at another time.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { always, createWorld, defineSystem } from '../../../sim/index.ts';
 import type { ProcessTypes, WorldView } from '../../../sim/index.ts';
-import { EarlierAnswers, fieldsNeededBy } from './earlier-responses.ts';
+import { EarlierResponses, fieldsNeededBy } from './earlier-responses.ts';
 import { loadPrograms } from '../load-programs.ts';
 import { httpClient, program } from '../program.ts';
 import { runToEnd } from '../settle.ts';
@@ -49,23 +49,23 @@ describe('a request that needs a field of an earlier answer', () => {
   });
 
   it('takes a field alone from an answer without a name, if one has it', () => {
-    const earlier = new EarlierAnswers();
+    const earlier = new EarlierResponses();
     const pay = { url: '/orders/{id}/payment' };
-    const answer = (body: unknown, as?: string): void => {
+    const response = (body: unknown, as?: string): void => {
       earlier.add(body, { ...(as !== undefined && { as }), given: earlier.valuesFor(pay) });
     };
-    answer({ id: 1 }, 'guest');
+    response({ id: 1 }, 'guest');
     // There is no other yet, and to be told the same again is no news.
-    answer({ id: 1, paid: true });
-    answer({ id: 2 }, 'guest');
+    response({ id: 1, paid: true });
+    response({ id: 2 }, 'guest');
     expect(earlier.fill(pay).url).toBe('/orders/2/payment');
-    answer({ id: 70, guest: 'ann' });
-    answer({ id: 3 }, 'guest');
+    response({ id: 70, guest: 'ann' });
+    response({ id: 3 }, 'guest');
     expect(earlier.fill({ url: '/{id}/{guest.id}' }).url).toBe('/70/3');
   });
 
   it('keeps the fields of an answer that a later one of the same name does not have', () => {
-    const earlier = new EarlierAnswers();
+    const earlier = new EarlierResponses();
     earlier.add({ guest: { id: 'g1', name: 'ann' } });
     earlier.add({ guest: { error: 'already exists' } });
     expect(earlier.fill({ url: '/{guest.id}' }).url).toBe('/g1');
@@ -100,7 +100,7 @@ describe('a request that needs a field of an earlier answer', () => {
 
 describe('the fields of a request', () => {
   it('are written as a part of a path, as a whole link, and into headers', () => {
-    const earlier = new EarlierAnswers();
+    const earlier = new EarlierResponses();
     earlier.add({ id: 'a/b', next: '/orders?page=2', user: { name: 'Ann' } });
     earlier.add([{ id: 7 }]);
     expect(earlier.fill({ url: '/orders/{id}', headers: { as: 'user {user.name}' } })).toEqual({

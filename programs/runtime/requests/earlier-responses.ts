@@ -20,41 +20,41 @@ export function fieldOf(body: unknown, field: string): unknown {
 }
 
 /** By the list of a world's nodes, what each of them was answered: who uses a service remembers it when a machine crashes. */
-const worlds = new WeakMap<readonly string[], Map<string, EarlierAnswers>>();
+const worlds = new WeakMap<readonly string[], Map<string, EarlierResponses>>();
 
 /** What a node of a running world was answered. */
-export function earlierAnswersOf(nodes: readonly string[], node: string): EarlierAnswers {
-  const known = worlds.get(nodes) ?? new Map<string, EarlierAnswers>();
+export function earlierResponsesOf(nodes: readonly string[], node: string): EarlierResponses {
+  const known = worlds.get(nodes) ?? new Map<string, EarlierResponses>();
   worlds.set(nodes, known);
-  const found = known.get(node) ?? new EarlierAnswers(known);
+  const found = known.get(node) ?? new EarlierResponses(known);
   known.set(node, found);
   return found;
 }
 
 /** Where an answer comes from. */
-interface AnswerOrigin extends Pick<HttpRequest, 'as'> {
+interface ResponseOrigin extends Pick<HttpRequest, 'as'> {
   readonly given?: ReadonlyMap<string, unknown>;
 }
 
 /** How the error of a request begins that was not made, because no answer has had a field that it needs. */
-export const NOT_ANSWERED = 'no answer has had';
+export const NO_RESPONSE = 'no answer has had';
 
 /** What a node was answered, as far as later requests can need it: of each field the latest value. */
-export class EarlierAnswers {
+export class EarlierResponses {
   private readonly named = new Map<string, unknown>();
   /** The fields of answers without a name. */
   private readonly unnamed = new Map<string, unknown>();
   /** Those of all answers: until one without a name has had a field, any other will do. */
   private readonly fields = new Map<string, unknown>();
-  private readonly others: ReadonlyMap<string, EarlierAnswers>;
+  private readonly others: ReadonlyMap<string, EarlierResponses>;
 
   /** `others`: by node, what it was answered. */
-  constructor(others: ReadonlyMap<string, EarlierAnswers> = new Map()) {
+  constructor(others: ReadonlyMap<string, EarlierResponses> = new Map()) {
     this.others = others;
   }
 
   /** `as`: the name of the answer. `given`: what its request took from earlier ones, by their fields. */
-  add(body: unknown, { as: name, given }: AnswerOrigin = {}): void {
+  add(body: unknown, { as: name, given }: ResponseOrigin = {}): void {
     if (name !== undefined) merge(this.named, { [name]: body });
     if (!isRecord(body)) return;
     merge(this.fields, body);
@@ -78,7 +78,7 @@ export class EarlierAnswers {
     const values = this.valuesFor(request);
     if (values.size === 0) return request;
     const missing = [...values.keys()].find((field) => values.get(field) === undefined);
-    if (missing !== undefined) throw new Error(`${NOT_ANSWERED} '${missing}' yet`);
+    if (missing !== undefined) throw new Error(`${NO_RESPONSE} '${missing}' yet`);
     const filled = (text: string): string =>
       text.replace(FIELD, (_all, field: string) => inText(values.get(field)));
     const inJson = (value: unknown): unknown => {

@@ -1,5 +1,5 @@
 import { program } from '../current.ts';
-import type { EarlierAnswers } from './earlier-responses.ts';
+import type { EarlierResponses } from './earlier-responses.ts';
 import { fetch } from '../../node/http/fetch.ts';
 import { setTimeout } from '../../node/timers/timers.ts';
 import { withoutFields } from '../../properties/ready-made/request-template.ts';
@@ -72,7 +72,7 @@ export interface Answered {
 }
 
 /** Carries out a request of the plan. */
-export async function answered(planned: unknown, earlier: EarlierAnswers): Promise<Answered> {
+export async function answered(planned: unknown, earlier: EarlierResponses): Promise<Answered> {
   if (!isFetch(planned)) return { request: planned, answer: await outcomeOf(planned) };
   const given = earlier.valuesFor(planned);
   let request: HttpRequest;
@@ -176,7 +176,7 @@ function methodOf({ method, json, body }: HttpRequest): string {
 }
 
 /** `POST http://server:8080/lock {"client":"ann"}`, or `work(1)`; undefined for anything else. */
-export function requestInWords(request: unknown): string | undefined {
+export function formatRequest(request: unknown): string | undefined {
   if (isCall(request)) {
     const values = (request.with ?? []).map((value) => JSON.stringify(value));
     return `${request.call}(${values.join(', ')})`;
@@ -188,13 +188,13 @@ export function requestInWords(request: unknown): string | undefined {
 }
 
 /** What a request asks for, whatever it gives along: `POST http://server:8080/orders/{id}` or `work()`; undefined for anything else. */
-export function targetInWords(request: unknown): string | undefined {
+export function formatTarget(request: unknown): string | undefined {
   if (isCall(request)) return `${request.call}()`;
   return isFetch(request) ? `${methodOf(request)} ${withoutFields(request.url)}` : undefined;
 }
 
 /** `200 (GET http://shop:8080/orders/o1) {"id":"o1"}`; undefined for anything but an answer over HTTP. */
-export function answerInWords(answer: unknown): string | undefined {
+export function formatResponse(answer: unknown): string | undefined {
   if (!isFetch(answer) || !('status' in answer || 'error' in answer)) return undefined;
   const { status, body, error, method = '', url } = answer as HttpResponse & { readonly url: string };
   const content = typeof body === 'string' ? body : JSON.stringify(body ?? error);

@@ -20,7 +20,7 @@ const FORMATS: Readonly<Record<string, string>> = {
 /** From this depth on, objects have only the fields that they must have, and lists only such items. */
 const FULL_DEPTH = 4;
 /** No list or text is made longer. */
-const LONGEST = 1000;
+const MAX_LENGTH = 1000;
 
 /** The example of a media type or a header, or else a value that its schema allows; undefined if it has neither. */
 export function exampleOf(content: Part): unknown {
@@ -89,7 +89,7 @@ function ownValue(schema: Part, within: readonly unknown[], depth: number): unkn
     }
     case 'array': {
       const usual = Math.min(depth < FULL_DEPTH ? 1 : 0, number('maxItems') ?? 1);
-      const length = Math.min(LONGEST, Math.max(usual, number('minItems') ?? 0));
+      const length = Math.min(MAX_LENGTH, Math.max(usual, number('minItems') ?? 0));
       const items = schema.at('items');
       const item = length === 0 || items.isAbsent ? undefined : valueOf(items, within, depth + 1);
       return item === undefined ? [] : Array.from({ length }, () => item);
@@ -97,7 +97,7 @@ function ownValue(schema: Part, within: readonly unknown[], depth: number): unkn
     case 'string': {
       const format = String(schema.at('format').value);
       if (Object.hasOwn(FORMATS, format)) return FORMATS[format];
-      return 'text'.padEnd(Math.min(LONGEST, number('minLength') ?? 0), 't').slice(0, number('maxLength'));
+      return 'text'.padEnd(Math.min(MAX_LENGTH, number('minLength') ?? 0), 't').slice(0, number('maxLength'));
     }
     case 'integer':
     case 'number': {

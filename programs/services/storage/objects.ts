@@ -18,7 +18,7 @@ export interface Upload {
   readonly parts: Map<number, Buffer>;
 }
 
-const LONGEST_TEXT = 1000;
+const MAX_TEXT_LENGTH = 1000;
 
 const stores = new WeakMap<StorageState, Objects>();
 
@@ -50,7 +50,7 @@ export class Objects {
 
   put(name: string, stored: Stored): void {
     const { bytes, etag } = stored;
-    const text = bytes.length <= LONGEST_TEXT ? bytes.toString() : '\0';
+    const text = bytes.length <= MAX_TEXT_LENGTH ? bytes.toString() : '\0';
     this.stored.set(name, stored);
     this.state.objects[name] = { size: bytes.length, etag, ...(!/[\0\ufffd]/.test(text) && { text }) };
   }

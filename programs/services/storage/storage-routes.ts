@@ -4,7 +4,7 @@ import type { Routes, ServiceAnswer, ServiceRequest } from '../routes.ts';
 import { Objects, etagOf } from './objects.ts';
 import type { Stored, Upload } from './objects.ts';
 import type { StorageState } from './storage-state.ts';
-import { textsOf, xmlAnswer, xmlError } from './xml.ts';
+import { textsOf, xmlResponse, xmlError } from './xml.ts';
 
 /** A request for a bucket, or for an object in it. */
 interface Request extends ServiceRequest<StorageState> {
@@ -20,8 +20,8 @@ interface Request extends ServiceRequest<StorageState> {
 const PLAIN_PARAMETER =
   /^(x-id|x-amz-.*|response-.*|prefix|delimiter|max-keys|continuation-token|start-after|encoding-type|fetch-owner|partNumber)$/i;
 const KEPT_HEADER = /^(content-(type|disposition|language)|cache-control|x-amz-meta-.*)$/;
-const LEAST_PART = 5 * 1024 * 1024;
-const MOST_KEYS = 1000;
+const MIN_PART = 5 * 1024 * 1024;
+const MAX_KEYS = 1000;
 
 const noSuchKey = (): ServiceAnswer => xmlError(404, 'NoSuchKey', 'There is no such key.');
 const unmet = (): ServiceAnswer =>
@@ -54,7 +54,7 @@ function headersOf({ headers }: Request): Stored['headers'] {
 }
 
 /** Writes an object if the conditions of the request hold, and answers so. */
-function write(request: Request, stored: Omit<Stored, 'modified'>, answer: ServiceAnswer): ServiceAnswer {
+function write(request: Request, stored: Omit<Stored, 'modified'>, response: ServiceAnswer): ServiceAnswer {
   const { objects, name, now, headers } = request;
   const before = objects.get(name);
   if (headers['if-none-match'] !== undefined && before !== undefined) return unmet();
@@ -63,7 +63,7 @@ function write(request: Request, stored: Omit<Stored, 'modified'>, answer: Servi
     if (!matches(headers['if-match'], before.etag)) return unmet();
   }
   objects.put(name, { ...stored, modified: now });
-  return answer;
+  return response;
 }
 
 function put(request: Request): ServiceAnswer {
@@ -83,7 +83,7 @@ function put(request: Request): ServiceAnswer {
   return write(
     request,
     copy,
-    xmlAnswer('CopyObjectResult', { ETag: copy.etag, LastModified: new Date(now).toISOString() }),
+    xmlResponse('CopyObjectResult', { ETag: copy.etag, LastModified: new Date(now).toISOString() }),
   );
 }
 
@@ -115,9 +115,9 @@ function list({ objects, bucket, query }: Request): ServiceAnswer {
   }
   const last = token === undefined ? Buffer.from(after) : Buffer.from(token, 'base64url');
   const left = [...entries].filter(([key]) => Buffer.compare(Buffer.from(key), last) > 0);
-  const page = left.slice(0, Math.min(MOST_KEYS, Number(query['max-keys'] ?? MOST_KEYS)));
+  const page = left.slice(0, Math.min(MAX_KEYS, Number(query['max-keys'] ?? MAX_KEYS)));
   const isTruncated = page.length < left.length;
-  return xmlAnswer('ListBucketResult', {
+  return xmlResponse('ListBucketResult', {
     Name: bucket,
     Prefix: prefix,
     KeyCount: page.length,
@@ -154,18 +154,18 @@ function complete(request: Request, upload: Upload, end: () => void): ServiceAns
   const parts = numbers.flatMap((number) => upload.parts.get(Number(number)) ?? []);
   if (parts.length === 0 || parts.length < numbers.length)
     return xmlError(400, 'InvalidPart', 'A part is missing.');
-  if (parts.slice(0, -1).some(({ length }) => length < LEAST_PART))
+  if (parts.slice(0, -1).some(({ length }) => length < MIN_PART))
     return xmlError(400, 'EntityTooSmall', 'Only the last part may be smaller than 5 MiB.');
   const digests = Buffer.concat(parts.map((part) => createHash('md5').update(part).digest()));
   const etag = `${etagOf(digests).slice(0, -1)}-${parts.length}"`;
-  const done = xmlAnswer('CompleteMultipartUploadResult', {
+  const done = xmlResponse('CompleteMultipartUploadResult', {
     Bucket: request.bucket,
     Key: request.key,
     ETag: etag,
   });
-  const answer = write(request, { bytes: Buffer.concat(parts), etag, headers: upload.headers }, done);
-  if (answer === done) end();
-  return answer;
+  const response = write(request, { bytes: Buffer.concat(parts), etag, headers: upload.headers }, done);
+  if (response === done) end();
+  return response;
 }
 
 /** By the method, what is asked for, and the parameter that chooses the operation. */
@@ -176,7 +176,7 @@ const OPERATIONS: Readonly<Record<string, (request: Request) => ServiceAnswer>> 
   'POST bucket delete'(request) {
     const keys = textsOf(contentOf(request).toString(), 'Key');
     for (const key of keys) request.objects.delete(`${request.bucket}/${key}`);
-    return xmlAnswer('DeleteResult', { Deleted: keys.map((Key) => ({ Key })) });
+    return xmlResponse('DeleteResult', { Deleted: keys.map((Key) => ({ Key })) });
   },
   'PUT object': put,
   'GET object': get,
@@ -191,7 +191,7 @@ const OPERATIONS: Readonly<Record<string, (request: Request) => ServiceAnswer>> 
     const { objects, bucket, key, name } = request;
     const id = request.id('upload');
     objects.uploads.set(id, { name, headers: headersOf(request), parts: new Map() });
-    return xmlAnswer('InitiateMultipartUploadResult', { Bucket: bucket, Key: key, UploadId: id });
+    return xmlResponse('InitiateMultipartUploadResult', { Bucket: bucket, Key: key, UploadId: id });
   },
   'PUT object uploadId': ofUpload((request, { parts }) => {
     if ('x-amz-copy-source' in request.headers) return notSimulated('copies of parts');

@@ -20,14 +20,14 @@ function written(elements: Elements): string {
 }
 
 /** An answer with one element. */
-export function xmlAnswer(name: string, elements: Elements, status = 200): ServiceAnswer {
+export function xmlResponse(name: string, elements: Elements, status = 200): ServiceAnswer {
   const body = `<?xml version="1.0" encoding="UTF-8"?>${written({ [name]: [elements] })}`;
   return { status, headers: { 'content-type': 'application/xml' }, body };
 }
 
 /** An error, as clients of S3 read it. */
 export function xmlError(status: number, code: string, message: string): ServiceAnswer {
-  return xmlAnswer('Error', { Code: code, Message: message }, status);
+  return xmlResponse('Error', { Code: code, Message: message }, status);
 }
 
 /** The texts of all elements with this name. */

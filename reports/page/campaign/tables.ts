@@ -2,7 +2,7 @@ import { isShare } from '../../../sim/index.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
 import { ANSWERS_WITH, quantityNamed } from '../../../sim/format/text/measure-name.ts';
 import { count, counted, exactPercentage } from '../../../sim/format/text/number-format.ts';
-import { statesInWords, statesSeenIn } from '../../campaign/campaign-coverage.ts';
+import { formatStates, statesSeenIn } from '../../campaign/campaign-coverage.ts';
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
 import { escaped } from '../html.ts';
@@ -76,7 +76,7 @@ export function coverageTable({ properties, sentences, seeds }: CampaignSummary)
     `<div class="share"><i style="width:${((100 * runs) / Math.max(1, seeds.done)).toFixed(1)}%"></i></div>`,
   ]);
   return collapsed(
-    statesInWords(statesSeenIn(properties)),
+    formatStates(statesSeenIn(properties)),
     table(['state', 'runs', PERCENT_SCALE], rows, 'coverage'),
   );
 }

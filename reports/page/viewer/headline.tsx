@@ -112,10 +112,10 @@ function Findings({ run: { findings = [] } }: { readonly run: PageRun }): JSX.El
     <details>
       <summary>{counted(findings.length, 'finding')}</summary>
       <ul>
-        {findings.map(({ text, remedy }) => (
+        {findings.map(({ text, remedy: hint }) => (
           <li key={text}>
             {text}
-            {remedy !== undefined && <em>{` → ${remedy}`}</em>}
+            {hint !== undefined && <em>{` → ${hint}`}</em>}
           </li>
         ))}
       </ul>

@@ -7,14 +7,14 @@ export interface TimeWindow {
 }
 
 /** The shortest part that is shown: a few microseconds, in which single events can be told apart. */
-const SHORTEST = 10;
+const MIN_WINDOW = 10;
 
 /** How many events the end of a failed run has. */
 const EVENTS_AT_END = 160;
 
 /** The whole run, with a little room at its end. */
 export function wholeRun({ times, eventCount }: DecodedRun): TimeWindow {
-  const end = Math.max(times[eventCount] ?? 0, SHORTEST);
+  const end = Math.max(times[eventCount] ?? 0, MIN_WINDOW);
   return { from: -end * 0.01, to: end * 1.02 };
 }
 
@@ -25,7 +25,7 @@ export function firstWindow(run: DecodedRun): TimeWindow {
   if (violation === undefined || eventCount <= EVENTS_AT_END) return wholeRun(run);
   const from = times[eventCount - EVENTS_AT_END] ?? 0;
   const to = times[eventCount] ?? 0;
-  return { from, to: to + Math.max(SHORTEST, (to - from) * 0.04) };
+  return { from, to: to + Math.max(MIN_WINDOW, (to - from) * 0.04) };
 }
 
 /** Zooms by a factor, and keeps one moment where it is. */
@@ -36,7 +36,7 @@ export function zoomed(
   around: number,
 ): TimeWindow {
   const whole = wholeRun(run);
-  const width = Math.min(whole.to - whole.from, Math.max(SHORTEST, (to - from) * factor));
+  const width = Math.min(whole.to - whole.from, Math.max(MIN_WINDOW, (to - from) * factor));
   const share = (around - from) / (to - from);
   return within(whole, { from: around - width * share, to: around + width * (1 - share) });
 }

@@ -7,7 +7,7 @@ import { inheritedBacklog, lastIndexOf } from '../log-reading.ts';
 import type { Connectivity } from '../connectivity.ts';
 
 /** A fault makes a clock slow by a tenth at most; what it shows then takes a ninth longer. */
-const MOST_DRIFT = 0.2;
+const MAX_DRIFT = 0.2;
 
 /** A queue may be so many times slower than {@link entryWithin}: an election and resent entries take their time. */
 const SLACK = 10;
@@ -57,7 +57,7 @@ export class Answers {
     this.report = report;
     this.connectivity = connectivity;
     const { leaderLeaseTimeout, electionTimeout } = context.options;
-    const longest = Math.ceil(given * (1 + MOST_DRIFT));
+    const longest = Math.ceil(given * (1 + MAX_DRIFT));
     this.bound = leaderReturnsWithin(context) + leaderLeaseTimeout + 2 * electionTimeout + longest;
     this.share = Math.floor(this.bound / (SLACK * entryWithin(context)));
     this.judged = livenessIsJudged(context);

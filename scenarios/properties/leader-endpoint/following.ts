@@ -9,10 +9,10 @@ import type { Connectivity } from '../connectivity.ts';
 import { NodeAlarms } from '../alarms.ts';
 
 /** The balancer's links may take this long for the bound to be promised. */
-const LONGEST_DELAY: Micros = 50_000;
+const MAX_DELAY: Micros = 50_000;
 
 /** A node that runs answers a check within this: there and back twice, and a few saves in between. */
-const ANSWERING: Micros = 4 * LONGEST_DELAY + 400_000;
+const ANSWERING: Micros = 4 * MAX_DELAY + 400_000;
 
 /**
  * balancer-follows: the balancer sends nothing to a node that has long been unable to answer 200, and has one as up that
@@ -70,7 +70,7 @@ export class Following {
       const slowest = Math.max(there.latency[1], back.latency[1]);
       // A check that times out before an answer can arrive says nothing of the node.
       const roundTrip = there.latency[1] + back.latency[1];
-      const prompt = slowest <= LONGEST_DELAY && tooShort(this.settings, roundTrip) === null;
+      const prompt = slowest <= MAX_DELAY && tooShort(this.settings, roundTrip) === null;
       const held = view.heldUpUntil(balancer, node) > view.now || view.heldUpUntil(node, balancer) > view.now;
       const surely = this.connectivity.runs(node) && passable && clear && prompt && !held;
       this.would[node]?.setOpen(surely, view.now);

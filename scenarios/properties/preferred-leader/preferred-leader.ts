@@ -35,7 +35,7 @@ const LOOK = 1 * SECOND;
 const SLACK = 1 * SECOND;
 
 /** An attempt that came to nothing doubles the delay, up to so many times. */
-const MOST_PATIENCE = 64;
+const MAX_BACKOFF = 64;
 
 /** Whether preferred controllers become leaders, and leaders hand over for preference only to them. */
 export function preferredLeader(context: ClusterContext, controller: AboveRaft): ClusterFamily {
@@ -155,10 +155,10 @@ class PreferredLeader implements ClusterMonitor {
   private waited(node: number, to: number): void {
     const now = this.view.localClock(node);
     const since = now - (this.attemptedLocal[node] ?? -Infinity);
-    const isForgotten = since > 2 * MOST_PATIENCE * this.delay;
+    const isForgotten = since > 2 * MAX_BACKOFF * this.delay;
     const patience = isForgotten ? 1 : (this.patience[node] ?? 1);
     this.attemptedLocal[node] = now;
-    this.patience[node] = Math.min(MOST_PATIENCE, 2 * patience);
+    this.patience[node] = Math.min(MAX_BACKOFF, 2 * patience);
     const least = patience * this.delay;
     if (since < least)
       this.wrong(node, to, `${since} µs after its last attempt`, `${least} µs after it at least`);

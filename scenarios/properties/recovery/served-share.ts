@@ -7,7 +7,7 @@ type Operation = Extract<ClusterTypes['Request'], { readonly kind: 'operation' }
 const ENOUGH = 40;
 
 /** A cluster that fails more than three of four operations is out of service for its clients. */
-const LEAST = 0.25;
+const MIN_SHARE = 0.25;
 
 /** Operations of one kind that were asked for and ended while nothing was in the way. */
 interface Count {
@@ -54,7 +54,7 @@ export class ServedShare {
   poor(): PoorService | null {
     for (const what of ['writes', 'reads'] as const) {
       const { asked, served, reasons } = this[what];
-      if (asked < ENOUGH || served >= LEAST * asked) continue;
+      if (asked < ENOUGH || served >= MIN_SHARE * asked) continue;
       return { what, asked, served, reasons: [...reasons].sort((a, b) => b[1] - a[1]) };
     }
     return null;

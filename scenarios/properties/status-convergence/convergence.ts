@@ -11,7 +11,7 @@ const BOUND = 3_000_000;
 
 /** Of all observations, that may be wrong (S1.6). Fewer than these say nothing of one in a thousand. */
 const WRONG_AT_MOST = 0.001;
-const FEWEST_OBSERVATIONS = 10_000;
+const MIN_OBSERVATIONS = 10_000;
 
 /**
  * converges-in-3s, record-converges (see {@link AgreedRecords}) and the measures `statusConvergenceMs`, `checkedConvergenceMs` (those of its
@@ -87,7 +87,7 @@ export class Convergence {
   end(): void {
     this.tell();
     const { right, n } = this.accuracy.whole;
-    if (!this.accurate || n < FEWEST_OBSERVATIONS) return;
+    if (!this.accurate || n < MIN_OBSERVATIONS) return;
     this.report.exercise('lists-are-right');
     if (n - right <= n * WRONG_AT_MOST) return;
     this.report.violate('lists-are-right', {

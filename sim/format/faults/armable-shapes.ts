@@ -98,14 +98,14 @@ export function armableVariants({ member, message }: FaultNames): readonly Varia
   ];
 }
 
-interface StruckMoment {
+interface InjectionPoint {
   readonly onSave?: number;
   readonly afterSave?: number;
   readonly afterChange?: number;
   readonly afterSend?: { readonly message?: string; readonly n?: number };
 }
 
-function pointOf(written: StruckMoment): StrikePoint | undefined {
+function pointOf(written: InjectionPoint): StrikePoint | undefined {
   if (written.onSave !== undefined) return { on: 'save', n: written.onSave };
   if (written.afterSave !== undefined) return { on: 'saved', n: written.afterSave };
   if (written.afterChange !== undefined) return { on: 'save', of: 'change', n: written.afterChange };
@@ -113,7 +113,7 @@ function pointOf(written: StruckMoment): StrikePoint | undefined {
   return send === undefined ? undefined : { on: 'send', n: send.n ?? 1, ...given('message', send.message) };
 }
 
-function unpoint(point: StrikePoint | undefined): StruckMoment {
+function unpoint(point: StrikePoint | undefined): InjectionPoint {
   switch (point?.on) {
     case undefined:
       return {};
@@ -127,7 +127,7 @@ function unpoint(point: StrikePoint | undefined): StruckMoment {
 }
 
 /** At most one moment for an armed fault. */
-function onePoint<R extends StruckMoment>(shape: Shape<R>): Shape<R> {
+function onePoint<R extends InjectionPoint>(shape: Shape<R>): Shape<R> {
   return {
     ...shape,
     read(found, place) {

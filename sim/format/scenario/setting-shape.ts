@@ -7,13 +7,13 @@ import { countRange, oneOf, text, truth } from '../yaml/scalars.ts';
 import type { Shape } from '../yaml/shape.ts';
 
 /** Greatest count where a system does not say how many make sense. */
-const MOST = 1_000_000;
+const MAX_VALUE = 1_000_000;
 
 /** How a file writes what a system declares for one of its own keys. */
 function shapeOf(setting: Setting): Shape<unknown> {
   switch (setting.kind) {
     case 'count':
-      return countRange(setting.from ?? 0, setting.to ?? MOST);
+      return countRange(setting.from ?? 0, setting.to ?? MAX_VALUE);
     case 'duration':
       return durationRange(setting.from ?? 0, setting.to ?? Infinity);
     case 'share':

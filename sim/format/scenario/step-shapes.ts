@@ -6,7 +6,7 @@ import { count, text } from '../yaml/scalars.ts';
 import { mapped } from '../yaml/shape.ts';
 import type { Plain, Shape } from '../yaml/shape.ts';
 
-const MOST_STEPS = 1_000_000;
+const MAX_STEPS = 1_000_000;
 
 const name = text('one line of text', '.*', 300);
 const crashAtSave = optional(
@@ -38,10 +38,10 @@ export function stepShape(anyNode: Shape<string>, body: Shape<Plain>): Shape<Ord
         required('to', anyNode, 'Its receiver.'),
         optional(
           'sent',
-          count(0, MOST_STEPS),
+          count(0, MAX_STEPS),
           'The step that has sent it; 0: the start. Default: the last that has sent one.',
         ),
-        optional('n', count(1, MOST_STEPS), 'Which of those that this step has sent. Default: the first.'),
+        optional('n', count(1, MAX_STEPS), 'Which of those that this step has sent. Default: the first.'),
         crashAtSave,
       ]),
       ({ deliver, to, ...rest }) => ({ kind: 'deliver', message: deliver, node: to, ...rest }),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../index.ts';
 import { faultsCounted } from '../../../reports/text/fault-count.ts';
-import { faultInWords } from './fault.ts';
+import { formatFault } from './fault.ts';
 import { nodesOfFault } from '../../index.ts';
 
 const link = { from: 'a', to: 'b' };
@@ -74,7 +74,7 @@ describe('a fault in words', () => {
     [{ kind: 'diskWipe', node: 'a', for: 1_000_000 }, 'wipe the disk of a, back after 1 s', ['a']],
     [{ kind: 'diskCorrupt', node: 'a', for: 1_000_000 }, 'corrupt the disk of a, back after 1 s', ['a']],
   ])('%j', (fault, words, nodes) => {
-    expect(faultInWords(fault)).toBe(words);
+    expect(formatFault(fault)).toBe(words);
     expect(nodesOfFault(fault)).toEqual(nodes);
   });
 });

@@ -3,34 +3,33 @@ import type { StrikePoint, Fault, LinkRef, MicrosRange, NodeRef } from '../../in
 import { durationOfMicros, percentage } from './number-format.ts';
 
 /** A fault in words, as an order: `isolate ctrl3 for 8 s`. */
-export function faultInWords(fault: Fault): string {
+export function formatFault(fault: Fault): string {
   switch (fault.kind) {
     case 'isolate':
-      return `isolate ${fault.node}${fault.clients === true ? ' (from clients too)' : ''}${whenInWords(fault.when)}${forTime(fault.for)}`;
+      return `isolate ${fault.node}${fault.clients === true ? ' (from clients too)' : ''}${formatWhen(fault.when)}${forTime(fault.for)}`;
     case 'partition': {
       const groups = fault.groups.map((group) => group.join(' ')).join(' | ');
       return `partition ${groups}${fault.oneWay === true ? ', one way: only the first sends' : ''}${forTime(fault.for)}`;
     }
     case 'cut':
-      return `cut ${linkInWords(fault.link)}${forTime(fault.for)}`;
+      return `cut ${formatLink(fault.link)}${forTime(fault.for)}`;
     case 'flap': {
       const rhythm = `${durationOfMicros(fault.down)} down, ${durationOfMicros(fault.up)} up`;
-      return `flap ${targetInWords(fault.target)}: ${rhythm}${forTime(fault.for)}`;
+      return `flap ${formatTarget(fault.target)}: ${rhythm}${forTime(fault.for)}`;
     }
     case 'heal':
-      return `heal ${targetInWords(fault.target)}`;
+      return `heal ${formatTarget(fault.target)}`;
     case 'slow':
-      return `slow ${targetInWords(fault.target)} to ${rangeInWords(fault.latency)}${forTime(fault.for)}`;
+      return `slow ${formatTarget(fault.target)} to ${formatRange(fault.latency)}${forTime(fault.for)}`;
     case 'lossy':
-      return `lose ${percentage(fault.loss)} on ${targetInWords(fault.target)}${forTime(fault.for)}`;
+      return `lose ${percentage(fault.loss)} on ${formatTarget(fault.target)}${forTime(fault.for)}`;
     case 'duplicate':
-      return `duplicate ${percentage(fault.rate)} on ${targetInWords(fault.target)}${forTime(fault.for)}`;
+      return `duplicate ${percentage(fault.rate)} on ${formatTarget(fault.target)}${forTime(fault.for)}`;
     case 'clog':
-      return `clog ${linkInWords(fault.link)}${forTime(fault.for)}`;
+      return `clog ${formatLink(fault.link)}${forTime(fault.for)}`;
     case 'crash':
-      if (fault.signal !== undefined)
-        return `send ${fault.signal} to ${fault.node}${whenInWords(fault.when)}`;
-      return `crash ${fault.node}${whenInWords(fault.when)}${downTime(fault.for)}`;
+      if (fault.signal !== undefined) return `send ${fault.signal} to ${fault.node}${formatWhen(fault.when)}`;
+      return `crash ${fault.node}${formatWhen(fault.when)}${downTime(fault.for)}`;
     case 'restart':
       return `${faultWord(fault)} ${fault.node}`;
     case 'start':
@@ -40,7 +39,7 @@ export function faultInWords(fault: Fault): string {
     case 'drift':
       return `let the clock of ${fault.node} run ${Math.abs(fault.ppm)} ppm too ${fault.ppm < 0 ? 'slow' : 'fast'}`;
     case 'diskSlow':
-      return `slow the disk of ${fault.node} to ${rangeInWords(fault.latency)}${forTime(fault.for)}`;
+      return `slow the disk of ${fault.node} to ${formatRange(fault.latency)}${forTime(fault.for)}`;
     case 'diskFull':
       return `fill the disk of ${fault.node}${forTime(fault.for)}`;
     case 'diskWipe':
@@ -50,20 +49,20 @@ export function faultInWords(fault: Fault): string {
   }
 }
 
-function targetInWords(target: NodeRef | LinkRef): string {
-  if (typeof target !== 'string') return linkInWords(target);
+function formatTarget(target: NodeRef | LinkRef): string {
+  if (typeof target !== 'string') return formatLink(target);
   return target === 'all' ? 'everything' : target;
 }
 
-function linkInWords({ from, to }: LinkRef): string {
+function formatLink({ from, to }: LinkRef): string {
   return `${from} → ${to}`;
 }
 
-function rangeInWords([min, max]: MicrosRange): string {
+function formatRange([min, max]: MicrosRange): string {
   return min === max ? durationOfMicros(min) : `${durationOfMicros(min)} to ${durationOfMicros(max)}`;
 }
 
-function whenInWords(when: StrikePoint | undefined): string {
+function formatWhen(when: StrikePoint | undefined): string {
   switch (when?.on) {
     case undefined:
       return '';

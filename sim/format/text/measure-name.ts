@@ -7,7 +7,7 @@ export const ANSWERS_WITH = 'answers with ';
 export const NOT_MADE = 'not made';
 
 /** A measure's name in words: `status convergence` for `statusConvergenceMs`. */
-export function measureInWords(name: string): string {
+export function formatMeasure(name: string): string {
   return quantityNamed(name).words;
 }
 

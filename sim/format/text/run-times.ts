@@ -4,7 +4,7 @@ import { moment } from './number-format.ts';
 export const START_OF_RUN = 1_767_268_800_000;
 
 /** Later times of day do not come from a clock of the run. */
-const LONGEST_RUN = 24 * 60 * 60_000;
+const MAX_RUN = 24 * 60 * 60_000;
 
 const MILLISECONDS = /(?<![\d.])17672\d{8}(?:\.\d+)?(?![\d.]*\d)/g;
 const DATES = /2026-01-0([12])T(\d\d):(\d\d):(\d\d(?:\.\d+)?)Z/g;
@@ -25,5 +25,5 @@ export function withRunTimes(text: string): string {
 }
 
 function timeOfRun(since: number): string | null {
-  return since >= 0 && since < LONGEST_RUN && since % 1000 !== 0 ? moment(Math.round(since * 1000)) : null;
+  return since >= 0 && since < MAX_RUN && since % 1000 !== 0 ? moment(Math.round(since * 1000)) : null;
 }

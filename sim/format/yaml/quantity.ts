@@ -107,7 +107,7 @@ export const bandwidths: Quantity = {
 
 /** One value of a quantity, within bounds. */
 export function single(quantity: Quantity, bounds: Range = [-Infinity, Infinity]): Shape<number> {
-  const expected = `${quantity.expected}${boundsInWords(quantity, bounds)}`;
+  const expected = `${quantity.expected}${formatBounds(quantity, bounds)}`;
   return {
     expected,
     read(node, place) {
@@ -125,7 +125,7 @@ export function single(quantity: Quantity, bounds: Range = [-Infinity, Infinity]
 /** A range of a quantity, `a..b`, or a single value for both ends. */
 export function range(quantity: Quantity, bounds: Range = [-Infinity, Infinity]): Shape<Range> {
   const example = `${quantity.print(1)}..${quantity.print(1)}`;
-  const expected = `${quantity.expected}${boundsInWords(quantity, bounds)}, or a range a..b of such`;
+  const expected = `${quantity.expected}${formatBounds(quantity, bounds)}, or a range a..b of such`;
   return {
     expected,
     read(node, place) {
@@ -166,7 +166,7 @@ function parseRange(quantity: Quantity, text: string): Range | null {
 }
 
 /** The bounds, where they are tighter than what can be written at all. */
-function boundsInWords(quantity: Quantity, [min, max]: Range): string {
+function formatBounds(quantity: Quantity, [min, max]: Range): string {
   if (max < Infinity && quantity !== partsPerMillion) {
     return ` (from ${quantity.print(Math.max(min, 0))} to ${quantity.print(max)})`;
   }

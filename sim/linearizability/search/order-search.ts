@@ -8,7 +8,7 @@ import type { Frame } from './frame.ts';
 import { Occupants } from './occupants.ts';
 import { OPEN } from './timeline.ts';
 import type { Span, Timeline } from './timeline.ts';
-import { Way } from './path.ts';
+import { Path } from './path.ts';
 
 /** Looking ahead pays only after this many dead configurations. */
 const LOOKAHEAD_FROM = 32;
@@ -34,7 +34,7 @@ export class Search<State, Input, Output> {
   furthest = 0;
   private readonly model: SequentialModel<State, Input, Output>;
   private readonly timeline: Timeline<State, Input, Output>;
-  private readonly way: Way<State>;
+  private readonly way: Path<State>;
   private readonly occupants: Occupants<Input, Output>;
   private dead = new DeadConfigurations(1);
   private readonly lookahead: Lookahead<State, Input, Output>;
@@ -47,7 +47,7 @@ export class Search<State, Input, Output> {
   constructor(model: SequentialModel<State, Input, Output>, timeline: Timeline<State, Input, Output>) {
     this.model = model;
     this.timeline = timeline;
-    this.way = new Way(model.initial);
+    this.way = new Path(model.initial);
     this.occupants = new Occupants(timeline);
     this.lookahead = new Lookahead(model, timeline);
   }

@@ -10,7 +10,7 @@ const FIRST_FRAMES = 16;
  * The configurations from the beginning of the history to where the search is. A long history has one or two for each
  * operation, so their sets lie side by side in one array.
  */
-export class Way<State> {
+export class Path<State> {
   /** The sets of all frames. The array is another one after {@link push} and {@link widen}. */
   bits: BitSets = new Int32Array(FIRST_FRAMES * SETS);
   /** So many words has each set. */

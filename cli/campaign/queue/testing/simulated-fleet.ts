@@ -7,7 +7,7 @@ import { queueAddress } from '../queue-address.ts';
 import { QueueServer } from '../queue-server.ts';
 import type { QueuedCampaign } from '../queued-campaign.ts';
 import { packed } from '../range-result.ts';
-import { LONGEST_MS } from '../range-runs.ts';
+import { MAX_MS } from '../range-runs.ts';
 import { SharedSeeds } from '../shared-seeds.ts';
 import { takePart } from '../take-part.ts';
 import { pause, untilPressed } from '../until-pressed.ts';
@@ -96,7 +96,7 @@ function threadOf(runMs: Float64Array, spend: (ms: number) => Promise<void>): Pa
   const made = async ({ from, to }: SeedRange): Promise<MadePart> => {
     const hashes: string[] = [];
     let realMs = 0;
-    for (let seed = from; seed <= to && realMs <= LONGEST_MS; seed += 1) {
+    for (let seed = from; seed <= to && realMs <= MAX_MS; seed += 1) {
       realMs += runMs[seed - 1] ?? 0;
       hashes.push(String(seed));
     }

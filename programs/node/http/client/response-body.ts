@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 
 /** Most bytes that wait for a reader before the connection is asked to wait, too. */
-const MOST_UNREAD = 65_536;
+const MAX_UNREAD = 65_536;
 
 /** Where a body comes from. */
 export interface BodySource {
@@ -40,7 +40,7 @@ export class ResponseBody {
     if (this.reader !== null) return this.reader.received(chunk);
     this.chunks.push(chunk);
     this.waiting += chunk.length;
-    return this.waiting < MOST_UNREAD;
+    return this.waiting < MAX_UNREAD;
   }
 
   end(): void {

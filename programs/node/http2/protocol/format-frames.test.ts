@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { programWords } from '../../../runtime/labels/labels.ts';
+import { programLabels } from '../../../runtime/labels/labels.ts';
 import { END_HEADERS, FRAME, PREFACE, encodedFrame } from './frames.ts';
 import { encodedFields } from './header-block.ts';
 
 function wordsOf(...parts: readonly Buffer[]): string | undefined {
   const data = Buffer.concat(parts).toString('latin1');
-  return programWords.message?.({
+  return programLabels.message?.({
     kind: 'data',
     connection: '1',
     to: 'server',

@@ -5,8 +5,8 @@ import type { Frame } from './frames.ts';
 import { decodedFields } from './header-block.ts';
 
 /** No simulated end allows or sends more, unless its program asks for it. */
-const LONGEST_FRAME = 16_384;
-const MOST_STREAMS = 2 ** 24;
+const MAX_FRAME_LENGTH = 16_384;
+const MAX_STREAMS = 2 ** 24;
 const ALL_FLAGS = 0x2f;
 
 /** What goes on beside requests and responses. */
@@ -17,28 +17,28 @@ const ROUTINE: Readonly<Record<number, string>> = {
 };
 
 /** What HTTP/2 frames say: requests by method and path, responses by status, and data as far as it is text. Null: they are none. */
-export function framesInWords(bytes: Buffer): string | null {
+export function formatFrames(bytes: Buffer): string | null {
   const isFirst = bytes.subarray(0, PREFACE.length).equals(PREFACE);
-  const frames = new FrameReader().read(isFirst ? bytes.subarray(PREFACE.length) : bytes, LONGEST_FRAME);
+  const frames = new FrameReader().read(isFirst ? bytes.subarray(PREFACE.length) : bytes, MAX_FRAME_LENGTH);
   if (frames === null || frames.length === 0 || !frames.every(isFrame)) return null;
-  const said = frames.flatMap(contentInWords);
+  const said = frames.flatMap(formatContent);
   const routine = frames.flatMap(({ type }) => ROUTINE[type] ?? []);
   return (said.length > 0 ? said : [...new Set(routine)]).join(', ') || 'the end of a message';
 }
 
 function isFrame(frame: Frame): boolean {
   const isKnown = (Object.values(FRAME) as number[]).includes(frame.type);
-  return isKnown && hasValidLength(frame) && frame.flags <= ALL_FLAGS && frame.stream < MOST_STREAMS;
+  return isKnown && hasValidLength(frame) && frame.flags <= ALL_FLAGS && frame.stream < MAX_STREAMS;
 }
 
-function contentInWords({ type, payload }: Frame): readonly string[] {
-  if (type === FRAME.headers) return headersInWords(payload);
-  if (type === FRAME.data && payload.length > 0) return [dataInWords(payload)];
+function formatContent({ type, payload }: Frame): readonly string[] {
+  if (type === FRAME.headers) return formatHeaders(payload);
+  if (type === FRAME.data && payload.length > 0) return [formatData(payload)];
   if (type === FRAME.reset) return ['the reset of a request'];
   return type === FRAME.goaway ? ['the end of a session'] : [];
 }
 
-function headersInWords(block: Buffer): readonly string[] {
+function formatHeaders(block: Buffer): readonly string[] {
   const fields = new Map(decodedFields(block)?.map(({ name, value }) => [name, value]));
   const status = fields.get(':status');
   const result = fields.get('grpc-status');
@@ -50,7 +50,7 @@ function headersInWords(block: Buffer): readonly string[] {
 }
 
 /** The messages of gRPC follow their length. */
-function dataInWords(payload: Buffer): string {
+function formatData(payload: Buffer): string {
   const isMessage = payload.length >= 5 && payload.readUInt32BE(1) === payload.length - 5;
   const content = isMessage ? payload.subarray(5) : payload;
   const text = content.toString('utf8');

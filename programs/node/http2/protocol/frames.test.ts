@@ -3,19 +3,19 @@ import { expect, it } from 'vitest';
 import { FrameReader, encodedFrame, headerFrames } from './frames.ts';
 import { decodedFields, encodedFields } from './header-block.ts';
 
-const MOST_BYTES = 50;
+const MAX_BYTES = 50;
 const text = fc.string({ maxLength: 300 }).map((value) => value.replace(/[^ -~]/g, '.'));
 const fields = fc.array(fc.record({ name: text, value: text, isSensitive: fc.boolean() }), { maxLength: 5 });
 
 it('headers arrive as they were sent, however the frames are cut on the way', () => {
   fc.assert(
     fc.property(fields, fc.integer({ min: 1, max: 100 }), (sent, size) => {
-      const frames = headerFrames(1, 0, encodedFields(sent), MOST_BYTES);
+      const frames = headerFrames(1, 0, encodedFields(sent), MAX_BYTES);
       const bytes = Buffer.concat(frames.map(encodedFrame));
       const reader = new FrameReader();
       const read = [];
       for (let at = 0; at < bytes.length; at += size)
-        read.push(...(reader.read(bytes.subarray(at, at + size), MOST_BYTES) ?? []));
+        read.push(...(reader.read(bytes.subarray(at, at + size), MAX_BYTES) ?? []));
       expect(read.map(({ payload }) => decodedFields(payload))).toEqual([sent]);
     }),
     { seed: 1 },
@@ -27,7 +27,7 @@ it('takes any other bytes without an error', () => {
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       const block = Buffer.from(bytes);
       decodedFields(Buffer.concat([Buffer.from([0]), block]));
-      for (const { payload } of new FrameReader().read(block, MOST_BYTES) ?? []) decodedFields(payload);
+      for (const { payload } of new FrameReader().read(block, MAX_BYTES) ?? []) decodedFields(payload);
     }),
     { seed: 1 },
   );

@@ -1,5 +1,5 @@
 /** How much the other end may send: what has been read is allowed again. */
-export class Allowance {
+export class ReceiveWindow {
   size: number;
   private read = 0;
 

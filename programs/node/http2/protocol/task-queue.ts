@@ -5,7 +5,7 @@ const ROUNDS = 6;
  * Does one thing after the other, each when all has settled that the one before has led to. So Node hands over what it has read: a
  * program has taken the headers of a response before its data comes.
  */
-export class Turns {
+export class TaskQueue {
   private readonly waiting: (() => void)[] = [];
   private isBusy = false;
 

@@ -3,7 +3,7 @@ import type { ClusterContext, Payload } from '../../cluster.ts';
 import type { Watch } from '../watch.ts';
 
 /** How often the same entries may go to the same peer within {@link INTERVALS}. Once, and once more for each loss, is usual. */
-const MOST_ENTRIES = 32;
+const MAX_ENTRIES = 32;
 
 /** Heartbeat intervals. */
 const INTERVALS = 8;
@@ -12,7 +12,7 @@ const INTERVALS = 8;
  * How often the same snapshot may go to the same peer within {@link TIMEOUTS}. It is large, and takes long on its way: an
  * unanswered one is repeated after a heartbeat timeout. That makes five, and a slow save may delay one more.
  */
-const MOST_SNAPSHOTS = 6;
+const MAX_SNAPSHOTS = 6;
 
 /** Heartbeat timeouts. */
 const TIMEOUTS = 4;
@@ -31,8 +31,8 @@ export class Resends {
   constructor(watch: Watch, { heartbeatInterval, heartbeatTimeout }: ClusterContext['options']) {
     this.watch = watch;
     this.nodes = watch.isMember.length;
-    this.entries = new Repeats(this.nodes, MOST_ENTRIES, INTERVALS * heartbeatInterval);
-    this.snapshots = new Repeats(this.nodes, MOST_SNAPSHOTS, TIMEOUTS * heartbeatTimeout);
+    this.entries = new Repeats(this.nodes, MAX_ENTRIES, INTERVALS * heartbeatInterval);
+    this.snapshots = new Repeats(this.nodes, MAX_SNAPSHOTS, TIMEOUTS * heartbeatTimeout);
   }
 
   /** A member's message leaves it. */
