@@ -1,13 +1,13 @@
-/** A gate has found a run that violates a property. The message is its whole report. */
+/** Thrown when a gate or a search finds a violation. The message is the whole report. */
 export class Counterexample extends Error {
-  /** @param from the function that the test has called: where that was is where the error is shown */
+  /** @param from the function that the test called; the stack trace starts at its call site */
   constructor(lines: readonly string[], from: (...values: never[]) => unknown) {
     super(lines.join('\n'));
     this.name = 'Counterexample';
     Error.captureStackTrace(this, from);
   }
 
-  /** The same error, from the same place, with something else to say. */
+  /** Replaces the message, keeping the stack trace. */
   saying(lines: readonly string[]): this {
     const [, ...places] = (this.stack ?? '').split('\n    at ');
     this.message = lines.join('\n');

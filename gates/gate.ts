@@ -7,40 +7,40 @@ import { arbitraryGate } from './run/arbitrary-gate.ts';
 import { systemGate } from './system/system-gate.ts';
 import type { SystemGate } from './system/system-gate.ts';
 
-/** A property over runs of a process of one's own. */
+/** Options of a property-based {@link gate}, whose inputs fast-check generates. */
 export interface Gate<D, T extends ProcessTypes> {
-  /** What is drawn for each run: plain data, as JSON can hold it. */
+  /** Arbitrary of the input of each run, which must be JSON. */
   readonly of: fc.Arbitrary<D>;
-  /** The run that follows from it. Pure: the same value gives the same run. */
+  /** Builds the run for an input. Must be pure. */
   spec(input: D): RunSpec<T>;
-  /** How many values are tried: 100 if nothing is said, or as many as the budget allows. */
+  /** Number of inputs to try. Default: 100, or as many as `budget` allows. */
   readonly runs?: number;
-  /** How long it goes on at most, such as `30s`. The run under way is finished, and a failure is made smaller. */
+  /** Real-time limit, such as `30s`. The current run finishes, and a failure is still shrunk. */
   readonly budget?: string;
-  /** Most runs that are made to shrink a failure: 500 if nothing is said. */
+  /** Max runs for shrinking a failure. Default: 500. */
   readonly shrinkRuns?: number;
-  /** What the values are drawn from, a number or any other text: another seed, other values. */
+  /** Seed of the inputs, a number or any string, which is combined with the name of the test. Default: 0. */
   readonly seed?: number | string;
-  /** Values that are tried first: counterexamples that were once found. */
+  /** Inputs to try first, such as earlier counterexamples. */
   readonly examples?: readonly D[];
-  /** Ids of the properties that must have been exercised; otherwise the gate has shown nothing, and fails. */
+  /** Ids of the properties that must be exercised; otherwise the gate fails. */
   readonly exercise?: readonly string[];
-  /** The words for the process's messages and notes; absent: reports show the plain data. */
+  /** Formatters for messages and notes. Default: reports show the raw data. */
   readonly vocabulary?: Vocabulary;
 }
 
-/** What a gate has seen that let everything pass. */
+/** The result of a gate that passed. */
 export interface GateSummary {
   readonly runs: number;
-  /** How often each property was exercised. */
+  /** Number of times that each property was exercised, by id. */
   readonly exercised: Readonly<Record<string, number>>;
   /** The hash of each run, in order. */
   readonly hashes: readonly string[];
 }
 
 /**
- * Declares a test of vitest that runs a system with many seeds, as `lockstep --system FILE --seeds 1..200` does. Instead of a
- * system it takes the name or the path of a scenario, such as one that shrinking has left.
+ * Declares a vitest test that runs a system with many seeds, like `lockstep --system FILE --seeds 1..200`. In place of
+ * a system, it takes the name or path of a scenario, such as a shrunk failure.
  *
  * ```ts
  * import { gate } from 'lockstep/vitest';
@@ -51,11 +51,10 @@ export interface GateSummary {
  */
 export function gate(name: string, system: DefinedSystem | string, options?: SystemGate): void;
 /**
- * Runs as many values as it should, within a test of vitest; the same ones each time, unless the environment says otherwise
- * (`LOCKSTEP_GATE_SEED`, `LOCKSTEP_GATE_RUNS`). The first that fails is shrunk, its trace and its report are written, and
- * the error holds the report with the command that replays it (`LOCKSTEP_REPLAY`).
+ * Runs generated inputs inside a vitest test. The inputs are the same each time, unless `LOCKSTEP_GATE_SEED` or
+ * `LOCKSTEP_GATE_RUNS` is set. The first failure is shrunk, and its trace and report are written.
  *
- * @throws {Counterexample} if a property was violated
+ * @throws {Counterexample} with the report and the replay command, if a property is violated
  */
 export function gate<D, T extends ProcessTypes>(given: Gate<D, T>): GateSummary;
 export function gate<D, T extends ProcessTypes>(

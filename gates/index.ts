@@ -1,4 +1,15 @@
-// A property over runs of a process of one's own, as a test of vitest.
+/**
+ * Simulations as vitest tests, and fast-check arbitraries for their inputs. See docs/testing.md.
+ *
+ * ```ts
+ * import { gate } from 'lockstep/vitest';
+ * import system from './system.js';
+ *
+ * gate('the last lamp is sold once', system, { runs: 200 });
+ * ```
+ */
+
+// Tests.
 export { gate } from './gate.ts';
 export type { Gate, GateSummary } from './gate.ts';
 export type { SystemGate } from './system/system-gate.ts';
@@ -7,7 +18,7 @@ export type { ExploreOptions, Explored } from './system/explore.ts';
 export { Counterexample } from './counterexample.ts';
 export type { Vocabulary } from '../reports/index.ts';
 
-// What to draw.
+// Arbitraries.
 export { faultPlans } from './plan/fault-plans.ts';
 export type { FaultPlanOptions } from './plan/fault-plan-options.ts';
 export { FAULT_KINDS } from './plan/fault-kinds.ts';

@@ -1,48 +1,71 @@
 /**
- * `import … from 'lockstep/assert'`: assertions for production code. They do nothing there; where Lockstep runs the program, they
- * are checked and become a part of the run. It has no dependencies.
+ * Assertions for production code. They do nothing in production, and the module has no dependencies. In a simulated
+ * program, they are checked and recorded in the trace.
+ *
+ * ```ts
+ * import { always, sometimes } from 'lockstep/assert';
+ *
+ * always('a job has one owner', owners.length <= 1, { owners });
+ * sometimes('a lease expires while its holder waits', expired);
+ * ```
  */
 
-/** Must be true whenever it is reached: `always('a lease has one holder', holders.length <= 1, { holders })`. */
+/**
+ * Asserts that `condition` is truthy whenever this call is reached: `always('a lease has one holder', holders.length <=
+ * 1, { holders })`.
+ */
 export const always: (sentence: string, condition: unknown, details?: unknown) => void = () => {};
 
 /**
- * Should be true in some run: `sometimes('a lease expires while its holder waits', expired)`. The system's module lists the
- * sentence among its properties, as `sometimes('…')`, and a campaign says whether that has happened.
+ * Asserts that `condition` is truthy in at least one run of a campaign. The system must list the same description among
+ * its properties, as `sometimes('…')` from `lockstep`.
  */
 export const sometimes: (sentence: string, condition: unknown, details?: unknown) => void = () => {};
 
-/** Should be reached in some run: as `sometimes` with a condition that is true. */
+/** Asserts that this call is reached in at least one run: `sometimes` with a true condition. */
 export const reachable: (sentence: string, details?: unknown) => void = () => {};
 
-/** Tells something about the program, as JSON: it appears in the trace, and monitors see it. */
+/** Records a JSON value in the trace. Monitors receive it. */
 export const note: (observation: unknown) => void = () => {};
 
-/** An operation of a client whose outcome is not known yet. */
+/** A recorded operation whose outcome is not known yet. */
 export interface StartedOperation {
-  /** It has happened, and this is the answer. */
+  /** Records that it took effect, with this result. */
   ok(result?: unknown): void;
-  /** It certainly has had no effect. Where that is not certain, as after a timeout, call neither. */
+  /**
+   * Records that it definitely had no effect. If that is uncertain, as after a timeout, call neither `ok` nor `fail`.
+   */
   fail(): void;
 }
 
 /**
- * Records an operation of a client: `const write = operation({ kind: 'write', value: 7 })`, and `write.ok()` once it has been
- * answered. The system's module names the model that the operations are checked against, as `linearizable(register)`.
+ * Records the invocation of a client operation, for a `linearizable(model)` property of the system.
+ *
+ * ```ts
+ * const write = operation({ kind: 'write', value: 7 });
+ * await store.set(7);
+ * write.ok();
+ * ```
  */
 export const operation: (input: unknown) => StartedOperation = () => ({ ok() {}, fail() {} });
 
-/** A job has had its effect: `done(job.id)`. The properties `doneAtLeastOnce` and `doneAtMostOnce` count these. */
+/** Records that a job took effect, for `doneAtLeastOnce` and `doneAtMostOnce`: `done(job.id)`. */
 export const done: (job: string | number) => void = () => {};
 
-/** What a program owns for now. */
+/** A program's claim to own a resource. */
 export interface Ownership {
-  /** It is about to release it, or has learnt that it has lost it. */
+  /** Ends the claim. Call it before releasing the resource, or on learning that it was lost. */
   end(this: void): void;
 }
 
 /**
- * The program believes from now on that it alone owns something, such as a lock or the lead: `const owned = owning('lock')`, and
- * `owned.end()` before it releases it. The property `oneOwner` checks that.
+ * Records that the program now believes it has exclusive ownership of a resource, such as a lock or the leadership. The
+ * property `oneOwner` checks it.
+ *
+ * ```ts
+ * const owned = owning('ledger');
+ * await book(job);
+ * owned.end(); // before releasing the lock
+ * ```
  */
 export const owning: (name?: string) => Ownership = () => ({ end() {} });

@@ -1,13 +1,23 @@
 /**
- * `import … from 'lockstep'`: what a system of your own needs. A process is a pure state machine; {@link run} carries a
- * whole cluster of them out in a simulated world, where one seed decides everything.
+ * The main entry point: define a system of nodes, with its workload, faults and properties, and run it in the
+ * simulation. Start with {@link defineSystem}, {@link program} and {@link always}.
+ *
+ * ```ts
+ * import { always, defineSystem, httpClient, program } from 'lockstep';
+ *
+ * export default defineSystem({
+ *   nodes: { server: program('./server.ts'), ann: httpClient() },
+ *   requests: { ann: [{ url: 'http://server:8080/orders', json: { item: 'lamp' } }] },
+ *   properties: [always('no 500', ({ responses }) => responses.every(({ response }) => response.status !== 500))],
+ * });
+ * ```
  */
 
 // Time.
 export type { Micros } from '../../sim/index.ts';
 export { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
 
-// Processes: what a node does.
+// Pure processes.
 export type {
   Disk,
   Input,
@@ -17,7 +27,7 @@ export type {
   ProcessTypes,
 } from '../../sim/index.ts';
 
-// Systems and the world that they run in.
+// Networks, disks and clocks.
 export type {
   ClockProfile,
   DiskProfile,
@@ -28,7 +38,7 @@ export type {
   WorldProfile,
 } from '../../sim/index.ts';
 
-// A system of your own in one go, for `lockstep --system FILE` and for tests.
+// Systems and invariants.
 export { always, defineSystem } from '../../sim/index.ts';
 export type {
   AnsweredRequest,
@@ -57,19 +67,23 @@ export type {
   SystemWords,
 } from '../../sim/index.ts';
 
-// Ordinary Node programs as nodes.
+// Programs.
 export { httpClient, program } from '../../programs/runtime/program.ts';
 export { migration } from '../../programs/deployment/migration.ts';
 export type { MigrationOptions } from '../../programs/deployment/migration.ts';
 export type { DeploymentSteps } from '../../sim/index.ts';
 export { sharedDisk } from '../../programs/os/machines/shared-disk.ts';
 export type { SharedDiskOptions } from '../../programs/os/machines/shared-disk.ts';
+
+// Databases.
 export { postgres } from '../../programs/databases/postgres/postgres.ts';
 export type { PostgresOptions } from '../../programs/databases/postgres/postgres.ts';
 export { mariadb } from '../../programs/databases/mariadb/mariadb.ts';
 export type { MariadbOptions } from '../../programs/databases/mariadb/mariadb.ts';
 export { redis } from '../../programs/databases/redis/redis.ts';
 export type { RedisOptions } from '../../programs/databases/redis/redis.ts';
+
+// Mock services.
 export { httpService } from '../../programs/services/http-service.ts';
 export type { HttpServiceOptions } from '../../programs/services/http-service.ts';
 export type { Mishap } from '../../programs/services/service-faults.ts';
@@ -81,12 +95,16 @@ export type { PaymentState } from '../../programs/services/payments/payment-obje
 export { storageService } from '../../programs/services/storage/storage-service.ts';
 export type { StorageServiceOptions } from '../../programs/services/storage/storage-service.ts';
 export type { StorageState } from '../../programs/services/storage/storage-state.ts';
+
+// Requests and properties of programs.
 export type { HttpResponse, ProgramRequest } from '../../programs/runtime/requests/requests.ts';
 export { sometimes } from '../../programs/properties/assertions.ts';
 export { linearizable } from '../../programs/properties/linearizable.ts';
+
+// Runs.
 export { runSystem } from '../../programs/runtime/run-system.ts';
 
-// Ready-made properties, which bring their own requests.
+// Ready-made properties.
 export { answersInTheEnd } from '../../programs/properties/ready-made/answers-in-the-end.ts';
 export type { AnswersOptions } from '../../programs/properties/ready-made/answers-in-the-end.ts';
 export { confirmedIsKept } from '../../programs/properties/ready-made/confirmed-is-kept.ts';
@@ -99,16 +117,17 @@ export { oneOwner } from '../../programs/properties/ready-made/one-owner.ts';
 export type { OneOwnerOptions } from '../../programs/properties/ready-made/one-owner.ts';
 export type { Ask } from '../../programs/properties/ready-made/request-template.ts';
 
-// Tests as scripts.
+// Scripted tests.
 export { simulate } from '../../programs/script/simulate.ts';
 export type { SimulateOptions } from '../../programs/script/simulate.ts';
 export type { FetchOptions, HttpAnswer, ScriptWorld } from '../../programs/script/script-world.ts';
 
+// Programs.
 export { timeOfDay } from '../../programs/runtime/time-of-day.ts';
 export type { ProgramProcess as ProgramNode } from '../../programs/runtime/load-programs.ts';
 export type { ProgramOptions } from '../../programs/runtime/program.ts';
 
-// Plans: faults and requests, as data.
+// Faults and plans.
 export type {
   EventOrder,
   OrderedStep,
@@ -126,7 +145,7 @@ export type {
 export { SpecError, run } from '../../sim/index.ts';
 export type { PropertyResult, RunResult, RunSpec, Violation } from '../../sim/index.ts';
 
-// Properties: what must hold.
+// Monitors.
 export type {
   Headline,
   Monitor,
@@ -138,7 +157,7 @@ export type {
   WorldView,
 } from '../../sim/index.ts';
 
-// Histories of operations, and whether they are linearizable.
+// Linearizability.
 export {
   HistoryError,
   LinearizabilityWatch,

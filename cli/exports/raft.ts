@@ -1,10 +1,25 @@
 /**
- * `import … from 'lockstep/raft'`: members of a Raft cluster, with pre-vote, check-quorum, leases, snapshots, sessions, changes
- * of membership and transfers of leadership. `startMember` runs one on this machine. `raft` makes one as a pure state machine in
- * the shape of a `Process` of `lockstep`, so the simulator runs it as it is.
+ * A Raft library with pre-vote, check-quorum, leases, snapshots, sessions, membership changes and leadership transfer.
+ * {@link startMember} runs a member on this machine; {@link raft} creates one as a pure state machine for the simulator.
+ * See docs/raft.md.
+ *
+ * ```ts
+ * import { createIdentities, keyValueMachine, startMember } from 'lockstep/raft';
+ *
+ * await createIdentities('keys', ['a']);
+ * const member = await startMember({
+ *   machine: keyValueMachine,
+ *   folder: 'data/a',
+ *   identity: { cert: 'keys/a.pem', key: 'keys/a.key', ca: 'keys/ca.pem' },
+ *   members: { a: 'localhost:7001' },
+ * });
+ * await member.propose({ kind: 'put', key: 1, value: 7 });
+ * console.log(await member.read({ kind: 'get', key: 1 })); // 7
+ * await member.stop();
+ * ```
  */
 
-// A member on this machine, with real clocks, disks and sockets.
+// Members on real machines.
 export { CommandTooLargeError, MAX_COMMAND_BYTES } from '../../live/member/command-size.ts';
 export { createIdentities } from '../../live/member/create-identities.ts';
 export { MEMBER_DEFAULTS } from '../../live/member/member-defaults.ts';
@@ -21,7 +36,7 @@ export type { RecoverySettings } from '../../live/member/recover-member.ts';
 export type { ConfirmRecovery, Recovered, RecoveryPlan } from '../../live/recovery/recovery-plan.ts';
 export { startMember } from '../../live/member/start-member.ts';
 
-// The member, and what decides how it behaves.
+// The pure Raft core.
 export {
   InvariantViolation,
   RAFT_DEFAULTS,
@@ -31,7 +46,7 @@ export {
 } from '../../core/raft/index.ts';
 export type { RaftInput, RaftOptions, RaftOutbox, RaftProcess } from '../../core/raft/index.ts';
 
-// What it replicates: a state machine of your own, or this small store.
+// State machines.
 export type { Applied, Machine, MachineTypes } from '../../core/raft/index.ts';
 export type {
   StreamingMachine,
@@ -40,10 +55,10 @@ export type {
 export { keyValueMachine } from '../../core/key-value/index.ts';
 export type { KeyValue, KeyValueCommand, KeyValueResult } from '../../core/key-value/index.ts';
 
-// What clients and operators ask, and what members say to them, to each other and of themselves.
+// Requests, responses and messages.
 export type { RaftMessage, RaftNote, RaftRequest, RaftResponse, Refusal } from '../../core/raft/index.ts';
 
-// What it remembers: `initialDurable` makes the disks of the first members of a cluster. And what can be read off it.
+// State of a member.
 export { initialDurable } from '../../core/raft/index.ts';
 export type {
   Configuration,

@@ -9,13 +9,13 @@ export type Value = number | null;
 /** The values by key; keys beyond the end have never been written. */
 export type KeyValueState = readonly Value[];
 
-/** What changes the store. */
+/** A command of {@link keyValueMachine}: put or compare-and-set. */
 export type KeyValueCommand =
   | { readonly kind: 'put'; readonly key: Key; readonly value: number }
-  /** Writes `value` if the present value is `expected`, and tells whether it was. */
+  /** Compare-and-set: writes `value` if the current value is `expected`. */
   | { readonly kind: 'cas'; readonly key: Key; readonly expected: Value; readonly value: number };
 
-/** The value before a put; whether a compare-and-set matched. */
+/** The result of a {@link KeyValueCommand}: the previous value, and whether a compare-and-set matched. */
 export type KeyValueResult =
   | { readonly kind: 'put'; readonly previous: Value }
   | { readonly kind: 'cas'; readonly swapped: boolean; readonly previous: Value };
@@ -29,7 +29,7 @@ export interface KeyValue {
   readonly Answer: Value;
 }
 
-/** A small key-value store with compare-and-set, the state machine that the plain Raft cluster replicates. */
+/** A small state machine for tests: a key-value store with integer keys and compare-and-set. */
 export const keyValueMachine: Machine<KeyValue> = {
   initial: [],
   apply(state: KeyValueState, command: KeyValueCommand): Applied<KeyValue> {

@@ -2,16 +2,18 @@ import type { NodeId } from '../process/process.ts';
 import type { LogIndex } from './log.ts';
 
 /**
+ * A member's voting status.
+ *
  * - `voter`: counts in elections and commits.
- * - `staging`: a learner that the leader makes a voter as soon as it has caught up.
- * - `learner`: receives the log and counts nowhere.
+ * - `staging`: a learner that the leader promotes once it has caught up.
+ * - `learner`: receives the log, but never votes.
  */
 export type Suffrage = 'voter' | 'staging' | 'learner';
 
 /**
- * A member is the pair (id, incarnation): the incarnation is the one its process saved when its disk was blank, and it
- * keeps that over restarts. A node whose disk was lost comes back with another incarnation and is another member: no
- * message addressed to the old one reaches it, and no vote or acknowledgement of its counts.
+ * A member, identified by (id, incarnation). The incarnation is saved at the first start with a blank disk, and
+ * survives restarts. A node that lost its disk returns as a different member: messages to the old one do not reach it,
+ * and its votes and acknowledgements do not count for the old one.
  */
 export interface Member {
   readonly id: NodeId;
@@ -29,16 +31,16 @@ export interface RemovedMember {
 }
 
 /**
- * The members in force from `index` on, sorted by id. A configuration is in force on a node from the moment that its
- * entry is in the node's log, committed or not (Raft dissertation, 4.1); it is rolled back when the entry is truncated.
+ * The membership from `index` on, sorted by id. It takes effect on a node as soon as its entry is in the log, committed
+ * or not (Raft dissertation, 4.1), and is rolled back if the entry is truncated.
  */
 export interface Configuration {
   /** Index of the entry that set it; 0 for the empty configuration of a blank node. */
   readonly index: LogIndex;
   readonly members: readonly Member[];
   /**
-   * All that were ever removed, in that order: two numbers for each removal. Were some forgotten, a call to add one of
-   * them that was held up on its way could bring back an incarnation whose disk is long gone.
+   * All members ever removed, in order. None is dropped, because a delayed `add` could otherwise revive an incarnation
+   * whose disk is gone.
    */
   readonly removed: readonly RemovedMember[];
 }

@@ -1,8 +1,8 @@
 import type { RaftOptions } from './options.ts';
 
 /**
- * OpenZiti's settings (hashicorp/raft 1.7 as its controller configures it); what it has no word for is Lockstep's choice.
- * Reads by lease rely on clocks that run: where a machine can be suspended, set `reads` to `read-index`.
+ * OpenZiti's Raft settings (hashicorp/raft 1.7 as its controller configures it); options that it lacks have Lockstep's
+ * values. Lease reads assume that clocks keep running: where a machine can be suspended, set `reads` to `read-index`.
  */
 export const RAFT_DEFAULTS: RaftOptions = {
   heartbeatInterval: 300_000,

@@ -5,9 +5,8 @@ import type { Durable } from './log.ts';
 import type { Machine, MachineTypes } from './machine.ts';
 
 /**
- * The disk of a member of a new cluster, as an operator prepares it: the same for all its first members but for the
- * incarnation. The configuration is in a snapshot at index 1 and term 1, so that the log before it is compacted from the
- * start, and a member that joins later with a blank disk gets it with everything else.
+ * The initial disk of a member of a new cluster; it differs between members only in `incarnation`. The configuration is
+ * in a snapshot at index 1 and term 1, so a member that joins later receives it with the snapshot.
  */
 export function initialDurable<M extends MachineTypes>(
   members: readonly Member[],

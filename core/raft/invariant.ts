@@ -1,4 +1,7 @@
-/** An internal invariant of a member does not hold: a bug in the member, never a fault of its environment. */
+/**
+ * Thrown when an internal invariant of a member fails. It is always a bug in the Raft core, never a fault of its
+ * environment.
+ */
 export class InvariantViolation extends Error {
   override readonly name = 'InvariantViolation';
 }

@@ -49,7 +49,7 @@ export interface Log<M extends MachineTypes> {
   readonly length: number;
 }
 
-/** The state after applying all entries up to `index`, with everything needed to go on from there. */
+/** The replicated state after applying all entries up to `index`. */
 export interface Snapshot<M extends MachineTypes> {
   readonly index: LogIndex;
   readonly term: Term;
@@ -61,9 +61,9 @@ export interface Snapshot<M extends MachineTypes> {
 }
 
 /**
- * What a member keeps across crashes; saved whole and atomically. Invariants: `log.baseIndex <= snapshot.index <=
- * last index`, or the log is empty and starts at the snapshot; terms never fall along the log; `term` is at least the
- * last entry's.
+ * A member's persistent state, saved whole and atomically. Invariants: `log.baseIndex <= snapshot.index <= last index`,
+ * or the log is empty and starts at the snapshot; terms never decrease along the log; `term` is at least the last
+ * entry's.
  */
 export interface Durable<M extends MachineTypes> {
   /** Which member this is (see {@link Member}). */
@@ -73,6 +73,6 @@ export interface Durable<M extends MachineTypes> {
   readonly vote: number;
   readonly log: Log<M>;
   readonly snapshot: Snapshot<M>;
-  /** This member has learned that it was removed: it takes no part any more and can come back only blank. */
+  /** Whether this member knows that it was removed. It then stays passive, and can rejoin only with a blank disk. */
   readonly removed: boolean;
 }

@@ -3,8 +3,9 @@ import type { MachineTypes } from './machine.ts';
 import type { Micros } from '../process/process.ts';
 
 /**
- * What members send each other. `term` is the sender's term (for a pre-vote request the term it would campaign in).
- * `to` and `incarnation` name the member addressed and the sender, so that a node whose disk was lost is never taken for its former self.
+ * A message between members. `term` is the sender's term, or for a pre-vote the term that it would campaign in. `to`
+ * and `incarnation` are the incarnations of receiver and sender, so that a node that lost its disk is never mistaken
+ * for its former self.
  */
 export type RaftMessage<M extends MachineTypes> =
   | VoteRequest
@@ -29,7 +30,7 @@ export interface VoteRequest {
   readonly lastTerm: Term;
 }
 
-/** The answer to a vote request. */
+/** The response to a vote request. */
 export interface VoteResponse {
   readonly kind: 'vote-response';
   /** The voter's term; for a granted pre-vote the term asked for. */
@@ -62,7 +63,7 @@ export interface AppendRequest<M extends MachineTypes> {
   readonly commit: LogIndex;
 }
 
-/** Answers an append and a snapshot. */
+/** The response to AppendEntries or InstallSnapshot. */
 export interface AppendResponse {
   readonly kind: 'append-response';
   readonly term: Term;
@@ -78,7 +79,7 @@ export interface AppendResponse {
   readonly conflictIndex: LogIndex;
 }
 
-/** InstallSnapshot, whole: values are immutable, and cutting them into pieces is the business of a transport. */
+/** InstallSnapshot, with the whole snapshot. Chunking is left to the transport. */
 export interface SnapshotRequest<M extends MachineTypes> {
   readonly kind: 'snapshot';
   readonly term: Term;

@@ -2,7 +2,7 @@ import type { NodeId } from '../process/process.ts';
 import type { Configuration } from './configuration.ts';
 import type { LogIndex, Term } from './log.ts';
 
-/** What a member observes about itself. */
+/** An event that a member reports about itself, such as a role change or a compaction. */
 export type RaftNote =
   /** Asks for pre-votes; `term` is the term that it would campaign in. */
   | { readonly kind: 'pre-candidate'; readonly term: Term }

@@ -10,7 +10,7 @@ export { entryAt, termAt } from './log-view.ts';
 export { configurationAt, hasMember, hasVoter, memberWithId, voterCount, wasRemoved } from './members.ts';
 export { quorumSize } from './quorum.ts';
 
-/** Whether this member leads its term, as far as it knows. */
+/** Whether this member believes that it is the leader of its term. */
 export function isLeader<M extends MachineTypes>(state: RaftState<M>): boolean {
   return state.role.kind === 'leader';
 }
@@ -41,7 +41,7 @@ export function guardUntil<M extends MachineTypes>(state: RaftState<M>): Micros 
   return (role.quorumSentAt > role.electedAt ? role.quorumSentAt : role.electedAt) + guard;
 }
 
-/** The latest configuration in log or snapshot, committed or not: the one in force on this member. */
+/** The configuration in effect on this member: the latest in its log or snapshot, committed or not. */
 export function activeConfiguration<M extends MachineTypes>(state: RaftState<M>): Configuration {
   return state.configuration;
 }
@@ -52,7 +52,7 @@ export function committedConfiguration<M extends MachineTypes>(state: RaftState<
   return configurationAt(state.durable.log, state.durable.snapshot, state.commit);
 }
 
-/** Whether the node `id`, by default this very member, is in this member's active configuration. */
+/** Whether node `id` (default: this member) is in this member's active configuration. */
 export function isMember<M extends MachineTypes>(
   state: RaftState<M>,
   id: NodeId = state.fixed.self,
@@ -63,7 +63,7 @@ export function isMember<M extends MachineTypes>(
   );
 }
 
-/** Whether the node `id`, by default this very member, votes in this member's active configuration. */
+/** Whether node `id` (default: this member) is a voter in this member's active configuration. */
 export function isVoter<M extends MachineTypes>(state: RaftState<M>, id: NodeId = state.fixed.self): boolean {
   return isMember(state, id) && memberWithId(state.configuration, id)?.suffrage === 'voter';
 }

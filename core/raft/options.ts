@@ -1,40 +1,48 @@
 import type { Micros } from '../process/process.ts';
 
 /**
- * The settings of one Raft member; the same on all members of a cluster. Durations are microseconds of the own clock.
- * Names and defaults follow hashicorp/raft as OpenZiti sets it.
+ * Options of a Raft member, the same on all members. Durations are in microseconds of the member's clock. Names follow
+ * hashicorp/raft.
  */
 export interface RaftOptions {
-  /** A leader sends to every peer at least this often. */
+  /** Max interval between a leader's messages to each peer. */
   readonly heartbeatInterval: Micros;
   /**
-   * A follower checks for its leader at intervals drawn from `[heartbeatTimeout, 2 × heartbeatTimeout]`, and campaigns
-   * if it has not heard it for a heartbeat timeout: at most three heartbeat timeouts after the last contact. It
-   * is also the *guard*: for this long after hearing a leader, or after a restart, a voter grants no vote.
+   * A follower checks for its leader at intervals in `[heartbeatTimeout, 2 × heartbeatTimeout]`, and starts an election
+   * after this long without contact: at most three timeouts after the last one. It is also the vote *guard*: a voter
+   * grants no vote for this long after hearing from a leader, or after a restart.
    */
   readonly heartbeatTimeout: Micros;
-  /** A candidacy or pre-candidacy that has not been decided after a time from `[electionTimeout, 2 × electionTimeout]` starts anew. Also bounds a leadership transfer. */
+  /**
+   * An undecided election or pre-vote restarts after a time in `[electionTimeout, 2 × electionTimeout]`. Also the
+   * timeout of a leadership transfer.
+   */
   readonly electionTimeout: Micros;
   /** A leader that has not been in contact with a quorum for this long steps down (check-quorum). At most `heartbeatTimeout`. */
   readonly leaderLeaseTimeout: Micros;
-  /** Bound on every clock's rate error, in parts per million: shortens the lease. OpenZiti-like default 500. */
+  /** Assumed max clock drift, in parts per million, by which the lease is shortened. */
   readonly clockDriftPpm: number;
-  /** `lease`: a leader with a valid lease answers reads at once. `read-index`: every read is confirmed by a round of heartbeats. */
+  /**
+   * `lease`: a leader with a valid lease serves reads at once. `read-index`: a round of heartbeats confirms every read.
+   */
   readonly reads: 'lease' | 'read-index';
-  /** Most entries in one append message, at least 1. */
+  /** Max entries per AppendEntries message; at least 1. */
   readonly maxAppendEntries: number;
-  /** Most append messages with entries on their way to one peer, at least 1. Refusals narrow a wide window for a while. */
+  /**
+   * Max AppendEntries messages with entries in flight to one peer; at least 1. Rejections narrow a wide window
+   * temporarily.
+   */
   readonly maxInflight: number;
-  /** Take a snapshot when this many entries have been applied since the last one, at least 1. */
+  /** Number of applied entries between snapshots; at least 1. */
   readonly snapshotThreshold: number;
-  /** Entries kept in the log behind a snapshot, for followers that lag a little. */
+  /** Number of entries kept in the log after a snapshot, for followers that lag slightly. */
   readonly trailingLogs: number;
-  /** Most proposals waiting for commit, and most reads waiting for confirmation; beyond it requests are refused with `BUSY`. */
+  /** Max uncommitted proposals, and max unconfirmed reads. Further requests are refused with `BUSY`. */
   readonly maxPending: number;
-  /** Most client sessions. */
+  /** Max client sessions. Beyond it, the least recently used one is evicted. */
   readonly maxSessions: number;
-  /** Entries applied in one go, at least 1; the rest follows after `applyDelay`. */
+  /** Max entries applied per batch; at least 1. The next batch follows after `applyDelay`. */
   readonly maxApplyBatch: number;
-  /** Delay between batches of applying; 0 applies everything that is committed at once. */
+  /** Delay between batches. With 0, all committed entries are applied at once. */
   readonly applyDelay: Micros;
 }

@@ -6,10 +6,10 @@ import type { RaftNote } from './note.ts';
 import type { RaftRequest, RaftResponse } from './request.ts';
 import type { RaftState } from './state.ts';
 
-/** What happens to a member. */
+/** Input event of a member: a message, a timer or a request. */
 export type RaftInput<M extends MachineTypes> = Input<RaftMessage<M>, RaftRequest<M>>;
 
-/** Where a member says what it wants done. */
+/** The effects of a member's step. */
 export type RaftOutbox<M extends MachineTypes> = Outbox<
   RaftMessage<M>,
   Durable<M>,
@@ -17,11 +17,11 @@ export type RaftOutbox<M extends MachineTypes> = Outbox<
   RaftNote
 >;
 
-/** One member of a Raft cluster, as a pure state machine: both functions depend on nothing but their arguments. */
+/** One member of a Raft cluster as a pure state machine: its functions depend only on their arguments. */
 export interface RaftProcess<M extends MachineTypes> {
   /** Names of the timers; a timer is its position in this list. */
   readonly timers: readonly string[];
-  /** Powers on; `incarnation` is kept for good by a member whose disk is blank or corrupt. */
+  /** Returns the state after power-on. A member with a blank or corrupt disk adopts `incarnation` permanently. */
   start(
     self: NodeId,
     disk: Disk<Durable<M>>,
@@ -29,12 +29,12 @@ export interface RaftProcess<M extends MachineTypes> {
     now: Micros,
     out: RaftOutbox<M>,
   ): RaftState<M>;
-  /** The state that follows; the same object when nothing changed. */
+  /** Returns the next state; the same object if nothing changed. */
   step(state: RaftState<M>, input: RaftInput<M>, now: Micros, out: RaftOutbox<M>): RaftState<M>;
   /**
-   * Proposes commands without a session, for the system above Raft itself: applied as often as they are in the log, so
-   * they must be idempotent, and the caller must bound them, because `maxPending` counts only clients' requests. Does
-   * nothing while the member does not lead, or transfers leadership.
+   * Proposes commands without a session, for a layer above Raft. They are not deduplicated, so they must be idempotent,
+   * and the caller must bound them, since `maxPending` counts only client requests. Does nothing unless the member is
+   * leader, or during a leadership transfer.
    */
   propose(
     state: RaftState<M>,

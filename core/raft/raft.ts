@@ -8,8 +8,14 @@ import { TIMERS } from './timers.ts';
 import { validateOptions } from './validate-options.ts';
 
 /**
- * A member of a Raft cluster that replicates `machine`. Throws a `RangeError` for unsound options (see
- * {@link validateOptions}); a broken internal invariant throws an {@link InvariantViolation} from a step.
+ * Creates a Raft member that replicates `machine`, as a pure state machine that the simulator can run. A step throws an
+ * {@link InvariantViolation} if an internal invariant fails.
+ *
+ * ```ts
+ * const process = raft(RAFT_DEFAULTS, keyValueMachine);
+ * ```
+ *
+ * @throws {RangeError} if the options are invalid
  */
 export function raft<M extends MachineTypes>(options: RaftOptions, machine: Machine<M>): RaftProcess<M> {
   validateOptions(options);

@@ -5,7 +5,7 @@ import type { Machine, MachineTypes } from './machine.ts';
 import type { RaftOptions } from './options.ts';
 import type { Sessions } from './sessions.ts';
 
-/** Everything one member knows. Immutable; a step that changes nothing returns the same object. */
+/** The whole state of a member. Immutable; a step that changes nothing returns the same object. */
 export interface RaftState<M extends MachineTypes> {
   readonly fixed: Fixed<M>;
   /** Equal to what was saved last. */
@@ -15,7 +15,9 @@ export interface RaftState<M extends MachineTypes> {
   readonly role: Role<M>;
   /** The leader of `durable.term`, or -1 while unknown. */
   readonly leader: NodeId;
-  /** Own clock when the leader was last heard, or when this process started, whichever is later: the guard runs from here. */
+  /**
+   * Local time of the last contact with the leader, or of the start if that is later. The vote guard counts from here.
+   */
   readonly heardAt: Micros;
   /** Highest index known to be committed. Forgotten in a crash: restarts at the snapshot. */
   readonly commit: LogIndex;
@@ -38,7 +40,7 @@ export interface Replica<M extends MachineTypes> {
   readonly sessions: Sessions<M>;
 }
 
-/** Learners and nodes outside the configuration are followers too: their role is in the configuration. */
+/** A member's role in its term. Learners and nodes outside the configuration are followers. */
 export type Role<M extends MachineTypes> = Follower | PreCandidate | Candidate | Leader<M>;
 
 /** Follows the leader of its term, known or not (paper, 5.2). */
@@ -48,14 +50,14 @@ export interface Follower {
   readonly transfer: Transfer | null;
 }
 
-/** Asks whether an election could be won, without raising its term. */
+/** Runs a pre-vote, without raising its term. */
 export interface PreCandidate {
   readonly kind: 'pre-candidate';
   /** Voters of the own configuration that said yes, itself included, by node id. */
   readonly granted: readonly NodeId[];
 }
 
-/** Stands for election in its term. */
+/** Requests votes in its term. */
 export interface Candidate {
   readonly kind: 'candidate';
   readonly transfer: boolean;

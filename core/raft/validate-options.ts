@@ -1,6 +1,6 @@
 import type { RaftOptions } from './options.ts';
 
-/** What is wrong with the options, one sentence each; empty when they are sound. */
+/** Returns one message for each invalid option; empty if all are valid. */
 export function optionErrors(options: RaftOptions): readonly string[] {
   const errors: string[] = [];
   const whole = (name: keyof RaftOptions, least: number): void => {
@@ -44,7 +44,7 @@ export function optionErrors(options: RaftOptions): readonly string[] {
   return errors;
 }
 
-/** Throws a `RangeError` that names every unsound option. */
+/** Throws a `RangeError` that names every invalid option. */
 export function validateOptions(options: RaftOptions): void {
   const errors = optionErrors(options);
   if (errors.length > 0) throw new RangeError(`unsound Raft options: ${errors.join('; ')}`);

@@ -1,6 +1,6 @@
 import type { FaultName } from '../../sim/index.ts';
 
-/** What a fault may be: `crash`, `partition` and so on. `suspend` is a pause in which the node's clock stands still. */
+/** A kind of fault, such as `crash` or `partition`. `suspend` is a pause that also stops the node's clock. */
 export type FaultKind = FaultName;
 
 // What `faultPlans` draws if nothing is said.

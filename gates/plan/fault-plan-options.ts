@@ -1,28 +1,28 @@
 import type { Micros, NodeRef } from '../../sim/index.ts';
 import type { FaultKind } from './fault-kinds.ts';
 
-/** What {@link faultPlans} must know of a system. Times are microseconds. */
+/** Options of {@link faultPlans}. Times are in microseconds. */
 export interface FaultPlanOptions {
-  /** The names of the nodes that faults may hit. */
+  /** Names of the nodes that faults can target. */
   readonly nodes: readonly string[];
-  /** Faults strike before this time: {@link RunSpan.chaos} of the run. */
+  /** Faults start before this time: the run's {@link RunSpan.chaos}. */
   readonly span: Micros;
   /**
-   * The time that matters most to the protocol, such as an election timeout or a round of a token: faults last shorter
-   * than that as often as longer. One second if nothing is said.
+   * The protocol's main timeout, such as the election timeout. Faults are shorter than this as often as longer.
+   * Default: 1 s.
    */
   readonly timeout?: Micros;
-  /** Symbols or nodes that half of all faults hit, such as `@leader`. */
+  /** Nodes or symbols, such as `@leader`, that half of the faults target. */
   readonly favourites?: readonly NodeRef[];
-  /** Times at which something delicate is under way, such as a change of members: half of all faults strike about then. */
+  /** Critical times, such as a membership change. Half of the faults start near one. */
   readonly near?: readonly Micros[];
-  /** Kinds of message after which a crash may be armed: some of {@link System.messageKinds}. */
+  /** The {@link System.messageKinds} whose sending can trigger a crash. */
   readonly messageKinds?: readonly string[];
-  /** The kinds of fault to choose from: {@link FAULT_KINDS} if nothing is said. */
+  /** The kinds of fault to generate. Default: {@link FAULT_KINDS}. */
   readonly kinds?: readonly FaultKind[];
-  /** How fast or slow a clock may run at most, in parts per million: 500 if nothing is said. */
+  /** Max clock drift, in parts per million. Default: 500. */
   readonly driftPpm?: number;
-  /** Most faults of a plan: 12 if nothing is said. */
+  /** Max faults per plan. Default: 12. */
   readonly atMost?: number;
 }
 

@@ -10,10 +10,13 @@ import { shrunkBy } from '../shrink/shrunk-by.ts';
 import { anchorsIn, striking } from './fault-times.ts';
 
 /**
- * Plans of faults, and of requests if an arbitrary of them is given. Each plan has kinds of its own (a swarm: any kind may
- * be wholly absent), faults that cluster about a few times, and some that last just shorter and some that last longer than
- * the timeout. Shrinks to fewer faults and requests, then to plainer and shorter ones at round times, as the simulator's
- * own shrinker does.
+ * Arbitrary of fault plans, with requests if an arbitrary of them is given. Each plan uses a random subset of the kinds
+ * (swarm testing), clusters its faults around a few times, and has faults both shorter and longer than `timeout`.
+ * Shrinks to fewer faults and requests, then to simpler and shorter ones at round times.
+ *
+ * ```ts
+ * const plans = faultPlans({ nodes: ['a', 'b', 'c'], span: 20 * SECOND, kinds: ['crash', 'isolate'] });
+ * ```
  */
 export function faultPlans(
   options: FaultPlanOptions,

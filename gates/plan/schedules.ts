@@ -2,21 +2,21 @@ import * as fc from 'fast-check';
 import { PEERS, checkPeer } from '../../cli/peer-packages.ts';
 import type { Micros, NodeRef, TimedRequest } from '../../sim/index.ts';
 
-/** Who asks for what, and until when. */
+/** Options of {@link schedules}. */
 export interface ScheduleOptions {
-  /** The receivers of the requests, as {@link System.translate} reads them: clients by name, or symbols. */
+  /** Receivers of the requests, as {@link System.translate} reads them: node names or symbols. */
   readonly nodes: readonly NodeRef[];
-  /** What is asked for: JSON that {@link System.translate} reads. */
+  /** Arbitrary of request bodies: JSON that {@link System.translate} reads. */
   readonly bodies: fc.Arbitrary<unknown>;
-  /** Requests come before this time, in microseconds. */
+  /** Requests start before this time, in microseconds. */
   readonly span: Micros;
-  /** Most requests: 30 if nothing is said. */
+  /** Max requests. Default: 30. */
   readonly atMost?: number;
 }
 
 /**
- * What clients and operators ask for, and when: evenly, or in bursts at the same few moments. In a plan of faults it
- * shrinks to fewer and earlier requests; what is asked for stays as it was drawn.
+ * Arbitrary of timed requests, spread evenly or in bursts. Within {@link faultPlans}, it shrinks to fewer and earlier
+ * requests; bodies do not shrink.
  */
 export function schedules({
   nodes,

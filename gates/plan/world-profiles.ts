@@ -12,23 +12,23 @@ import type {
   WorldProfile,
 } from '../../sim/index.ts';
 
-/** How bad the network, the disks and the clocks may be. Times are microseconds. */
+/** Upper bounds for generated networks, disks and clocks. Times are in microseconds. */
 export interface WorldOptions {
-  /** Longest delay of a message: 200 ms if nothing is said. */
+  /** Max message latency. Default: 200 ms. */
   readonly latency?: Micros;
-  /** Greatest share of messages that are lost: 0.05 if nothing is said. */
+  /** Max fraction of lost messages. Default: 0.05. */
   readonly loss?: number;
-  /** Greatest share of messages that arrive twice: 0.05 if nothing is said. */
+  /** Max fraction of duplicated messages. Default: 0.05. */
   readonly duplicate?: number;
-  /** Whether messages may overtake each other; they may if nothing is said. */
+  /** Whether messages can be reordered. Default: true. */
   readonly reorder?: boolean;
-  /** Longest time that a save takes: 10 ms if nothing is said. */
+  /** Max latency of a save. Default: 10 ms. */
   readonly diskLatency?: Micros;
-  /** Greatest error of a clock in parts per million: 200 if nothing is said. */
+  /** Max clock drift, in parts per million. Default: 200. */
   readonly driftPpm?: number;
 }
 
-/** Networks: good ones as often as bad ones. Shrinks to one that is quick, in order, and keeps every message. */
+/** Arbitrary of networks, reliable as often as unreliable. Shrinks to a fast, ordered, lossless one. */
 export function networkProfiles({
   latency = 200 * MILLISECOND,
   loss = 0.05,
@@ -44,7 +44,7 @@ export function networkProfiles({
   });
 }
 
-/** Disks: as quick as nothing, or not. */
+/** Arbitrary of disks, with latencies from 0 to `diskLatency`. */
 export function diskProfiles({
   diskLatency = 10 * MILLISECOND,
 }: WorldOptions = {}): fc.Arbitrary<DiskProfile> {
@@ -54,15 +54,13 @@ export function diskProfiles({
   });
 }
 
-/** Clocks: right, or wrong by as much as they may be. */
+/** Arbitrary of clocks, with a drift from 0 to `driftPpm`. */
 export function clockProfiles({ driftPpm = 200 }: WorldOptions = {}): fc.Arbitrary<ClockProfile> {
   checkPeer(PEERS.arbitraries);
   return fc.record({ driftPpm: fc.constantFrom(0, driftPpm) });
 }
 
-/**
- * The network, disks and clocks of a run. Shrinks to calmer ones: nothing lost, duplicated or late, constant delays.
- */
+/** Arbitrary of the network, disks and clocks of a run. Shrinks to no loss, no duplicates and constant latencies. */
 export function worldProfiles(options: WorldOptions = {}): fc.Arbitrary<WorldProfile> {
   checkPeer(PEERS.arbitraries);
   const profiles = fc.record({
@@ -73,7 +71,7 @@ export function worldProfiles(options: WorldOptions = {}): fc.Arbitrary<WorldPro
   return shrunkBy<WorldProfile>(profiles, calmerProfiles);
 }
 
-/** Seeds of the world's own draws. Never shrunk: another seed is no smaller, only another. */
+/** Arbitrary of seeds for {@link RunSpec.seed}. It does not shrink, since no seed is simpler than another. */
 export function seeds(): fc.Arbitrary<number> {
   checkPeer(PEERS.arbitraries);
   return fc.noShrink(fc.noBias(fc.nat(0x7fffffff)));

@@ -8,33 +8,34 @@ import { directoryOf } from '../run/counterexample-files.ts';
 import { thisTest } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
 
-/** The options of `lockstep explore`. */
+/** Options of {@link explore}, as those of `lockstep explore`. */
 export interface ExploreOptions extends SearchBounds {
-  /** How long it goes on at most, such as `30s`. Default: a minute. */
+  /** Real-time limit, such as `30s`. Default: 1 minute. */
   readonly for?: string;
-  /** It ends when every way of so many steps is checked. Default: no limit. */
+  /** Stops when all paths of this many steps are checked. Default: no limit. */
   readonly depth?: number;
-  /** The most memory that it takes, such as `500MB`. */
+  /** Memory limit, such as `500MB`. */
   readonly memory?: string;
-  /** Default: `both`. */
+  /** Breadth-first search, random walks, or both. Default: `both`. */
   readonly strategy?: 'both' | 'breadth' | 'walks';
-  /** Decides the walks. Default: 1. */
+  /** Seed of the random walks. Default: 1. */
   readonly seed?: number | string;
   /** Ids of the invariants to check. Default: all. */
   readonly properties?: readonly string[];
 }
 
-/** How far a search has come that has found nothing. */
+/** The coverage of a search that found no violation. */
 export interface Explored {
-  /** Whether there is no other state within the bounds. */
+  /** Whether all states within the bounds were visited. */
   readonly isComplete: boolean;
+  /** Number of distinct states visited. */
   readonly states: number;
-  /** Every way of at most so many steps has been checked. */
+  /** All paths of up to this many steps were checked. */
   readonly depth: number;
 }
 
 /**
- * Searches every order of events of a system, within a test of vitest, on one core.
+ * Model-checks a system of pure processes inside a vitest test: searches every order of events, on one core.
  *
  * ```ts
  * test('two-phase commit', { timeout: 0 }, async () => {
@@ -43,7 +44,7 @@ export interface Explored {
  * });
  * ```
  *
- * @throws {Counterexample} with the report, if an invariant is violated or has had nothing to check
+ * @throws {Counterexample} with the report, if an invariant is violated or never exercised
  */
 export async function explore(system: DefinedSystem, options: ExploreOptions = {}): Promise<Explored> {
   const called = new Counterexample([], explore);

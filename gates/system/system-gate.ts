@@ -14,20 +14,17 @@ import type { EnvironmentOverrides } from '../environment-overrides.ts';
 import { definedSubject } from './defined-subject.ts';
 import { seedsOfGate } from './seeds-of-gate.ts';
 
-/** How much a gate over a system or a scenario tries. */
+/** Options of a {@link gate} over a system or a scenario. */
 export interface SystemGate {
-  /** How many seeds are tried. Default: 100, or as many as the budget allows. */
+  /** Number of seeds. Default: 100, or as many as `budget` allows. */
   readonly runs?: number;
-  /** How long it goes on at most, such as `30s` or `10m`. The run under way is finished, and a failure is made smaller. */
+  /** Real-time limit, such as `30s` or `10m`. The current run finishes, and a failure is still shrunk. */
   readonly budget?: string;
-  /**
-   * The first seed, as `--seeds` of the command has it. A text stands for a number that follows from it. Default: the seed that a
-   * scenario's file holds, or 1.
-   */
+  /** The first seed; a string is hashed to a number. Default: the scenario file's seed, or 1. */
   readonly seed?: number | string;
   /**
-   * Ids of the properties that must have been exercised. Default: all of a system, and those that a scenario names; none where a
-   * scenario runs once, as a test that a failure stays fixed.
+   * Ids of the properties that must be exercised. Default: all of a system, or those that a scenario names; none for a
+   * single run of a scenario, which is a regression test.
    */
   readonly exercise?: readonly string[];
 }

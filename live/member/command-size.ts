@@ -1,10 +1,10 @@
 /**
- * The most bytes of a command or a query, as JSON in UTF-8: 1 MiB. Heartbeats wait while an entry is encoded, sent and synced, so
- * that has to take much less than an election timeout.
+ * Max size of a command or query, as UTF-8 JSON: 1 MiB. Heartbeats wait while an entry is encoded, sent and synced, so
+ * that must take much less than an election timeout.
  */
 export const MAX_COMMAND_BYTES = 1_048_576;
 
-/** A command or a query has more than {@link MAX_COMMAND_BYTES}. Nothing was sent, and to try again does not help. */
+/** Thrown for a command or query above {@link MAX_COMMAND_BYTES}. Nothing was sent, and a retry does not help. */
 export class CommandTooLargeError extends RangeError {
   readonly code = 'COMMAND_TOO_LARGE';
   readonly bytes: number;

@@ -1,8 +1,8 @@
 import { writeCertificates } from '../certificates/write-certificates.ts';
 
 /**
- * Writes what members need to try things out on one machine into a folder: for each a certificate of 90 days, `NAME.pem`, with its
- * key, `NAME.key`, and the certificate of their authority, `ca.pem`.
+ * Writes test certificates into a folder: `NAME.pem` and `NAME.key` for each member, valid for 90 days, and their CA
+ * certificate, `ca.pem`.
  *
  * ```ts
  * await createIdentities('keys', ['a', 'b', 'c']);

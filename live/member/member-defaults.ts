@@ -3,8 +3,8 @@ import type { RaftOptions } from '../../core/raft/index.ts';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 
 /**
- * How members behave if nothing else is said: they miss a leader within three seconds. Reads do not rely on a lease, for a real
- * machine can be suspended.
+ * Default Raft options of {@link startMember}. Members detect a lost leader within 3 s. Reads use ReadIndex instead of
+ * a lease, because a real machine can be suspended.
  */
 export const MEMBER_DEFAULTS: RaftOptions = {
   ...RAFT_DEFAULTS,

@@ -1,10 +1,12 @@
 /**
- * - `NO_LEADER`: nothing has been done. The cluster has no leader that can be reached, or too much to do: try again later.
+ * The `code` of a {@link RaftError}.
+ *
+ * - `NO_LEADER`: nothing was done, because the cluster has no reachable leader or is overloaded. Retry later.
  * - `UNKNOWN_OUTCOME`: the command may have been applied, or may still be.
- * - `COMMAND_FAILED`: the command is no plain data, or the state machine threw; its state is as it was.
- * - `CANNOT_START`: the settings, a file or a port have to be changed first.
- * - `HALTED`: the member has stopped by itself, because going on would be unsafe.
- * - `STOPPED`: the member has been stopped.
+ * - `COMMAND_FAILED`: the command is not plain JSON, or the state machine threw.
+ * - `CANNOT_START`: a setting, a file or a port must be fixed first.
+ * - `HALTED`: the member stopped itself, because continuing would be unsafe.
+ * - `STOPPED`: the member was stopped.
  */
 export type RaftErrorCode =
   | 'NO_LEADER'
@@ -14,7 +16,7 @@ export type RaftErrorCode =
   | 'HALTED'
   | 'STOPPED';
 
-/** Why a member has not done what it was asked for, with what to do. */
+/** An error of a {@link RaftMember}. The message includes a hint for the fix. */
 export class RaftError extends Error {
   readonly code: RaftErrorCode;
 

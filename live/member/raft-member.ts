@@ -2,41 +2,41 @@ import type { Machine, MachineTypes, RaftOptions } from '../../core/raft/index.t
 import type { StreamingMachine, StreamingMachineTypes } from '../machines/streaming/streaming-machine.ts';
 import type { NodeStatus } from '../metrics/controller-monitor.ts';
 
-/** What {@link startMember} needs to know. */
+/** Settings of {@link startMember}. */
 export interface MemberSettings<M extends MachineTypes> {
   /**
-   * What the cluster replicates: the same on all members. States, commands and results are plain data, as JSON has it. A
-   * command that throws changes nothing, and `propose` rejects with its error.
+   * The replicated state machine, the same on all members. States, commands and results must be plain JSON. A command
+   * that throws changes nothing, and `propose` rejects with its error.
    */
   readonly machine: Machine<M>;
-  /** Where this member keeps its state; no other one may use it. It is made if it is not there. */
+  /** Data directory, for this member only. Created if it does not exist. */
   readonly folder: string;
   /**
-   * The files of its certificate, of its key, and of the authorities that it trusts, in PEM. The certificate names the member:
-   * its URI is `spiffe://DOMAIN/member/NAME`. {@link createIdentities} makes such files to try things out. They are
-   * read again when they change.
+   * Paths of the PEM files with its certificate, its private key and the trusted CAs; reloaded when they change. The
+   * certificate names the member by the URI `spiffe://DOMAIN/member/NAME`. {@link createIdentities} writes files for
+   * tests.
    */
   readonly identity: { readonly cert: string; readonly key: string; readonly ca: string };
   /**
-   * The members by their names, and where the others reach each, such as `{ a: '10.0.0.1:7000' }`. All that are named found the
-   * cluster together when they are started for the first time; one that is started later joins it.
+   * Addresses of the members by name, such as `{ a: '10.0.0.1:7000' }`. At their first start, they bootstrap the
+   * cluster together; a member that starts later joins it.
    */
   readonly members: Readonly<Record<string, string>>;
-  /** Those of `members` that get the state without a vote. The others found the cluster without them. Absent: none. */
+  /** Names in `members` that replicate without voting. The others bootstrap the cluster without them. Default: none. */
   readonly learners?: readonly string[];
-  /** Where it listens, such as `0.0.0.0:7000`. Absent: at its address in `members`. */
+  /** Listen address, such as `0.0.0.0:7000`. Default: its address in `members`. */
   readonly listen?: string;
-  /** How long `propose` and `read` try, in milliseconds. Absent: 10,000. */
+  /** Timeout of `propose` and `read`, including retries, in milliseconds. Default: 10,000. */
   readonly timeout?: number;
-  /** Called with the name of the leader when that is another one, and with null when there is none. */
+  /** Called when the leader changes, with its name, or with null if there is none. */
   readonly onLeader?: (leader: string | null) => void;
-  /** Called with a sentence when a connection is refused or lost, and about certificates. Absent: nothing is told. */
+  /** Receives log lines about refused or lost connections, and about certificates. Default: no logging. */
   readonly log?: (line: string) => void;
-  /** Times and limits instead of {@link MEMBER_DEFAULTS}; the same on all members. */
+  /** Overrides of {@link MEMBER_DEFAULTS}. Must be the same on all members. */
   readonly raft?: Partial<RaftOptions>;
 }
 
-/** {@link MemberSettings} with a machine for a large state. */
+/** {@link MemberSettings} with a {@link StreamingMachine}, for a large state. */
 export interface StreamingMemberSettings<M extends StreamingMachineTypes> extends Omit<
   MemberSettings<M>,
   'machine'
@@ -49,83 +49,84 @@ export type AnyMemberSettings<M extends MachineTypes> =
   | MemberSettings<M>
   | StreamingMemberSettings<M & StreamingMachineTypes>;
 
-/** The figures of a member, for a monitoring system. */
+/** Metrics of a member, for a monitoring system. */
 export interface MemberMetrics extends NodeStatus {
-  /** How often it has written and synced its state since its start. */
+  /** Number of synced writes of its state since its start. */
   readonly saves: number;
-  /** How long those saves took together. */
+  /** Total duration of those writes, in seconds. */
   readonly saveSeconds: number;
 }
 
 /** A running member of a Raft cluster. */
 export interface RaftMember<M extends MachineTypes> {
   readonly name: string;
-  /** The name of the leader, as far as this member knows; null if it knows of none. */
+  /** Name of the leader that this member knows of, or null. */
   readonly leader: string | null;
   /**
-   * The members of whom more than half must run. One that has joined is among them as soon as it has caught up: before that, do not
-   * stop another one.
+   * Names of the voters, a majority of which must run. A new member appears here once it has caught up; do not stop
+   * another one before that.
    */
   readonly voters: readonly string[];
-  /** The members that do not vote: learners, and those that are still catching up. */
+  /** Names of the non-voting members: learners, and those that are still catching up. */
   readonly learners: readonly string[];
   /**
-   * Rejects when the member can go on no longer, such as with a disk that fails; resolves after {@link stop}. If nothing
-   * handles it, Node ends the process.
+   * Resolves after {@link stop}. Rejects if the member halts, for example on a disk failure; unhandled, that ends the
+   * process.
    */
   readonly stopped: Promise<void>;
   /**
-   * Has the cluster apply a command, once, and returns the result. Any member can be asked: it finds the leader, and asks again
-   * after a change of leaders.
+   * Replicates a command, applies it once, and returns its result. Works on any member: it forwards to the leader, and
+   * retries after a leader change.
    *
-   * @throws {RaftError} if the cluster does not answer in time
-   * @throws {CommandTooLargeError} at once, if the command has more than {@link MAX_COMMAND_BYTES}
+   * @throws {RaftError} on a timeout
+   * @throws {CommandTooLargeError} if the command exceeds {@link MAX_COMMAND_BYTES}
    */
   propose(command: M['Command']): Promise<M['Result']>;
   /**
-   * Asks for something in the state that has all commands whose `propose` was done before (a linearizable read).
+   * A linearizable read: the result reflects every `propose` that resolved before this call.
    *
-   * @throws {RaftError} if the cluster does not answer in time
+   * @throws {RaftError} on a timeout
    */
   read(query: M['Query']): Promise<M['Answer']>;
   /**
-   * Calls `onChange` with the answer to a query, and again whenever that is another one, until the function returned is called.
-   * The first answer has every write that was acknowledged before. Later ones come from this member's own state: they never go
-   * back, they pause while it is cut off, and commands that are applied together give one answer.
+   * Calls `onChange` with the result of a query, and again whenever that changes. Returns a function that unsubscribes.
+   * The first result is linearizable. Later ones come from this member's state: they never go back, they pause while it
+   * is partitioned, and a batch of commands gives one result.
    */
   watch(query: M['Query'], onChange: (answer: M['Answer']) => void): () => void;
-  /** Its figures as they are now. */
+  /** Returns the current metrics. */
   metrics(): MemberMetrics;
   /**
-   * Gives a learner a vote, as soon as it has caught up: then it is among the `voters`.
+   * Makes a learner a voter, once it has caught up.
    *
-   * @throws {RaftError} if the cluster does not answer in time, or there is no such member
+   * @throws {RaftError} on a timeout, or if there is no such member
    */
   promote(name: string): Promise<void>;
   /**
-   * Makes a learner of a voter. If it leads, it makes another member lead first.
+   * Makes a voter a learner. A leader transfers its leadership first.
    *
-   * @throws {RaftError} if the cluster does not answer in time, or could not go on without that vote
+   * @throws {RaftError} on a timeout, or if the cluster would lose its quorum
    */
   demote(name: string): Promise<void>;
   /**
-   * Makes a voter the leader; without a name, the one with the longest log among those that do not lead.
+   * Transfers leadership to a voter. Default: the other voter with the longest log.
    *
    * @throws {RaftError} if there is no such voter, or it does not take over in time
    */
   transferLeadership(name?: string): Promise<void>;
   /**
-   * Removes a member that will not come back under its name, so that it does not count any more. One that runs is stopped by that.
+   * Removes a member from the cluster. If it is running, it stops.
    *
-   * @throws {RaftError} if the cluster does not answer in time, or the last voter is to be removed
+   * @throws {RaftError} on a timeout, or for the last voter
    */
   remove(name: string): Promise<void>;
   /**
-   * Writes a new file with every write that was acknowledged before, for {@link restoreMember}. The cluster goes on meanwhile.
+   * Writes a backup for {@link restoreMember}, with every write acknowledged before this call. The cluster keeps
+   * serving.
    *
-   * @throws {RaftError} if the cluster does not answer in time, or the file is there already or cannot be written
+   * @throws {RaftError} on a timeout, or if the file exists or cannot be written
    */
   backup(file: string): Promise<void>;
-  /** Stops the member; a leader makes another member lead first. */
+  /** Stops the member. A leader transfers its leadership first. */
   stop(): Promise<void>;
 }

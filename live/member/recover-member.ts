@@ -10,20 +10,21 @@ import { memberState } from './member-state.ts';
 import type { MemberDurable } from './member-types.ts';
 import type { MemberSettings } from './raft-member.ts';
 
-/** What a recovery needs of the settings of {@link startMember}. Without `members`, the plan has numbers instead of names. */
+/** The {@link MemberSettings} that a recovery needs. Without `members`, the plan shows ids instead of names. */
 export type RecoverySettings = Pick<MemberSettings<MachineTypes>, 'folder' | 'identity'> &
   Partial<Pick<MemberSettings<MachineTypes>, 'members'>>;
 
 /**
- * After most members are lost for good: makes a stopped member the only one of a new cluster, with the data that it has. `confirm`
- * is told what may be lost. If it returns false, nothing changes and the result is null. See docs/recovery.md.
+ * Recovers from the permanent loss of the quorum: makes a stopped member the only member of a new cluster, with its
+ * data. `confirm` receives what may be lost; if it returns false, nothing changes and the result is null. See
+ * docs/recovery.md.
  *
  * ```ts
  * await recoverMember(settings, ({ text }) => askOperator(text));
  * const member = await startMember(settings);
  * ```
  *
- * @throws {RaftError} if the member runs, or has no data
+ * @throws {RaftError} if the member is running, or has no data
  */
 export function recoverMember(
   settings: RecoverySettings,
@@ -33,9 +34,9 @@ export function recoverMember(
 }
 
 /**
- * As {@link recoverMember}, with the data of a file that `member.backup` has written. The folder may be empty or damaged.
+ * Like {@link recoverMember}, with the data of a file from `member.backup`. The data directory can be empty or damaged.
  *
- * @throws {RaftError} if the member runs, or the file is no complete backup
+ * @throws {RaftError} if the member is running, or the file is not a complete backup
  */
 export function restoreMember(
   settings: RecoverySettings,

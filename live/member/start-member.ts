@@ -11,7 +11,7 @@ import type {
 import { RunningMember } from './running-member.ts';
 
 /**
- * Starts a member of a Raft cluster, which goes on from its folder.
+ * Starts a member of a Raft cluster on this machine, or resumes it from its data directory.
  *
  * ```ts
  * const member = await startMember({
@@ -23,12 +23,12 @@ import { RunningMember } from './running-member.ts';
  * await member.propose(command);
  * ```
  *
- * @throws {RaftError} with what has to be changed
+ * @throws {RaftError} if a setting, a file or the port is unusable
  */
 export function startMember<M extends StreamingMachineTypes>(
   settings: StreamingMemberSettings<M>,
 ): Promise<RaftMember<M>>;
-/** The same with a plain machine, whose state is small. */
+/** Starts a member with a plain {@link Machine}, for a small state. */
 export function startMember<M extends MachineTypes>(settings: MemberSettings<M>): Promise<RaftMember<M>>;
 export async function startMember<M extends MachineTypes>(
   settings: AnyMemberSettings<M>,

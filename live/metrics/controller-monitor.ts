@@ -2,22 +2,22 @@ import { isLeader } from '../../core/raft/index.ts';
 import type { MachineTypes, RaftState } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 
-/** How a controller or a member is, as of its last step. */
+/** Status of a controller or member after its last step. */
 export interface NodeStatus {
   readonly term: number;
   readonly isLeader: boolean;
-  /** Whether it leads, or hears the leader. */
+  /** Whether it is the leader, or in contact with one. */
   readonly hasLeader: boolean;
   readonly commitIndex: number;
   readonly appliedIndex: number;
-  /** Entries of the log that are kept. */
+  /** Number of entries in the log. */
   readonly logEntries: number;
   readonly voters: number;
-  /** Members without a vote, those included that get one when they have caught up. */
+  /** Number of non-voting members, including those that are catching up. */
   readonly learners: number;
-  /** Other nodes that it is connected with. */
+  /** Number of connected peers. */
   readonly peers: number;
-  /** Seconds until its certificate, or the authority of that, expires; negative after that. */
+  /** Seconds until its certificate or that of its CA expires; negative afterwards. */
   readonly certificateSecondsLeft: number;
 }
 

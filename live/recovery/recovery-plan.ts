@@ -1,21 +1,22 @@
 // Users' code sees these types, so they name none of Node's.
 
-/** What a recovery or a restore is about to do. */
+/** The plan of a recovery or restore, for confirmation. */
 export interface RecoveryPlan {
-  /** What the new cluster will have and what may be lost, in sentences for an operator. */
+  /** Description for an operator: what the new cluster will have, and what may be lost. */
   readonly text: string;
-  /** The last entry of the log that is kept. The latest state has the highest term, and with that the highest index. */
+  /** Term of the last log entry that is kept. The most recent state has the highest term, then the highest index. */
   readonly term: number;
+  /** Index of the last log entry that is kept. */
   readonly index: number;
-  /** The other members of the old cluster. The new one does not have them until they join anew. */
+  /** The other members of the old cluster, which must join again. */
   readonly dropped: readonly string[];
 }
 
-/** What a recovery or a restore has done. */
+/** The result of a recovery or restore. */
 export interface Recovered extends RecoveryPlan {
-  /** The file that keeps the state which was in the folder before; null if there was none. */
+  /** Path of the file that preserves the previous state, or null if there was none. */
   readonly kept: string | null;
 }
 
-/** Decides whether a plan is carried out. */
+/** Decides whether to execute a recovery plan. */
 export type ConfirmRecovery = (plan: RecoveryPlan) => boolean | Promise<boolean>;

@@ -11,13 +11,13 @@ import type { ProgramOptions } from '../runtime/program.ts';
 import { migrationSucceeds } from './migration-succeeds.ts';
 import { databaseAt, sqlMigrator } from './sql-migrator.ts';
 
-/** How a migration is started. SQL needs `DATABASE_URL` in `env`, and nothing else. */
+/** Options of {@link migration}. An SQL migration needs only `DATABASE_URL` in `env`. */
 export type MigrationOptions = Pick<ProgramOptions, 'args' | 'env' | 'envFile' | 'files'>;
 
 /**
- * A step of a deployment that changes a database, as a node. It does nothing until its turn has come, and then runs until it has
- * succeeded once: after an error or a crash it starts again. `path` is a Node program, a file of SQL, or a folder of
- * such files, from the folder of the module that calls this.
+ * A node that migrates a database as a step of a deployment. It waits for its turn, then runs, and restarts after an
+ * error or a crash until it has succeeded once. `path` is a Node program, an SQL file or a folder of SQL files,
+ * relative to the calling module.
  *
  * ```ts
  * nodes: { db, a: server, b: server, expand: migration('./expand.sql', { env: { DATABASE_URL } }) },

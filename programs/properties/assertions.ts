@@ -35,8 +35,8 @@ export const assertionsHold: PropertyFamily<ProcessTypes> = {
 };
 
 /**
- * A situation that a program names with `sometimes` or `reachable` of `lockstep/assert`, by the same sentence. A campaign in which
- * it never occurs has not shown what it was meant to show.
+ * Declares a coverage property for a call of `sometimes` or `reachable` from `lockstep/assert` with the same
+ * description. A campaign in which it never occurs is vacuous.
  *
  * ```ts
  * properties: [sometimes('a lease expires while its holder waits')],

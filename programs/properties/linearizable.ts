@@ -8,8 +8,8 @@ const LINEARIZABLE = 'linearizable';
 const FEW = 3;
 
 /**
- * The operations that programs record with `operation` of `lockstep/assert` can be put in an order that a single copy of the data
- * would give, in which each takes effect between its begin and its end.
+ * Declares that the operations recorded with `operation` from `lockstep/assert` are linearizable with respect to
+ * `model`.
  *
  * ```ts
  * properties: [linearizable(register)],

@@ -1,6 +1,6 @@
 import type { Micros } from '../../sim/index.ts';
 
-/** A length of time: `'500ms'`, `'1s'`, `'2min'`. */
+/** A duration: `'500ms'`, `'1s'`, `'2min'`. */
 export type Duration = `${number}${'ms' | 's' | 'min'}`;
 
 const UNITS: Readonly<Record<string, Micros>> = { ms: 1000, s: 1_000_000, min: 60_000_000 };

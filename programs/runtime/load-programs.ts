@@ -13,7 +13,7 @@ export interface Habits {
   readonly functions?: readonly string[];
 }
 
-/** A process that runs a program. */
+/** A node that runs a program, a server or a mock: the result of `program`, `postgres`, `httpService` and the like. */
 export interface ProgramProcess extends SettlingProcess<ProcessTypes> {
   /** There if it is a shared disk: what is on that at first. */
   readonly sharedFiles?: InitialFiles;

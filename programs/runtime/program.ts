@@ -10,37 +10,39 @@ import { restartDelay } from './restart.ts';
 import type { Duration } from './duration.ts';
 import type { RunningProgram } from './running-program.ts';
 
-/** How a program is started. */
+/** Options of {@link program}. */
 export interface ProgramOptions {
-  /** The file of its next version: seeds then upgrade the node to that, on the disk that it has, and take it back. */
+  /** Entry file of the next version. Seeds then upgrade and downgrade the node, keeping its disk. */
   readonly next?: string;
-  /** What follows the file's name on its command line. */
+  /** Command-line arguments after the file name. Default: none. */
   readonly args?: readonly string[];
-  /** Its environment variables: these and no others. */
+  /** Environment variables. Nothing is inherited from the real environment. */
   readonly env?: Readonly<Record<string, string>>;
-  /** What properties see of it, as JSON, made from what its module exports. Absent: nothing. */
+  /**
+   * Maps the module's exports to the JSON that properties read with `world.state(name)`. Default: the state is `{}`.
+   */
   readonly state?: (exports: never) => unknown;
-  /** What is on its disk at the first start, by path: `{ 'config.json': '{}' }`. The program itself lies in `/`. */
+  /** Files on the disk at the first start, by path: `{ 'config.json': '{}' }`. The program itself is in `/`. */
   readonly files?: InitialFiles;
-  /** Files with environment variables, as for `node --env-file`. Variables of `env` are stronger. */
+  /** Files with environment variables, as for `node --env-file`. `env` takes precedence. */
   readonly envFile?: string | readonly string[];
   /**
-   * After how long it starts again when it has exited with an error or was killed: `'1s'` if nothing is said; `false`: never. An
-   * error that nothing catches violates _no-crash_, unless a time is given here: then the program may end by it.
+   * Delay before a restart after an exit with an error or a signal; `false` disables restarts. Default: `'1s'`. An
+   * uncaught error violates `no-crash` unless a delay is set explicitly.
    */
   readonly restart?: Duration | false;
   /**
-   * Programs that name the same machine share its disk, loopback, process ids, clock and power. Each stays a node with its own requests,
-   * state and faults. Absent: it has a machine of its own.
+   * Name of a shared machine. Programs on it share the disk, loopback, process ids, clock and power, but remain
+   * separate nodes. Default: its own machine.
    */
   readonly machine?: string;
-  /** The shared disks that it uses, as names of nodes by the folders at which it finds them: `{ '/shared': 'nas' }`. */
+  /** Shared disks, as node names by mount point: `{ '/shared': 'nas' }`. */
   readonly mounts?: Readonly<Record<string, string>>;
 }
 
 /**
- * An ordinary Node program as a node: `file` is started as `node FILE` would start it, on a simulated machine. The path is taken
- * from the folder of the module that calls this.
+ * A node that runs an ordinary Node program on a simulated machine, as `node FILE` would. `file` is relative to the
+ * calling module.
  *
  * ```ts
  * export default defineSystem({
@@ -104,8 +106,8 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
 }
 
 /**
- * A node that only does what the plan asks it for, such as `{ url: 'http://server:8080/lock', json: { client: 'ann' } }`. Properties
- * see its last request and the answer. For `https:`, `env` and `files` can name the authority that it trusts.
+ * A node that only sends the plan's HTTP requests. Its state is its last request and response. For `https:`, pass the
+ * CA certificate in `files` and name it in `env.NODE_EXTRA_CA_CERTS`.
  *
  * ```ts
  * nodes: { server: program('./server.ts'), ann: httpClient() },

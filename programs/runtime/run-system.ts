@@ -5,7 +5,7 @@ import { independently } from '../os/locale/neutral-locale.ts';
 import { runToEnd } from './settle.ts';
 
 /**
- * The run of a system that follows from a seed, programs included: `run` cannot wait for them.
+ * Runs a system with one seed. Unlike the synchronous `run`, it supports programs.
  *
  * ```ts
  * const { violation } = await runSystem(lockService, 42);

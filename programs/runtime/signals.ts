@@ -3,7 +3,7 @@ import { constants } from 'node:os';
 /** The signals that a plan can send, as timers of the process: the world lets one fire when a fault sends it. */
 export const SIGNALS = ['SIGTERM', 'SIGKILL'] as const;
 
-/** One of them. */
+/** A signal that can be sent to a program. */
 export type Signal = (typeof SIGNALS)[number];
 
 /** The numbers of all signals on Linux: programs of one machine can send each other most of them. */

@@ -3,67 +3,70 @@ import type { Duration } from '../runtime/duration.ts';
 import type { ProgramProcess } from '../runtime/load-programs.ts';
 import type { Signal } from '../runtime/signals.ts';
 
-/** An answer over HTTP, as `fetch` gives it. */
+/** An HTTP response: a subset of the `Response` of `fetch`. */
 export interface HttpAnswer {
   readonly status: number;
-  /** Whether the status is one of success: 200 to 299. */
+  /** Whether the status is from 200 to 299. */
   readonly ok: boolean;
   readonly headers: { get(name: string): string | null };
   text(): Promise<string>;
   json(): Promise<unknown>;
 }
 
-/** A request over HTTP, as `fetch` takes it, with a time limit on the virtual clock. */
+/** Options of {@link ScriptWorld.fetch}: a subset of those of `fetch`, and a timeout. */
 export interface FetchOptions {
   readonly method?: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
-  /** Absent: 30 s. */
+  /** Timeout on the virtual clock. Default: `'30s'`. */
   readonly timeout?: Duration;
 }
 
-/** One node, or several that stay together. */
+/** One side of a partition: a node, or several. */
 export type Group = string | readonly string[];
 
 /**
- * The simulated world as a script has it. All times are those of its virtual clock. What returns a promise has happened when that
+ * The simulation as a script controls it. All times are virtual. Each action has taken effect when its promise
  * resolves.
  */
 export interface ScriptWorld {
-  /** Starts a program as a node, and waits until its module has run: `await world.start('server', program('./server.ts'))`. */
+  /** Starts a program as a new node, and waits until its module has loaded. */
   start(name: string, node: ProgramProcess): Promise<void>;
-  /** Asks a node over HTTP: `await world.fetch('http://server:8080/lock', { method: 'POST', body: 'ann' })`. */
+  /** Sends an HTTP request: `await world.fetch('http://server:8080/lock', { method: 'POST', body: 'ann' })`. */
   fetch(url: string, options?: FetchOptions): Promise<HttpAnswer>;
-  /** Calls a function that the program of a node exports, on that node. Returns its result, as JSON. */
+  /** Calls a function that a node's program exports, on that node. Returns its result as JSON. */
   call(node: string, name: string, ...values: readonly unknown[]): Promise<unknown>;
-  /** A number is in milliseconds. */
+  /** Lets virtual time pass. A number is in milliseconds. */
   sleep(time: Duration | number): Promise<void>;
-  /** Waits until a condition holds, for 30 s if nothing else is said. An error in it means that it does not hold yet. */
+  /** Waits until the condition is truthy; an exception counts as false. Default timeout: `'30s'`. */
   until(condition: () => unknown, timeout?: Duration): Promise<void>;
-  /** Cuts the network between groups of nodes: `partition('server', ['ann', 'bob'])`. The script still reaches all of them. */
+  /** Partitions the network: `partition('server', ['ann', 'bob'])`. The script still reaches all nodes. */
   partition(...groups: readonly Group[]): Promise<void>;
-  /** Cuts a node off from all others, but for the script. */
+  /** Cuts a node off from all others, except the script. */
   isolate(node: string): Promise<void>;
-  /** Ends all faults of the network. */
+  /** Ends all network faults. */
   heal(): Promise<void>;
-  /** A node loses power, and with it what it has not synced to its disk. */
+  /** Cuts a node's power. It loses what it has not synced to its disk. */
   crash(node: string): Promise<void>;
-  /** Starts a node again after a crash; one that runs loses power first. Waits as `start` does. */
+  /** Restarts a node, after cutting its power if it is running. Waits as `start` does. */
   restart(node: string): Promise<void>;
-  /** Sends a signal to the program of a node. Its machine runs on, and starts it again. */
+  /** Sends a signal to a node's program. Its machine stays up, and restarts it. */
   kill(node: string, signal?: Signal): Promise<void>;
-  /** Restarts a program with its `next` version, or runs a migration. Resolves when that has started, or has succeeded. */
+  /**
+   * Restarts a program with its `next` version, or runs a migration. Resolves when the program has started, or the
+   * migration has succeeded.
+   */
   upgrade(node: string): Promise<void>;
   /** Restarts a program with its old version. */
   downgrade(node: string): Promise<void>;
-  /** A node does nothing for a while, as in a long garbage collection. */
+  /** Pauses a node, as a long garbage collection does. */
   pause(node: string, time: Duration): Promise<void>;
-  /** Any other fault: `{ kind: 'slow', target: 'server', latency: [SECOND, 2 * SECOND] }`. */
+  /** Injects any other fault: `{ kind: 'slow', target: 'server', latency: [SECOND, 2 * SECOND] }`. */
   inject(fault: Fault): Promise<void>;
-  /** What `state` of {@link program} returns of a node; undefined while it is down. */
+  /** The result of the node's `state` option; undefined while the node is down. */
   state(node: string): unknown;
-  /** What the program of a node has logged so far, line by line. */
+  /** The lines that a node's program has logged so far. */
   logs(node: string): readonly string[];
-  /** How long the run has taken, in microseconds. */
+  /** Microseconds since the start of the run. */
   readonly now: Micros;
 }

@@ -11,11 +11,11 @@ import { RunningScript } from './running-script.ts';
 import { ScriptRun } from './script-run.ts';
 import type { ScriptWorld } from './script-world.ts';
 
-/** What {@link simulate} can be told beside the script. */
+/** Options of {@link simulate}. */
 export interface SimulateOptions {
-  /** What must hold after every event, beside what the script and the programs assert: made with `always`. */
+  /** Invariants from `always`, checked after every event. Default: none. */
   readonly properties?: readonly PropertyFamily<ProcessTypes>[];
-  /** How long the script may take on the virtual clock: `'10min'` if nothing is said. */
+  /** Max virtual duration of the script. Default: `'10min'`. */
   readonly timeout?: Duration;
 }
 
@@ -23,8 +23,8 @@ export interface SimulateOptions {
 let last: Promise<unknown> = Promise.resolve();
 
 /**
- * A test as a script: it starts programs, disturbs them, and looks what comes of it, on the virtual clock. The same seed gives the
- * same run. The promise is rejected if an assertion fails, in the script or in a program.
+ * Runs a scripted test on the virtual clock: the script starts programs, injects faults and asserts. The same seed
+ * gives the same run. Rejects if an assertion fails in the script or in a program.
  *
  * ```ts
  * await simulate(42, async (world) => {

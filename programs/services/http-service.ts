@@ -20,34 +20,37 @@ import { Service } from './service.ts';
 import type { Refusal, ServiceDefinition } from './service.ts';
 import type { WebhookHeaders } from './webhooks.ts';
 
-/** What can be said of every service. */
+/** Options of every mock service. */
 export interface CommonServiceOptions {
-  /** The names by which programs reach it, beside that of its node: `'api.example.com'`, `'*.example.com'`, `'minio:9000'`. */
+  /** Host names in addition to the node name: `'api.example.com'`, `'*.example.com'`, `'minio:9000'`. */
   readonly host?: string | readonly string[];
-  /** What seeds may draw. Absent: all. */
+  /** The service faults that seeds may inject. Default: all. */
   readonly mishaps?: readonly Mishap[];
-  /** It refuses requests beyond these, with 429 and `Retry-After`. Absent: it has no limit. */
+  /** Rate limit: further requests get 429 with `Retry-After`. Default: none. */
   readonly quota?: { readonly requests: number; readonly per: Duration };
 }
 
-/** What a service of others does. */
+/** Options of {@link httpService}. */
 export interface HttpServiceOptions<State extends object = object> extends CommonServiceOptions {
-  /** What it keeps at first, as JSON. Properties see it. */
+  /** Initial state, as JSON. Routes mutate it, and properties read it with `world.state(name)`. */
   readonly state?: State;
-  /** What it does, by method and path: `'GET /orders/{id}'`. They replace operations of `openapi`. */
+  /** Handlers by method and path: `'GET /orders/{id}'`. They override operations of `openapi`. */
   readonly routes?: Routes<State>;
-  /** A file of OpenAPI 3, YAML or JSON, whose operations it answers with their examples, or else by their schemas. */
+  /**
+   * An OpenAPI 3 file, in YAML or JSON. Its operations respond with their examples, or with values generated from their
+   * schemas.
+   */
   readonly openapi?: string;
   /**
-   * The header by which a request can be repeated without a second effect, such as `'Idempotency-Key'`. Absent: those that
-   * `openapi` names, or none. `false`: none.
+   * Header with the idempotency key, such as `'Idempotency-Key'`; `false` disables keys. Default: the headers that
+   * `openapi` names, if any.
    */
   readonly idempotencyKey?: string | false;
-  /** Where its webhooks go: `'http://shop:8080/hooks'`. Absent: nowhere. */
+  /** URL that receives its webhooks: `'http://shop:8080/hooks'`. Default: none. */
   readonly webhooks?: string;
-  /** Makes the headers of a webhook, such as its signature. */
+  /** Computes the headers of a webhook, such as its signature. */
   readonly webhookHeaders?: WebhookHeaders;
-  /** What it answers when it refuses or fails a request. Absent: `{ error: { message } }`. */
+  /** Builds the response to a rejected or failed request. Default body: `{ error: { message } }`. */
   readonly refusal?: (refusal: Refusal) => ServiceAnswer;
 }
 
@@ -57,8 +60,8 @@ export const COMMON_OPTIONS = ['host', 'mishaps', 'quota'];
 const OPTIONS = ['state', 'routes', 'openapi', 'idempotencyKey', 'webhooks', 'webhookHeaders', 'refusal'];
 
 /**
- * A node that stands in for the HTTP service of another company. Seeds draw what goes wrong there: rate limits, errors, lost
- * answers, and webhooks that come late, twice or out of order.
+ * A node that mocks a third-party HTTP API. Seeds inject its faults: rate limits, errors, lost responses, and late,
+ * duplicated or reordered webhooks.
  *
  * ```ts
  * mail: httpService({

@@ -1,43 +1,44 @@
 import { unescape } from 'node:querystring';
 
-/** What JSON turns out to be: who wants to have it checked names its type. */
+/** Untyped JSON. */
 type Parsed = ReturnType<typeof JSON.parse>;
 
-/** What a route of a service is given. */
+/** The argument of a mock service's route handler. */
 export interface ServiceRequest<State = unknown> {
   readonly method: string;
   readonly path: string;
-  /** The parts of the path that the route names, as `{id}`. */
+  /** Path parameters, such as `id` for the route `/orders/{id}`. */
   readonly params: Readonly<Record<string, string>>;
   readonly query: Readonly<Record<string, string>>;
-  /** Their names are in lower case. */
+  /** Request headers, with lower-case names. */
   readonly headers: Readonly<Record<string, string>>;
-  /** The value of JSON, the fields of a form, or else the text. */
+  /** Parsed JSON, the fields of a form, or else the text. */
   readonly body: Parsed;
+  /** The raw body. */
   readonly bytes: Uint8Array;
-  /** What the service keeps. The route changes it in place. */
+  /** The service's state, which the handler mutates. */
   readonly state: State;
-  /** The service's clock, in milliseconds since 1970. */
+  /** The service's clock, in milliseconds since the Unix epoch. */
   readonly now: number;
-  /** An id that no other has in the run: `id('msg_')` is `msg_1` at first. */
+  /** Returns an id that is unique in the run: the first `id('msg_')` is `msg_1`. */
   readonly id: (prefix?: string) => string;
-  /** Sends an event as JSON, to the address of the option `webhooks` or to this one. */
+  /** Posts an event as JSON to `url`. Default URL: the option `webhooks`. */
   readonly webhook: (event: unknown, url?: string) => void;
 }
 
-/** What a route answers. */
+/** The response of a mock service's route handler. */
 export interface ServiceAnswer {
-  /** Absent: 200. */
+  /** HTTP status. Default: 200. */
   readonly status?: number;
   readonly headers?: Readonly<Record<string, string>>;
-  /** A text or bytes are sent as they are, and anything else as JSON. */
+  /** A string or bytes are sent as they are, anything else as JSON. */
   readonly body?: unknown;
 }
 
-/** Carries out a request. */
+/** A route handler. */
 export type Route<State> = (request: ServiceRequest<State>) => ServiceAnswer;
 
-/** By method and path: `'GET /orders/{id}'`. `{rest+}` takes slashes, too, and may be empty. */
+/** Handlers by method and path: `'GET /orders/{id}'`. `{rest+}` also matches slashes, and the empty string. */
 export type Routes<State> = Readonly<Record<string, Route<State>>>;
 
 const PART = /\{([^{}]+?)(\+?)\}/g;

@@ -6,7 +6,10 @@ export const OF_REQUESTS = ['rateLimit', 'error', 'lostAnswer', 'slowAnswer'] as
 /** and with a webhook. */
 export const OF_WEBHOOKS = ['lateWebhook', 'repeatedWebhook', 'reorderedWebhook'] as const;
 
-/** What a service of others does wrong now and then. */
+/**
+ * A fault that a mock service injects: `rateLimit`, `error`, `lostAnswer`, `slowAnswer`, `lateWebhook`,
+ * `repeatedWebhook` or `reorderedWebhook`.
+ */
 export type Mishap = (typeof OF_REQUESTS)[number] | (typeof OF_WEBHOOKS)[number];
 
 /** All of them. */

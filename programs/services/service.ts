@@ -12,7 +12,7 @@ import type { Router, ServiceAnswer } from './routes.ts';
 import { Webhooks } from './webhooks.ts';
 import type { WebhookHeaders } from './webhooks.ts';
 
-/** Why a service does not carry out a request. */
+/** The reason why a mock service rejects a request. */
 export interface Refusal {
   readonly reason: 'rateLimit' | 'error' | 'noRoute' | 'keyInUse' | 'keyOfAnother';
   readonly status: number;

@@ -7,7 +7,7 @@ import { short } from '../runtime/labels/short-text.ts';
 import { OF_WEBHOOKS, areOver, recordFault } from './service-faults.ts';
 import type { ServiceFaults } from './service-faults.ts';
 
-/** The headers of a webhook, such as its signature. `now`: milliseconds since 1970. */
+/** Computes the headers of a webhook, such as its signature. `now` is in milliseconds since the Unix epoch. */
 export type WebhookHeaders = (body: string, now: number) => Readonly<Record<string, string>>;
 
 /** So long the receiver has for its answer. */

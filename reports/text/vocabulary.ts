@@ -1,23 +1,23 @@
 import type { SystemWords } from '../../sim/index.ts';
 import { withRunTimes } from '../../sim/format/text/run-times.ts';
 
-/** Says in words what a protocol's own data means. Everything handed in is JSON, as traces hold it. */
+/** Formatters for a protocol's data in the reports of a {@link Gate}. Arguments are JSON, as in traces. */
 export interface Vocabulary {
-  /** A message, request or response: `append (term 7, 3 entries)`. */
+  /** Formats a message, request or response: `append (term 7, 3 entries)`. */
   payload(payload: unknown): string;
-  /** Whether a message only serves others: accounts leave it out. Absent: none does. */
+  /** Whether a message is routine, such as an acknowledgement. Reports omit it. Default: false. */
   readonly isRoutine?: (payload: unknown) => boolean;
-  /** Whether a note tells of a fault that its process has made on purpose. Absent: none does. */
+  /** Whether a note records a fault that its process injected itself. Default: false. */
   readonly isFault?: (note: unknown) => boolean;
-  /** Whether a message answers another one. Absent: none does. */
+  /** Whether a message is a reply. Default: false. */
   readonly isAnswer?: (payload: unknown) => boolean;
-  /** What a process observed about itself, following the node's name: `becomes leader of term 7`. */
+  /** Formats a note. The text follows the node's name: `becomes leader of term 7`. */
   note(note: unknown): string;
-  /** What a process did on its own machine, following the node's name. Absent: it is not told. */
+  /** Formats a local action. The text follows the node's name. Default: actions are not shown. */
   readonly action?: (action: unknown) => string | undefined;
-  /** Whether such an action has failed. Absent: none has. */
+  /** Whether a local action failed. Default: false. */
   readonly hasFailed?: (action: unknown) => boolean;
-  /** What it means that a timer fires, following the node's name. Absent: its name is shown. */
+  /** Formats the expiry of a timer. The text follows the node's name. Default: the timer's name. */
   readonly timer?: (name: string) => string | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Time and durations: an integer number of microseconds. */
+/** A time or duration, as an integer number of microseconds. */
 export type Micros = number;
 
 /** One millisecond, in microseconds. */

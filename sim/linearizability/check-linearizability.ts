@@ -12,29 +12,29 @@ import type { SequentialModel } from './sequential-model.ts';
 import type { BadWindow } from './window.ts';
 import { badWindow, firstBadAnswer } from './window.ts';
 
-/** How far a check may go, and what the objects begin with. */
+/** Options of {@link checkLinearizability}. */
 export interface LinearizabilityOptions<State = never> {
-  /** Steps of the model that it may take at most: a bound on time that is the same on every machine. */
+  /** Max model steps: a time limit that is the same on every machine. */
   readonly steps?: number;
-  /** What each object has to begin with, such as 0, if that is not {@link SequentialModel.initial}. */
+  /** Initial state of each object. Default: {@link SequentialModel.initial}. */
   readonly initial?: State;
 }
 
-/** Whether there is an order; unknown if the steps have not sufficed to find out. */
+/** The verdict of a linearizability check. `unknown`: the step limit was reached. */
 export type LinearizabilityVerdict = 'linearizable' | 'not-linearizable' | 'unknown';
 
-/** What a check has found. */
+/** The result of {@link checkLinearizability}. */
 export interface LinearizabilityResult<Input, Output, State = unknown> {
   readonly verdict: LinearizabilityVerdict;
   /** Number of invocations. */
   readonly operations: number;
-  /** Of a history that is not linearizable: of all objects the window that ends first. */
+  /** If not linearizable: the earliest-ending window of operations that cannot be linearized. */
   readonly window?: BadWindow<Input, Output>;
-  /** Of a history that is not linearizable: what the objects would have to begin with so that it is, if that is known. */
+  /** If not linearizable: an initial state with which it would be, if one is known. */
   readonly otherInitial?: State;
   /**
-   * Where nothing to begin with makes the whole linearizable: what explains the window, if that is known. Then another answer,
-   * which comes later, is the first that no order explains.
+   * If no initial state makes the whole history linearizable: one that explains `window`, if known. A later result then
+   * fails instead.
    */
   readonly windowInitial?: State;
 }
@@ -43,12 +43,12 @@ export interface LinearizabilityResult<Input, Output, State = unknown> {
 const DEFAULT_STEPS = 50_000_000;
 
 /**
- * Whether a history is linearizable: whether its operations can be put into an order in which each takes effect at once,
- * somewhere between its invocation and its answer, and answers as the model does (Herlihy and Wing, 1990). An operation
- * whose outcome is unknown may take effect at any time after its invocation, or never.
+ * Checks whether a history is linearizable: whether each operation can take effect atomically between its invocation
+ * and its result, in an order that the model accepts (Herlihy and Wing, 1990). An operation with an unknown outcome can
+ * take effect at any later time, or never.
  *
- * Each object is checked by itself: see {@link SequentialModel.partition}. The problem is NP-complete, so there are
- * histories on which any search would be lost: then the verdict is `unknown`.
+ * Each object is checked separately; see {@link SequentialModel.partition}. The problem is NP-complete, so the verdict
+ * can be `unknown`.
  *
  * ```ts
  * const { verdict, window } = checkLinearizability(register, [
@@ -59,9 +59,7 @@ const DEFAULT_STEPS = 50_000_000;
  * ]);
  * ```
  *
- * A register that begins with 0: `checkLinearizability(register, history, { initial: 0 })`.
- *
- * @throws {HistoryError} if a process does two things at once, or answers what was not asked
+ * @throws {HistoryError} if the history is malformed
  */
 export function checkLinearizability<State, Input, Output>(
   model: SequentialModel<State, Input, Output>,

@@ -1,33 +1,33 @@
-/** Who asks: one operation at a time. */
+/** A client, which has at most one operation in progress. */
 export type ProcessName = string | number;
 
-/** What clients saw, in the order in which it happened. */
+/** Invocations and results as clients observed them, in real-time order. */
 export type History<Input, Output> = readonly HistoryEvent<Input, Output>[];
 
-/** An operation begins, or its outcome becomes known. */
+/** The invocation or the result of an operation, with Jepsen's event types. */
 export type HistoryEvent<Input, Output> =
   | { readonly kind: 'invoke'; readonly process: ProcessName; readonly input: Input }
-  /** It has happened, and this was the answer. */
+  /** The operation took effect, with this result. */
   | { readonly kind: 'ok'; readonly process: ProcessName; readonly output: Output }
-  /** It certainly has not happened, and never will. */
+  /** The operation had no effect, and never will. */
   | { readonly kind: 'fail'; readonly process: ProcessName }
-  /** Nobody knows: it may have happened, may yet happen at any time, or never. So it is, too, if nothing ever comes. */
+  /** The outcome is unknown: it may take effect at any time, or never. The same holds without any result. */
   | { readonly kind: 'info'; readonly process: ProcessName };
 
-/** An operation of a history. Positions count the history's events from 0. */
+/** An operation of a history. Positions are indexes of events, from 0. */
 export interface Operation<Input, Output> {
   readonly process: ProcessName;
   readonly input: Input;
-  /** The answer; absent if the outcome is unknown. */
+  /** The result; missing if the outcome is unknown. */
   readonly output?: Output;
   readonly invokedAt: number;
-  /** Where the answer is; absent where {@link output} is. */
+  /** Position of the result; missing if the outcome is unknown. */
   readonly answeredAt?: number;
 }
 
-/** A history in which a process does two things at once, or answers what was not asked. */
+/** Thrown for a malformed history: a process has two operations in progress, or a result without an invocation. */
 export class HistoryError extends Error {
-  /** Of the event. */
+  /** Index of the offending event. */
   readonly position: number;
 
   constructor(position: number, message: string) {

@@ -8,11 +8,11 @@ import type { SequentialModel } from './sequential-model.ts';
 import type { BadWindow } from './window.ts';
 import { badWindow } from './window.ts';
 
-/** How far a watch may go, and what the objects begin with. */
+/** Options of {@link LinearizabilityWatch}. */
 export interface WatchOptions<State = never> {
-  /** Steps of the model that it may take at most at each answer. */
+  /** Max model steps per result. */
   readonly stepsPerAnswer?: number;
-  /** What each object has to begin with, if that is not {@link SequentialModel.initial}. */
+  /** Initial state of each object. Default: {@link SequentialModel.initial}. */
   readonly initial?: State;
 }
 
@@ -31,9 +31,14 @@ interface WatchedObject<State, Input, Output> {
 }
 
 /**
- * Checks a history while it grows, and says at each answer whether some order still explains it: a run can stop at the
- * first bad prefix. It keeps the order found last and continues from there, so an answer costs only what was decided
- * since its invocation.
+ * An incremental linearizability checker. It gives a verdict after each result, so a run can stop at the first bad
+ * prefix. It resumes from the last linearization, so a result costs only what was decided since its invocation.
+ *
+ * ```ts
+ * const watch = new LinearizabilityWatch(register);
+ * const read = watch.invoke('ann', { kind: 'read' });
+ * watch.ok(read, 7); // 'not-linearizable': nobody has written 7
+ * ```
  */
 export class LinearizabilityWatch<State, Input, Output> {
   private readonly model: SequentialModel<State, Input, Output>;
@@ -53,18 +58,18 @@ export class LinearizabilityWatch<State, Input, Output> {
     this.stepsPerAnswer = stepsPerAnswer;
   }
 
-  /** The verdict so far. Once not linearizable, a history stays so. */
+  /** The verdict so far. `not-linearizable` is final. */
   get verdict(): LinearizabilityVerdict {
     if (this.bad !== null) return 'not-linearizable';
     return this.undecided.size > 0 ? 'unknown' : 'linearizable';
   }
 
-  /** What cannot be explained; null as long as all can. */
+  /** The operations that cannot be linearized, or null. */
   get window(): BadWindow<Input, Output> | null {
     return this.bad;
   }
 
-  /** An operation is invoked; returns its id. An operation without a later result has an unknown outcome. */
+  /** Records an invocation, and returns its id. Without a later result, its outcome is unknown. */
   invoke(process: ProcessName, input: Input): number {
     const key = this.model.partition?.(input) ?? '';
     let object = this.objects.get(key);
@@ -81,7 +86,7 @@ export class LinearizabilityWatch<State, Input, Output> {
     return id;
   }
 
-  /** It has happened, and this is the answer. Returns the verdict by now. */
+  /** Records that the operation took effect with this result. Returns the verdict so far. */
   ok(id: number, output: Output): LinearizabilityVerdict {
     const { object, index } = this.settle(id);
     const { timeline, search, operations, order } = object;
@@ -98,7 +103,7 @@ export class LinearizabilityWatch<State, Input, Output> {
     return this.judge(object);
   }
 
-  /** It certainly has not happened. Returns the verdict by now. */
+  /** Records that the operation definitely had no effect. Returns the verdict so far. */
   fail(id: number): LinearizabilityVerdict {
     const { object, index } = this.settle(id);
     const { timeline, search, order } = object;
@@ -108,7 +113,7 @@ export class LinearizabilityWatch<State, Input, Output> {
     return this.judge(object);
   }
 
-  /** The outcome is unknown for good. */
+  /** Records that the outcome will remain unknown. */
   info(id: number): void {
     this.settle(id);
   }

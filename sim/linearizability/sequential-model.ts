@@ -1,52 +1,50 @@
 /**
- * What an object does with a single client: the specification that a concurrent history is checked against (Herlihy and
- * Wing, "Linearizability: a correctness condition for concurrent objects", 1990, section 2). States are values: equal
- * ones have equal keys, none is ever changed, and a step that changes nothing returns the very same one. An answer is
- * never `undefined`, which stands for an unknown one.
+ * The sequential specification of an object, against which histories are checked (Herlihy and Wing, 1990, section 2).
+ * States are immutable, and a step that changes nothing returns the same object. An `undefined` output means an unknown
+ * result. Only `name`, `initial` and `step` are required.
  */
 export interface SequentialModel<State, Input, Output> {
   readonly name: string;
   /**
-   * Which of the objects an operation is about. Objects are independent of each other, and a history is linearizable if
-   * that of each object is (locality: Herlihy and Wing, theorem 1). Without it all is one object.
+   * The object that an operation accesses. Objects are checked independently (locality: Herlihy and Wing, theorem 1).
+   * Default: one object.
    */
   partition?(input: Input): string | number;
-  /** Each object to begin with. */
+  /** Initial state of each object. */
   readonly initial: State;
   /**
-   * The state after an operation that answers this; undefined if it cannot answer this in that state. The new state must
-   * follow from the old one and the input alone. Where the answer is unknown any will do.
+   * The state after an operation with this output, or undefined if that output is impossible. The new state must depend
+   * only on the old state and the input. An unknown output matches any.
    */
   step(state: State, input: Input, output: Output | undefined): State | undefined;
-  /** Distinguishes states, if `===` does not. */
+  /** A key that is equal for equal states. Default: states are compared with `===`. */
   keyOf?(state: State): string | number;
-  /** Whether such an operation never changes any state. Knowing it saves most of the search. */
+  /** Optimization: whether the operation never changes any state. It prunes most of the search. */
   observes?(input: Input, output: Output | undefined): boolean;
-  /** Whether it is possible in every state. Knowing it saves most of the rest, together with: */
+  /** Optimization: whether the operation is possible in every state. */
   isTotal?(input: Input, output: Output | undefined): boolean;
-  /** Whether it is possible in every state, and leads to the same from all. */
+  /** Optimization: whether the operation is possible in every state, and always leads to the same one. */
   overwrites?(input: Input, output: Output | undefined): boolean;
   /**
-   * Operations of the same kind are possible in the same states, and lead from each to the same, so that they can stand
-   * in for each other; one whose answer is unknown may be of the kind of those that succeed. Knowing it saves some more.
+   * Optimization: an equivalence class of operations that are possible in the same states and have the same effect. One
+   * with an unknown result may be in the class of successful ones.
    */
   kindOf?(input: Input, output: Output | undefined): string | number;
   /**
-   * Whether operations that give no new beginning (see {@link beginning}) can lead from a state to one in which such an
-   * operation is possible, if at once. Together the two let the search detect early that an operation can never take
-   * effect.
+   * Optimization: whether this operation is possible in `state`, or after operations without a {@link beginning}. The
+   * search then detects early that it can never take effect.
    */
   leadsTo?(state: State, input: Input, output: Output): boolean;
-  /** The state after an operation that changes it, if that does not depend on the one before; otherwise undefined. */
+  /** The state after a write that does not depend on the previous state; otherwise undefined. */
   beginning?(input: Input): State | undefined;
   /**
-   * The state that an operation with this answer has found, if it tells: of a read, what was read. With it, a check can
-   * say from which other {@link initial} state a history is linearizable.
+   * The state that an operation with this output observed, if that is known. With it, a check can suggest another
+   * {@link initial} state.
    */
   finds?(input: Input, output: Output): State | undefined;
   /**
-   * A state of which nothing is known: whatever is possible after any state is possible after it. With it, the window
-   * of a history that is not linearizable can begin in the middle.
+   * A wildcard state, in which every operation is possible that is possible in any state. With it, a reported window
+   * can start in the middle of the history.
    */
   readonly anything?: State;
 }

@@ -8,23 +8,22 @@ import { Search } from './search/order-search.ts';
 import { searched } from './search/searched.ts';
 import type { SequentialModel } from './sequential-model.ts';
 
-/** The part of a history that no order explains. */
+/** The part of a history that cannot be linearized. */
 export interface BadWindow<Input, Output> {
-  /** The object whose operations these are, by the model's partition. */
+  /** The object that these operations access, by the model's partition. */
   readonly key: string | number;
   /**
-   * Those that were under way in the window, in order of invocation. Those that were answered later are without their
-   * answers, and what only looked is left out where it does not matter.
+   * The operations in progress during the window, in order of invocation. Later results are omitted, and so are
+   * irrelevant reads.
    */
   readonly operations: readonly Operation<Input, Output>[];
-  /** The one whose answer makes it bad: without it there still is an order. */
+  /** The operation whose result makes the window non-linearizable. */
   readonly culprit: Operation<Input, Output>;
-  /** It begins with the history and rests on the state that the object had then; otherwise it is bad after any state. */
-  readonly fromStart: boolean;
   /**
-   * The steps ended before it was known whether a smaller window, or one that ends earlier, is bad as well. This one is
-   * proven to be bad all the same. Absent: it is the smallest.
+   * Whether the window starts with the history, and depends on the initial state. Otherwise it is bad after any state.
    */
+  readonly fromStart: boolean;
+  /** Set if the step limit ended the search for a smaller or earlier window. This one is still proven bad. */
   readonly mayBeSmaller?: true;
 }
 

@@ -1,11 +1,10 @@
 import type { Micros } from '../clock/micros.ts';
 
-/** One thing that happens to a node, as plain data. */
+/** One event of an {@link EventOrder}, as JSON. */
 export type OrderedStep =
   /**
-   * A message arrives, for the first time or again. `message`: its kind. `sent`: the number of the step that has sent it, from 1,
-   * or 0 for the first starts; absent: it is the last one so far. `n`: which of that step's messages of the kind to this node;
-   * absent: the first.
+   * Delivers a message, possibly again. `message` is its kind. `sent` is the number of the sending step, from 1, or 0
+   * for the initial starts (default: the latest). `n` selects among several from that step (default: the first).
    */
   | (Interruptible & {
       readonly kind: 'deliver';
@@ -21,13 +20,13 @@ export type OrderedStep =
 
 interface Interruptible {
   readonly node: string;
-  /** The node crashes as it begins this save of the step, counted from 1. Absent: the step is completed. */
+  /** Crashes the node as it starts this save of the step, counted from 1. Default: the step completes. */
   readonly crashAtSave?: number;
 }
 
 /**
- * All events of a run, one after the other: nothing else happens. All clocks show the same time. They stand still, except that
- * the longest delay of a timer passes before it fires; so a timer can be late, and is never early.
+ * All events of a run, in order; nothing else happens. All clocks show the same time, and advance only by a timer's max
+ * delay before it fires, so a timer can be late but never early.
  */
 export type EventOrder = readonly OrderedStep[];
 

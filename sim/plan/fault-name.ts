@@ -1,7 +1,7 @@
 import type { Fault } from './fault-plan.ts';
 
 /**
- * What a fault is called where people read and count: its kind, or `suspend` for a pause in which the clock stands still.
+ * The name of a fault in reports and options: its kind, or `suspend` for a pause that also stops the clock.
  *
  * ```ts
  * const faults: FaultName[] = ['crash', 'partition', 'suspend'];
@@ -9,12 +9,12 @@ import type { Fault } from './fault-plan.ts';
  */
 export type FaultName = Fault['kind'] | 'suspend';
 
-/** The same, where a restart with another version has a name of its own. */
+/** A {@link FaultName}, or a restart with another version. */
 export type FaultWord = FaultName | 'upgrade' | 'downgrade';
 
 /**
- * What a seed can draw. `kill` is a crash of a program's process alone, by SIGKILL, and any other crash where no program runs.
- * `clientCrash` is the crash of a node of the group `client`, which the usual kinds leave running.
+ * A kind of fault that a seed can generate. `kill` sends SIGKILL to a program's process, and is a plain crash for other
+ * nodes. `clientCrash` crashes a node of the group `client`, which the default kinds never do.
  */
 export type DrawnFault = FaultWord | 'kill' | 'clientCrash';
 
@@ -30,9 +30,8 @@ export function faultWord(fault: Fault): FaultWord {
 }
 
 /**
- * The kinds of fault that a protocol of which nothing else is known must bear. Losing a disk is not among them, for few
- * protocols bear it everywhere; nor is `suspend`, which no lease survives; nor `start`, which only powers on a node that has
- * never run.
+ * The default kinds of fault, which any protocol should tolerate. It omits disk loss, which few protocols survive;
+ * `suspend`, which breaks every lease; and `start`, which only powers on a node.
  */
 export const FAULT_KINDS: readonly FaultName[] = [
   'crash',

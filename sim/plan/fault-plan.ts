@@ -1,30 +1,31 @@
 import type { Micros } from '../clock/micros.ts';
 
 /**
- * A node as a plan names it: a node's name, or a symbol such as `@leader`, `@follower`, `@learner` that the system
- * resolves at the moment the fault strikes (see {@link System.resolve}).
+ * A node in a plan: its name, or a symbol such as `@leader`, which {@link System.resolve} resolves when the fault is
+ * injected.
  */
 export type NodeRef = string;
 
-/** A directed link as a plan names it. */
+/** A directed link in a plan. */
 export interface LinkRef {
   readonly from: NodeRef;
   readonly to: NodeRef;
 }
 
-/** One of the two versions of a node. A run begins with the old one. */
+/** One of the two versions of a node. A run starts with `old`. */
 export type Version = 'old' | 'next';
 
 /** An inclusive range of durations in microseconds. */
 export type MicrosRange = readonly [min: Micros, max: Micros];
 
 /**
- * When an armed crash or isolation strikes, instead of at once.
- * - `save`: as the node begins its n-th save from here; a crash loses that save and all that follows it. With `of`, right after
- *   its program has made the n-th change to a file instead, also between two synchronous calls.
- * - `saved`: as the node's n-th save from here becomes durable, before anything that follows it is released.
- * - `send`: right after the node's n-th send of a message of that kind (any kind when absent) from here. An isolation
- *   loses that message too, for it is in flight.
+ * The trigger of a deferred crash or isolation.
+ *
+ * - `save`: the node starts its n-th save from now; a crash loses that save and all later effects. With `of`: right
+ *   after its program's n-th change to a file, even between two synchronous calls.
+ * - `saved`: the n-th save from now becomes durable, before later effects take place.
+ * - `send`: right after the n-th send of a message of that kind (default: any kind). An isolation also loses that
+ *   message.
  */
 export type StrikePoint =
   | { readonly on: 'save'; readonly n: number; readonly of?: 'change' }
@@ -32,11 +33,11 @@ export type StrikePoint =
   | { readonly on: 'send'; readonly n: number; readonly message?: string };
 
 /**
- * One thing that goes wrong (or is put right). Durations are microseconds, rates are fractions from 0 to 1.
- * A fault with a `for` undoes itself after that time; one without lasts until it is healed.
+ * A fault, or its repair. Durations are in microseconds, and rates are fractions from 0 to 1. A fault ends after `for`;
+ * without `for`, it lasts until it is healed.
  */
 export type Fault =
-  /** Cuts every link between a member and all other members, both ways. Clients and services still reach it unless `clients` is true. */
+  /** Cuts a member off from all other members, in both directions. With `clients`, also from clients and services. */
   | {
       readonly kind: 'isolate';
       readonly node: NodeRef;
@@ -45,8 +46,8 @@ export type Fault =
       readonly for?: Micros;
     }
   /**
-   * Cuts every link between nodes of different groups of the list; nodes in no group keep all their links. With
-   * `oneWay`, the first group can still send to the others, and nothing comes back.
+   * Cuts all links between the groups; unlisted nodes keep theirs. With `oneWay`, the first group can still send to the
+   * others, but receives nothing.
    */
   | {
       readonly kind: 'partition';
@@ -55,7 +56,7 @@ export type Fault =
       readonly for?: Micros;
     }
   | { readonly kind: 'cut'; readonly link: LinkRef; readonly for?: Micros }
-  /** Cuts and restores a link (or all links of a node) again and again, `down` then `up`, until healed or for `for`. */
+  /** Repeatedly cuts a link, or all links of a node, for `down`, and restores it for `up`. */
   | {
       readonly kind: 'flap';
       readonly target: NodeRef | LinkRef;
@@ -63,7 +64,10 @@ export type Fault =
       readonly down: Micros;
       readonly for?: Micros;
     }
-  /** Undoes network faults: `all`, those that touch a node, or those of a link. Restarts, resumes and disks are not touched, except by `all`, which also resumes paused nodes, restarts those that are down after having run, and ends disk faults and drift. */
+  /**
+   * Ends the network faults of a node or a link. `all` ends all of them, and also resumes paused nodes, restarts
+   * crashed ones, and ends disk faults and drift.
+   */
   | { readonly kind: 'heal'; readonly target: 'all' | NodeRef | LinkRef }
   | {
       readonly kind: 'slow';
@@ -83,11 +87,11 @@ export type Fault =
       readonly rate: number;
       readonly for?: Micros;
     }
-  /** Holds back everything sent on the link until the clog ends; then it is all delivered, in the order sent. */
+  /** Holds back all messages on the link, then delivers them in order. */
   | { readonly kind: 'clog'; readonly link: LinkRef; readonly for: Micros }
   /**
-   * Loses volatile state and unsynced saves. Restarts after `for`, or stays down until `restart` or `heal: all`. With `signal`,
-   * only the process ends, if it runs a program: that may handle the signal, and starts again by itself.
+   * A power loss: volatile state and unsynced saves are lost. The node restarts after `for`, or else with `restart` or
+   * `heal: all`. With `signal`, only the process of a program gets that signal, and restarts by itself.
    */
   | {
       readonly kind: 'crash';
@@ -97,15 +101,15 @@ export type Fault =
       readonly for?: Micros;
     }
   /**
-   * Starts a node that is down. With `version`, it is an upgrade or a downgrade instead: the node ends, and starts with that
-   * version on the disk that it has. It waits for its turn in the deployment.
+   * Starts a node that is down. With `version`, it is an upgrade or downgrade: at its turn in the deployment, the node
+   * stops, and starts that version on the same disk.
    */
   | { readonly kind: 'restart'; readonly node: NodeRef; readonly version?: Version }
   /** Powers on a node that has never run, or restarts one that is down. */
   | { readonly kind: 'start'; readonly node: NodeRef }
   /**
-   * Nothing is processed, and what arrives waits. The node's clock runs on as in a process that stalls, or, with `clock`,
-   * stands still as in a suspended virtual machine: its timers go on afterwards with the time that they had left.
+   * Stalls the node; its inputs queue up. Its clock keeps running, unless `clock` stops it as in a suspended virtual
+   * machine, whose timers resume with their remaining time.
    */
   | { readonly kind: 'pause'; readonly node: NodeRef; readonly for: Micros; readonly clock?: 'stopped' }
   /** From now on the node's clock runs `ppm` parts per million too fast (or too slow, if negative). */
@@ -116,25 +120,25 @@ export type Fault =
       readonly latency: MicrosRange;
       readonly for?: Micros;
     }
-  /** Saves fail: the first one crashes the node, which cannot restart usefully until there is room again. */
+  /** Saves fail: the first one crashes the node, which cannot recover until the fault ends. */
   | { readonly kind: 'diskFull'; readonly node: NodeRef; readonly for?: Micros }
   /** Crashes the node, empties its disk, and restarts it after `for`. */
   | { readonly kind: 'diskWipe'; readonly node: NodeRef; readonly for: Micros }
   /** Crashes the node, corrupts its disk, and restarts it after `for`. */
   | { readonly kind: 'diskCorrupt'; readonly node: NodeRef; readonly for: Micros };
 
-/** A fault that may wait for its moment. */
+/** A fault that can wait for a trigger. */
 export type ArmableFault = Extract<Fault, { readonly kind: 'crash' | 'isolate' }>;
 
-/** A fault and when it strikes, in microseconds of true time from the start of the run. */
+/** A fault with its time, in microseconds of true time since the start of the run. */
 export interface TimedFault {
   readonly at: Micros;
   readonly fault: Fault;
 }
 
 /**
- * Something a client or an operator asks for, and when. `body` is JSON that the system translates into a request for
- * its process (see {@link System.translate}), so that a plan needs no types of any protocol.
+ * A request of a client or an operator with its time, in microseconds since the start of the run. `body` is JSON, which
+ * {@link System.translate} turns into the process's request.
  */
 export interface TimedRequest {
   readonly at: Micros;
@@ -143,19 +147,21 @@ export interface TimedRequest {
 }
 
 /**
- * Everything that will happen to a system from outside, as JSON-serialisable data: generated from a seed, written by
- * hand in a scenario, or left over from shrinking. Both lists are sorted by time; ties happen in list order, faults first.
+ * The faults and requests of a run, as JSON: generated from a seed, written in a scenario, or produced by shrinking.
+ * Both lists are sorted by time; ties run in list order, faults first.
  */
 export interface FaultPlan {
   readonly faults: readonly TimedFault[];
   readonly requests: readonly TimedRequest[];
-  /** Items that cannot happen in this run: kept for reports, and never executed. */
+  /** Items that cannot occur in this run. Reports list them; they are never executed. */
   readonly skipped?: readonly SkippedItem[];
 }
 
 /** Something that cannot happen in a run. */
 export interface SkippedItem {
   readonly what: TimedFault | TimedRequest;
-  /** `absent`: it names a node that the run does not have. `late`: the run, or its chaos, is over by then. */
+  /**
+   * `absent`: it names a node that the run does not have. `late`: the run, or its fault injection, has ended by then.
+   */
   readonly why: 'absent' | 'late';
 }

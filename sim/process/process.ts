@@ -3,80 +3,83 @@ import type { MicrosRange, Version } from '../plan/fault-plan.ts';
 import type { PropertyFamily } from '../property/property.ts';
 import type { SystemWords } from '../system/system-words.ts';
 
-/** A node of the simulated world: a small non-negative integer, the node's position in {@link System.nodes}. */
+/** Index of a node in {@link System.nodes}, from 0. */
 export type NodeIndex = number;
 
 /**
- * The types that one kind of process deals in. A system whose nodes are of several kinds (servers and clients, say)
- * uses the unions of theirs.
+ * The types of one kind of process. A system with several kinds of node, such as servers and clients, uses the unions
+ * of their types.
  */
 export interface ProcessTypes {
-  /** Volatile and durable state together; immutable. */
+  /** The whole state, volatile and durable. Immutable. */
   readonly State: unknown;
-  /** What survives a crash; immutable, saved whole and atomically. */
+  /** The disk image that survives a crash. Immutable; saved whole and atomically. */
   readonly Durable: unknown;
-  /** What processes send each other; immutable. */
+  /** A message between processes. Immutable. */
   readonly Message: unknown;
-  /** What a client or an operator asks for. */
+  /** A request of a client or an operator. */
   readonly Request: unknown;
-  /** What a process answers to a request. */
+  /** The response to a request. */
   readonly Response: unknown;
-  /** What a process observes about itself: log lines, events, audit records, transitions. */
+  /** An observation for reports and monitors, such as a log line or a state transition. */
   readonly Note: unknown;
 }
 
-/** What a starting process finds on its disk. */
+/** The content of a process's disk at its start. */
 export type Disk<T extends ProcessTypes> =
   | { readonly kind: 'durable'; readonly durable: T['Durable'] }
   | { readonly kind: 'blank' }
-  /** `damaged`: what it held, for a process that runs a program: its files are there, and some are damaged. */
+  /** `damaged` is set for programs: their files, some of them corrupted. */
   | { readonly kind: 'corrupt'; readonly damaged?: T['Durable'] };
 
-/** What happens to a process. */
+/** Input event of a process: a message, a timer or a request. */
 export type Input<T extends ProcessTypes> =
   | { readonly kind: 'receive'; readonly from: NodeIndex; readonly message: T['Message'] }
   | {
       readonly kind: 'timer';
-      /** Its position in {@link Process.timers}, and its name there. */
+      /** Index of the timer in {@link Process.timers}; `name` is its name there. */
       readonly timer: number;
       readonly name?: string;
     }
   | { readonly kind: 'request'; readonly id: number; readonly body: T['Request'] };
 
 /**
- * What a process wants done, passed to the world effect by effect. Effects are ordered: what follows a `save` is
- * released only once that save is durable; a crash before that loses the save and all that follows it.
+ * The effects of a step, in order. An effect that follows a `save` takes place only once that save is durable; a crash
+ * before then loses the save and all later effects.
  */
 export interface Outbox<T extends ProcessTypes> {
   send(to: NodeIndex, message: T['Message']): void;
   /** Replaces the durable image, atomically. The process takes no input until the save is durable. */
   save(durable: T['Durable']): void;
   /**
-   * Arms (or re-arms) a timer to fire once after a delay that the world draws uniformly from `[min, max]`, both ends
-   * included, in microseconds of the node's own clock. A timer is given by its position in the list.
+   * Starts or restarts a one-shot timer, given by its index in {@link Process.timers}. The delay is uniform in
+   * `[min, max]`, in microseconds of the node's clock.
    */
   setTimer(timer: number, min: Micros, max: Micros): void;
   clearTimer(timer: number): void;
-  /** Answers a request, also one that another node was asked. Each is answered at most once; an unknown id is ignored. */
+  /**
+   * Responds to a request, even one that another node received. Only the first response counts; an unknown id is
+   * ignored.
+   */
   respond(request: number, body: T['Response']): void;
   note(observation: T['Note']): void;
-  /** Stops this node for good (until it is restarted), because going on would be unsafe. */
+  /** Stops this node until it is restarted, because continuing would be unsafe. */
   halt(reason: string): void;
 }
 
 /**
- * A pure state machine; the world performs its effects. Both functions depend on nothing but their arguments, never
- * keep the outbox, and return the state that follows (the same object when nothing changed).
+ * A pure state machine, whose effects the simulator executes. Both functions depend only on their arguments, do not
+ * keep the outbox, and return the next state (the same object if nothing changed).
  *
- * `now` is the node's own clock in microseconds: monotonic, continuous across restarts, within the configured drift
- * of true time, and not comparable between nodes.
+ * `now` is the node's clock in microseconds: monotonic, continuous across restarts, within the configured drift of true
+ * time, and not comparable between nodes.
  */
 export interface Process<T extends ProcessTypes> {
-  /** The names of the timers. */
+  /** Names of the process's timers. */
   readonly timers: readonly string[];
   /**
-   * Powers on. `incarnation` is a positive number unique to this start in the whole run, drawn by the world: the
-   * source of every id that the process ever needs.
+   * Returns the state after power-on. `incarnation` is a positive number that is unique to this start in the run;
+   * derive ids and nonces from it.
    */
   start(self: NodeIndex, disk: Disk<T>, incarnation: number, now: Micros, out: Outbox<T>): T['State'];
   step(state: T['State'], input: Input<T>, now: Micros, out: Outbox<T>): T['State'];
@@ -143,13 +146,32 @@ export function isSettling<T extends ProcessTypes>(process: Process<T>): process
   return 'settled' in process;
 }
 
-/** An outbox that takes the names of timers, too. */
+/**
+ * The effects of a step: messages, saves, timers and responses, in order. An effect that follows a `save` takes place
+ * only once that save is durable. Timers are given by name or by index.
+ */
 export interface NamedOutbox<T extends ProcessTypes> extends Outbox<T> {
   setTimer(timer: number | string, min: Micros, max: Micros): void;
   clearTimer(timer: number | string): void;
 }
 
-/** A process that sets its timers by name. Every world accepts it. */
+/**
+ * A node as a pure state machine. `start` and `step` depend only on their arguments, pass their effects to `out`, and
+ * return the next state. `now` is the node's clock in microseconds.
+ *
+ * ```ts
+ * const counter: Process<Types> = {
+ *   timers: [],
+ *   start: (_self, disk) => (disk.kind === 'durable' ? disk.durable : 0),
+ *   step(count, input, _now, out) {
+ *     if (input.kind !== 'request') return count;
+ *     out.save(count + 1);
+ *     out.respond(input.id, count + 1);
+ *     return count + 1;
+ *   },
+ * };
+ * ```
+ */
 export interface NamedProcess<T extends ProcessTypes> extends Process<T> {
   start(self: NodeIndex, disk: Disk<T>, incarnation: number, now: Micros, out: NamedOutbox<T>): T['State'];
   step(state: T['State'], input: Input<T>, now: Micros, out: NamedOutbox<T>): T['State'];

@@ -6,101 +6,106 @@ import type { HeadlineRole } from './headline.ts';
 import type { Measure } from './measure.ts';
 
 /**
- * - `always`: holds after every event.
- * - `eventually`: comes true within a bound of its trigger.
- * - `sometimes`: is seen at least once in a campaign.
+ * - `always`: an invariant, which holds after every event.
+ * - `eventually`: bounded liveness, which comes true within a time limit after its trigger.
+ * - `sometimes`: coverage, which occurs at least once in a campaign.
  */
 export type PropertyKind = 'always' | 'eventually' | 'sometimes';
 
-/** What a property says, apart from how it is checked. */
+/** The description of a property, without its check. */
 export interface PropertyInfo {
-  /** Kebab-case, unique among the properties of a scenario. */
+  /** Id in kebab case, unique within a scenario. */
   readonly id: string;
   /** One sentence that is true of a correct system. */
   readonly sentence: string;
-  /** The requirement ids that it stands for. */
+  /** Ids of the requirements that it covers. */
   readonly requirements: readonly string[];
   readonly kind: PropertyKind;
-  /** What it promises of measures: by name, the greatest value, in the measure's unit. Absent: nothing. */
+  /** Upper bounds that it guarantees, by name of the measure, in the measure's unit. */
   readonly bounds?: Readonly<Record<string, number>>;
   /** Descriptions of measures that it records, by name, for the HTML report of a campaign. */
   readonly measureDescriptions?: Readonly<Record<string, string>>;
-  /** Its part in one of the system's headlines, set by `defineSystem`. Absent: it has none. */
+  /** Its role in one of the system's headlines, if any. Set by `defineSystem`. */
   readonly headline?: HeadlineRole;
 }
 
 /**
- * Checks one or several properties that share their bookkeeping. Every hook is optional and is called after its event;
- * hooks read and never change the system. States are *released* states: those after steps whose saves are durable.
+ * Hooks that observe a run and check properties. Every hook is optional, and must not change the system. States are
+ * *released* states: those after steps whose saves are durable.
  */
 export interface Monitor<T extends ProcessTypes> {
   /**
-   * Monitors that it builds on: their hooks are called, too, before its own; once, though several have them in common. Only
-   * {@link Monitor.onWake} is not.
+   * Monitors that it depends on. Their hooks, except {@link Monitor.onWake}, are called before its own, and only once
+   * if several monitors share them.
    */
   readonly parts?: readonly Monitor<T>[];
   /**
-   * The parts of a state (see {@link System.stateParts}) that {@link Monitor.onStep} is about: it is called for the
-   * steps that change one of them, and for those that start a node; absent: for every step.
+   * Limits {@link Monitor.onStep} to starts and to steps that change one of these {@link System.stateParts}. Default:
+   * every step.
    */
   readonly stepsOf?: readonly string[];
-  /** The node took a step that is now released. `before` is undefined for the step that started it. */
+  /** A step was released. `before` is undefined and `input` is null for the start. */
   onStep?(node: NodeIndex, before: T['State'] | undefined, after: T['State'], input: Input<T> | null): void;
-  /** The node begins a save; until it is durable nothing leaves the node and it takes no input. */
+  /** The node starts a save. Until that is durable, it sends nothing and takes no input. */
   onSaving?(node: NodeIndex, image: T['Durable']): void;
   /** The durable image was replaced. */
   onDurable?(node: NodeIndex, before: T['Durable'] | undefined, after: T['Durable']): void;
-  /** The kinds of payload (see {@link System.messageKinds}) that {@link Monitor.onSend} is called for; absent: all. */
+  /** Limits {@link Monitor.onSend} to these {@link System.messageKinds}. Default: all. */
   readonly sendsOf?: readonly string[];
-  /** The node's message has left it (it may still be lost). This includes a client's request to a member. */
+  /** A message, or a client's request, has left its node. It can still be lost. */
   onSend?(from: NodeIndex, to: NodeIndex, payload: T['Message'] | T['Request'] | T['Response']): void;
-  /** The network has lost the message just sent, by chance. */
+  /** The message just sent was dropped by random loss. */
   onLost?(from: NodeIndex, to: NodeIndex): void;
-  /** The kinds of payload that {@link Monitor.onDeliver} is called for; absent: all. */
+  /** Limits {@link Monitor.onDeliver} to these kinds. Default: all. */
   readonly deliversOf?: readonly string[];
-  /** A message is handed to a running node's process (just before the step). */
+  /** A message reaches a running node, just before its step. */
   onDeliver?(from: NodeIndex, to: NodeIndex, payload: T['Message'] | T['Response'], sentAt: Micros): void;
-  /** A request is handed to a node's process (just before the step). `origin` is the client's node, or -1 for the plan, whose requests are sent at the moment they arrive. */
+  /**
+   * A request reaches a node, just before its step. `origin` is the client, or -1 for the plan, whose requests arrive
+   * without latency.
+   */
   onRequest?(node: NodeIndex, id: number, body: T['Request'], origin: NodeIndex, sentAt: Micros): void;
-  /** The node's response to a request has left it. */
+  /** A response has left its node. */
   onRespond?(node: NodeIndex, id: number, body: T['Response'], origin: NodeIndex): void;
+  /** The process has called `out.note`. */
   onNote?(node: NodeIndex, note: T['Note']): void;
-  /** The node sets a timer, to fire after at least `min` and at most `max` by its own clock. */
+  /** The node sets a timer with a delay in `[min, max]` on its own clock. */
   onTimerSet?(node: NodeIndex, timer: number, min: Micros, max: Micros): void;
+  /** The node clears a timer. */
   onTimerClear?(node: NodeIndex, timer: number): void;
-  /** A timer fires (just before the step). */
+  /** A timer fires, just before the step. */
   onTimer?(node: NodeIndex, timer: number): void;
-  /** The node starts, and finds this on its disk. */
+  /** The node starts with this disk content. */
   onStart?(node: NodeIndex, disk: Disk<T>): void;
-  /** The node went down; `reason` is null for a crash by the plan. */
+  /** The node went down. `reason` is null for an injected crash. */
   onStop?(node: NodeIndex, reason: string | null): void;
-  /** A fault of the plan struck, with its targets resolved, or ended. */
+  /** A fault was injected, with its targets resolved, or has ended. */
   onFault?(fault: Fault, ended: boolean): void;
-  /** A fault waits from now on for what its node does; {@link Monitor.onFault} is called when it strikes. */
+  /** A deferred fault starts to wait for its trigger. {@link Monitor.onFault} follows when it is injected. */
   onArmed?(fault: ArmableFault, planned: Fault): void;
-  /** A fault of the plan, as planned, finds no node, or changes nothing. */
+  /** A planned fault matched no node, or had no effect. */
   onFaultSkipped?(planned: Fault): void;
   /** The condition of a link, a clock or a node has changed. */
   onConditions?(): void;
-  /** A time asked for with {@link Reporter.wakeAt} has come. */
+  /** A time requested with {@link Reporter.wakeAt} has come. */
   onWake?(): void;
-  /** The run is over without a violation: last chance to check. */
+  /** The run has ended without a violation. Final checks go here. */
   onEnd?(): void;
 }
 
-/** What a monitor reports to the run. */
+/** The interface through which a monitor reports its results. */
 export interface Reporter {
-  /** The antecedent of the property was true, so that it was really tested: `times` times (once, if absent). */
+  /** Records that the property's precondition held, so the check could have failed. `times` defaults to 1. */
   exercise(property: string, times?: number): void;
-  /** The counter behind {@link Reporter.exercise}; ask for it with {@link counterOf}. */
+  /** The counter behind {@link Reporter.exercise}; get it with {@link counterOf}. */
   readonly counter?: (property: string) => Counter;
-  /** The property is violated. The run ends after the present event. The first violation counts. */
+  /** Reports a violation. The run ends after the current event; only the first violation counts. */
   violate(property: string, violation: ViolationDetail): void;
-  /** Adds one observation, to be summarised at the end as `{ n, min, p50, p99, max, mean }`. */
+  /** Records one observation of a measure, which is summarized as `{ n, min, p50, p99, max, mean }`. */
   measure(name: string, value: number): void;
-  /** Adds `n` observations of which `right` were right, summarised at the end as `{ n, right, share }`. */
+  /** Records `right` successes in `n` observations, which are summarized as `{ n, right, share }`. */
   share(name: string, right: number, n: number): void;
-  /** Asks for {@link Monitor.onWake} at that true time (now, if it is past). Several requests are all honoured. */
+  /** Schedules {@link Monitor.onWake} at this true time, or now if it has passed. Several times can be pending. */
   wakeAt(at: Micros): void;
 }
 
@@ -126,45 +131,44 @@ export type Watch<T extends ProcessTypes> = (
   report: Pick<Reporter, 'wakeAt'>,
 ) => Monitor<T>;
 
-/** What was wrong. */
+/** A violation as a monitor reports it. */
 export interface ViolationDetail {
-  /** The node concerned, if there is one. */
+  /** The node involved, if any. */
   readonly node: NodeIndex | null;
-  /** Other nodes concerned, for the report. */
+  /** Other nodes involved. */
   readonly others?: readonly NodeIndex[];
-  /** One sentence. */
+  /** The violation, in one sentence. */
   readonly message: string;
   readonly expected: string;
   readonly seen: string;
   /**
-   * What led to it, in words, where one message stands for several causes: shrinking keeps only runs with the same one. Numbers
-   * in it do not count, nor does it matter which node of a kind it names.
+   * The cause, if several can produce the same message. Shrinking keeps only runs with the same cause, ignoring numbers
+   * and which node of a kind it names.
    */
   readonly cause?: string;
-  /** For a property that supports several others: the id of the one at stake here, whose headline the violation fails. */
+  /** For a supporting property: the id of the property at stake, whose headline then fails. */
   readonly protects?: string;
-  /** What to change where the system was set up in such a way that this could not but happen. Absent: it was not. */
+  /** A hint for the fix, if the configuration made the violation inevitable. */
   readonly remedy?: string;
-  /** The message without names and values of this run, by which failures are counted as one. Absent: the message itself. */
+  /** The message without this run's names and values, by which failures are grouped. Default: the message. */
   readonly pattern?: string;
-  /** Numbers of earlier events that show it, for the report. */
+  /** Numbers of earlier events that prove it. */
   readonly evidence?: readonly number[];
-  /** What takes time to find out: only asked for where the violation counts. Absent: there is no more. */
+  /** Computes expensive details. Called only for the violation that counts. */
   readonly more?: () => Pick<ViolationDetail, 'remedy' | 'pattern' | 'evidence'>;
   /**
-   * The parts of a node's state that it follows from, as paths. Only asked for where the violation is explained, and while the
-   * violation is reported. Absent: they are not known.
+   * Paths into a node's state on which the violation depends. Called only when the violation is explained, while it is
+   * being reported.
    */
   readonly partsOf?: (node: NodeIndex) => readonly (readonly string[])[];
 }
 
-/** A family of properties with the monitor that checks them. */
+/** A group of properties with the monitor that checks them. */
 export interface PropertyFamily<T extends ProcessTypes> {
   readonly name: string;
   readonly properties: readonly PropertyInfo[];
   /**
-   * Creates the monitor for one run. `selected` says which of the family's properties are to be checked; a monitor may
-   * check more, the reporter ignores what was not selected.
+   * Creates the monitor for one run. `selected` has the ids of the properties to check; reports of others are ignored.
    */
   monitor(view: WorldView<T>, report: Reporter, selected: ReadonlySet<string>): Monitor<T>;
 }

@@ -6,8 +6,7 @@ const TWO_53 = 2 ** 53;
 const SMALL_RANGE = 2 ** 21;
 
 /**
- * One stream of random numbers for one purpose. All distributions are exact: integer arithmetic, and rejection where
- * the range does not divide the generator's (which happens about once in 2^32 ÷ range draws).
+ * A seeded stream of random numbers. All distributions are exact: it uses integer arithmetic and rejection sampling.
  */
 export class Stream {
   /** The next multiple of 2^-32 in [0, 1). */
@@ -17,12 +16,12 @@ export class Stream {
     this.next = alea(seed);
   }
 
-  /** From now on, this is the stream of another seed. */
+  /** Reseeds the stream. */
   restart(seed: string): void {
     this.next = alea(seed);
   }
 
-  /** An integer from `min` to `max`, both included, each equally likely. The range holds at most 2^53 integers. */
+  /** A uniform integer in `[min, max]`. The range holds at most 2^53 integers. */
   int(min: number, max: number): number {
     const range = max - min + 1;
     if (range <= SMALL_RANGE && range > 0) {
@@ -34,18 +33,18 @@ export class Stream {
     return this.wide(min, range);
   }
 
-  /** True with probability `p`, a fraction from 0 to 1, taken to the nearest 2^-32 above. */
+  /** True with probability `p`, from 0 to 1, rounded up to a multiple of 2^-32. */
   chance(p: number): boolean {
     return this.next() < p;
   }
 
-  /** One of the items, each equally likely. The list must not be empty. */
+  /** A uniformly chosen item. The list must not be empty. */
   pick<A>(items: readonly A[]): A {
     if (items.length === 0) throw new Error('random stream: nothing to pick from');
     return items[this.int(0, items.length - 1)] as A;
   }
 
-  /** One of the items, each as likely as its weight, an integer, is to the sum of all; weight 0 is never drawn. */
+  /** An item chosen with a probability proportional to its integer weight. Weight 0 is never chosen. */
   weighted<A>(items: readonly (readonly [item: A, weight: number])[]): A {
     let sum = 0;
     for (const [, weight] of items) {
@@ -63,7 +62,7 @@ export class Stream {
     throw new Error('random stream: a draw lies outside the weights');
   }
 
-  /** The items in an order drawn uniformly from all; the list itself is left alone. */
+  /** A uniformly shuffled copy of the list. */
   shuffle<A>(items: readonly A[]): A[] {
     const order: A[] = [];
     for (const item of items) {

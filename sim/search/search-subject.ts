@@ -3,33 +3,35 @@ import type { Invariant } from '../system/always.ts';
 import type { FaultModel } from '../world/fault-model.ts';
 import type { NodeSpec } from '../world/system.ts';
 
-/** How often something may happen on one way through a search. */
+/** Max occurrences on one path of a search. */
 export type Bound = number | 'any';
 
 /**
- * What limits a search.
+ * Bounds of model checking, each per path.
  *
  * ```ts
  * const bounds: SearchBounds = { requests: 1, crashes: 1, timers: { election: 2, heartbeat: 1 } };
  * ```
  */
 export interface SearchBounds {
-  /** Requests, out of those that the system lists. Default: 2. */
+  /** Max requests, chosen from those of the system. Default: 2. */
   readonly requests?: Bound;
-  /** Default: 1, or 0 if the system's faults include no crash. */
+  /** Max crashes. Default: 1, or 0 if the system's faults include no crash. */
   readonly crashes?: Bound;
-  /** Timers that fire: all together, or by name, and then others never do. Default: 2. */
+  /** Max timer expiries: in total, or by timer name, in which case other timers never fire. Default: 2. */
   readonly timers?: Bound | Readonly<Record<string, Bound>>;
-  /** Deliveries of messages that have arrived before. Default: any. */
+  /** Max duplicate deliveries. Default: `'any'`. */
   readonly duplicates?: Bound;
 }
 
 /** A key of {@link SearchBounds}, the bound of one timer, or {@link SearchDefaults.within}. */
 export type BoundName = keyof SearchBounds | `timers.${string}` | 'within';
 
-/** What a system says of its searches: the bounds that they have unless others are given. */
+/** A system's default bounds for model checking. */
 export interface SearchDefaults extends SearchBounds {
-  /** A step that would leave its node in a state for which this is false is not taken. Absent: all are. */
+  /**
+   * State constraint: a step that would leave its node in a state for which this is false is not taken. Default: none.
+   */
   within?(this: void, state: never, node: string): boolean;
 }
 

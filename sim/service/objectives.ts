@@ -2,20 +2,22 @@ import { LONGEST_DURATION, parseDuration } from '../clock/duration.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { PropertyInfo } from '../property/property.ts';
 
-/** What clients are promised. What is absent is not. */
+/** Service-level objectives. An omitted one is not checked. */
 export interface Objectives {
-  /** In which share of their requests they get what they ask for, from 0 to 1. */
+  /** Min fraction of requests that are served, from 0 to 1. */
   readonly served?: number;
-  /** For how long no client may be served, while one asks. */
+  /** Max time in which no client is served while one is waiting, in microseconds. */
   readonly outage?: Micros;
-  /** How long half of the requests may wait for an answer; the same of 95 and of 99 in a hundred. */
+  /** Max median latency, in microseconds. */
   readonly p50?: Micros;
+  /** Max 95th percentile of latency, in microseconds. */
   readonly p95?: Micros;
+  /** Max 99th percentile of latency, in microseconds. */
   readonly p99?: Micros;
 }
 
 /**
- * The same, as a system states it: shares such as `'99.5 %'`, and lengths of time such as `'10s'`, or numbers as in {@link Objectives}.
+ * {@link Objectives} as a system states them: percentages such as `'99.5 %'`, durations such as `'10s'`, or numbers.
  *
  * ```ts
  * const objectives: StatedObjectives = { served: '99 %', outage: '10s', p99: '2s' };

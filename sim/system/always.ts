@@ -12,34 +12,37 @@ import { stateViewOf } from './state-view.ts';
 import type { StateView } from './state-view.ts';
 
 /**
- * Why an invariant does not hold, for the report.
+ * Details of an invariant violation, for the report.
  *
  * ```ts
  * return holders.length <= 1 || { nodes: holders, seen: `${holders.join(' and ')} hold the lock` };
  * ```
  */
 export interface InvariantDetails {
-  /** What is the case instead. */
+  /** The actual state of affairs. */
   readonly seen: string;
-  /** What should be the case; absent: the invariant's sentence. */
+  /** The expected state of affairs. Default: the invariant's description. */
   readonly expected?: string;
   /**
-   * What led to it, where `seen` can be the same for several causes, such as a full queue or a lost message: shrinking keeps only
-   * runs with the same one. Numbers in it do not count.
+   * The cause, if several can produce the same `seen`, such as a full queue or a lost message. Shrinking keeps only
+   * runs with the same cause, ignoring numbers in it.
    */
   readonly cause?: string;
-  /** The nodes concerned: the report shows what they did. Absent: the node that took the last step. */
+  /** The nodes involved, whose events the report shows. Default: the node that took the last step. */
   readonly nodes?: readonly string[];
 }
 
-/** What an invariant sees. `Response` is what the caller says that the nodes answer to requests of the plan. */
+/**
+ * The argument of an invariant: node states, clocks and responses. `Response` is the type of the responses to the
+ * plan's requests.
+ */
 export interface InvariantView<State, Response = unknown> extends StateView<State> {
-  /** What the nodes have answered to requests of the plan so far, in this order. */
+  /** All responses to the plan's requests so far, oldest first. */
   readonly responses: readonly AnsweredRequest<Response>[];
 }
 
 /**
- * An invariant that depends on the past, as one with a history variable does in TLA+.
+ * An invariant with a history variable, as in TLA+.
  *
  * ```ts
  * always<Member, number>('the highest term never falls', {
@@ -50,10 +53,11 @@ export interface InvariantView<State, Response = unknown> extends StateView<Stat
  * ```
  */
 export interface InvariantWithMemory<State, Memory, Response = Parsed> {
+  /** The memory at the start of a run. */
   readonly initial: Memory;
-  /** The memory after an event: a new value, or the same one. Seeing the same states once more must not change it. */
+  /** Returns the memory after an event. Must be pure and idempotent: the same states again must not change it. */
   remember(this: void, world: InvariantView<State, Response>, memory: Memory): Memory;
-  /** Is given the memory that includes the present states. */
+  /** Checks the invariant. `memory` already includes the current states. */
   holds(this: void, world: InvariantView<State, Response>, memory: Memory): InvariantAnswer;
 }
 
@@ -70,14 +74,14 @@ export function isInvariant(family: PropertyFamily<ProcessTypes>): family is Inv
   return 'invariant' in family;
 }
 
-/** What JSON turns out to be: who wants to have it checked names its type. */
+/** Untyped JSON. Pass a type argument to have it checked. */
 type Parsed = ReturnType<typeof JSON.parse>;
 
 /**
- * An invariant: a sentence that is true of a correct system after every event, and a pure function that says whether it
- * is. It returns true, or false, or details of what is wrong; or null where there is nothing to check yet, which does not count as
- * a check. The property's id follows from the sentence (`at-most-one-holder`). `State` is the type of the nodes' states,
- * `Response` that of what they answer.
+ * Declares an invariant, which is checked after every event. `holds` must be pure, and returns true, false or the
+ * details of a violation; null means that there is nothing to check yet, and does not count as a check. The property's
+ * id is `sentence` in kebab case, such as `at-most-one-holder`. `State` is the type of the nodes' states, `Response`
+ * that of their responses.
  *
  * ```ts
  * always<Client>('at most one holder', (world) => {
@@ -90,7 +94,7 @@ export function always<State = unknown, Response = Parsed>(
   sentence: string,
   holds: (world: InvariantView<State, Response>) => boolean | InvariantDetails | null,
 ): PropertyFamily<ProcessTypes>;
-/** An invariant that keeps a value of its own from state to state. */
+/** Declares an invariant that remembers a value from one event to the next. */
 export function always<State, Memory, Response = Parsed>(
   sentence: string,
   invariant: InvariantWithMemory<State, Memory, Response>,

@@ -49,102 +49,104 @@ import { configuring } from './configured-system.ts';
 import type { ConfiguredSystem } from './configured-system.ts';
 
 /**
- * A node that is more than its process.
+ * A node with options.
  *
  * ```ts
  * const ann: NodeDefinition = { process: client, group: 'client' };
  * ```
  */
 export interface NodeDefinition {
+  /** The node's state machine, or a program, server or mock. */
   readonly process: Process<ProcessTypes>;
-  /** The next version of a pure process: seeds then upgrade the node to that, on the disk that it has, and take it back. */
+  /** The next version of a pure process. Seeds then upgrade and downgrade the node, keeping its disk. */
   readonly next?: Process<ProcessTypes>;
   /**
-   * `member`: a node of the cluster (if nothing is said). `client`: stands outside; what it sends to a member arrives there
-   * as a request, and the member's response comes back as a message. `service`: stands outside, too, and is talked to as
-   * members talk to each other.
+   * `member` (default): a node of the cluster. `client`: its messages reach a member as requests, and responses return
+   * as messages. `service`: outside the cluster, but exchanges plain messages with members.
    */
   readonly group?: NodeSpec<ProcessTypes>['group'];
-  /** What its disk holds before the first start; absent: nothing. */
+  /** Disk content before the first start. Default: blank. */
   readonly disk?: Disk<ProcessTypes>;
-  /** Whether it is powered on at the start of the run: it is, if nothing is said. Otherwise a `start` fault does it. */
+  /** Whether the node runs from the start of the run. Otherwise a `start` fault powers it on. Default: true. */
   readonly autostart?: boolean;
 }
 
 /** The nodes of a system by name. */
 type Nodes = Readonly<Record<string, Process<ProcessTypes> | NodeDefinition>>;
 
-/** A part of a system, or how it follows from the settings of a run. */
+/** A part of a system, or a function that derives it from the run's settings. */
 export type Given<S extends Settings, Part> = Part | ((settings: SettingValues<S>) => Part);
 
-/** Observes one run, as a monitor does, and says at its end what is worth knowing of it, whatever the verdict is. */
+/** A monitor that checks nothing, and returns its findings at the end of the run. */
 export interface RunFinder extends Monitor<ProcessTypes> {
+  /** Returns the findings of the run, whatever its verdict. */
   found(): readonly Finding[];
 }
 
-/** All that can be said of a system. Its nodes, properties and requests may follow from the settings of a run. */
+/** All options of a system. `nodes`, `properties` and `requests` can be functions of the run's settings. */
 export interface SystemTemplate<S extends Settings = Settings> {
-  /** The nodes by name. A process knows them by their position here, from 0. */
+  /** The nodes by name. Processes address them by their index in this object, from 0. */
   readonly nodes: Given<S, Nodes>;
-  /** What must hold: invariants made with `always`, and monitors. */
+  /** The properties to check: invariants from `always`, ready-made properties, and monitors. */
   readonly properties: Given<S, readonly PropertyFamily<ProcessTypes>[]>;
   /** The properties that summaries lead with. Default: all of them, if they are few. */
   readonly headlines?: readonly Headline[];
   /**
-   * What each node may be asked for, by its name, as JSON. A seed draws what is asked when; it arrives at the node's process
-   * as a request. Absent: nothing, the nodes work by themselves.
+   * The workload: the requests that each node can be given, as JSON, by node name. The seed chooses which and when.
+   * Default: none; nodes act on their timers.
    */
   readonly requests?: Given<S, Readonly<Record<string, readonly unknown[]>>>;
-  /** The order in which nodes get their next version and migrations run: `['expand', ['a', 'b'], 'contract']`. Absent: any. */
+  /** Order of upgrades and migrations, such as `['expand', ['a', 'b'], 'contract']`. Default: any order. */
   readonly deployment?: DeploymentSteps;
   /**
-   * The kinds of fault that a seed draws from: a list, or `{ except, also }`. Absent: all that a protocol can be expected to bear,
-   * see `docs/systems.md`.
+   * The kinds of fault to inject: a list, or `{ except, also }` to change the default kinds, which `docs/systems.md`
+   * lists.
    */
   readonly faults?: StatedFaults;
-  /** The fault model: a fault that would go beyond it does not strike. Absent: there are no limits. */
+  /** The fault model: a fault that would exceed these limits is skipped. Default: no limits. */
   readonly atMost?: FaultLimits;
-  /** Whether a member that runs again still counts as down for {@link SystemTemplate.atMost}. Absent: none does. */
+  /** Whether a restarted member still counts as down for {@link SystemTemplate.atMost}. Default: false. */
   isRecovering?(this: void, state: never): boolean;
-  /** The bounds of a search of every order, see `docs/explore.md`. Absent: the usual ones. */
+  /** Default bounds for model checking; see `docs/explore.md`. */
   readonly explore?: SearchDefaults;
-  /** How long faults happen, in microseconds: a minute if nothing is said. */
+  /** Duration of fault injection, in microseconds. Default: 1 minute. */
   readonly chaos?: Micros;
-  /** How long the run goes on after all faults have ended: 10 s if nothing is said, or what its properties need. */
+  /** Duration of the fault-free phase at the end, in microseconds. Default: 10 s, or longer if a property needs it. */
   readonly recovery?: Micros;
   /**
-   * Generates parts of a run's input: those that it returns replace the generated ones of `input`. Everything random comes from
-   * `random`, which follows from the seed. Absent: all is generated as `docs/systems.md` says.
+   * Custom generator: the parts that it returns replace those of `input`. It must take all randomness from `random`.
    */
   generate?(random: Stream, input: InputParts): Partial<InputParts>;
   /**
-   * Ways to make the input of a failed run simpler, the simplest first, beside those that there are for faults, times, the number
-   * of requests and the network. Each has the parts that are to be replaced. Absent: no more ways.
+   * Custom shrinker: returns simpler variants of a failed run's input, simplest first, each with the parts to replace.
+   * It adds to the built-in shrinking of faults, requests, times and the network.
    */
   simplify?(input: InputParts): Iterable<Partial<InputParts>>;
-  /** Kinds of message that monitors name in `sendsOf` and `deliversOf`. All others are found as they occur. */
+  /**
+   * The kinds of message that monitors name in `sendsOf` and `deliversOf`. Other kinds are discovered as they occur.
+   */
   readonly messageKinds?: readonly string[];
-  /** Words for messages, notes and states, for reports. Absent: reports show the plain data. */
+  /** Formatters for messages, notes and states in reports. Default: reports show the raw data. */
   readonly words?: SystemWords;
-  /** The keys that its scenario files have beside those of every system. Absent: none. */
+  /** Custom keys of the system's scenario files. Default: none. */
   readonly settings?: S;
   /**
-   * Whether a client got what it had asked for. Absent: with every answer, and of a program with those that are no error and have a
-   * status below 500.
+   * Whether a response counts as served. Default: every response of a process; a program's response unless it is an
+   * error or has a status of 500 or more.
    */
   isServed?(this: void, answer: unknown): boolean;
-  /** What clients are promised: a run that misses it fails. Scenario files can state it otherwise. Absent: nothing. */
+  /** Service-level objectives: a run that misses one fails. A scenario file can override them. Default: none. */
   readonly objectives?: StatedObjectives;
-  /** What is worth knowing of a run, whatever its verdict is: reports show it. Absent: nothing. */
+  /** Creates an observer whose findings reports list under `attention`, whatever the verdict. */
   findings?(view: WorldView<ProcessTypes>, settings: SettingValues<S>): RunFinder;
-  /** The folder of its scenario files, from the folder of the module. Absent: it has none of its own. */
+  /** Folder of the system's scenario files, relative to its module. */
   readonly scenarios?: string;
-  /** The folder of its known bugs, from the folder of the module: see `docs/systems.md`. Absent: there are none. */
+  /** Folder of the system's known bugs, relative to its module; see `docs/systems.md`. */
   readonly knownBugs?: string;
 }
 
 /**
- * The argument of {@link defineSystem}. All but nodes and properties has a default.
+ * A definition for {@link defineSystem} that does not depend on settings. Only `nodes` and `properties` are required.
  *
  * ```ts
  * const definition: SystemDefinition = {
@@ -158,18 +160,18 @@ export interface SystemDefinition extends Omit<
   SystemTemplate,
   'nodes' | 'properties' | 'requests' | 'faults'
 > {
-  /** See {@link SystemTemplate.faults}. */
+  /** The kinds of fault to inject. Default: those that `docs/systems.md` lists. */
   readonly faults?: readonly FaultName[];
-  /** The nodes by name. A process knows them by their position here, from 0. */
+  /** The nodes by name. Processes address them by their index in this object, from 0. */
   readonly nodes: Nodes;
-  /** What must hold: invariants made with `always`, and monitors. */
+  /** The properties to check: invariants from `always`, ready-made properties, and monitors. */
   readonly properties: readonly PropertyFamily<ProcessTypes>[];
-  /** See {@link SystemTemplate.requests}. */
+  /** The workload: the requests that each node can be given, as JSON, by node name. */
   readonly requests?: Readonly<Record<string, readonly unknown[]>>;
 }
 
 /**
- * A system that the command and tests can run: what {@link defineSystem} makes.
+ * The result of {@link defineSystem}: a system that the command and tests can run.
  *
  * ```ts
  * const result = run(lock.build(lock.generate(42)));
@@ -177,17 +179,19 @@ export interface SystemDefinition extends Omit<
  * ```
  */
 export interface DefinedSystem {
-  /** The names of the nodes, in their order. */
+  /** Node names, in order. */
   readonly nodes: readonly string[];
-  /** What is checked, beside what every run is held to. */
+  /** The system's properties, without those that every run checks. */
   readonly properties: readonly PropertyInfo[];
   /** See {@link SystemDefinition.words}. */
   readonly words?: SystemWords;
-  /** The stack of the call that defined it. Tests find the module by it, so that the command can repeat their runs. */
+  /**
+   * Stack trace of the `defineSystem` call. Gates locate the module by it, so that the command can replay their runs.
+   */
   readonly definedAt?: string;
-  /** The processes that run programs, which have to be loaded before a run. Absent: there are none. */
+  /** The processes that run programs, which must be loaded before a run. */
   readonly programs?: readonly SettlingProcess<ProcessTypes>[];
-  /** Has seeds generate faults that fit the programs. Called once they are loaded, before any run; absent: there are none. */
+  /** Adapts generated faults to the programs' behaviour. Called after they are loaded, before any run. */
   learn?(habits: ProgramHabits): void;
   /** See {@link SystemTemplate.settings}. */
   readonly settings?: Settings;
@@ -195,46 +199,48 @@ export interface DefinedSystem {
   readonly scenarios?: string;
   /** See {@link SystemTemplate.knownBugs}. */
   readonly knownBugs?: KnownBugs;
-  /** What its scenarios say, where that is more than the keys of every system. */
+  /** The format of its scenario files, if that goes beyond the common keys. */
   readonly form?: AnyForm;
   /**
-   * Observes a run of this input for {@link SystemTemplate.findings}. `whole`: also for what is only reported of single runs.
-   * Absent: the system has none.
+   * Creates the observer for {@link SystemTemplate.findings}. `whole` includes what is reported only for single runs.
    */
   observe?(input: SystemInput, whole: boolean): RunObserver<ProcessTypes>;
-  /** What its clients ask for, and which answers serve them. Absent: {@link ANY_CLIENT}. */
+  /** Classifies client requests and responses. Default: {@link ANY_CLIENT}. */
   readonly clientTerms?: ClientTerms;
-  /** The run with other settings, to see whether these would have helped. Absent: there are none. */
+  /** Variants of a run with other settings, which `explain` tries. */
   variations?(input: SystemInput): readonly Variation[];
   /** See {@link SystemTemplate.objectives}. */
   readonly objectives?: Objectives;
-  /** The words and the number of clients of a run, where they depend on its input. */
+  /** The formatters and number of clients of a run, where they depend on its input. */
   describe?(input: SystemInput): Pick<SystemRun<ProcessTypes>, 'words' | 'clients' | 'nodeNoun'>;
-  /** What a search needs of the system, with the settings of this input. Absent: it cannot be searched. */
+  /** The model checker's view of the system, with the settings of this input. Missing if it cannot be model-checked. */
   searchSubject?(input: SystemInput): SearchSubject;
-  /** The names of the nodes of a run with this input. Absent: {@link DefinedSystem.nodes}. */
+  /** Node names in a run with this input. Default: {@link DefinedSystem.nodes}. */
   nodesOf?(input: SystemInput): readonly string[];
   /**
-   * What a seed decides, as plain data. `chaos`: how long faults happen, instead of what the system says. `stated`: what a scenario
-   * says for the system's own keys.
+   * Generates the input of a run from a seed, as JSON. `chaos` overrides the duration of fault injection, in
+   * microseconds; `stated` has a scenario's values for the system's settings.
    */
   generate(seed: number | string, chaos?: Micros, stated?: StatedSettings): SystemInput;
-  /** The system's own simpler inputs; see {@link SystemDefinition.simplify}. */
+  /** The candidates of the custom shrinker; see {@link SystemDefinition.simplify}. */
   simplify(input: SystemInput): Iterable<SystemInput>;
   /**
-   * The run that follows from that data. The same data gives the same run. It throws an error where a process changes a value in
-   * place. `quick`: it does not look for that, which takes up to half of its time.
+   * Builds the run for an input; the same input gives the same run. The run throws if a process mutates a value.
+   * `quick` skips that check, which takes up to half of the time.
    */
   build(input: SystemInput, quick?: boolean): RunSpec<ProcessTypes>;
 }
 
-/** What a system needs: properties only where none of its nodes says what must hold, as `postgres({ invariants })` does. */
+/**
+ * The argument of {@link defineSystem}. `properties` is optional if a node brings its own, as
+ * `postgres({ invariants })` does.
+ */
 export type SystemParts<S extends Settings = Settings> = Omit<SystemTemplate<S>, 'properties'> &
   Partial<Pick<SystemTemplate<S>, 'properties'>>;
 
 /**
- * Defines a system of your own, to be run with `lockstep --system FILE` if it is the file's default export, or by a test.
- * Kinds and digests of messages are derived from the messages.
+ * Defines a system: nodes, workload, faults and properties. Export it by default to run it with
+ * `lockstep --system FILE`, or pass it to `gate` in a test.
  *
  * ```ts
  * export default defineSystem({
@@ -243,10 +249,10 @@ export type SystemParts<S extends Settings = Settings> = Omit<SystemTemplate<S>,
  * });
  * ```
  *
- * @throws {TypeError} if the definition makes no sense
+ * @throws {TypeError} if the definition is invalid
  */
 export function defineSystem<const S extends Settings = Settings>(parts: SystemParts<S>): DefinedSystem;
-/** Defines a system whose scenarios say more than the keys of every system. */
+/** Defines a system with its own scenario file format. */
 export function defineSystem<T extends ProcessTypes, S extends CommonScenario, I extends SystemInput, C>(
   parts: SystemWithForm<T, S, I, C>,
 ): DefinedSystem;

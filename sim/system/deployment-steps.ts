@@ -2,7 +2,7 @@ import type { ProcessTypes } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
 import { complaintAboutFunction } from './pure-process.ts';
 
-/** The steps of a deployment in their order. Each is a node, or several that change in any order. */
+/** The steps of a deployment, in order. Each is a node name, or a list of nodes that change in any order. */
 export type DeploymentSteps = readonly (string | readonly string[])[];
 
 /** What is wrong with the steps that a system states; null: nothing. They may come from JavaScript. */

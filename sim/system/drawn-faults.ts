@@ -3,18 +3,20 @@ import type { DrawnFault } from '../plan/fault-name.ts';
 import type { FaultLimits } from '../world/fault-model.ts';
 
 /**
- * The usual kinds of fault, with changes. Unlike a list, it includes the kinds that later releases add.
+ * Changes to the default kinds of fault. Unlike a list, it includes the kinds that later releases add.
  *
  * ```ts
  * const noPauses: FaultSelection = { except: ['pause'] };
  * ```
  */
 export interface FaultSelection {
+  /** Default kinds to leave out. */
   readonly except?: readonly DrawnFault[];
+  /** Kinds to add. */
   readonly also?: readonly DrawnFault[];
 }
 
-/** What a system says of the kinds of fault. */
+/** The kinds of fault of a system: a list, or changes to the default. */
 export type StatedFaults = readonly DrawnFault[] | FaultSelection;
 
 /** The kinds that seeds draw from. */

@@ -1,17 +1,18 @@
 import type { Micros } from '../clock/micros.ts';
 
-/** Something that a system has to say of a run, whatever the verdict is. */
+/** An observation about a run that does not affect its verdict. */
 export interface Finding {
-  /** What it is about, in the same word for every run, such as `slow-disk`. */
+  /** Category, the same in every run, such as `slow-disk`. */
   readonly kind: string;
-  /** The nodes that it names. */
+  /** Names of the nodes involved. */
   readonly subjects: readonly string[];
+  /** The observation, in one sentence. */
   readonly text: string;
-  /** Why that is so, in a line of its own; absent: the text says it. */
+  /** The cause, shown on its own line. */
   readonly reason?: string;
-  /** What to do about it; absent where the text says it, or where nothing needs doing. */
+  /** A hint for the fix. */
   readonly remedy?: string;
-  /** How often it happened, where a campaign is to name the run in which that was most often; absent: it names the first. */
+  /** Number of occurrences. If set, a campaign cites the run with the most; otherwise the first. */
   readonly times?: number;
 }
 

@@ -5,8 +5,8 @@ import type { SettingValues } from './settings.ts';
 import type { SystemInput } from './system-input.ts';
 
 /**
- * The parts of a run's input that a system can generate and simplify by itself, named as in scenario files. `Body` is the
- * type of what nodes are asked for.
+ * The parts of a run's input that a custom generator or shrinker can replace, named as in scenario files. `Body` is the
+ * type of request bodies.
  *
  * ```ts
  * const calm = (input: InputParts): Partial<InputParts> => ({ network: { ...input.network, loss: 0 }, faults: [] });
@@ -18,9 +18,9 @@ export interface InputParts<Body = unknown> {
   readonly clocks: ClockProfile;
   readonly faults: readonly TimedFault[];
   readonly requests: readonly (TimedRequest & { readonly body: Body })[];
-  /** How long faults happen, in microseconds. It follows from the system or from `--duration`, and cannot be changed. */
+  /** Duration of fault injection, in microseconds. Set by the system or `--duration`; it cannot be replaced. */
   readonly chaos: Micros;
-  /** What the system's own keys come to. Absent: it has none. */
+  /** Values of the system's settings, if it has any. */
   readonly settings?: SettingValues;
 }
 

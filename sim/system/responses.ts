@@ -4,15 +4,17 @@ import type { ProcessTypes } from '../process/process.ts';
 import { fewest } from './needed-parts.ts';
 import type { WorldView } from '../world/world-view.ts';
 
-/** A request of the plan, and what it was answered. */
+/** A request of the plan with its response. */
 export interface AnsweredRequest<Response = unknown> {
-  /** The node that was asked. */
+  /** The node that was given the request. */
   readonly node: string;
-  /** As it is in the plan. */
+  /** The request's body, as in the plan. */
   readonly request: unknown;
+  /** The response; for an HTTP request, an `HttpResponse`. */
   readonly response: Response;
-  /** The true times of the request and of its answer: what was answered before another request was made must show there. */
+  /** True time of the request, in microseconds since the start of the run. */
   readonly askedAt: Micros;
+  /** True time of the response, in microseconds since the start of the run. */
   readonly answeredAt: Micros;
 }
 

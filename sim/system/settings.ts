@@ -4,22 +4,22 @@ import { entriesAsWritten } from './as-written.ts';
 /** An inclusive range. */
 type Range = readonly [min: number, max: number];
 
-/** What every key says of itself. */
+/** The field that all settings have. */
 interface Described {
-  /** One sentence that explains it in the documentation of scenario files. */
+  /** One sentence that documents the key. */
   readonly summary: string;
 }
 
-/** A whole number, a duration in microseconds, or a share from 0 to 1. A range has the seed draw one of its values. */
+/** An integer, a duration in microseconds, or a fraction from 0 to 1. From a range, the seed chooses one value. */
 export interface NumberSetting extends Described {
   readonly kind: 'count' | 'duration' | 'share';
   readonly default: number | Range;
-  /** The least and the greatest that a file may say. Absent: whatever the kind allows. */
+  /** Min value that a file may give; `to` is the max. Default: the limits of the kind. */
   readonly from?: number;
   readonly to?: number;
 }
 
-/** One of a few words. */
+/** One of a fixed set of strings. */
 export interface ChoiceSetting<W extends string = string> extends Described {
   readonly kind: 'choice';
   readonly of: readonly W[];
@@ -39,7 +39,7 @@ export interface TextSetting extends Described {
 }
 
 /**
- * A key that the scenario files of a system have beside those of every system.
+ * A custom key of a system's scenario files.
  *
  * ```ts
  * const lease: Setting = { kind: 'duration', default: 5 * SECOND, from: SECOND, summary: 'How long a lock is held.' };
@@ -47,10 +47,10 @@ export interface TextSetting extends Described {
  */
 export type Setting = NumberSetting | ChoiceSetting | FlagSetting | TextSetting;
 
-/** The keys of a system by name. */
+/** A system's settings by key. */
 export type Settings = Readonly<Record<string, Setting>>;
 
-/** What a run has for each key. */
+/** The value of each setting in one run. */
 export type SettingValues<S extends Settings = Settings> = {
   readonly [K in keyof S]: ValueOf<S[K]>;
 };
@@ -65,7 +65,7 @@ type ValueOf<S extends Setting> = S extends { readonly kind: 'choice'; readonly 
         ? string
         : number | boolean | string;
 
-/** What a scenario file says for some of the keys: of a number also a range. */
+/** The values that a scenario file gives for some settings. A number can be a range. */
 export type StatedSettings = Readonly<Record<string, number | string | boolean | Range>>;
 
 /** Shares are drawn in steps of a thousandth. */

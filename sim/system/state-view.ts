@@ -4,7 +4,7 @@ import type { ProcessTypes } from '../process/process.ts';
 import type { WorldView } from '../world/world-view.ts';
 
 /**
- * What an invariant sees: the state of every node, as of the event that was just handled.
+ * The state of every node after the current event.
  *
  * ```ts
  * always<Member>('at most one node leads', (world) => {
@@ -13,18 +13,18 @@ import type { WorldView } from '../world/world-view.ts';
  * ```
  */
 export interface StateView<State> {
-  /** True time in microseconds since the start of the run. No node knows it. */
+  /** True time in microseconds since the start of the run. Nodes cannot read it. */
   readonly now: Micros;
-  /** The names of all nodes, in the order of the system. */
+  /** Names of all nodes, in the system's order. */
   readonly nodes: readonly string[];
   /**
-   * The state after the node's last step whose saves are durable; undefined while the node is down, or a program has not exported
-   * yet what its state is made from.
+   * The node's state after its last step whose saves are durable. Undefined while the node is down, or until a program
+   * has exported what its `state` option reads.
    *
-   * @throws {Error} if there is no node of that name
+   * @throws {Error} if there is no such node
    */
   state(node: string): State | undefined;
-  /** What the node's own clock shows now: to be compared with times that its state holds. */
+  /** The node's own clock in microseconds, for comparison with times in its state. */
   clock(node: string): Micros;
 }
 

@@ -5,8 +5,8 @@ import type { RunSpan, WorldProfile } from '../world/system.ts';
 import type { SettingValues } from './settings.ts';
 
 /**
- * Everything that a run of a system follows from beside its code, as plain JSON: a seed generates it, a trace keeps it,
- * and shrinking makes it smaller.
+ * The input of a run, as JSON. With the code, it determines the run. A seed generates it, a trace stores it, and
+ * shrinking reduces it.
  *
  * ```ts
  * const input = lock.generate(42);
@@ -15,15 +15,15 @@ import type { SettingValues } from './settings.ts';
  * ```
  */
 export interface SystemInput {
-  /** Decides the delays, losses and timeouts that the world draws. */
+  /** Seed of the latencies, losses and timer delays. */
   readonly seed: number | string;
   readonly profile: WorldProfile;
   readonly plan: FaultPlan;
   readonly span: RunSpan;
-  /** All events of the run, as a search has found them. Absent: the seed decides their order. */
+  /** An explicit order of all events, as found by the model checker. Default: the seed decides. */
   readonly order?: EventOrder;
-  /** What the system's own keys of scenario files come to. Absent: it has none. */
+  /** Values of the system's settings, if it has any. */
   readonly settings?: SettingValues;
-  /** What clients are promised. Absent: nothing. */
+  /** Service-level objectives. Default: none. */
   readonly objectives?: Objectives;
 }

@@ -1,6 +1,6 @@
 /**
- * What the messages, notes and states of a system mean, for reports. Everything is optional: a report writes data without
- * words as it is. Parameters can have the system's own types.
+ * Formatters for a system's messages, notes and states in reports. All are optional; the default is the raw data.
+ * Parameters can have the system's own types.
  *
  * ```ts
  * const words: SystemWords = {
@@ -11,43 +11,43 @@
  * ```
  */
 export interface SystemWords {
-  /** A message, request or response: `append (term 7, 3 entries)`. Undefined: there are no words for it. */
+  /** Formats a message, request or response: `append (term 7, 3 entries)`. Undefined shows the raw data. */
   message?(message: unknown): string | undefined;
-  /** Whether a message or note only serves others, as an acknowledgement does: the chain of causes leaves it out. Absent: none does. */
+  /** Whether a message or note is routine, such as an acknowledgement. The causal chain omits it. Default: false. */
   isRoutine?(message: unknown): boolean;
-  /** Whether a message answers another one: what a node does then, it does for the one that it was asked by before. Absent: none does. */
+  /**
+   * Whether a message is a reply. The causal chain attributes the receiver's next actions to its earlier request.
+   * Default: false.
+   */
   isAnswer?(message: unknown): boolean;
   /**
-   * Messages that were sent at the same moment, as reports show them: the last piece of one that was sent in pieces stands for the
-   * whole, and the others are routine. Absent: each is whole.
+   * Reassembles messages that were sent at the same moment: the last fragment stands for the whole, and the others are
+   * routine. Default: no fragments.
    */
   joined?(messages: readonly unknown[]): readonly unknown[];
-  /** An observation of a process about itself. It follows the node's name: `becomes leader of term 7`. */
+  /** Formats a note. The text follows the node's name: `becomes leader of term 7`. */
   note?(note: unknown): string | undefined;
-  /** Whether a note tells of a fault that the process has made on purpose: reports show it as one. Absent: none does. */
+  /** Whether a note records a fault that the process injected itself. Reports show it as a fault. Default: false. */
   isFault?(note: unknown): boolean;
-  /** What a process did on its own machine ({@link ToldAction.did}): `writes /orders.json`. It follows the node's name. */
+  /** Formats a local action ({@link ToldAction.did}). The text follows the node's name: `writes /orders.json`. */
   action?(action: unknown): string | undefined;
-  /** Whether such an action has failed, as a statement that a database rejects: a short account keeps the last one. */
+  /** Whether a local action failed, such as a rejected SQL statement. A short report keeps the last one. */
   hasFailed?(action: unknown): boolean;
-  /** What it means that a timer fires: `looks for a leader`. It follows the node's name. */
+  /** Formats the expiry of a timer. The text follows the node's name: `looks for a leader`. */
   timer?(name: string): string | undefined;
   /**
-   * The columns that the table of node states has for a node, the same ones for all nodes: `{ role: 'leader', term: '7' }`.
-   * Undefined: the table leaves the node out.
+   * A node's row in the table of states, with the same columns for all nodes: `{ role: 'leader', term: '7' }`.
+   * Undefined omits the node.
    */
   state?(state: unknown): Readonly<Record<string, string>> | undefined;
-  /**
-   * What a node is at the moment, in a word or two, such as `leader`. Reports say when it changes. Undefined: there is no word
-   * for it.
-   */
+  /** A one- or two-word status, such as `leader`, or undefined. Reports show when it changes. */
   label?(state: unknown): string | undefined;
   /**
-   * What an operator would see of a node, by command or check: a text, or texts by name. `now`: the node's own clock, in
-   * microseconds. The page of a run shows it. Undefined: nothing.
+   * What an operator would see of a node, by command or health check, for the HTML report. `now` is the node's clock in
+   * microseconds.
    */
   operator?(state: unknown, now: number): OperatorAnswers | undefined;
 }
 
-/** What a node answers to an operator: `{ 'health check': '200', 'list controllers': { ctrl1: 'leader, online' } }`. */
+/** A node's responses to an operator: `{ 'health check': '200', 'list controllers': { ctrl1: 'leader, online' } }`. */
 export type OperatorAnswers = Readonly<Record<string, string | Readonly<Record<string, string>>>>;

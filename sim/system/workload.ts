@@ -27,11 +27,11 @@ export interface Workload {
   requests(random: Stream, run: WorkloadRun): readonly TimedRequest[];
 }
 
-/** A property that brings what it needs of a run. */
+/** A property that brings its own workload. */
 export interface PropertyWithWorkload extends PropertyFamily<ProcessTypes> {
-  /** Absent: it judges what happens anyway. */
+  /** Default: it checks the system's own workload. */
   readonly workload?: Workload;
-  /** How long the run must go on after the faults, with no requests but those of workloads. Absent: it needs no such time. */
+  /** Min duration of the recovery, in microseconds, during which only the workloads of properties send requests. */
   readonly recovery?: Micros;
 }
 

@@ -4,24 +4,24 @@ import type { Machine } from './machine.ts';
 import type { WorldState } from './world-state.ts';
 
 /**
- * The most failures that a system is meant to bear. What is left out has no limit.
+ * A fault model: the most failures that a system is designed to tolerate. An omitted key has no limit.
  *
  * ```ts
  * const oneOfThree: FaultLimits = { down: 1 };
  * ```
  */
 export interface FaultLimits {
-  /** Members that are down, or still recover, at the same time. */
+  /** Max members that are down or recovering at the same time. */
   readonly down?: number;
-  /** Clients that are down at the same time. With more than 0, seeds and the search crash clients, too. */
+  /** Max clients that are down at the same time. Above 0, seeds and the model checker also crash clients. */
   readonly clientsDown?: number;
-  /** Crashes in a run. */
+  /** Max crashes per run. */
   readonly crashes?: number;
-  /** Disks that are wiped or corrupted in a run. */
+  /** Max wiped or corrupted disks per run. */
   readonly lostDisks?: number;
 }
 
-/** The limits of a system, and how it is known that a node has not recovered yet. */
+/** Fault limits, with a test for whether a node is still recovering. */
 export interface FaultModel<State = unknown> extends FaultLimits {
   isRecovering?(this: void, state: State): boolean;
 }

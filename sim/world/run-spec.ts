@@ -6,22 +6,23 @@ import type { Measure, PropertyFamily, PropertyKind, Watch } from '../property/p
 import type { RunSpan, System, WorldProfile } from './system.ts';
 import type { VersionState } from './world-view.ts';
 
-/** Everything that decides a run. The same spec gives the same run, event by event, everywhere. */
+/** Everything that determines a run. The same spec gives the same events on every machine. */
 export interface RunSpec<T extends ProcessTypes> {
-  /** An integer from 0 to 2^53−1, or any other text. */
+  /** An integer from 0 to 2^53−1, or any string. */
   readonly seed: number | string;
   readonly system: System<T>;
   readonly profile: WorldProfile;
   readonly plan: FaultPlan;
   readonly span: RunSpan;
-  /** All events of the run: then profile, plan and span say nothing. Absent: the seed decides their order. */
+  /** An explicit order of all events, which overrides `profile`, `plan` and `span`. Default: the seed decides. */
   readonly order?: EventOrder;
+  /** The properties, with their monitors. */
   readonly families: readonly PropertyFamily<T>[];
-  /** Ids of the properties to check; absent: all of the families'. */
+  /** Ids of the properties to check. Default: all of `families`. */
   readonly properties?: readonly string[];
-  /** Makes monitors that receive everything and check nothing; absent: there are none, at no cost. */
+  /** Factories of monitors that observe the run without checking it. Default: none. */
   readonly watch?: Watch<T> | readonly Watch<T>[];
-  /** Receives every event as a flat record, in order; absent: no trace is built. */
+  /** Receives every event as a flat record, in order. Default: no trace is built. */
   readonly trace?: TraceSink;
 }
 
@@ -38,43 +39,45 @@ export interface TraceEvent {
   readonly [field: string]: unknown;
 }
 
-/** How a property fared in one run. */
+/** The result of one property in one run. */
 export interface PropertyResult {
   readonly id: string;
   readonly requirements: readonly string[];
   readonly kind: PropertyKind;
   readonly status: 'held' | 'violated' | 'not-exercised';
-  /** How often its antecedent was true. */
+  /** Number of checks in which its precondition held. */
   readonly exercised: number;
 }
 
-/** What went wrong in a run. */
+/** A violation of a property. */
 export interface Violation {
+  /** Id of the property. */
   readonly property: string;
+  /** True time, in microseconds since the start of the run. */
   readonly atMicros: Micros;
-  /** Name of the node concerned. */
+  /** Name of the node involved; `others` names further ones. */
   readonly node: string | null;
   readonly others: readonly string[];
   readonly message: string;
   readonly expected: string;
   readonly seen: string;
-  /** What led to it, where one message stands for several causes. */
+  /** The cause, if several can produce the same message. */
   readonly cause?: string;
-  /** For a property that supports several others: the id of the one at stake here. */
+  /** For a supporting property: the id of the property at stake. */
   readonly protects?: string;
-  /** What to change where the system was set up in such a way that this could not but happen. */
+  /** A hint for the fix, if the configuration made the violation inevitable. */
   readonly remedy?: string;
-  /** The message without names and values of this run: violations with the same one are counted as one failure. */
+  /** The message without this run's names and values. Violations with the same pattern count as one failure. */
   readonly pattern?: string;
-  /** Number of the event after which it was seen. */
+  /** Number of the event after which it was detected. */
   readonly event: number;
-  /** Numbers of earlier events that show it. Absent: it follows from the nodes' states. */
+  /** Numbers of earlier events that prove it. Missing if it follows from the nodes' states. */
   readonly evidence?: readonly number[];
-  /** What the nodes that a deployment changes ran then, by name. Absent: there are none. */
+  /** The version that each upgradable node was running, by name. */
   readonly versions?: Readonly<Record<string, VersionState>>;
 }
 
-/** What happened in the world, counted. */
+/** Event counts of a run. */
 export interface WorldCounts {
   readonly sent: number;
   readonly delivered: number;
@@ -87,25 +90,25 @@ export interface WorldCounts {
   readonly restarts: number;
   readonly requests: number;
   readonly responses: number;
-  /** Faults that struck, by kind. */
+  /** Injected faults, by kind. */
   readonly faults: Readonly<Record<string, number>>;
 }
 
-/** The outcome of a run. */
+/** The result of a run. */
 export interface RunResult {
   readonly verdict: 'passed' | 'violated';
   readonly virtualMicros: Micros;
   readonly events: number;
-  /** 16 hexadecimal digits: a rolling hash over all events. */
+  /** Rolling hash of all events, as 16 hexadecimal digits. Equal hashes mean equal runs. */
   readonly hash: string;
   readonly properties: readonly PropertyResult[];
   readonly measures: Readonly<Record<string, Measure>>;
   readonly violation: Violation | null;
   readonly counts: WorldCounts;
-  /** There if it ended early because nothing made progress any more (see {@link RunSpan.stall}). */
+  /** Set if the run ended early for lack of progress; see {@link RunSpan.stall}. */
   readonly stalled?: true;
-  /** The numbers of the steps of {@link RunSpec.order} that could not happen, from 1. Absent: there are none. */
+  /** Numbers of the steps of {@link RunSpec.order} that could not occur, from 1. */
   readonly skippedSteps?: readonly number[];
-  /** What the system still waited for at the end, in words; null when nothing, or when it cannot say. */
+  /** What the system was still waiting for at the end; null if nothing, or unknown. */
   readonly waitingFor: string | null;
 }

@@ -3,7 +3,13 @@ import type { Streams } from '../random/streams.ts';
 import type { RunResult, RunSpec } from './run-spec.ts';
 import { World } from './world.ts';
 
-/** Executes a run from start to end: pure and synchronous, the same result for the same spec everywhere. */
+/**
+ * Executes a run of pure processes. Pure and synchronous: the same spec gives the same result on every machine.
+ *
+ * ```ts
+ * const { violation, hash } = run(system.build(system.generate(42)));
+ * ```
+ */
 export function run<T extends ProcessTypes>(spec: RunSpec<T>): RunResult {
   const world = new World<T>(spec);
   while (world.step());

@@ -3,9 +3,9 @@ import { isSettling } from '../process/process.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { RunSpec } from './run-spec.ts';
 
-/** A run was asked for that cannot be: where in the spec, and what is wrong there. */
+/** Thrown by `run` for an invalid {@link RunSpec}. */
 export class SpecError extends Error {
-  /** Where: `plan.faults[3].fault.node`. */
+  /** Path of the invalid value, such as `plan.faults[3].fault.node`. */
   readonly path: string;
 
   constructor(path: string, problem: string) {

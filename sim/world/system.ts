@@ -4,22 +4,21 @@ import type { Disk, NodeIndex, Process, ProcessTypes } from '../process/process.
 import type { FaultModel } from './fault-model.ts';
 import type { WorldView } from './world-view.ts';
 
-/** One node of the simulated system. */
+/** One node of a {@link System}. */
 export interface NodeSpec<T extends ProcessTypes> {
-  /** Unique, as plans, traces and reports name it: `ctrl1`, `client2`. */
+  /** Unique name in plans, traces and reports, such as `ctrl1`. */
   readonly name: string;
   /**
-   * `member`: a node of the cluster. `client`: stands outside it; what it sends to a member arrives there as a
-   * request, and the member's response travels back over the network as a message. `service`: stands outside too,
-   * and is talked to as members talk to each other: what it and a member send each other are messages.
+   * `member`: a node of the cluster. `client`: its messages reach a member as requests, and responses return over the
+   * network as messages. `service`: outside the cluster, but exchanges plain messages with members.
    */
   readonly group: 'member' | 'client' | 'service';
   readonly process: Process<T>;
-  /** The process after an upgrade. Absent: there is none, or it is a program that has both versions. */
+  /** The process after an upgrade. Default: none; a program holds both of its versions itself. */
   readonly next?: Process<T>;
-  /** What its disk holds before the first start. */
+  /** Disk content before the first start. */
   readonly disk: Disk<T>;
-  /** Whether it is powered on at the start of the run; otherwise a `start` fault does it. */
+  /** Whether the node runs from the start of the run. Otherwise a `start` fault powers it on. */
   readonly autostart: boolean;
 }
 
@@ -31,33 +30,33 @@ export function withProcesses<T extends ProcessTypes>(
   return { ...node, process: changed(node.process), ...(node.next && { next: changed(node.next) }) };
 }
 
-/** How the network behaves where no fault says otherwise. Rates are fractions from 0 to 1. */
+/** Network behaviour in the absence of faults. Rates are fractions from 0 to 1. */
 export interface NetworkProfile {
-  /** One-way delay between members: uniform, both ends included. */
+  /** One-way latency between members, in microseconds: uniform, inclusive. */
   readonly latency: MicrosRange;
-  /** One-way delay between a client or service and a member. Defaults to `latency`. */
+  /** One-way latency between a member and a client or service. Default: `latency`. */
   readonly clientLatency?: MicrosRange;
   readonly loss: number;
   readonly duplicate: number;
-  /** `any`: each message takes its own time; `fifo`: none overtakes another on the same link. */
+  /** `any`: messages can be reordered. `fifo`: each link preserves their order. */
   readonly order: 'any' | 'fifo';
-  /** Bytes a second on each link (by {@link System.sizeOf}); absent: unlimited. */
+  /** Bytes per second on each link, measured by {@link System.sizeOf}. Default: unlimited. */
   readonly bandwidth?: number;
 }
 
-/** How disks behave where no fault says otherwise. */
+/** Disk behaviour in the absence of faults. */
 export interface DiskProfile {
-  /** How long a save takes to become durable; `[0, 0]` makes it durable within the step. */
+  /** Time until a save is durable, in microseconds. With `[0, 0]`, it is durable within the step. */
   readonly latency: MicrosRange;
 }
 
-/** How clocks behave where no fault says otherwise. */
+/** Clock behaviour in the absence of faults. */
 export interface ClockProfile {
-  /** Each node's constant rate error is drawn uniformly from ± this many parts per million. */
+  /** Max clock drift, in parts per million. Each node's constant drift is uniform within ± this value. */
   readonly driftPpm: number;
 }
 
-/** The network, disks and clocks of a run: as data, so that a trace's header can hold it. */
+/** The network, disks and clocks of a run, as JSON. */
 export interface WorldProfile {
   readonly network: NetworkProfile;
   readonly disk: DiskProfile;
@@ -65,46 +64,42 @@ export interface WorldProfile {
 }
 
 /**
- * A system to simulate: its processes, and the few things that the world must know about their messages. The world
- * knows nothing else of the protocol.
+ * Low-level description of a system for {@link RunSpec}: its nodes, and how to classify and hash their messages.
+ * `defineSystem` derives one.
  */
 export interface System<T extends ProcessTypes> {
   readonly nodes: readonly NodeSpec<T>[];
-  /** The names of nodes, step by step, in the order in which they are upgraded. Others, or all if it is absent: in any order. */
+  /** Node names in the order of a rolling upgrade, one list per step. Unlisted nodes upgrade in any order. */
   readonly deployment?: readonly (readonly string[])[];
-  /** The kinds of message, request and response, each with random streams of its own on every link. */
+  /** Kinds of message, request and response. Each kind has its own random streams on every link. */
   readonly messageKinds: readonly string[];
-  /** Position in {@link messageKinds} of what goes over the network: a message, a request or a response. */
+  /** Index in {@link messageKinds} of a payload's kind. */
   kindOf(payload: T['Message'] | T['Request'] | T['Response']): number;
-  /** An integer (32 bits) that depends on the content, for the rolling hash. Cheap: it is computed for every delivery. */
+  /** A 32-bit digest of a payload, for the run's hash. Called on every delivery, so it must be cheap. */
   digestOf(payload: T['Message'] | T['Request'] | T['Response']): number;
   /** Size in bytes, for links with limited bandwidth. */
   sizeOf?(payload: T['Message'] | T['Request'] | T['Response']): number;
-  /** What monitors may name in {@link Monitor.stepsOf}; absent: nothing, they receive every step. */
+  /** The state parts that monitors can name in {@link Monitor.stepsOf}. Default: none; monitors receive every step. */
   readonly stateParts?: StateParts<T>;
   /**
-   * Resolves a symbol such as `@leader` to the nodes it stands for right now, best first; empty: no node matches, and
-   * the fault is skipped.
+   * Resolves a symbol such as `@leader` to its current nodes, best match first. If there is none, the fault is skipped.
    */
   resolve(symbol: NodeRef, view: WorldView<T>): readonly NodeIndex[];
-  /** A fault that would go beyond it is skipped. Absent: none is. */
+  /** A fault that would exceed these limits is skipped. Default: no limits. */
   readonly faultModel?: FaultModel<T['State']>;
-  /** The symbols that stand for one node at a time, such as `@leader`. Absent: there are none. */
+  /** The symbols that stand for one node at a time, such as `@leader`. Default: none. */
   readonly roles?: readonly NodeRef[];
-  /** Turns a plan's request into what is asked of which node now, or null if it makes no sense now (it is skipped). */
+  /** Maps a request of the plan to its receiver and body at this moment. Null skips the request. */
   translate(
     node: NodeRef,
     body: unknown,
     view: WorldView<T>,
   ): { readonly node: NodeIndex; readonly body: T['Request'] } | null;
-  /**
-   * A number that changes whenever something useful has been done (an entry committed, a client answered): for the
-   * limit of {@link RunSpan.stall}.
-   */
+  /** A number that changes whenever the system makes progress, such as a commit. Used by {@link RunSpan.stall}. */
   progress?(view: WorldView<T>): number;
-  /** The code that nodes run, as far as it is known: by its texts, the words of a message are told from its values. */
+  /** Source texts of the nodes' code, if known. Reports use them to separate a message's fixed text from its values. */
   sources?(): readonly string[];
-  /** Null when nothing is outstanding; otherwise what the system still waits for, in words: shown when a run is stuck. */
+  /** Describes what the system is still waiting for, or null if nothing. Shown when a run stalls. */
   pending?(view: WorldView<T>): string | null;
 }
 
@@ -116,21 +111,22 @@ export interface StateParts<T extends ProcessTypes> {
   changed(before: T['State'], after: T['State']): number;
 }
 
-/** The time frame of a run, in microseconds of true time from its start. */
+/** The phases of a run, in microseconds of true time. */
 export interface RunSpan {
-  /** The plan's faults happen in `[0, chaos)`. Its requests may also come later, in the recovery. */
+  /** Duration of fault injection: faults occur in `[0, chaos)`. Requests can also come during the recovery. */
   readonly chaos: Micros;
-  /** Then everything is healed and restarted, and this much time is left in which liveness must come true. */
+  /**
+   * Duration of the recovery, in which all faults are healed, all nodes run, and liveness properties must come true.
+   */
   readonly recovery: Micros;
   /**
-   * The run ends early once nothing has made progress for this long within the recovery (by {@link System.progress};
-   * noticed within twice that time). Longer than any bound that a property allows. Absent: no limit.
+   * Ends the recovery early after this long without {@link System.progress}; detected within twice this time. Must
+   * exceed every property's time bound. Default: no limit.
    */
   readonly stall?: Micros;
   /**
-   * Most events that a second of virtual time may hold: a busier system violates *no-storm*, which ends the run.
-   * Checked in blocks: this many events in a row must take a second at least. Absent: 500,000, and 5,000 more for each
-   * node.
+   * Max events per virtual second. A busier system violates `no-storm`, which ends the run. Checked in blocks of this
+   * many events. Default: 500,000, plus 5,000 per node.
    */
   readonly eventsPerSecond?: number;
 }

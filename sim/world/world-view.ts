@@ -3,8 +3,8 @@ import type { MicrosRange, Version } from '../plan/fault-plan.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 
 /**
- * The god's-eye view of a running world, for properties and for resolving symbolic targets; never for a process.
- * Everything read here is as of the event being handled. Reading changes nothing.
+ * Read-only view of the whole simulation at the current event, for monitors and for resolving symbols. Processes never
+ * see it.
  */
 export interface WorldView<T extends ProcessTypes> {
   /** True time, in microseconds since the start of the run. */
@@ -14,41 +14,41 @@ export interface WorldView<T extends ProcessTypes> {
   readonly nodeCount: number;
   name(node: NodeIndex): string;
   isMember(node: NodeIndex): boolean;
-  /** Whether the node is powered on (a paused or saving node is up). */
+  /** Whether the node is powered on. A paused or saving node is up. */
   isUp(node: NodeIndex): boolean;
-  /** Whether the node is paused, in a suspended machine too. */
+  /** Whether the node is paused or suspended. */
   isPaused(node: NodeIndex): boolean;
-  /** True time at which the save in progress began, or -1 when none is. */
+  /** True time at which the current save started, or -1 if there is none. */
   savingSince(node: NodeIndex): Micros;
   /**
-   * The state after the last step whose saves are all durable; undefined while the node is down. A save that becomes
-   * durable while its node is paused shows in the state when the node goes on, in the durable image at once.
+   * The state after the last step whose saves are durable; undefined while the node is down. A save that completes
+   * during a pause shows in `durable` at once, and here when the node resumes.
    */
   state(node: NodeIndex): T['State'] | undefined;
   /** The durable image; undefined when blank or corrupt. */
   durable(node: NodeIndex): T['Durable'] | undefined;
-  /** The node's own clock now. */
+  /** The node's own clock, in microseconds. */
   localClock(node: NodeIndex): Micros;
-  /** The earliest true time at which the node's own clock will show at least `local`, at its present rate. */
+  /** The earliest true time at which the node's clock reaches `local`, at its current rate. */
   trueTimeOf(node: NodeIndex, local: Micros): Micros;
-  /** The clock's present rate error in parts per million. */
+  /** The clock's current drift, in parts per million. */
   driftPpm(node: NodeIndex): number;
-  /** How often the node has been started. */
+  /** Number of times that the node has started. */
   starts(node: NodeIndex): number;
-  /** The version that the node has started last, or how far it is as a migration. Undefined: it has one version. */
+  /** The version that the node last started, or a migration's progress. Undefined if it has only one version. */
   version?(node: NodeIndex): VersionState | undefined;
   /** See {@link System.sources}. */
   sources?(): readonly string[];
-  /** The link's present condition. */
+  /** The link's current condition. */
   link(from: NodeIndex, to: NodeIndex): LinkView;
   /**
-   * On a link that keeps order: when the last of what has been sent so far arrives. Nothing that is sent later arrives
-   * sooner, so what was sent while the link was slow still holds up what follows. 0 where messages overtake each other.
+   * On a FIFO link, the arrival time of the last message sent so far; later messages cannot arrive sooner. 0 on a link
+   * that reorders.
    */
   heldUpUntil(from: NodeIndex, to: NodeIndex): Micros;
-  /** Counts the changes of faults, node and link conditions: while it is constant, no condition has changed. */
+  /** A counter that increases whenever a fault, or the condition of a node or link, changes. */
   readonly conditionVersion: number;
-  /** True time from which on no planned fault strikes any more (everything has been healed by then). */
+  /** True time at which the recovery starts: all faults are healed, and no more are injected. */
   readonly recoveryFrom: Micros;
 }
 

@@ -15,18 +15,21 @@ import type { Database } from './machine.ts';
 import { Template, identifier } from './template.ts';
 import { WatchedRows } from './watched-rows.ts';
 
-/** How a database begins, and what is seen of it. */
+/** Options of {@link mariadb}. */
 export interface MariadbOptions {
-  /** The name of the database that clients use. */
+  /** Name of the database that clients use. */
   readonly database: string;
   /**
-   * The SQL that makes the tables, and what is in them first: a file, a folder of migrations, whose files are carried out in the order
-   * of their names, or a list of these. Absent: the database is empty.
+   * SQL that creates the tables and initial rows: a file, a folder of migrations that run in the order of their names,
+   * or a list of these. Default: an empty database.
    */
   readonly schema?: string | readonly string[];
-  /** What properties see of it: the rows that this statement returns, as far as they are committed. Absent: nothing. */
+  /** A query whose committed rows properties read with `world.state(name)`. Default: the state is `{}`. */
   readonly state?: string;
-  /** What must hold of what is committed, in sentences, and for each the statement that selects what breaks it. */
+  /**
+   * Invariants over committed data: for each description, a query that selects the violating rows. Each becomes a
+   * property.
+   */
   readonly invariants?: Readonly<Record<string, string>>;
 }
 
@@ -41,8 +44,8 @@ const OWN_SETTINGS = [
 ];
 
 /**
- * A real MariaDB as a node: programs reach it at its name, `mysql://shop@db/shop`. Each run begins with a new copy of what the schema
- * makes. The path is taken from the folder of the module that calls this.
+ * A node that runs a real MariaDB server; needs Linux. Its node name is its host name: `mysql://shop@db/shop`. Each run
+ * starts with a fresh copy of the initialized database. Paths are relative to the calling module.
  *
  * ```ts
  * nodes: {

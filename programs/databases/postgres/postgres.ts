@@ -19,26 +19,26 @@ import { Template } from './template.ts';
 import type { Beginning } from './template.ts';
 import { WatchedState } from './watched-state.ts';
 
-/** How a database begins, and what is seen of it. */
+/** Options of {@link postgres}. */
 export interface PostgresOptions {
   /**
-   * The SQL that makes the tables, and what is in them first: a file, a folder of migrations, whose files are carried out in the order
-   * of their names, or a list of these. Absent: the database is empty.
+   * SQL that creates the tables and initial rows: a file, a folder of migrations that run in the order of their names,
+   * or a list of these. Default: an empty database.
    */
   readonly schema?: string | readonly string[];
   /**
-   * A program that makes the tables, as migrations do. It runs once, on the real machine, after the schema, and finds the database by
-   * `DATABASE_URL` or `PGHOST` and the like.
+   * A migration program. It runs once after `schema`, on the real machine, and finds the database through
+   * `DATABASE_URL` or the `PG*` variables.
    */
   readonly migrate?: string;
   /**
-   * What properties see of it: the rows that this statement returns, as far as they are committed. Undefined until a client has
-   * connected, and while its tables are not there. Absent: nothing.
+   * A query whose committed rows properties read with `world.state(name)`. The state is undefined until a client has
+   * connected, and while the query's tables do not exist. Default: the state is `{}`.
    */
   readonly state?: string;
   /**
-   * What must hold of what is committed, in sentences, and for each the statement that selects what breaks it: `{ 'no stock is below
-   * zero': 'select * from items where stock < 0' }`. Each is a property of the system.
+   * Invariants over committed data: for each description, a query that selects the violating rows, such as `{ 'no stock
+   * is below zero': 'select * from items where stock < 0' }`. Each becomes a property.
    */
   readonly invariants?: Readonly<Record<string, string>>;
 }
@@ -57,8 +57,8 @@ interface Running {
 }
 
 /**
- * A real PostgreSQL as a node: programs reach it at its name, `postgres://shop@db/shop`. Each run begins with a new copy of what
- * the schema makes. The path is taken from the folder of the module that calls this.
+ * A node that runs a real PostgreSQL server; needs Linux. Its node name is its host name: `postgres://shop@db/shop`.
+ * Each run starts with a fresh copy of the initialized database. Paths are relative to the calling module.
  *
  * ```ts
  * nodes: {

@@ -13,16 +13,16 @@ import { Observer } from './observer.ts';
 import { Servers } from './server.ts';
 import { snapshotOn } from './snapshot.ts';
 
-/** What a server keeps, and what is seen of it. */
+/** Options of {@link redis}. */
 export interface RedisOptions {
   /**
-   * When the append-only file is synced, in Redis's own words (`appendfsync`): `'always'` before each answer, `'everysec'` once a
-   * second. `false`: there is none, and a loss of power takes all data.
+   * The `appendfsync` policy of the append-only file: `'always'` syncs before each reply, `'everysec'` once per second.
+   * Default: `false`, no append-only file.
    */
   readonly appendOnly?: 'always' | 'everysec' | false;
   /**
-   * What properties see of it: the answers to these commands, by name, as `redis-cli` takes them: `{ stock: 'GET stock:lamp' }`.
-   * Absent: nothing.
+   * Commands by name, in the syntax of `redis-cli`: `{ stock: 'GET stock:lamp' }`. Properties read their replies with
+   * `world.state(name)`. Default: none.
    */
   readonly state?: Readonly<Record<string, string>>;
 }
@@ -30,7 +30,8 @@ export interface RedisOptions {
 const PORT = 6379;
 
 /**
- * A real Redis as a node: programs reach it at its name, `redis://cache`. Each run has a new server, which is empty.
+ * A node that runs a real Redis server; needs Linux. Its node name is its host name: `redis://cache`. Each run starts
+ * with a new, empty server.
  *
  * ```ts
  * nodes: {

@@ -1,2 +1,2 @@
-/** The files of a machine at its first start, by their paths. */
+/** A machine's files at its first start, by path. */
 export type InitialFiles = Readonly<Record<string, string | Uint8Array>>;

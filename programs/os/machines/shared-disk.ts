@@ -7,14 +7,14 @@ import { processOf } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { networkDiskOf } from './network-disk.ts';
 
-/** What a shared disk begins with. */
+/** Options of {@link sharedDisk}. */
 export interface SharedDiskOptions {
-  /** What is on it at first, by path from its root: `{ 'queue/first.json': '{}' }`. */
+  /** Initial files, by path from the disk's root: `{ 'queue/first.json': '{}' }`. */
   readonly files?: InitialFiles;
 }
 
 /**
- * A file server as a node, like one for NFS. Programs on other machines use its files under the path at which they mount it.
+ * A node that is a file server, like NFS. Programs on other machines access it through their `mounts` option.
  *
  * ```ts
  * const worker = program('./worker.ts', { mounts: { '/shared': 'nas' } });

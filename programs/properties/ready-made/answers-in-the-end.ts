@@ -12,9 +12,9 @@ import type { Ask } from './request-template.ts';
 import { REQUEST_WINDOW, DEFAULT_TIMEOUT, Quiet, QuietTime } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
-/** What {@link answersInTheEnd} asks for. */
+/** Options of {@link answersInTheEnd}. */
 export interface AnswersOptions extends QuietOptions {
-  /** A request to make beside those of the system and of other properties. Absent: none. */
+  /** A request in addition to those of the system and of other properties. Default: none. */
   readonly ask?: Ask;
 }
 
@@ -29,14 +29,15 @@ function kindOf(request: unknown): string {
 }
 
 /**
- * No failure lasts: each call returns, and what was served once is served again in the end. It assumes that no call waits for another
- * request, and that only a broken system answers each request of a kind with an error, `false` or a status from 500 on.
+ * Liveness: every call returns, and every kind of request that was served once is served again after the faults end.
+ * Assumes that no call waits for another request, and that only a broken system responds to every request of a kind
+ * with an error, `false` or a status of 500 or more.
  *
  * ```ts
  * properties: [answersInTheEnd()],
  * ```
  *
- * @throws {TypeError} if the options make no sense
+ * @throws {TypeError} if the options are invalid
  */
 export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkload {
   expectKnown('answersInTheEnd', options, ['ask', 'at', 'quiet']);

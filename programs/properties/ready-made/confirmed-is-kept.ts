@@ -18,13 +18,13 @@ import { storeWorkload } from './store-workload.ts';
 import { DEFAULT_TIMEOUT, Quiet, QuietTime } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
-/** How {@link confirmedIsKept} uses a store. */
+/** Options of {@link confirmedIsKept}. */
 export interface ConfirmedIsKeptOptions extends QuietOptions {
-  /** Stores `{value}` under `{key}`. A name alone is that of a function `(key, value)`. */
+  /** The request that stores `{value}` under `{key}`. A string names an exported function `(key, value)`. */
   readonly write: Ask;
-  /** Answers with something that has the value of `{key}` in it. A name alone is that of a function `(key)`. */
+  /** The request whose response contains the value of `{key}`. A string names an exported function `(key)`. */
   readonly read: Ask;
-  /** Whether the store promises that writes of one node take effect in the order of their calls, also where they overlap. Absent: no. */
+  /** Whether overlapping writes of one node must take effect in the order of their calls. Default: false. */
   readonly inOrder?: boolean;
 }
 
@@ -37,14 +37,14 @@ interface Write {
 }
 
 /**
- * What was answered with success is still there in the end. It assumes that all nodes that are asked share one store from which nothing
- * expires, and that a program which never syncs a file promises nothing about a loss of power.
+ * Durability: every acknowledged write is still there at the end, unless it was overwritten. Assumes that all target
+ * nodes share one store without expiry. A program that never syncs a file may lose writes in a power loss.
  *
  * ```ts
  * properties: [confirmedIsKept({ write: 'set', read: 'get' })],
  * ```
  *
- * @throws {TypeError} if the options make no sense
+ * @throws {TypeError} if the options are invalid
  */
 export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWorkload {
   expectKnown('confirmedIsKept', options, ['write', 'read', 'at', 'quiet', 'inOrder']);

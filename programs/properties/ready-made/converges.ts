@@ -13,25 +13,31 @@ import type { StoreUse } from './store-workload.ts';
 import { Quiet, QuietTime } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
-/** What {@link converges} compares. */
+/** Options of {@link converges}. */
 export interface ConvergesOptions extends QuietOptions {
-  /** Stores `{value}` under `{key}`. A name alone is that of a function `(key, value)`. Absent: the system's own requests do. */
+  /**
+   * The request that stores `{value}` under `{key}`. A string names an exported function `(key, value)`. Default: the
+   * system's own workload.
+   */
   readonly write?: Ask;
-  /** Its answers are compared. A name alone is that of a function `(key)`. Absent: the states of the nodes are. */
+  /**
+   * The request whose responses are compared. A string names an exported function `(key)`. Default: the nodes' states
+   * are compared.
+   */
   readonly read?: Ask;
 }
 
 const ID = 'converges';
 
 /**
- * In the end all nodes have the same. It assumes that they exchange what they know without being asked, and that what is compared holds
- * nothing of a node's own, such as its name or a time.
+ * Eventual consistency: all nodes have the same data at the end. Assumes that they replicate without being prompted,
+ * and that the compared data has nothing node-specific, such as a name or a timestamp.
  *
  * ```ts
  * properties: [converges({ write: 'set', read: 'get' })],
  * ```
  *
- * @throws {TypeError} if the options make no sense
+ * @throws {TypeError} if the options are invalid
  */
 export function converges(options: ConvergesOptions = {}): PropertyWithWorkload {
   expectKnown('converges', options, ['write', 'read', 'at', 'quiet']);

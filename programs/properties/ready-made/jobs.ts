@@ -8,9 +8,9 @@ import type { Ask } from './request-template.ts';
 import { Quiet, QuietTime, bursts } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
-/** How jobs are handed in. */
+/** Options of {@link doneAtLeastOnce} and {@link doneAtMostOnce}. */
 export interface JobOptions extends QuietOptions {
-  /** Hands in the job `{job}`. A name alone is that of a function `(job)`. */
+  /** The request that submits the job `{job}`. A string names an exported function `(job)`. */
   readonly submit: Ask;
 }
 
@@ -33,14 +33,14 @@ function jobWorkload(submit: RequestTemplate, at: readonly string[] | undefined)
 }
 
 /**
- * Each job that was accepted is done in the end. It assumes that a program calls `done(job)` of `lockstep/assert` when it has done one,
- * and that the queue gives none up.
+ * At-least-once execution: every accepted job is done by the end. Assumes that programs call `done(job)` from
+ * `lockstep/assert`, and that the queue never abandons a job.
  *
  * ```ts
  * properties: [doneAtLeastOnce({ submit: 'enqueue' })],
  * ```
  *
- * @throws {TypeError} if the options make no sense
+ * @throws {TypeError} if the options are invalid
  */
 export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
   const id = 'done-at-least-once';
@@ -98,14 +98,14 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
 }
 
 /**
- * No job is done twice. It assumes that a program calls `done(job)` of `lockstep/assert` where a job has its effect. A job that is
- * handed in again may be done again. Without `submit`, the system's own requests and timers make the jobs.
+ * At-most-once execution: no job is done twice, unless it was submitted again. Assumes that programs call `done(job)`
+ * from `lockstep/assert` where a job takes effect. Without `submit`, the system's own workload creates the jobs.
  *
  * ```ts
  * properties: [doneAtMostOnce({ submit: 'enqueue' })],
  * ```
  *
- * @throws {TypeError} if the options make no sense
+ * @throws {TypeError} if the options are invalid
  */
 export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithWorkload {
   const id = 'done-at-most-once';

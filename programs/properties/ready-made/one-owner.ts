@@ -5,11 +5,11 @@ import { repeatedRequest } from './repeated-request.ts';
 import type { Ask } from './request-template.ts';
 import type { QuietOptions } from './timing.ts';
 
-/** What {@link oneOwner} asks for. */
+/** Options of {@link oneOwner}. */
 export interface OneOwnerOptions extends Pick<QuietOptions, 'at'> {
-  /** Takes the lock, holds it for a while and releases it. Absent: the system's own requests and timers do. */
+  /** The request that acquires the lock, holds it for a while and releases it. Default: the system's own workload. */
   readonly ask?: Ask;
-  /** How many may own one thing at a time, as with a semaphore or a pool. Absent: 1. */
+  /** Max simultaneous owners, as for a semaphore or a pool. Default: 1. */
   readonly atMost?: number;
 }
 
@@ -22,14 +22,14 @@ interface Owner {
 }
 
 /**
- * Nothing has two owners at a time. It assumes that a program calls `owning(name)` of `lockstep/assert` while it believes that it owns
- * something: a process that has ended owns nothing, and one that is paused still does.
+ * Mutual exclusion: no resource has two owners at a time. Assumes that programs call `owning(name)` from
+ * `lockstep/assert` while they believe that they own it. An exited process owns nothing; a paused one still does.
  *
  * ```ts
  * properties: [oneOwner({ ask: 'work' })],
  * ```
  *
- * @throws {TypeError} if the options make no sense
+ * @throws {TypeError} if the options are invalid
  */
 export function oneOwner(options: OneOwnerOptions = {}): PropertyWithWorkload {
   expectKnown('oneOwner', options, ['ask', 'at', 'atMost']);

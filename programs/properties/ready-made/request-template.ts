@@ -2,8 +2,8 @@ import type { SettlingProcess, WorkloadRun } from '../../../sim/index.ts';
 import type { ProgramRequest } from '../../runtime/requests/requests.ts';
 
 /**
- * How a ready-made property asks a program for something: the name of a function that it exports, or a request with `{key}`, `{value}`
- * or `{job}` where these belong.
+ * A request of a ready-made property: the name of an exported function, or a request with the placeholders `{key}`,
+ * `{value}` or `{job}`.
  *
  * ```ts
  * const write: Ask = { url: 'http://store:8080/items/{key}', method: 'PUT', json: { value: '{value}' } };

@@ -3,11 +3,13 @@ import type { Micros, ProcessTypes, Reporter, Stream, WorkloadRun, WorldView } f
 import { microsOf } from '../../runtime/duration.ts';
 import type { Duration } from '../../runtime/duration.ts';
 
-/** What all ready-made properties can be told that judge a system when it has come to rest. */
+/** Options of the ready-made properties that check a system after it has settled. */
 export interface QuietOptions {
-  /** The nodes that are asked. Absent: all programs, or all of `httpClient()` where a URL names its host. */
+  /**
+   * The nodes that are given the requests. Default: all programs, or all `httpClient()` nodes if the URL has a host.
+   */
   readonly at?: readonly string[];
-  /** How long the system has without faults and without new requests before it is judged. Absent: `'30s'`. */
+  /** Time without faults and new requests before the check. Default: `'30s'`. */
   readonly quiet?: Duration;
 }
 

@@ -4,14 +4,16 @@ import { fetch } from '../../node/http/fetch.ts';
 import { setTimeout } from '../../node/timers/timers.ts';
 import { withoutFields } from '../../properties/ready-made/request-template.ts';
 
-/** What a plan can ask a program for, as JSON. */
+/** A request of the plan to a program, as JSON: a function call or an HTTP request. */
 export type ProgramRequest = CallRequest | HttpRequest;
 
 /** A call of a function that the program's module exports. */
 export interface CallRequest {
+  /** Name of the exported function. */
   readonly call: string;
+  /** Its arguments. Default: none. */
   readonly with?: readonly unknown[];
-  /** Whether it waits until the module has run to its end, with what that awaits at the top level. Absent: no. */
+  /** Whether the call waits until the module has loaded, including top-level `await`. Default: false. */
   readonly whenLoaded?: boolean;
 }
 
@@ -20,26 +22,28 @@ export interface ScriptCall extends CallRequest {
   readonly from: 'script';
 }
 
-/** A request over HTTP from the program's machine. A path alone is asked of the program itself. */
+/** An HTTP request from the program's machine. A URL that is only a path addresses the program itself. */
 export interface HttpRequest {
   readonly url: string;
+  /** Default: `POST` if there is a `json` or `body`, otherwise `GET`. */
   readonly method?: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** The body, as JSON. */
+  /** A body that is sent as JSON. */
   readonly json?: unknown;
+  /** A body that is sent as it is. */
   readonly body?: string;
-  /** In milliseconds. Default: 5000. */
+  /** Timeout in milliseconds. Default: 5000. */
   readonly timeout?: number;
   /**
-   * A name for its answer: with `as: 'order'`, later requests find its fields as `{order.id}`. `{id}` is then one of an answer without a
-   * name, if there is any that has it.
+   * Names the response: with `as: 'order'`, later requests refer to its fields as `{order.id}`. A bare `{id}` prefers
+   * unnamed responses.
    */
   readonly as?: string;
 }
 
 /**
- * What an HTTP request of the plan was answered: `status` and `body`, which is the value if it is JSON, or an `error` such as that of a
- * lost connection. `method` and `url` are those of the request, with the values of its fields.
+ * The result of an HTTP request of the plan: `status` and `body` (parsed, if it is JSON), or an `error` such as a lost
+ * connection. `method` and `url` are the request's, with placeholders filled in.
  *
  * ```ts
  * always<unknown, HttpResponse<number>>('no ticket is given twice', ({ responses }) => { … });

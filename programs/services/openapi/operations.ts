@@ -4,9 +4,9 @@ import { Description } from './description.ts';
 import type { Part } from './description.ts';
 import { exampleOf, isRecord } from './example.ts';
 
-/** What properties see of a service that a file describes. */
+/** The state of a mock that is defined by an OpenAPI file. */
 export interface OpenApiState {
-  /** The requests that it has carried out, except those that only read. `operation`: its `operationId`, or else its route. */
+  /** The requests that it has executed, except reads. `operation` is the `operationId`, or else the route. */
   readonly calls: {
     readonly operation: string;
     readonly path: string;

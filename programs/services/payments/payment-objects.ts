@@ -3,7 +3,7 @@ export type Metadata = Readonly<Record<string, string>>;
 
 interface Made {
   readonly id: string;
-  /** In seconds since 1970. */
+  /** Seconds since the Unix epoch. */
   readonly created: number;
   readonly metadata: Metadata;
 }
@@ -14,14 +14,14 @@ interface Sum extends Made {
   readonly currency: string;
 }
 
-/** Who pays. */
+/** A Stripe customer. */
 export interface Customer extends Made {
   readonly object: 'customer';
   readonly email: string | null;
   readonly name: string | null;
 }
 
-/** One attempt to take money from a card. */
+/** One attempt to charge a card. */
 export interface Charge extends Sum {
   readonly object: 'charge';
   readonly status: 'succeeded' | 'failed';
@@ -35,7 +35,7 @@ export interface Charge extends Sum {
   refunded: boolean;
 }
 
-/** A payment, from its beginning to the charge that succeeds. */
+/** A payment, from its creation to a successful charge. */
 export interface PaymentIntent extends Sum {
   readonly object: 'payment_intent';
   readonly client_secret: string;
@@ -48,7 +48,7 @@ export interface PaymentIntent extends Sum {
   latest_charge: string | null;
 }
 
-/** Money that goes back. */
+/** A refund of a charge. */
 export interface Refund extends Sum {
   readonly object: 'refund';
   readonly status: 'succeeded';
@@ -56,11 +56,11 @@ export interface Refund extends Sum {
   readonly payment_intent: string | null;
 }
 
-/** What properties see of a payment service: its objects as its API shows them, the oldest first. */
+/** The state of {@link paymentService}: its objects as the API returns them, oldest first. */
 export interface PaymentState {
   readonly customers: Customer[];
   readonly paymentIntents: PaymentIntent[];
-  /** Also those that a card has declined, whose `paid` is false. */
+  /** Includes declined charges, whose `paid` is false. */
   readonly charges: Charge[];
   readonly refunds: Refund[];
 }

@@ -8,17 +8,17 @@ import type { Refusal } from '../service.ts';
 import type { PaymentState } from './payment-objects.ts';
 import { PAYMENT_ROUTES } from './payment-routes.ts';
 
-/** How a payment service is set up. */
+/** Options of {@link paymentService}. */
 export interface PaymentServiceOptions extends CommonServiceOptions {
-  /** Where its events go: `'http://shop:8080/hooks'`. Absent: nowhere. */
+  /** URL that receives its events: `'http://shop:8080/hooks'`. Default: none. */
   readonly webhooks?: string;
-  /** What it signs them with. Absent: `whsec_test`. */
+  /** Secret that signs the webhooks. Default: `whsec_test`. */
   readonly webhookSecret?: string;
 }
 
 /**
- * A payment service at `api.stripe.com`, for programs that use the package `stripe` or its API: customers, payment intents, charges
- * and refunds, with idempotency keys and signed webhooks.
+ * A node that mocks Stripe at `api.stripe.com`, for the `stripe` package or plain HTTP: customers, payment intents,
+ * charges and refunds, with idempotency keys and signed webhooks.
  *
  * ```ts
  * nodes: { payments: paymentService({ webhooks: 'http://shop:8080/hooks' }), shop: program('./shop.ts') },

@@ -6,12 +6,12 @@ import type { StorageState } from './storage-state.ts';
 import { STORAGE_ROUTES } from './storage-routes.ts';
 import { xmlError } from './xml.ts';
 
-/** How a storage service is set up. */
+/** Options of {@link storageService}. */
 export type StorageServiceOptions = CommonServiceOptions;
 
 /**
- * A store of objects at the addresses of Amazon S3, for programs that use `@aws-sdk/client-s3` or its API. Every bucket is there,
- * and empty at first.
+ * A node that mocks Amazon S3 at its real host names, for `@aws-sdk/client-s3` or plain HTTP. Every bucket exists, and
+ * starts empty.
  *
  * ```ts
  * nodes: { s3: storageService(), shop: program('./shop.ts') },

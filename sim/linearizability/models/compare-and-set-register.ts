@@ -3,7 +3,7 @@ import type { RegisterInput } from './register.ts';
 import type { Scalar, ScalarState } from './scalar.ts';
 import { ANYTHING, afterRead, keyOfScalar, kindOfRead } from './scalar.ts';
 
-/** What can be asked of a register that also compares and sets: if the value is `from`, it becomes `to`. */
+/** A register operation, or a compare-and-set: if the value is `from`, it becomes `to`. */
 export type CompareAndSetInput =
   | RegisterInput
   | {
@@ -13,10 +13,10 @@ export type CompareAndSetInput =
       readonly to: Scalar;
     };
 
-/** What was read; of a comparison, whether it matched, and the new value was set. What a write answers says nothing. */
+/** The value read, or whether a compare-and-set matched. The result of a write is ignored. */
 export type CompareAndSetOutput = Scalar;
 
-/** A register, null to begin with, whose value can be replaced on condition: the object of Jepsen's first tests. */
+/** Model of a register with `read`, `write` and `compare-and-set`. Its initial value is null. */
 export const compareAndSetRegister: SequentialModel<ScalarState, CompareAndSetInput, CompareAndSetOutput> = {
   name: 'compare-and-set-register',
   partition: ({ key }) => key ?? '',

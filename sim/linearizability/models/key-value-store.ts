@@ -2,17 +2,17 @@ import type { SequentialModel } from '../sequential-model.ts';
 import type { Scalar, ScalarState } from './scalar.ts';
 import { ANYTHING, afterRead, keyOfScalar, kindOfRead } from './scalar.ts';
 
-/** What can be asked of a key-value store. */
+/** An operation on a key-value store. */
 export type KeyValueInput =
   | { readonly kind: 'get'; readonly key: string | number }
   | { readonly kind: 'put'; readonly key: string | number; readonly value: Scalar }
-  /** Puts the text behind the one that is there; where there is none, it is the value. */
+  /** Appends to the current string, or sets it if there is none. */
   | { readonly kind: 'append'; readonly key: string | number; readonly value: string };
 
-/** What was got, null for none. What the others answer says nothing. */
+/** The value of a `get`, or null if there is none. Other results are ignored. */
 export type KeyValueOutput = Scalar;
 
-/** Values by key, none to begin with. Keys are independent, so that each has a state of its own. */
+/** Model of an initially empty key-value store with `get`, `put` and `append`. Each key is checked separately. */
 export const keyValueStore: SequentialModel<ScalarState, KeyValueInput, KeyValueOutput> = {
   name: 'key-value-store',
   partition: ({ key }) => key,

@@ -2,15 +2,15 @@ import type { SequentialModel } from '../sequential-model.ts';
 import type { Scalar, ScalarState } from './scalar.ts';
 import { ANYTHING, afterRead, keyOfScalar, kindOfRead } from './scalar.ts';
 
-/** What can be asked of a register. Those with different keys are different registers. */
+/** A register operation. Different keys are different registers. */
 export type RegisterInput =
   | { readonly kind: 'read'; readonly key?: string | number }
   | { readonly kind: 'write'; readonly key?: string | number; readonly value: Scalar };
 
-/** What was read. What a write answers says nothing. */
+/** The value read. The result of a write is ignored. */
 export type RegisterOutput = Scalar;
 
-/** One value that is read and written, null to begin with: the first example of Herlihy and Wing, 1990. */
+/** Model of a register with `read` and `write`. Its initial value is null. */
 export const register: SequentialModel<ScalarState, RegisterInput, RegisterOutput> = {
   name: 'register',
   partition: ({ key }) => key ?? '',
