@@ -33,6 +33,8 @@ function project(
       pool: 'threads',
       // Modules keep nothing from one run to the next (the lint sees to it), so a worker loads them once for all of its files.
       isolate: false,
+      // Transforming the sources is most of the start-up time. Later runs and other shards reuse the result.
+      experimental: { fsModuleCache: true },
       // Only for a test that hangs: the machine may be slow or busy.
       testTimeout: 120_000,
       hookTimeout: 120_000,
