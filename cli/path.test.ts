@@ -76,3 +76,18 @@ describe('the documented way from a seed to a message handler', () => {
     expect(importsOf(IMPORTED.at(-1) ?? '')).toContain(CALLED.at(-1));
   });
 });
+
+describe('the documented path of an HTTP request to PostgreSQL', () => {
+  const page = readFileSync(join(ROOT, 'docs/architecture.md'), 'utf8');
+  const section = page.split('\n## ').find((text) => text.startsWith('From an HTTP request')) ?? '';
+  const rows = [...section.matchAll(/^\| `([^`]+)` +\| `(\w+)`/gm)];
+
+  it('names functions that its files define', () => {
+    expect(rows.length).toBeGreaterThan(10);
+    const missing = rows.filter(([, file = '', name = '']) => {
+      const definition = new RegExp(`^\\s*(\\w+ )*${name}\\(.*[({]$`, 'm');
+      return !definition.test(readFileSync(join(ROOT, 'programs', file), 'utf8'));
+    });
+    expect(missing.map(([row]) => row)).toEqual([]);
+  });
+});
