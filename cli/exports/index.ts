@@ -86,7 +86,7 @@ export type { RedisOptions } from '../../programs/databases/redis/redis.ts';
 // Mock services.
 export { httpService } from '../../programs/services/http-service.ts';
 export type { HttpServiceOptions } from '../../programs/services/http-service.ts';
-export type { Mishap } from '../../programs/services/service-faults.ts';
+export type { Mishap, ServiceFault } from '../../programs/services/service-faults.ts';
 export type { ServiceAnswer, ServiceRequest } from '../../programs/services/routes.ts';
 export type { OpenApiState } from '../../programs/services/openapi/operations.ts';
 export { paymentService } from '../../programs/services/payments/payment-service.ts';

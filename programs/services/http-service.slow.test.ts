@@ -6,7 +6,7 @@ import { runToEnd } from '../runtime/settle.ts';
 import { httpService } from './http-service.ts';
 import type { HttpServiceOptions } from './http-service.ts';
 import { SERVICE_FAULTS } from './service-faults.ts';
-import type { Mishap, ServiceNote } from './service-faults.ts';
+import type { ServiceFault, ServiceNote } from './service-faults.ts';
 import { caller, post, withService } from './testing/with-service.ts';
 
 const URL = 'https://api.mail.example/messages';
@@ -26,7 +26,7 @@ const mail = (options: HttpServiceOptions<{ sent: unknown[] }> = {}) =>
       'GET /messages/latest': () => ({ body: 'none' }),
     },
     webhooks: 'http://shop:8080/',
-    mishaps: [],
+    ...(!('mishaps' in options) && { faults: [] }),
     ...options,
   });
 
@@ -85,7 +85,7 @@ describe('a service', () => {
       expect((await ask(URL, post(1, key))).status).not.toBe(201);
       expect(await ask(URL, post(1, key))).toMatchObject({ status: 201, body: { id: 'm1' } });
       expect(await ask(URL, post(2, key))).toMatchObject({ status: 422 });
-      await world.call('api', 'mishap', 'slowAnswer');
+      await world.call('api', 'fault', 'slowAnswer');
       const both = await Promise.all([1, 2].map(() => ask(URL, post(3, { 'Idempotency-Key': 'l' }))));
       expect(both.map(({ status }) => status).sort()).toEqual([201, 409]);
       expect(world.state('api')).toEqual({ sent: [1, 3] });
@@ -98,7 +98,7 @@ describe('a service', () => {
 
   it('loses answers after the effect, and fails or refuses before it', async () => {
     await withService(mail(), async (ask, world) => {
-      const after = async (fault: Mishap) => {
+      const after = async (fault: ServiceFault) => {
         await world.call('api', 'mishap', fault);
         const { status, error } = await ask(URL, post(fault));
         return status ?? error;
@@ -115,7 +115,9 @@ describe('a service', () => {
   it.each([
     [{ routes: { '/messages': () => ({}) } }, "a route is named as 'POST /orders/{id}', and not '/messages'"],
     [{ host: 'https://api.example' }, "host is a name such as 'api.example.com'"],
-    [{ mishaps: ['lost'] }, "there is no mishap 'lost'; there are rateLimit,"],
+    [{ mishaps: ['lost'] }, "there is no fault 'lost'; there are rateLimit,"],
+    [{ faults: ['lost'] }, "there is no fault 'lost'; there are rateLimit,"],
+    [{ faults: [], mishaps: [] }, 'mishaps is another name for faults'],
     [{ quota: { requests: 5, per: 1000 } }, 'quota is written as'],
     [{ webhook: '' }, "there is no option 'webhook'"],
   ])('rejects %j', (options, message) => {
@@ -131,7 +133,7 @@ describe('a service', () => {
 });
 
 describe('webhooks', () => {
-  it.each<[Mishap, readonly string[]]>([
+  it.each<[ServiceFault, readonly string[]]>([
     ['repeatedWebhook', ['m1', 'm1', 'm2']],
     ['reorderedWebhook', ['m2', 'm1']],
     // The service keeps their order, so the second one waits.
@@ -161,7 +163,9 @@ describe('webhooks', () => {
 
 describe('seeds', () => {
   /** The mishaps of some runs, and whether any came after the time of faults. */
-  async function drawn(mishaps: readonly Mishap[]): Promise<{ kinds: Set<Mishap>; isLate: boolean }> {
+  async function drawn(
+    mishaps: readonly ServiceFault[],
+  ): Promise<{ kinds: Set<ServiceFault>; isLate: boolean }> {
     const system = defineSystem({
       nodes: { api: mail({ mishaps }), shop: caller },
       requests: { shop: [{ url: URL, json: 1 }] },
@@ -171,7 +175,7 @@ describe('seeds', () => {
       properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
     });
     await loadPrograms(system);
-    const found = { kinds: new Set<Mishap>(), isLate: false };
+    const found = { kinds: new Set<ServiceFault>(), isLate: false };
     for (let seed = 1; seed <= 12; seed += 1) {
       const world = createWorld({
         ...system.build(system.generate(seed), true),

@@ -10,7 +10,7 @@ import type { RunningProgram } from '../runtime/running-program.ts';
 import { Hosts } from './hosts.ts';
 import type { Hosted } from './hosts.ts';
 import { SERVICE_FAULTS, expectServiceFault } from './service-faults.ts';
-import type { Mishap } from './service-faults.ts';
+import type { ServiceFault } from './service-faults.ts';
 import { describedBy } from './openapi/operations.ts';
 import type { OpenApiState } from './openapi/operations.ts';
 import { Router } from './routes.ts';
@@ -24,8 +24,10 @@ import type { WebhookHeaders } from './webhooks.ts';
 export interface CommonServiceOptions {
   /** Host names in addition to the node name: `'api.example.com'`, `'*.example.com'`, `'minio:9000'`. */
   readonly host?: string | readonly string[];
-  /** The service faults that seeds may inject. Default: all. */
-  readonly mishaps?: readonly Mishap[];
+  /** The faults that seeds may inject. Default: all. */
+  readonly faults?: readonly ServiceFault[];
+  /** The earlier name of {@link faults}. */
+  readonly mishaps?: readonly ServiceFault[];
   /** Rate limit: further requests get 429 with `Retry-After`. Default: none. */
   readonly quota?: { readonly requests: number; readonly per: Duration };
 }
@@ -55,7 +57,7 @@ export interface HttpServiceOptions<State extends object = object> extends Commo
 }
 
 /** The names of {@link CommonServiceOptions}. */
-export const COMMON_OPTIONS = ['host', 'mishaps', 'quota'];
+export const COMMON_OPTIONS = ['host', 'faults', 'mishaps', 'quota'];
 
 const OPTIONS = ['state', 'routes', 'openapi', 'idempotencyKey', 'webhooks', 'webhookHeaders', 'refusal'];
 
@@ -108,12 +110,11 @@ export function serviceNode<State extends object>(
     serve(hosts.ports, (request) => service.handle(request));
     service.webhooks.resume();
     program.hasLoaded = true;
-    return {
-      mishap(name: unknown): void {
-        expectServiceFault(name);
-        service.mishaps.order(name);
-      },
+    const fault = (name: unknown): void => {
+      expectServiceFault(name);
+      service.faults.force(name);
     };
+    return { fault, mishap: fault };
   };
   /** Adds what the file says. Returns its digest. */
   const describe = (file: string): string => {
@@ -154,7 +155,7 @@ function definitionOf<State extends object>(options: HttpServiceOptions<State>):
     state = {} as State,
     routes,
     openapi,
-    mishaps = SERVICE_FAULTS,
+    faults = options.mishaps ?? SERVICE_FAULTS,
     quota,
     idempotencyKey = false,
     webhooks,
@@ -162,9 +163,11 @@ function definitionOf<State extends object>(options: HttpServiceOptions<State>):
   if (routes === undefined && openapi === undefined)
     throw new TypeError('it needs routes, or a file as openapi');
   if (typeof state !== 'object' || Array.isArray(state)) throw new TypeError('state must be an object');
-  if (!Array.isArray(mishaps))
-    throw new TypeError(`mishaps must be a list of some of ${SERVICE_FAULTS.join(', ')}`);
-  mishaps.forEach(expectServiceFault);
+  if (options.faults !== undefined && options.mishaps !== undefined)
+    throw new TypeError('mishaps is another name for faults: give only one of them');
+  if (!Array.isArray(faults))
+    throw new TypeError(`faults must be a list of some of ${SERVICE_FAULTS.join(', ')}`);
+  faults.forEach(expectServiceFault);
   if (idempotencyKey !== false && typeof idempotencyKey !== 'string')
     throw new TypeError("idempotencyKey is the name of a header, such as 'Idempotency-Key', or false");
   if (webhooks !== undefined && !/^https?:\/\/./.test(webhooks))
@@ -172,7 +175,7 @@ function definitionOf<State extends object>(options: HttpServiceOptions<State>):
   return {
     state,
     router: new Router(routes ?? {}),
-    mishaps: mishaps as readonly Mishap[],
+    faults: faults as readonly ServiceFault[],
     quota: quota === undefined ? null : quotaOf(quota),
     keyHeader: () => (idempotencyKey === false ? null : idempotencyKey.toLowerCase()),
     webhooks: webhooks ?? null,

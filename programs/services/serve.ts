@@ -33,7 +33,7 @@ export function serve(ports: Iterable<number>, handle: (request: Arrived) => Out
       else kernel.after(after, send);
     });
   });
-  // It closes no connection by itself, so that answers are lost only as mishaps.
+  // No keep-alive timeout: only an injected fault loses a response.
   server.keepAliveTimeout = 0;
   const accept = (socket: Socket): void => {
     whenItSpeaks(socket, (end) => {

@@ -6,8 +6,8 @@ import { program } from '../runtime/current.ts';
 import { short } from '../runtime/labels/short-text.ts';
 import { asSent, contentOf } from './content.ts';
 import type { SentResponse } from './content.ts';
-import { ServiceFaults, OF_REQUESTS, areOver, recordFault } from './service-faults.ts';
-import type { Mishap } from './service-faults.ts';
+import { ServiceFaults, REQUEST_FAULTS, isRecovering, trace } from './service-faults.ts';
+import type { ServiceFault } from './service-faults.ts';
 import type { Router, ServiceAnswer } from './routes.ts';
 import { Webhooks } from './webhooks.ts';
 import type { WebhookHeaders } from './webhooks.ts';
@@ -23,7 +23,7 @@ export interface Refusal {
 export interface ServiceDefinition<State> {
   readonly state: State;
   readonly router: Router<State>;
-  readonly mishaps: readonly Mishap[];
+  readonly faults: readonly ServiceFault[];
   readonly quota: { readonly requests: number; readonly per: Micros } | null;
   /** The header, in lower case, by which a request can be repeated without a second effect; null: there is none. */
   readonly keyHeader: (method: string, path: string) => string | null;
@@ -62,7 +62,7 @@ const SILENCE = 30 * SECOND;
 /** One service throughout a run: a crash of its node is an outage, and it forgets nothing. */
 export class Service<State> {
   readonly state: State;
-  readonly mishaps: ServiceFaults;
+  readonly faults: ServiceFaults;
   readonly webhooks: Webhooks;
   private readonly definition: ServiceDefinition<State>;
   private readonly remembered = new Map<string, Remembered>();
@@ -74,19 +74,19 @@ export class Service<State> {
   constructor(definition: ServiceDefinition<State>, random: Stream) {
     this.definition = definition;
     this.state = structuredClone(definition.state);
-    this.mishaps = new ServiceFaults(definition.mishaps, random);
-    this.webhooks = new Webhooks(this.mishaps, definition.webhookHeaders);
+    this.faults = new ServiceFaults(definition.faults, random);
+    this.webhooks = new Webhooks(this.faults, definition.webhookHeaders);
   }
 
   handle(request: Arrived): Outcome {
-    const { random } = this.mishaps;
+    const { random } = this.faults;
     const { now } = program().kernel;
     const name = `${request.method} ${short(request.target)}`;
-    if (now < this.limitedUntil && !areOver())
+    if (now < this.limitedUntil && !isRecovering())
       return this.limited(name, this.limitedUntil - now, 'rateLimit');
     const wait = this.waitForQuota(now);
     if (wait > 0) return this.limited(name, wait);
-    const fault = this.mishaps.next(OF_REQUESTS);
+    const fault = this.faults.next(REQUEST_FAULTS);
     switch (fault) {
       case null:
         return { answer: this.once(request, name, now), after: 0 };
@@ -95,14 +95,14 @@ export class Service<State> {
         return this.limited(name, this.limitedUntil - now, fault);
       case 'error': {
         const status = random.pick([500, 503]);
-        recordFault(`fails ${name} with ${status}, without any effect`, fault);
+        trace(`fails ${name} with ${status}, without any effect`, fault);
         const message = 'The service has failed. Try again.';
         return { answer: this.refused({ reason: 'error', status, message }), after: 0 };
       }
       case 'slowAnswer': {
         const after = random.pick([100, 500]) * random.int(2, 20) * MILLISECOND;
         const response = this.once(request, name, now + after);
-        recordFault(`has handled ${name}, and delays its answer by ${durationOfMicros(after)}`, fault);
+        trace(`has handled ${name}, and delays its answer by ${durationOfMicros(after)}`, fault);
         return { answer: response, after };
       }
       case 'lostAnswer': {
@@ -112,7 +112,7 @@ export class Service<State> {
           ['the connection stays silent', { answer: null, after: SILENCE }],
           ['its gateway answers 504', { answer: asSent({ status: 504, body: 'Gateway Timeout' }), after: 0 }],
         ]);
-        recordFault(`has handled ${name}, and loses its answer: ${how}`, fault);
+        trace(`has handled ${name}, and loses its answer: ${how}`, fault);
         return outcome;
       }
     }
@@ -129,10 +129,10 @@ export class Service<State> {
     return 0;
   }
 
-  private limited(name: string, wait: Micros, fault?: Mishap): Outcome {
+  private limited(name: string, wait: Micros, fault?: ServiceFault): Outcome {
     const seconds = Math.ceil(wait / SECOND);
     const why = fault === undefined ? 'the quota is used up' : 'other clients have used up the quota';
-    recordFault(`refuses ${name} for ${seconds} s: ${why}`, fault);
+    trace(`refuses ${name} for ${seconds} s: ${why}`, fault);
     const response = this.refused({ reason: 'rateLimit', status: 429, message: 'Too many requests.' });
     return {
       answer: { ...response, headers: { ...response.headers, 'retry-after': String(seconds) } },
@@ -158,16 +158,16 @@ export class Service<State> {
       return response;
     }
     if (known.digest !== digest) {
-      recordFault(`refuses ${name}: the idempotency key ${short(key)} belongs to another request`);
+      trace(`refuses ${name}: the idempotency key ${short(key)} belongs to another request`);
       const message = 'This idempotency key was used for another request.';
       return this.refused({ reason: 'keyOfAnother', status: 422, message });
     }
     if (program().kernel.now < known.doneAt) {
-      recordFault(`refuses ${name}: the request with the idempotency key ${short(key)} is still under way`);
+      trace(`refuses ${name}: the request with the idempotency key ${short(key)} is still under way`);
       const message = 'A request with this idempotency key is still under way.';
       return this.refused({ reason: 'keyInUse', status: 409, message });
     }
-    recordFault(`knows the idempotency key ${short(key)}, and repeats its answer to ${name}`);
+    trace(`knows the idempotency key ${short(key)}, and repeats its answer to ${name}`);
     return { ...known.answer, headers: { ...known.answer.headers, 'idempotent-replayed': 'true' } };
   }
 
@@ -175,7 +175,7 @@ export class Service<State> {
     const [path = '', ...query] = target.split('?');
     const found = this.definition.router.find(method, path);
     if (found === null) {
-      recordFault(`has no route for ${name}`);
+      trace(`has no route for ${name}`);
       return this.refused({
         reason: 'noRoute',
         status: 404,

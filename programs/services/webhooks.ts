@@ -4,7 +4,7 @@ import type { Micros } from '../../sim/index.ts';
 import { program } from '../runtime/current.ts';
 import { fetch } from '../node/http/fetch.ts';
 import { short } from '../runtime/labels/short-text.ts';
-import { OF_WEBHOOKS, areOver, recordFault } from './service-faults.ts';
+import { WEBHOOK_FAULTS, isRecovering, trace } from './service-faults.ts';
 import type { ServiceFaults } from './service-faults.ts';
 
 /** Computes the headers of a webhook, such as its signature. `now` is in milliseconds since the Unix epoch. */
@@ -36,27 +36,27 @@ interface Delivery {
 
 /** Delivers each webhook at least once: it is sent until its receiver answers with a status below 300, also after a crash. */
 export class Webhooks {
-  private readonly mishaps: ServiceFaults;
+  private readonly faults: ServiceFaults;
   private readonly headers: WebhookHeaders;
   private readonly open: Delivery[] = [];
   /** Those that this start of the service has taken up. */
   private readonly begun = new Set<Delivery>();
   private made = 0;
 
-  constructor(mishaps: ServiceFaults, headers: WebhookHeaders) {
-    this.mishaps = mishaps;
+  constructor(faults: ServiceFaults, headers: WebhookHeaders) {
+    this.faults = faults;
     this.headers = headers;
   }
 
   /** A service that keeps their order has one under way at a time. */
   private get isInOrder(): boolean {
-    return !this.mishaps.allows('reorderedWebhook');
+    return !this.faults.allows('reorderedWebhook');
   }
 
   add(url: string, event: unknown): void {
-    const { mishaps } = this;
+    const { faults } = this;
     const body = JSON.stringify(event);
-    const fault = mishaps.next(OF_WEBHOOKS);
+    const fault = faults.next(WEBHOOK_FAULTS);
     this.made += 1;
     const delivery: Delivery = {
       url,
@@ -70,12 +70,12 @@ export class Webhooks {
       resume: null,
     };
     if (fault === 'lateWebhook') {
-      delivery.wait = mishaps.random.pick([100, 1000]) * mishaps.random.int(2, 30) * MILLISECOND;
-      recordFault(`delays ${delivery.name} by ${durationOfMicros(delivery.wait)}`, fault);
+      delivery.wait = faults.random.pick([100, 1000]) * faults.random.int(2, 30) * MILLISECOND;
+      trace(`delays ${delivery.name} by ${durationOfMicros(delivery.wait)}`, fault);
     } else if (fault === 'reorderedWebhook') {
       delivery.wait = MAX_HELD;
       delivery.reason = 'overtaken';
-      recordFault(`holds back ${delivery.name}, so that a later one comes first`, fault);
+      trace(`holds back ${delivery.name}, so that a later one comes first`, fault);
     }
     this.open.push(delivery);
     this.proceed();
@@ -98,7 +98,7 @@ export class Webhooks {
   }
 
   private async deliver(delivery: Delivery): Promise<void> {
-    const { random } = this.mishaps;
+    const { random } = this.faults;
     for (;;) {
       await waitOf(delivery);
       const failure = await this.attempt(delivery);
@@ -106,12 +106,12 @@ export class Webhooks {
         delivery.wait = Math.min(MAX_PAUSE, SECOND * 2 ** delivery.failures);
         delivery.reason = 'failed';
         delivery.failures += 1;
-        recordFault(`will send ${delivery.name} again: ${failure}`);
-      } else if (delivery.isRepeated && !areOver()) {
+        trace(`will send ${delivery.name} again: ${failure}`);
+      } else if (delivery.isRepeated && !isRecovering()) {
         delivery.wait = random.pick([1, 100]) * random.int(1, 30) * MILLISECOND;
         delivery.reason = 'late';
         delivery.isRepeated = false;
-        recordFault(`will send ${delivery.name} a second time, although it was confirmed`, 'repeatedWebhook');
+        trace(`will send ${delivery.name} a second time, although it was confirmed`, 'repeatedWebhook');
       } else break;
     }
     this.open.splice(this.open.indexOf(delivery), 1);
@@ -149,7 +149,7 @@ export class Webhooks {
 /** Waits a second at a time, to see whether the faults of the run are over. */
 async function waitOf(delivery: Delivery): Promise<void> {
   const { kernel } = program();
-  while (delivery.wait > 0 && (delivery.reason === 'failed' || !areOver())) {
+  while (delivery.wait > 0 && (delivery.reason === 'failed' || !isRecovering())) {
     const part = delivery.reason === 'failed' ? delivery.wait : Math.min(delivery.wait, SECOND);
     const isOver = await new Promise<boolean>((resolve) => {
       const timer = kernel.after(part, () => resolve(false));
