@@ -12,11 +12,13 @@ import type { Timer, TimerOwner } from './timer-queue.ts';
 /** What a program is told by the world. */
 export type ProgramInput = Input<ProcessTypes>;
 
-/** So often a program can look at the clock in one step before it is taken to wait for a time. */
-const MAX_CLOCK_READS = 5000;
-/** What a look at the clock takes then: so long, and a share of what it has waited already. */
-const CLOCK_READ_MICROS = 10;
-const CLOCK_READ_SHARE = 0.001;
+/** Clock reads per step that take no time. After these, the program may be busy-waiting. */
+const FREE_CLOCK_READS = 5000;
+/**
+ * The first million further reads take 1 µs each, the next million 2 µs, and so on. A busy wait of a minute ends after 11 million reads,
+ * and a finite loop that reads the clock never gains more than seconds or minutes.
+ */
+const CLOCK_READS_PER_STEP_UP = 1_000_000;
 
 /** After so long a program tries again to reach the server of a disk. */
 export const RETRY_MICROS = 100_000;
@@ -107,8 +109,7 @@ export class Kernel {
   /** What the program reads on the clock. */
   read(): Micros {
     this.reads += 1;
-    // Each look takes a little longer than the one before, so that a wait of any length ends soon.
-    if (this.reads > MAX_CLOCK_READS) this.spend(CLOCK_READ_MICROS + this.spent * CLOCK_READ_SHARE);
+    if (this.reads > FREE_CLOCK_READS) this.spend(this.reads / CLOCK_READS_PER_STEP_UP);
     return this.now;
   }
 
