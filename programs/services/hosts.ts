@@ -16,11 +16,12 @@ export function serviceAt(out: HostOutbox<ProcessTypes>, host: string): NodeInde
 /** Where a service is reached. */
 export class Hosts {
   /** On each of them, clients may encrypt their connections or not. */
-  readonly ports = new Set([80, 443]);
+  readonly ports: Set<number>;
   private readonly names: RegExp[] = [];
 
   /** `hosts`: names such as `api.example.com`, `*.example.com` or `minio:9000`. @throws {TypeError} if one is none */
-  constructor(hosts: readonly string[]) {
+  constructor(hosts: readonly string[], usualPorts: readonly number[] = [80, 443]) {
+    this.ports = new Set(usualPorts);
     for (const host of hosts) {
       const [, name, port] = /^([\w*-]+(?:\.[\w*-]+)*)(?::(\d{1,5}))?$/.exec(host) ?? [];
       if (name === undefined || Number(port ?? 1) < 1 || Number(port) > 65_535)

@@ -1,5 +1,9 @@
 /** What usually listens on a port. */
 const SERVERS: Readonly<Record<number, string>> = {
+  25: 'SMTP',
+  465: 'SMTP',
+  587: 'SMTP',
+  1025: 'SMTP',
   2379: 'etcd',
   3306: 'MySQL',
   4222: 'NATS',
@@ -24,17 +28,20 @@ export function missingHost(host: string, port?: number): string {
   if (host.includes('.') && (port === 443 || port === 80))
     return `no node has this name: add a stand-in for that service, nodes: { api: httpService({ host: '${host}', … }) }`;
   const key = /^\w+$/.test(host) ? host : `'${host}'`;
-  return `no node has this name: ${added(port, key, host.replace(/\..*/, ''))}`;
+  return `no node has this name: ${added(port, key, host)}`;
 }
 
 /** The same for a port on which nothing listens; empty for those of the program's own. */
 export function missingServer(port: number): string {
-  return port in SERVERS ? `: ${added(port, 'db', 'db')}, and connect to it by name` : '';
+  return port in SERVERS
+    ? `: ${added(port, 'db', SERVERS[port] === 'SMTP' ? 'mail' : 'db')}, and connect to it by name`
+    : '';
 }
 
-function added(port: number | undefined, key: string, file: string): string {
+function added(port: number | undefined, key: string, host: string): string {
   const server = SERVERS[port ?? 0] ?? 'that server';
+  if (server === 'SMTP') return `add a mock SMTP server, nodes: { mail: smtpService({ host: '${host}' }) }`;
   const real = REAL[port ?? 0];
   if (real !== undefined) return `add ${server} as a node, nodes: { ${key}: ${real} }`;
-  return `add ${server} as a node, if only a small stand-in, nodes: { ${key}: program('./${file}.ts') }`;
+  return `add ${server} as a node, if only a small stand-in, nodes: { ${key}: program('./${host.replace(/\..*/, '')}.ts') }`;
 }

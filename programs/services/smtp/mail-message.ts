@@ -1,0 +1,61 @@
+import type PostalMime from 'postal-mime';
+
+/** A message that the mock SMTP server has accepted, decoded. */
+export interface MailMessage {
+  /** The envelope's sender. */
+  readonly from: string;
+  /** The envelope's recipients: To, Cc and Bcc. */
+  readonly to: readonly string[];
+  readonly subject: string;
+  /** The plain text body; empty if there is none. */
+  readonly text: string;
+  /** The HTML body; empty if there is none. */
+  readonly html: string;
+  /** By lower-case name. Of a repeated header, the last. */
+  readonly headers: Readonly<Record<string, string>>;
+  /** `size` is in bytes. */
+  readonly attachments: readonly {
+    readonly filename: string;
+    readonly contentType: string;
+    readonly size: number;
+  }[];
+  /** Milliseconds since 1970, on the virtual clock. */
+  readonly receivedAt: number;
+}
+
+/** What properties see of {@link smtpService}. */
+export interface SmtpState {
+  /** In the order of their arrival. */
+  readonly messages: readonly MailMessage[];
+}
+
+/** A message as it was transferred. */
+export interface Envelope {
+  readonly from: string;
+  readonly to: readonly string[];
+  readonly data: Buffer;
+}
+
+/** Loaded on demand, since few systems send mail. */
+export async function loadMimeParser(): Promise<typeof PostalMime> {
+  return (await import('postal-mime')).default;
+}
+
+/** Decodes MIME. A message that is nested too deeply to decode becomes its own `text`. */
+export async function decode({ from, to, data }: Envelope, receivedAt: number): Promise<MailMessage> {
+  const mail = await (await loadMimeParser()).parse(data).catch(() => null);
+  return {
+    from,
+    to,
+    subject: mail?.subject ?? '',
+    text: mail === null ? String(data) : (mail.text ?? ''),
+    html: mail?.html ?? '',
+    headers: Object.fromEntries(mail?.headers.map(({ key, value }) => [key, value]) ?? []),
+    attachments: (mail?.attachments ?? []).map(({ filename, mimeType, content }) => ({
+      filename: filename ?? '',
+      contentType: mimeType,
+      size: Buffer.byteLength(content),
+    })),
+    receivedAt,
+  };
+}

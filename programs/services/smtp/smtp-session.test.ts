@@ -1,0 +1,77 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { SmtpSession } from './smtp-session.ts';
+import type { SmtpAction } from './smtp-session.ts';
+
+function actionsFor(bytes: Buffer, chunkSize = bytes.length): readonly SmtpAction[] {
+  const session = new SmtpSession('mail', true);
+  const actions: SmtpAction[] = [];
+  for (let at = 0; at < bytes.length; at += chunkSize) {
+    session.receive(bytes.subarray(at, at + chunkSize));
+    for (let action = session.next(); action !== null; action = session.next()) actions.push(action);
+  }
+  return actions;
+}
+
+it('rejects commands that are out of order or malformed', () => {
+  const lines = [
+    'DATA',
+    'RCPT TO:<a>',
+    'MAIL FROM:a',
+    'MAIL FROM:<>',
+    'MAIL FROM:<b>',
+    'RCPT TO:<>',
+    'AUTH X',
+    'WHAT',
+    '',
+  ];
+  const codes = actionsFor(Buffer.from(lines.join('\r\n'))).map(
+    (action) => action.kind === 'reply' && action.text.slice(0, 3),
+  );
+  expect(codes).toEqual(['503', '503', '501', '250', '503', '501', '504', '502']);
+});
+
+it('receives any message unchanged, in chunks of any size', () => {
+  const line = fc.string({ unit: fc.constantFrom('.', 'a', 'ü', ' ', '\n') });
+  fc.assert(
+    fc.property(fc.array(line), fc.integer({ min: 1, max: 40 }), (lines, chunkSize) => {
+      const stuffed = lines.map((each) => `${each.replace(/^\./, '..')}\r\n`).join('');
+      const bytes = Buffer.from(`MAIL FROM:<a>\r\nRCPT TO:<ü>\r\nDATA\r\n${stuffed}.\r\n`);
+      const data = Buffer.from(lines.map((each) => `${each}\r\n`).join(''));
+      expect(actionsFor(bytes, chunkSize).at(-1)).toEqual({
+        kind: 'message',
+        envelope: { from: 'a', to: ['ü'], data },
+      });
+    }),
+    { seed: 1 },
+  );
+});
+
+it('responds to any input with well-formed replies, whatever its chunks', () => {
+  const words = [
+    'EHLO',
+    'MAIL FROM:<a>',
+    'RCPT TO:<b>',
+    'DATA',
+    '.',
+    'AUTH LOGIN',
+    'AUTH PLAIN x',
+    'RSET',
+    'STARTTLS',
+  ];
+  fc.assert(
+    fc.property(
+      fc.array(fc.oneof(fc.constantFrom(...words), fc.string({ unit: 'binary-ascii' }))),
+      (lines) => {
+        const bytes = Buffer.from(lines.join('\r\n'));
+        const actions = actionsFor(bytes);
+        expect(actionsFor(bytes, 3)).toEqual(actions);
+        const replies = actions.flatMap((action) =>
+          action.kind === 'reply' ? action.text.split('\r\n') : [],
+        );
+        expect(replies.filter((text) => !/^\d{3}[ -]/.test(text))).toEqual([]);
+      },
+    ),
+    { seed: 1 },
+  );
+});
