@@ -92,6 +92,10 @@ export type { OpenApiState } from '../../programs/services/openapi/operations.ts
 export { paymentService } from '../../programs/services/payments/payment-service.ts';
 export type { PaymentServiceOptions } from '../../programs/services/payments/payment-service.ts';
 export type { PaymentState } from '../../programs/services/payments/payment-objects.ts';
+export { smtpService } from '../../programs/services/smtp/smtp-service.ts';
+export type { SmtpServiceOptions } from '../../programs/services/smtp/smtp-service.ts';
+export type { MailMessage, SmtpState } from '../../programs/services/smtp/mail-message.ts';
+export type { MigrateCommand } from '../../programs/databases/shared/migration/migration.ts';
 export { storageService } from '../../programs/services/storage/storage-service.ts';
 export type { StorageServiceOptions } from '../../programs/services/storage/storage-service.ts';
 export type { StorageState } from '../../programs/services/storage/storage-state.ts';

@@ -1,7 +1,10 @@
 import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import type { AddressInfo } from 'node:net';
 import { join, resolve } from 'node:path';
-import { beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { SECOND, defineSystem } from '../../../sim/index.ts';
 import { program } from '../../runtime/program.ts';
 import { runSystem } from '../../runtime/run-system.ts';
@@ -149,4 +152,32 @@ it('gives the same run for a seed, with deadlocks and crashes', { timeout: 600_0
     const [first, second] = [await runSystem(system, seed), await runSystem(system, seed)];
     expect([first.violation, second.hash]).toEqual([null, first.hash]);
   }
+});
+
+it('runs a migration command against the temporary database, with the same result each time', async () => {
+  let decoyConnections = 0;
+  const decoy = createServer((socket) => {
+    decoyConnections += 1;
+    socket.destroy();
+  }).listen(0, '127.0.0.1');
+  await once(decoy, 'listening');
+  onTestFinished(() => void decoy.close());
+  cpSync(join(import.meta.dirname, 'testing/project-migration.mjs'), join(FOLDER, 'migration.mjs'));
+  const env = { DB_PORT: String((decoy.address() as AddressInfo).port) };
+  const rowsAfter = async (command: string): Promise<unknown> => {
+    let rows: unknown;
+    await simulate(1, async (world) => {
+      const migrate = { command, cwd: FOLDER, env };
+      await world.start('db', mariadb({ database: 'bank', migrate, state: 'select * from log' }));
+      rows = world.state('db');
+    });
+    return rows;
+  };
+  const rows = await rowsAfter('node migration.mjs');
+  expect(rows).toMatchObject([
+    { note: 'got 1', made: expect.stringMatching(/^2026-01-01 11:00:00/) as string },
+  ]);
+  expect(await rowsAfter('node ./migration.mjs')).toEqual(rows);
+  expect(decoyConnections).toBe(0);
+  await expect(rowsAfter('echo done')).rejects.toThrow('leaves the database empty');
 });

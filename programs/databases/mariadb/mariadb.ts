@@ -9,6 +9,8 @@ import { expectKnown, folderInStack, pathOf } from '../../runtime/program.ts';
 import { awake, waitedFor } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { invariant } from '../shared/invariants.ts';
+import { expectMigrate, resolveMigration } from '../shared/migration/migration.ts';
+import type { MigrateCommand } from '../shared/migration/migration.ts';
 import { schemaFiles } from '../shared/schema-files.ts';
 import { MariaMachine, momentOf } from './machine.ts';
 import type { Database } from './machine.ts';
@@ -24,6 +26,11 @@ export interface MariadbOptions {
    * or a list of these. Default: an empty database.
    */
   readonly schema?: string | readonly string[];
+  /**
+   * A migration that runs once after `schema`, on the real machine: the project's own command, such as
+   * `'npm run migrate'`, or a script, such as `'./migrate.ts'`. It can only connect to Lockstep's temporary database.
+   */
+  readonly migrate?: string | MigrateCommand;
   /** A query whose committed rows properties read with `world.state(name)`. Default: the state is `{}`. */
   readonly state?: string;
   /**
@@ -56,10 +63,11 @@ const OWN_SETTINGS = [
  */
 export function mariadb(options: MariadbOptions): ProgramProcess {
   const given: Partial<MariadbOptions> = { ...options };
-  expectKnown('mariadb', given, ['database', 'schema', 'state', 'invariants']);
-  const { database: name, schema = [], state = null, invariants = {} } = given;
+  expectKnown('mariadb', given, ['database', 'schema', 'migrate', 'state', 'invariants']);
+  const { database: name, schema = [], migrate, state = null, invariants = {} } = given;
   if (typeof name !== 'string' || name === '')
     throw new TypeError("mariadb: name the database that clients use: mariadb({ database: 'shop' })");
+  expectMigrate('mariadb', migrate);
   const calledHere = new Error('called here');
   /** What goes on in this run, by the names of nodes. `disk`: the simulated one that stands for its data. */
   const running = new Map<string, { readonly database: Database; readonly disk: Disk }>();
@@ -90,11 +98,13 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
       await Promise.all(paths.map(async (path) => (await earlier?.files(path)) ?? path)),
     );
     inSchema = files.map(({ file }) => file);
-    const texts = JSON.stringify(files.map(({ text }) => text));
+    const migration = await resolveMigration(migrate, folderOf(calledHere), earlier);
+    const script = migration?.kind === 'script' ? migration.code : '';
+    const texts = JSON.stringify(files.map(({ text }) => text)) + script;
     const digest = createHash('sha256').update(texts).digest('hex').slice(0, 16);
-    const template = await awake(() => Template.of(name, files, digest));
+    const template = await awake(() => Template.of({ database: name, schema: files, migration }, digest));
     return {
-      digest,
+      digest: digest + template.migrated,
       hasAssertions: false,
       start() {
         const program = current();

@@ -12,6 +12,7 @@ export const COMMAND = { quit: 1, query: 3, changeUser: 17, prepare: 22, execute
 
 /** What a client or a server says that it can do. */
 export const CAN = {
+  withDatabase: 0x8,
   compress: 0x20,
   protocol41: 0x200,
   tls: 0x800,
@@ -41,14 +42,26 @@ export function encoded({ sequence, body }: Packet): Buffer {
 }
 
 const UTF8MB4 = 45;
+const LOGIN_HEAD_BYTES = 32;
 
 /** A request for a session, without a password. `can`: what the client can do beside the least. */
 export function login(user: string, can: number): Buffer {
-  const request = Buffer.alloc(32);
+  const request = Buffer.alloc(LOGIN_HEAD_BYTES);
   request.writeUInt32LE(CAN.protocol41 | CAN.secureConnection | can);
   request[8] = UTF8MB4;
   const method = (can & CAN.namedMethod) === 0 ? '' : 'mysql_native_password\0';
   return encoded({ sequence: 1, body: Buffer.concat([request, Buffer.from(`${user}\0\0${method}`)]) });
+}
+
+/** The body of a login request, with another database if it names one. A malformed one is left to the server. */
+export function withDatabase(body: Buffer, database: string): Buffer {
+  if (body.length <= LOGIN_HEAD_BYTES || (body.readUInt32LE() & CAN.withDatabase) === 0) return body;
+  const afterUser = body.indexOf(0, LOGIN_HEAD_BYTES) + 1;
+  // One length byte, then the response to the password challenge.
+  const start = afterUser + 1 + (body[afterUser] ?? 0);
+  const end = body.indexOf(0, start);
+  if (afterUser === 0 || end < 0) return body;
+  return Buffer.concat([body.subarray(0, start), Buffer.from(database), body.subarray(end)]);
 }
 
 /** A statement as it travels. */

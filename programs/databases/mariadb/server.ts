@@ -104,6 +104,11 @@ export class MariaServer {
     this.machine.set(now, random);
   }
 
+  /** How far {@link wait} would advance the clock. */
+  get microsUntilDue(): number {
+    return Math.max(0, (this.threads.due ?? 0) - this.moment.now);
+  }
+
   /** Lets time pass until the server has something to do. */
   async wait(): Promise<void> {
     const { due } = this.threads;

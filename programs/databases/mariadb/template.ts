@@ -4,20 +4,35 @@ import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
 import { ProgramError } from '../../runtime/program-error.ts';
 import type { ServerSupervisor } from '../shared/server-supervisor.ts';
 import type { SchemaFile } from '../shared/schema-files.ts';
+import type { Migration } from '../shared/migration/migration.ts';
+import { runMigration } from '../shared/migration/run-migration.ts';
+import { MariadbTarget } from './migration-target.ts';
 import { installedServer } from './installation.ts';
 import { AdminSession } from './admin-session.ts';
 import { MariaServer, supervisorOf } from './server.ts';
 import { statementsIn } from './statements-in.ts';
 
+/** What creates the tables. */
+export interface Setup {
+  readonly database: string;
+  readonly schema: readonly SchemaFile[];
+  readonly migration: Migration | null;
+}
+
+type Made = Pick<Template, 'folder' | 'migrated'>;
+
 /** The data that a schema makes, of which each run gets a copy. */
 export class Template {
   readonly folder: string;
+  /** Digest of what a migration command has done; empty without one. */
+  readonly migrated: string;
   private readonly supervisor: ServerSupervisor;
   private started = 0;
 
-  private constructor(supervisor: ServerSupervisor, folder: string) {
+  private constructor(supervisor: ServerSupervisor, { folder, migrated }: Made) {
     this.supervisor = supervisor;
     this.folder = folder;
+    this.migrated = migrated;
   }
 
   /**
@@ -25,15 +40,14 @@ export class Template {
    *
    * @throws {ProgramError} that says what is wrong with one of them, or that there is no server on this machine
    */
-  static async of(database: string, schema: readonly SchemaFile[], digest: string): Promise<Template> {
+  static async of(setup: Setup, digest: string): Promise<Template> {
     const { server, systemTables } = installedServer();
     const supervisor = supervisorOf(server);
-    const name = JSON.stringify(['lockstep', server, database, digest]);
-    const folder =
-      (getEnvironmentData(name) as string | undefined) ??
-      (await made(supervisor, systemTables, database, schema));
-    setEnvironmentData(name, folder);
-    return new Template(supervisor, folder);
+    const name = JSON.stringify(['lockstep', server, setup.database, setup.migration, digest]);
+    const data =
+      (getEnvironmentData(name) as Made | undefined) ?? (await made(supervisor, systemTables, setup));
+    setEnvironmentData(name, data);
+    return new Template(supervisor, data);
   }
 
   /** A server for one run, not started yet. All have names of the same length, since clients can ask for them. */
@@ -51,9 +65,8 @@ export function identifier(name: string): string {
 async function made(
   supervisor: ServerSupervisor,
   systemTables: string,
-  database: string,
-  schema: readonly SchemaFile[],
-): Promise<string> {
+  { database, schema, migration }: Setup,
+): Promise<Made> {
   const server = await MariaServer.named(supervisor, 'template');
   const own = await server.start({ now: START_OF_RUN * 1000, random: 1 });
   try {
@@ -62,13 +75,15 @@ async function made(
     await own.close();
     const session = await AdminSession.open(server);
     await load(session, database, schema);
+    const target = new MariadbTarget(server, session, database, supervisor.folder);
+    const migrated = migration === null ? '' : await runMigration(migration, target);
     await server.shutDown(session);
+    return { folder: server.folder, migrated };
   } catch (error) {
     const explained = server.explained(error);
     server.end();
     throw explained;
   }
-  return server.folder;
 }
 
 async function load(

@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
 import type { Code } from '../../runtime/modules/code.ts';
 import { program as current } from '../../runtime/current.ts';
 import type { Disk } from '../../os/disk/disk.ts';
@@ -12,7 +11,8 @@ import { awake, waitedFor } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { DatabaseData, DatabaseMachine } from './machine.ts';
 import { invariant } from '../shared/invariants.ts';
-import { migrationCode } from '../shared/migration.ts';
+import { expectMigrate, resolveMigration } from '../shared/migration/migration.ts';
+import type { MigrateCommand } from '../shared/migration/migration.ts';
 import { schemaFiles } from '../shared/schema-files.ts';
 import { SchemaError } from './load-schema.ts';
 import { Template } from './template.ts';
@@ -27,10 +27,10 @@ export interface PostgresOptions {
    */
   readonly schema?: string | readonly string[];
   /**
-   * A migration program. It runs once after `schema`, on the real machine, and finds the database through
-   * `DATABASE_URL` or the `PG*` variables.
+   * A migration that runs once after `schema`, on the real machine: the project's own command, such as
+   * `'npm run migrate'`, or a script, such as `'./migrate.ts'`. It can only connect to Lockstep's temporary database.
    */
-  readonly migrate?: string;
+  readonly migrate?: string | MigrateCommand;
   /**
    * A query whose committed rows properties read with `world.state(name)`. The state is undefined until a client has
    * connected, and while the query's tables do not exist. Default: the state is `{}`.
@@ -70,6 +70,7 @@ interface Running {
 export function postgres(options: PostgresOptions = {}): ProgramProcess {
   expectKnown('postgres', options, ['schema', 'migrate', 'state', 'invariants']);
   const { schema, migrate, state = null, invariants = {} } = options;
+  expectMigrate('postgres', migrate);
   const calledHere = new Error('called here');
   /** What goes on in this run, by the names of nodes. */
   const running = new Map<string, Running>();
@@ -101,16 +102,15 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
   const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
     const folder = folderOf(calledHere);
     const paths = [schema ?? []].flat().map((path) => pathOf(path, folder));
-    const maker = migrate === undefined ? null : pathOf(migrate, folder);
     const files = {
       schema: schemaFiles(await Promise.all(paths.map(async (path) => (await earlier?.files(path)) ?? path))),
-      migrate: maker === null ? null : ((await earlier?.program(maker)) ?? maker),
+      migrate: await resolveMigration(migrate, folder, earlier),
     };
     inSchema = files.schema.map(({ file }) => file);
-    const digest = await digestOf(files);
+    const digest = digestOf(files);
     const template = await awake(() => templateOf({ ...files, watched: { state, invariants } }, digest));
     return {
-      digest,
+      digest: digest + template.migrated,
       hasAssertions: false,
       start() {
         const program = current();
@@ -155,12 +155,10 @@ async function templateOf(beginning: Beginning, digest: string): Promise<Templat
 }
 
 /** Changes with what makes the tables. */
-async function digestOf({ schema, migrate }: Omit<Beginning, 'watched'>): Promise<string> {
+function digestOf({ schema, migrate }: Omit<Beginning, 'watched'>): string {
   if (schema.length === 0 && migrate === null) return '';
-  if (migrate !== null && !existsSync(migrate))
-    throw new ProgramError('there is no such file', { file: migrate });
   const hash = createHash('sha256');
   for (const { text } of schema) hash.update(text);
-  if (migrate !== null) hash.update(await migrationCode(migrate));
+  if (migrate?.kind === 'script') hash.update(migrate.code);
   return hash.digest('hex').slice(0, 16);
 }

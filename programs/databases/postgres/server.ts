@@ -29,7 +29,6 @@ export interface Data {
 interface Start {
   /** Absent: those in its folder. */
   readonly data?: Data;
-  readonly port?: number | undefined;
 }
 
 /** A server that runs. */
@@ -41,41 +40,34 @@ export class Server {
   confirmsEarly: boolean;
   private readonly supervisor: ServerSupervisor;
   private readonly name: string;
-  private readonly port: number;
   /** The simulator's own session. Most runs need none. */
   private control: Backend | null = null;
 
-  private constructor(
-    supervisor: ServerSupervisor,
-    name: string,
-    port: number,
-    machine: MachineFile,
-    data?: Data,
-  ) {
+  private constructor(supervisor: ServerSupervisor, name: string, machine: MachineFile, data?: Data) {
     this.supervisor = supervisor;
     this.name = name;
-    this.port = port;
     this.machine = machine;
     this.database = data?.database ?? FIRST;
     this.confirmsEarly = data?.confirmsEarly ?? false;
   }
 
-  static async start(
-    supervisor: ServerSupervisor,
-    name: string,
-    { data, port = PORT }: Start,
-  ): Promise<Server> {
+  static async start(supervisor: ServerSupervisor, name: string, { data }: Start): Promise<Server> {
     const machine = new MachineFile(join(supervisor.folder, `${name}.machine`));
     machine.set(START_OF_RUN * 1000, 1);
     supervisor.start(name, undefined, data?.folder);
-    const server = new Server(supervisor, name, port, machine, data);
+    const server = new Server(supervisor, name, machine, data);
     await server.ready();
     return server;
   }
 
+  /** The path of its Unix socket. */
+  get socket(): string {
+    return join(this.supervisor.folder, this.name, `.s.PGSQL.${PORT}`);
+  }
+
   /** A session for a client. */
   open(settings: Readonly<Record<string, string>>): Promise<Backend> {
-    return Backend.open(socketOf(this.supervisor, this.name, this.port), settings);
+    return Backend.open(this.socket, settings);
   }
 
   /** One for the simulator itself. */
@@ -180,7 +172,7 @@ export class Server {
   /** The database that the schema makes. */
   first(): EmptyDatabase {
     const { kind, folder } = this.supervisor;
-    const place = ['-h', join(folder, this.name), '-p', String(this.port), '-U', 'postgres', '-d', FIRST];
+    const place = ['-h', join(folder, this.name), '-p', String(PORT), '-U', 'postgres', '-d', FIRST];
     return { programs: kind.programs, place, folder, session: () => this.session(FIRST) };
   }
 
@@ -192,10 +184,6 @@ export class Server {
     // The server would write into this one, and so into those of the runs.
     rmSync(join(this.supervisor.folder, this.name, 'postmaster.opts'));
   }
-}
-
-function socketOf({ folder }: ServerSupervisor, name: string, port: number): string {
-  return join(folder, name, `.s.PGSQL.${port}`);
 }
 
 /** Whether the server on this data takes clients, as it notes there itself. */

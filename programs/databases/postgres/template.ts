@@ -7,7 +7,6 @@ import {
   renameSync,
   rmSync,
   symlinkSync,
-  writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -20,7 +19,9 @@ import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import type { ServerKind } from '../shared/server-supervisor.ts';
 import { SETTING as EARLY } from './async-commits.ts';
 import { loadSchema } from './load-schema.ts';
-import { newAccess, runMigration } from '../shared/migration.ts';
+import type { Migration } from '../shared/migration/migration.ts';
+import { runMigration } from '../shared/migration/run-migration.ts';
+import { PostgresTarget } from './migration-target.ts';
 import { usersExpected } from '../shared/schema-files.ts';
 import type { SchemaFile } from '../shared/schema-files.ts';
 import { FIRST, OWN, Server, identifier, literal } from './server.ts';
@@ -55,7 +56,6 @@ timezone = UTC
 log_timezone = UTC
 `;
 
-/** Only a migration comes over the network. */
 const ACCESS = ['--auth-local=trust', '--auth-host=scram-sha-256'];
 
 /** What it remembers of its catalogues, it may not have written down the last changes of: see `clock/server-processes.c`. */
@@ -98,7 +98,7 @@ const CONFIRMS_EARLY = `
 /** What makes the tables of a template, as far as there is any. */
 export interface Beginning {
   readonly schema: readonly SchemaFile[];
-  readonly migrate: string | null;
+  readonly migrate: Migration | null;
   readonly watched: Watched;
 }
 
@@ -106,6 +106,8 @@ export interface Beginning {
 interface Made {
   /** What the schema makes. */
   readonly first: Data;
+  /** Digest of the requests of a migration command; empty without one. */
+  readonly migrated: string;
   /** What runs begin with, by the names that their first client gives. */
   readonly named: Map<string, Data>;
 }
@@ -133,29 +135,28 @@ export class Template {
     const name = JSON.stringify(['lockstep', kind.programs, digest, files, watched]);
     const known = getEnvironmentData(name) as Made | undefined;
     const supervisor = new ServerSupervisor(kind);
-    const made = known ?? {
-      first: await Template.make(supervisor, beginning),
-      named: new Map<string, Data>(),
-    };
+    const made = known ?? (await Template.make(supervisor, beginning));
     setEnvironmentData(name, made);
     return new Template(supervisor, made);
   }
 
-  /** Makes the first data from files with SQL, and then a program. `watched`: what will be asked of them. */
+  /** Digest of what a migration command has done; empty without one. */
+  get migrated(): string {
+    return this.made.migrated;
+  }
+
+  /** Loads the SQL files, then runs the migration. `watched`: statements that are checked against the result. */
   private static async make(
     supervisor: ServerSupervisor,
     { schema, migrate, watched }: Beginning,
-  ): Promise<Data> {
+  ): Promise<Made> {
     const data = join(supervisor.folder, 'template');
     await initialise(data, supervisor.kind);
     const version = Number.parseInt(readFileSync(join(data, 'PG_VERSION'), 'utf8'));
     // Its processes that read and write for others do so when it suits them.
     const reading = version >= 18 ? 'io_method = sync\n' : '';
     appendFileSync(join(data, 'postgresql.conf'), `${SETTINGS}${reading}`);
-    const access = migrate === null ? null : await newAccess();
-    const changed = join(data, 'postgresql.auto.conf');
-    if (access !== null) writeFileSync(changed, `listen_addresses = '127.0.0.1'\nport = ${access.port}\n`);
-    const server = await Server.start(supervisor, 'template', { port: access?.port });
+    const server = await Server.start(supervisor, 'template', {});
     const first = await server.session('template1');
     await first.ask(`alter database template0 is_template false allow_connections true`);
     await first.ask(`alter database template0 rename to ${OWN}`);
@@ -164,20 +165,14 @@ export class Template {
     first.close();
     for (const user of usersExpected(schema)) await server.admit(user);
     for (const each of schema) await loadSchema(each, server.first());
-    if (migrate !== null && access !== null) {
-      await server.ask(`alter role postgres password ${literal(access.password)}`);
-      await runMigration(migrate, access);
-      await server.ask('alter role postgres password null');
-      // What the program has changed itself stays.
-      const lines = readFileSync(changed, 'utf8').split('\n');
-      writeFileSync(changed, lines.filter((line) => !/^(?:listen_addresses|port) /.test(line)).join('\n'));
-    }
+    const migrated =
+      migrate === null ? '' : await runMigration(migrate, new PostgresTarget(server, supervisor.folder));
     await new WatchedState(watched).look(server);
     const database = await server.session(FIRST);
     for (const statement of ['analyze', 'vacuum freeze']) await database.ask(statement);
     database.close();
     await server.shutDown();
-    return { folder: data, database: FIRST, confirmsEarly: false };
+    return { first: { folder: data, database: FIRST, confirmsEarly: false }, migrated, named: new Map() };
   }
 
   /** A server for one run, whose first client gives these names. */

@@ -26,8 +26,21 @@ const DECORATED = /(?:^|[(,]|\bexport|\bdefault)[^\S\n]*@[\w$(]/m;
  * types. Frameworks such as NestJS find by them what a class needs.
  */
 export function decoratorMetadata(file: string): readonly Plugin[] {
+  const compile = metadataCompiler(file);
+  if (compile === null) return [];
+  const setup: Plugin['setup'] = (build) => {
+    build.onLoad({ filter: /\.[cm]?tsx?$/ }, ({ path }) => {
+      const contents = compile(path, readFileSync(path, 'utf8'));
+      return contents === null ? undefined : { contents, loader: path.endsWith('x') ? 'jsx' : 'js' };
+    });
+  };
+  return [{ name: 'decorator-metadata', setup }];
+}
+
+/** Null if the project of `file` wants no metadata. The function returns null for a file that needs none. */
+export function metadataCompiler(file: string): ((path: string, text: string) => string | null) | null {
   const options = optionsFor(file);
-  if (options === null) return [];
+  if (options === null) return null;
   const { compiler, settings } = options;
   const { ModuleKind, ScriptTarget } = compiler;
   const target = settings['target'] as number | undefined;
@@ -43,16 +56,10 @@ export function decoratorMetadata(file: string): readonly Plugin[] {
     composite: false,
     incremental: false,
   };
-  const setup: Plugin['setup'] = (build) => {
-    build.onLoad({ filter: /\.[cm]?tsx?$/ }, ({ path }) => {
-      if (path.includes('node_modules')) return undefined;
-      const text = readFileSync(path, 'utf8');
-      if (!DECORATED.test(text)) return undefined;
-      const { outputText } = compiler.transpileModule(text, { fileName: path, compilerOptions });
-      return { contents: outputText, loader: path.endsWith('x') ? 'jsx' : 'js' };
-    });
-  };
-  return [{ name: 'decorator-metadata', setup }];
+  return (path, text) =>
+    !/\.[cm]?tsx?$/.test(path) || path.includes('node_modules') || !DECORATED.test(text)
+      ? null
+      : compiler.transpileModule(text, { fileName: path, compilerOptions }).outputText;
 }
 
 /** Null: the project does not ask for metadata, or has no compiler. */

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { PROCESSORS, compiled, compilerFor, sourceDigest } from './compile.ts';
 import { EVENT_LOOP } from './event-loop.generated.ts';
 import { MACHINE_CLOCK } from './machine-clock.generated.ts';
+import { MIGRATION_PROCESS } from './migration-process.generated.ts';
 import { SERVER_PROCESSES } from './server-processes.generated.ts';
 import { SERVER_THREADS } from './server-threads.generated.ts';
 
@@ -13,6 +14,7 @@ const MADE = (
     { name: 'event-loop', library: EVENT_LOOP },
     { name: 'server-processes', library: SERVER_PROCESSES },
     { name: 'server-threads', library: SERVER_THREADS },
+    { name: 'migration-process', library: MIGRATION_PROCESS },
   ] as const
 ).flatMap(({ name, library }) =>
   PROCESSORS.map((processor) => ({

@@ -11,7 +11,13 @@ import { deflateRawSync } from 'node:zlib';
  * compiled where Lockstep is used: `npx tsx programs/databases/shared/clock/compile.ts`, with the compilers for both kinds of processors.
  * Debian has them in the packages gcc, gcc-aarch64-linux-gnu and libc6-dev-arm64-cross.
  */
-export const LIBRARIES = ['machine-clock', 'event-loop', 'server-processes', 'server-threads'] as const;
+export const LIBRARIES = [
+  'machine-clock',
+  'event-loop',
+  'server-processes',
+  'server-threads',
+  'migration-process',
+] as const;
 
 type Library = (typeof LIBRARIES)[number];
 

@@ -83,3 +83,26 @@ int getentropy(void *out, size_t size) { return getrandom(out, size, 0) == (ssiz
 int RAND_bytes(unsigned char *out, int size) { return getrandom(out, (size_t)size, 0) == size; }
 int RAND_status(void) { return 1; }
 int RAND_poll(void) { return 1; }
+
+/* libuuid, which the extension uuid-ossp calls, mixes in the parent's process id, the MAC address and a file of the real machine. */
+static void set_version(unsigned char *uuid, int version) {
+  uuid[6] = (unsigned char)((uuid[6] & 0x0f) | version << 4);
+  uuid[8] = (uuid[8] & 0x3f) | 0x80;
+}
+
+void uuid_generate_random(unsigned char *uuid) {
+  getrandom(uuid, 16, 0);
+  set_version(uuid, 4);
+}
+
+/* RFC 9562, version 1: 100 ns intervals since 1582, with a random clock sequence and node. */
+void uuid_generate_time(unsigned char *uuid) {
+  static const int shifts[] = {24, 16, 8, 0, 40, 32, 56, 48};
+  struct timespec now;
+  clock_gettime(CLOCK_REALTIME, &now);
+  uint64_t intervals = ((uint64_t)now.tv_sec + 12219292800u) * 10000000 + (uint64_t)now.tv_nsec / 100;
+  getrandom(uuid + 8, 8, 0);
+  for (int at = 0; at < 8; at += 1) uuid[at] = (unsigned char)(intervals >> shifts[at]);
+  uuid[10] |= 1;
+  set_version(uuid, 1);
+}

@@ -1,0 +1,125 @@
+import type { Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { MigrationTarget } from '../shared/migration/run-migration.ts';
+import type { AdminSession } from './admin-session.ts';
+import { COMMAND, encoded, packetsIn, query, withDatabase } from './protocol.ts';
+import type { Packet } from './protocol.ts';
+import type { Connection } from './server-threads.ts';
+import type { MariaServer } from './server.ts';
+
+const BUSY_SESSIONS = `
+  select 1 from information_schema.processlist where command not in ('Sleep', 'Daemon') and id <> connection_id()`;
+const OBJECTS = `
+  select 1 from information_schema.tables where table_schema not in ('mysql', 'information_schema', 'performance_schema')
+  union all select 1 from information_schema.routines limit 1`;
+
+/** The template's server as a migration reaches it: every database name in a login leads to the database of the node. */
+export class MariadbTarget implements MigrationTarget {
+  readonly folder: string;
+  private readonly server: MariaServer;
+  private readonly admin: AdminSession;
+  private readonly database: string;
+  private readonly clients = new Map<Socket, Connection>();
+  /** The server works in rounds, one at a time. */
+  private rounds: Promise<void> = Promise.resolve();
+  private failure: { readonly error: unknown } | null = null;
+  private isWaiting = false;
+
+  constructor(server: MariaServer, admin: AdminSession, database: string, folder: string) {
+    this.server = server;
+    this.admin = admin;
+    this.database = database;
+    this.folder = folder;
+  }
+
+  variables(port: number): Readonly<Record<string, string>> {
+    return {
+      DATABASE_URL: `mysql://root@127.0.0.1:${port}/${encodeURIComponent(this.database)}`,
+      MYSQL_HOST: '127.0.0.1',
+      MYSQL_PORT: String(port),
+      MYSQL_TCP_PORT: String(port),
+      MYSQL_DATABASE: this.database,
+    };
+  }
+
+  accept(client: Socket, onRequest: (bytes: Buffer) => void): void {
+    const { threads } = this.server;
+    this.enqueue(async () => void this.clients.set(client, await threads.connect()));
+    let unread: Buffer = Buffer.alloc(0);
+    let stage: 'greeted' | 'login' | 'commands' = 'greeted';
+    const send = async (connection: Connection, packet: Packet): Promise<void> => {
+      const { sequence, body } = packet;
+      if (stage === 'login' && sequence === 0) {
+        stage = 'commands';
+        // RAND() would follow from the session's address in the server's memory.
+        await threads.send(connection, query(`set rand_seed1 = 1, rand_seed2 = ${connection.number + 2}`));
+        connection.take();
+      }
+      if (stage === 'commands' && body[0] !== COMMAND.quit) onRequest(body);
+      const passed = stage === 'greeted' ? { sequence, body: withDatabase(body, this.database) } : packet;
+      if (stage === 'greeted') stage = 'login';
+      await threads.send(connection, encoded(passed));
+    };
+    client.on('data', (data) => {
+      const { packets, rest } = packetsIn(Buffer.concat([unread, data]));
+      unread = rest;
+      this.enqueue(async () => {
+        const connection = this.clients.get(client);
+        if (connection !== undefined) for (const packet of packets) await send(connection, packet);
+      });
+    });
+    client.on('close', () => this.enqueue(() => this.hangUp(client)));
+  }
+
+  async finish(): Promise<boolean> {
+    await this.rounds;
+    this.enqueue(async () => {
+      for (const client of this.clients.keys()) await this.hangUp(client);
+    });
+    await this.rounds;
+    if (this.failure !== null) throw this.failure.error;
+    return this.hasRows(OBJECTS);
+  }
+
+  private async hangUp(client: Socket): Promise<void> {
+    const connection = this.clients.get(client);
+    this.clients.delete(client);
+    if (connection !== undefined) await this.server.threads.hangUp(connection);
+  }
+
+  private enqueue(work: () => Promise<void>): void {
+    this.rounds = this.rounds
+      .then(async () => {
+        if (this.clients.size === 0 && this.failure !== null) return;
+        await work();
+        if (this.clients.size > 0 && (await this.hasRows(BUSY_SESSIONS))) this.advanceLater();
+        for (const [client, connection] of this.clients) {
+          client.write(connection.take());
+          if (connection.isClosed) client.end();
+        }
+      })
+      .catch((error: unknown) => {
+        this.failure ??= { error };
+        for (const client of this.clients.keys()) client.destroy();
+      });
+  }
+
+  /** The server's clock advances only while a statement waits, and no faster than real time: another session may release a lock. */
+  private advanceLater(): void {
+    if (this.isWaiting) return;
+    this.isWaiting = true;
+    void sleep(this.server.microsUntilDue / 1000, undefined, { ref: false }).then(() => {
+      this.isWaiting = false;
+      if (this.clients.size === 0) return;
+      this.enqueue(async () => {
+        if (await this.hasRows(BUSY_SESSIONS)) await this.server.wait();
+      });
+    });
+  }
+
+  private async hasRows(statement: string): Promise<boolean> {
+    const answer = await this.admin.ask(statement);
+    if (answer.kind === 'error') throw new Error(`MariaDB rejects '${statement}': ${answer.message}`);
+    return answer.kind === 'rows' && answer.rows.length > 0;
+  }
+}

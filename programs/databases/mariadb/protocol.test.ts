@@ -1,0 +1,32 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { CAN, login, withDatabase } from './protocol.ts';
+
+it('replaces the database of a login, and nothing else', () => {
+  const head = login('', CAN.withDatabase).subarray(4, 36);
+  fc.assert(
+    fc.property(fc.string(), fc.uint8Array({ maxLength: 32 }), fc.string(), (user, password, database) => {
+      const request = (name: string): Buffer =>
+        Buffer.concat([
+          head,
+          Buffer.from(`${user}\0`),
+          Buffer.of(password.length),
+          password,
+          Buffer.from(`${name}\0plugin\0`),
+        ]);
+      expect(withDatabase(request(database), 'shop')).toEqual(request('shop'));
+    }),
+    { seed: 1 },
+  );
+});
+
+it('takes any bytes for a login', () => {
+  fc.assert(
+    fc.property(fc.uint8Array({ maxLength: 80, size: 'max' }), (bytes) => {
+      expect(withDatabase(Buffer.from(bytes), 'shop').subarray(0, 32)).toEqual(
+        Buffer.from(bytes.subarray(0, 32)),
+      );
+    }),
+    { seed: 1 },
+  );
+});

@@ -1,0 +1,106 @@
+import { connect } from 'node:net';
+import type { Socket } from 'node:net';
+import type { MigrationTarget } from '../shared/migration/run-migration.ts';
+import { MessageReader, bytesOf, openingOf, startMessage } from './messages.ts';
+import { FIRST, OWN, identifier } from './server.ts';
+import type { Server } from './server.ts';
+
+/** Object ids from here on are not those of `initdb`. */
+const FIRST_USER_OID = 16_384;
+const HAS_OBJECTS = ['pg_class', 'pg_extension', 'pg_namespace', 'pg_proc', 'pg_type']
+  .map((catalog) => `select 1 from ${catalog} where oid >= ${FIRST_USER_OID}`)
+  .join(' union all ');
+
+/** The template's server as a migration reaches it: every user exists, and every database name leads to the first database. */
+export class PostgresTarget implements MigrationTarget {
+  readonly folder: string;
+  private readonly server: Server;
+  /** The current name of the first database. */
+  private database = FIRST;
+  private readonly used = new Set([FIRST]);
+  private readonly sessions = new Set<Promise<unknown>>();
+  /** The server's control session takes one statement at a time. */
+  private logins: Promise<unknown> = Promise.resolve();
+
+  constructor(server: Server, folder: string) {
+    this.server = server;
+    this.folder = folder;
+  }
+
+  variables(port: number): Readonly<Record<string, string>> {
+    return {
+      DATABASE_URL: `postgres://postgres:postgres@127.0.0.1:${port}/${FIRST}`,
+      PGHOST: '127.0.0.1',
+      PGPORT: String(port),
+      PGUSER: 'postgres',
+      PGPASSWORD: 'postgres',
+      PGDATABASE: FIRST,
+    };
+  }
+
+  accept(client: Socket, onRequest: (bytes: Buffer) => void): void {
+    let unread: Buffer = Buffer.alloc(0);
+    const read = (data: Buffer): void => {
+      unread = Buffer.concat([unread, data]);
+      const found = openingOf(unread);
+      if (found === null) return;
+      const { opening, rest } = found;
+      unread = rest;
+      if (opening.kind === 'tls' || opening.kind === 'gssapi') client.write('N');
+      else if (opening.kind === 'start') {
+        client.off('data', read).pause().unshift(rest);
+        this.logins = this.logins
+          .then(() => this.logIn(client, opening.settings, onRequest))
+          .catch(() => client.destroy());
+      } else client.destroy();
+    };
+    client.on('data', read);
+  }
+
+  async finish(): Promise<boolean> {
+    await this.logins;
+    await Promise.all(this.sessions);
+    const { server } = this;
+    let hasObjects = false;
+    for (const database of this.used) {
+      if (!(await server.isThere('pg_database', 'datname', database))) continue;
+      const session = await server.session(database);
+      hasObjects ||= (await session.ask(`${HAS_OBJECTS} limit 1`)) !== null;
+      session.close();
+    }
+    if (this.database !== FIRST) await this.rename(FIRST);
+    return hasObjects;
+  }
+
+  private async logIn(
+    client: Socket,
+    settings: Readonly<Record<string, string>>,
+    onRequest: (bytes: Buffer) => void,
+  ): Promise<void> {
+    const { user = 'postgres', database: wanted = user } = settings;
+    await this.server.admit(user);
+    const exists = wanted !== OWN && (await this.server.isThere('pg_database', 'datname', wanted));
+    // Migrations may contain the name, as in ALTER DATABASE.
+    if (!exists && wanted !== OWN && this.sessions.size === 0) await this.rename(wanted);
+    const database = exists ? wanted : this.database;
+    this.used.add(database);
+    if (client.destroyed) return;
+    const backend = connect(this.server.socket).on('error', () => {});
+    const closed = new Promise((resolve) => backend.once('close', resolve));
+    this.sessions.add(closed);
+    void closed.then(() => this.sessions.delete(closed));
+    backend.write(startMessage({ ...settings, user, database }));
+    backend.pipe(client);
+    const reader = new MessageReader();
+    client.on('data', (data) => {
+      for (const message of reader.take(data)) if (message.kind !== 'X') onRequest(bytesOf(message));
+      backend.write(data);
+    });
+    client.on('close', () => backend.destroy()).resume();
+  }
+
+  private async rename(name: string): Promise<void> {
+    await this.server.ask(`alter database ${identifier(this.database)} rename to ${identifier(name)}`);
+    this.database = name;
+  }
+}

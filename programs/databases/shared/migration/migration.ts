@@ -1,0 +1,82 @@
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { parseEnv } from 'node:util';
+import type { EarlierRelease } from '../../../runtime/load-programs.ts';
+import { ProgramError } from '../../../runtime/program-error.ts';
+import { expectKnown, pathOf } from '../../../runtime/program.ts';
+import { bundleScript } from './script.ts';
+
+/** A shell command that creates the tables, with its environment. */
+export interface MigrateCommand {
+  /** As typed in a terminal: `'npm run migration:run && npm run seed'`. `node_modules/.bin` is in its `PATH`. */
+  readonly command: string;
+  /** Its working directory. Default: the nearest folder with a `package.json`, from the module that defines the database. */
+  readonly cwd?: string;
+  /** Environment variables, in addition to those of Lockstep's process. */
+  readonly env?: Readonly<Record<string, string>>;
+  /** Files with environment variables, relative to `cwd`. `env` takes precedence. */
+  readonly envFile?: string | readonly string[];
+}
+
+/** The option `migrate`, with its paths resolved. */
+export type Migration =
+  | { readonly kind: 'script'; readonly file: string; readonly code: string }
+  | {
+      readonly kind: 'command';
+      readonly command: string;
+      readonly cwd: string;
+      readonly env: Readonly<Record<string, string | undefined>>;
+    };
+
+/** @throws {TypeError} if the option has neither form */
+export function expectMigrate(caller: string, migrate: unknown): void {
+  if (migrate === undefined) return;
+  const isObject = typeof migrate === 'object' && migrate !== null;
+  const text: unknown = isObject ? Reflect.get(migrate, 'command') : migrate;
+  if (typeof text !== 'string' || text.trim() === '')
+    throw new TypeError(
+      `${caller}: migrate must be a command such as 'npm run migrate', a file such as './migrate.ts', or { command, cwd, env, envFile }`,
+    );
+  if (isObject) expectKnown(`${caller}: migrate`, migrate, ['command', 'cwd', 'env', 'envFile']);
+}
+
+/**
+ * A string is a file if that exists or the string is one word, and otherwise a command. `folder`: of the module that names it.
+ *
+ * @throws {ProgramError} if a file is missing or does not compile
+ */
+export async function resolveMigration(
+  migrate: string | MigrateCommand | undefined,
+  folder: string | undefined,
+  earlier?: EarlierRelease,
+): Promise<Migration | null> {
+  if (migrate === undefined) return null;
+  if (typeof migrate === 'string' && (!/\s/.test(migrate) || existsSync(pathOf(migrate, folder)))) {
+    const current = pathOf(migrate, folder);
+    const file = expectFile((await earlier?.program(current)) ?? current);
+    return { kind: 'script', file, code: await bundleScript(file) };
+  }
+  const options = typeof migrate === 'string' ? { command: migrate } : migrate;
+  const current = options.cwd === undefined ? projectOf(resolve(folder ?? '')) : pathOf(options.cwd, folder);
+  const manifest = await earlier?.program(join(current, 'package.json'));
+  const cwd = typeof manifest === 'string' ? dirname(manifest) : current;
+  if (statSync(cwd, { throwIfNoEntry: false })?.isDirectory() !== true)
+    throw new ProgramError('there is no such folder', { file: cwd });
+  // From the working tree: an earlier release has no untracked files.
+  const fromFiles = [options.envFile ?? []]
+    .flat()
+    .map((file) => parseEnv(readFileSync(expectFile(resolve(current, file)), 'utf8')));
+  const env = Object.assign({}, ...fromFiles, options.env) as Record<string, string>;
+  return { kind: 'command', command: options.command, cwd, env };
+}
+
+function expectFile(file: string): string {
+  if (!existsSync(file)) throw new ProgramError('there is no such file', { file });
+  return file;
+}
+
+function projectOf(start: string): string {
+  for (let folder = start; folder !== dirname(folder); folder = dirname(folder))
+    if (existsSync(join(folder, 'package.json'))) return folder;
+  return start;
+}

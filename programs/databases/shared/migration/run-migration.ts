@@ -1,0 +1,115 @@
+import { createHash, randomBytes } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import type { Socket } from 'node:net';
+import { basename, delimiter, dirname, join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { ProgramError } from '../../../runtime/program-error.ts';
+import { openGateway } from './gateway.ts';
+import type { Migration } from './migration.ts';
+import { Sandbox } from './sandbox.ts';
+import type { Outcome } from './sandbox.ts';
+import { scriptLaunch } from './script.ts';
+
+/** A temporary database, as a migration reaches it. */
+export interface MigrationTarget {
+  /** A temporary folder that is removed with the server. */
+  readonly folder: string;
+  /** The usual environment variables for a server on this port of 127.0.0.1. */
+  variables(port: number): Readonly<Record<string, string>>;
+  /** Connects a client to the server. `onRequest`: to be called with each request, before the server receives it. */
+  accept(client: Socket, onRequest: (bytes: Buffer) => void): void;
+  /** Called when all clients are gone. Returns whether the database has any table or other object. */
+  finish(): Promise<boolean>;
+}
+
+const TIMEOUT_MS = 600_000;
+
+/** Variables of Lockstep's own process that would send a command elsewhere, or make it wait for a password or TLS. */
+const CONNECTION_VARIABLES = /^(?:PG(?:HOSTADDR|SERVICE|SSLMODE|REQUIRESSL|CHANNELBINDING)|MYSQL_UNIX_PORT)$/;
+
+/**
+ * Runs a migration on the real machine, where it can only connect to `target`. For a command, returns a digest of the requests that it
+ * has sent, which changes with its migration files, wherever they are. For a script, whose code has a digest, returns ''.
+ *
+ * @throws {ProgramError} with its output, if it fails or leaves the database empty
+ */
+export async function runMigration(migration: Migration, target: MigrationTarget): Promise<string> {
+  const folder = mkdtempSync(join(target.folder, 'm'));
+  const requests: string[] = [];
+  const gateway = await openGateway(folder, (client) =>
+    target.accept(client, (bytes) => {
+      requests.push(createHash('sha256').update(bytes).digest('base64'));
+      sandbox.tick();
+    }),
+  );
+  const sandbox = new Sandbox(folder, gateway);
+  const inherited = Object.entries(process.env).filter(([name]) => !CONNECTION_VARIABLES.test(name));
+  const env = { ...Object.fromEntries(inherited), ...target.variables(gateway.port) };
+  const [name, position] =
+    migration.kind === 'script'
+      ? ['the migration', { file: migration.file }]
+      : [`the migration '${migration.command}'`, null];
+  try {
+    const { failure, output } = await start(migration, sandbox, env).finally(() => gateway.close());
+    const hasObjects = await target.finish();
+    const shown = output === '' ? '' : `\n${stripVTControlCharacters(output)}`;
+    if (failure !== null)
+      throw new ProgramError(`${name} fails: ${failure}${hintFor(output, sandbox)}${shown}`, position);
+    if (!hasObjects) {
+      const cause = requests.length === 0 ? 'it sent no statement to the database' : 'it created no table';
+      const message = `${name} leaves the database empty: ${cause}${shown}`;
+      // A script may be there only to change settings.
+      if (migration.kind === 'command' || requests.length === 0) throw new ProgramError(message, position);
+      process.emitWarning(message);
+    }
+    if (migration.kind === 'script') return '';
+    // Sorted, since the connections of a pool send in any order.
+    return createHash('sha256').update(requests.sort().join()).digest('hex').slice(0, 16);
+  } finally {
+    sandbox.close();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+async function start(migration: Migration, sandbox: Sandbox, env: NodeJS.ProcessEnv): Promise<Outcome> {
+  if (migration.kind === 'command') {
+    const { command, cwd } = migration;
+    const all = { ...env, TZ: 'UTC', ...migration.env } as NodeJS.ProcessEnv;
+    const PATH = [...binFolders(cwd), dirname(process.execPath), all['PATH']].join(delimiter);
+    return sandbox.run({
+      argv: ['/bin/sh', '-c', command],
+      cwd,
+      env: { ...all, PATH },
+      timeoutMs: TIMEOUT_MS,
+    });
+  }
+  const { file, code } = migration;
+  // Beside the script, where it finds its packages.
+  const bundle = join(dirname(file), `.${basename(file)}.${randomBytes(6).toString('hex')}.mjs`);
+  writeFileSync(bundle, code);
+  try {
+    const launch = { ...scriptLaunch(bundle, sandbox.folder), cwd: process.cwd(), timeoutMs: TIMEOUT_MS };
+    const { failure, output } = await sandbox.run({ ...launch, env: { ...env, TZ: 'UTC' } });
+    return { failure, output: output.replaceAll(bundle, file) };
+  } finally {
+    rmSync(bundle, { force: true });
+  }
+}
+
+function binFolders(folder: string): readonly string[] {
+  return [
+    join(folder, 'node_modules/.bin'),
+    ...(dirname(folder) === folder ? [] : binFolders(dirname(folder))),
+  ];
+}
+
+function hintFor(output: string, sandbox: Sandbox): string {
+  if (/\b(?:SSL|TLS|secure connection)\b/i.test(output))
+    return '. The temporary database has no TLS: switch that off with migrate: { command, env }';
+  if (/\bconnect: permission denied/i.test(output))
+    return ". A statically linked tool reaches only the address in DATABASE_URL, and only on Linux 6.7 or newer with Landlock. Otherwise, name its SQL files with 'schema'";
+  const port = sandbox.refusedPort;
+  return port !== 0 && /ECONNREFUSED|refused/i.test(output)
+    ? `. It can only reach the temporary database, and tried port ${port}`
+    : '';
+}

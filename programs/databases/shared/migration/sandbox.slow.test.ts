@@ -1,0 +1,131 @@
+import { execFile, execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { openGateway } from './gateway.ts';
+import { Sandbox } from './sandbox.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'lockstep-sandbox-'));
+const DECOY_SOCKETS = [join(root, '.s.PGSQL.5432'), join(root, 'other.sock')] as const;
+let decoyConnections = 0;
+const decoys = Array.from({ length: 3 }, () =>
+  createServer((client) => {
+    decoyConnections += 1;
+    client.end('decoy');
+  }),
+);
+let decoyPort = 0;
+
+beforeAll(async () => {
+  decoys[0]?.listen(0, '127.0.0.1');
+  DECOY_SOCKETS.forEach((path, at) => decoys[at + 1]?.listen(path));
+  await Promise.all(decoys.map((decoy) => once(decoy, 'listening')));
+  decoyPort = (decoys[0]?.address() as AddressInfo).port;
+});
+afterEach(() => expect(decoyConnections).toBe(0));
+afterAll(() => {
+  for (const decoy of decoys) decoy.close();
+  rmSync(root, { recursive: true });
+});
+
+async function inSandbox<T>(
+  work: (sandbox: Sandbox, port: number) => Promise<T>,
+  useLandlock = true,
+): Promise<T> {
+  const folder = mkdtempSync(join(root, 'm'));
+  const gateway = await openGateway(folder, (client) => client.end('gateway'));
+  const sandbox = new Sandbox(folder, gateway, useLandlock);
+  try {
+    return await work(sandbox, gateway.port);
+  } finally {
+    gateway.close();
+    sandbox.close();
+  }
+}
+
+const run = (sandbox: Sandbox, argv: readonly string[], timeoutMs = 30_000) =>
+  sandbox.run({ argv, cwd: root, env: process.env, timeoutMs });
+const node = async (sandbox: Sandbox, code: string): Promise<string> =>
+  (await run(sandbox, [process.execPath, '-e', code])).output;
+const greeting = (address: object): string =>
+  `require('net').connect(${JSON.stringify(address)}).on('error', (error) => console.log(error.code)).pipe(process.stdout)`;
+
+it.each([true, false])('sends connections for a decoy to the gateway (Landlock: %s)', (useLandlock) =>
+  inSandbox(async (sandbox) => {
+    for (const host of ['127.0.0.1', 'localhost'])
+      expect(await node(sandbox, greeting({ host, port: decoyPort }))).toBe('gateway');
+    expect(await node(sandbox, greeting({ path: DECOY_SOCKETS[0] }))).toBe('gateway');
+    expect(await node(sandbox, greeting({ path: DECOY_SOCKETS[1] }))).toBe('ECONNREFUSED');
+  }, useLandlock),
+);
+
+const STATIC_CLIENT = `
+#include <netinet/in.h>
+#include <stdlib.h>
+int main(int count, char **args) {
+  struct sockaddr_in to = {AF_INET, htons(atoi(args[1])), {htonl(INADDR_LOOPBACK)}};
+  return connect(socket(AF_INET, SOCK_STREAM, 0), (void *)&to, sizeof to) ? 7 : 0;
+}`;
+
+it.each([true, false])('keeps a statically linked program from the decoy (Landlock: %s)', (useLandlock) =>
+  inSandbox(async (sandbox, port) => {
+    const client = join(root, 'client');
+    execFileSync('gcc', ['-static', '-x', 'c', '-o', client, '-'], { input: STATIC_CLIENT });
+    expect((await run(sandbox, [client, String(decoyPort)])).failure).toBe('exit code 7');
+    const expected = sandbox.confinement === 'landlock' ? null : 'exit code 7';
+    expect((await run(sandbox, [client, String(port)])).failure).toBe(expected);
+  }, useLandlock),
+);
+
+it('gives the same time and random numbers each time, and others after a tick', async () => {
+  const code = `const c = require('crypto');
+    console.log(new Date(), Math.random(), c.randomUUID(), c.randomBytes(8), c.getRandomValues(new Uint8Array(4)))`;
+  const twice = (): Promise<string[]> =>
+    inSandbox(async (sandbox) => {
+      const before = await node(sandbox, code);
+      sandbox.tick();
+      return [before, await node(sandbox, code)];
+    });
+  const [before = '', after = ''] = await twice();
+  expect(await twice()).toEqual([before, after]);
+  expect([before.slice(0, 24), after.slice(0, 24)]).toEqual([
+    '2026-01-01T11:00:00.000Z',
+    '2026-01-01T11:00:00.001Z',
+  ]);
+  for (const at of [1, 2]) expect(after.split(' ')[at]).not.toBe(before.split(' ')[at]);
+});
+
+it('ends a busy wait, a command that hangs, and what a command leaves running', () =>
+  inSandbox(async (sandbox) => {
+    expect(
+      await node(sandbox, "for (const end = Date.now() + 500; Date.now() < end; ); console.log('done')"),
+    ).toBe('done');
+    expect(await run(sandbox, ['sleep', '600'], 200)).toEqual({
+      failure: 'no exit within 0.2 s',
+      output: '',
+    });
+    const { output } = await run(sandbox, ['sh', '-c', 'sleep 600 & echo $!']);
+    expect(execFileSync('sh', ['-c', `cat /proc/${output}/cmdline 2>/dev/null; true`])).toHaveLength(0);
+  }));
+
+it('runs nothing if the library cannot be loaded', () =>
+  inSandbox(async (sandbox) => {
+    writeFileSync(join(sandbox.folder, 'preloaded.so'), 'broken');
+    await expect(node(sandbox, greeting({ host: '127.0.0.1', port: decoyPort }))).rejects.toThrow(
+      'the migration was not run',
+    );
+  }));
+
+it.runIf(process.getuid?.() === 0)('turns other users away', () =>
+  inSandbox(async (_sandbox, port) => {
+    const read = async (uid: number): Promise<string> =>
+      (await promisify(execFile)('bash', ['-c', `cat </dev/tcp/127.0.0.1/${port}; true`], { uid, cwd: '/' }))
+        .stdout;
+    expect([await read(0), await read(65_534)]).toEqual(['gateway', '']);
+  }),
+);

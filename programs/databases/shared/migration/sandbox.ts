@@ -1,0 +1,146 @@
+import { spawn } from 'node:child_process';
+import { closeSync, mkdirSync, openSync, readSync, writeFileSync, writeSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Duplex } from 'node:stream';
+import { inflateRawSync } from 'node:zlib';
+import { START_OF_RUN } from '../../../../sim/format/text/run-times.ts';
+import { ProgramError } from '../../../runtime/program-error.ts';
+import { MIGRATION_PROCESS } from '../clock/migration-process.generated.ts';
+
+/** Offsets in the file that is shared with `clock/migration-process.c`. */
+const [NOW, PORT, USE_LANDLOCK, CONFINEMENT, REFUSED_PORT, SOCKET, TEMPORARY, SIZE] = [
+  0, 8, 12, 16, 20, 24, 132, 240,
+];
+const CONFINEMENTS = [null, 'landlock', 'seccomp', 'library'] as const;
+
+/** A migration's clock starts an hour before the runs, so its timestamps lie in their past. */
+const START_MICROS = (START_OF_RUN - 3_600_000) * 1000;
+const MAX_OUTPUT_CHARS = 4000;
+
+/**
+ * Runs "$@" if the library is in effect. The process group is killed when standard input closes, which also happens when Lockstep is
+ * killed.
+ */
+const WRAPPER = `
+[ "$(od -An -j${CONFINEMENT} -N1 -tu1 "$LOCKSTEP_MIGRATION")" -gt 0 ] || exit
+exec 9<&0 </dev/null
+(read -r line <&9; kill -KILL 0) >/dev/null 2>&1 3<&- 4<&- &
+exec "$@" 9<&-`;
+
+/** The only addresses that a process in the sandbox reaches. */
+export interface GatewayAddress {
+  readonly port: number;
+  readonly socket: string;
+}
+
+/** A process to start in the sandbox. */
+export interface Launch {
+  readonly argv: readonly string[];
+  readonly cwd: string;
+  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly timeoutMs: number;
+  /** Receives the process's file descriptors 3 and 4. */
+  readonly serve?: (channel: Duplex) => void;
+}
+
+/** How a process has ended. */
+export interface Outcome {
+  /** Null: it succeeded. */
+  readonly failure: string | null;
+  /** The end of its standard output and error. */
+  readonly output: string;
+}
+
+/** Runs real processes whose connections all go to one gateway, with a repeatable clock and repeatable random numbers. */
+export class Sandbox {
+  readonly folder: string;
+  private readonly file: number;
+  private readonly env: Readonly<Record<string, string>>;
+  private now = START_MICROS;
+
+  /** `folder`: a private one. `useLandlock`: false acts as on a kernel without it. */
+  constructor(folder: string, gateway: GatewayAddress, useLandlock = true) {
+    const [library, shared, temporary] = ['preloaded.so', 'shared', 'tmp'].map((name) =>
+      join(folder, name),
+    ) as [string, string, string];
+    const compiled = (MIGRATION_PROCESS as Readonly<Record<string, string>>)[process.arch] ?? '';
+    writeFileSync(library, inflateRawSync(Buffer.from(compiled, 'base64')));
+    mkdirSync(temporary);
+    const bytes = Buffer.alloc(SIZE);
+    bytes.writeBigInt64LE(BigInt(this.now), NOW);
+    bytes.writeInt32LE(gateway.port, PORT);
+    bytes.writeInt32LE(Number(useLandlock), USE_LANDLOCK);
+    bytes.write(gateway.socket, SOCKET, TEMPORARY - SOCKET - 1);
+    bytes.write(`${temporary}/`, TEMPORARY, SIZE - TEMPORARY - 1);
+    writeFileSync(shared, bytes);
+    this.folder = folder;
+    this.file = openSync(shared, 'r+');
+    this.env = { LD_PRELOAD: library, LOCKSTEP_MIGRATION: shared, TMPDIR: temporary };
+  }
+
+  /** What keeps statically linked programs from other servers: `library` if the kernel offers nothing; null before a process has run. */
+  get confinement(): (typeof CONFINEMENTS)[number] {
+    return CONFINEMENTS[this.read(CONFINEMENT)] ?? null;
+  }
+
+  /** The port of the last connection that was refused because it is none of a database; 0: there was none. */
+  get refusedPort(): number {
+    return this.read(REFUSED_PORT);
+  }
+
+  /** Advances the clock of its processes by one millisecond. */
+  tick(): void {
+    this.now += 1000;
+    const bytes = Buffer.alloc(8);
+    bytes.writeBigInt64LE(BigInt(this.now));
+    writeSync(this.file, bytes, 0, bytes.length, NOW);
+  }
+
+  /** @throws {ProgramError} if the library cannot be loaded: then nothing was run */
+  async run({ argv, cwd, env, timeoutMs, serve }: Launch): Promise<Outcome> {
+    // The library confines the first process that finds this unset.
+    writeSync(this.file, Buffer.alloc(4), 0, 4, CONFINEMENT);
+    const child = spawn('/bin/sh', ['-c', WRAPPER, 'lockstep-migrate', ...argv], {
+      cwd,
+      env: { ...env, ...this.env },
+      detached: true,
+      stdio: Array.from({ length: serve === undefined ? 3 : 5 }, () => 'pipe' as const),
+    });
+    let output = '';
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding('utf8').on('data', (text: string) => {
+        output = (output + text).slice(-MAX_OUTPUT_CHARS);
+      });
+    for (const channel of child.stdio.slice(3)) serve?.(channel as Duplex);
+    let failure: string | null = null;
+    const timer = setTimeout(() => {
+      failure = `no exit within ${timeoutMs / 1000} s`;
+      child.stdin.destroy();
+    }, timeoutMs);
+    child.once('exit', (code, signal) => {
+      if (code !== 0) failure ??= code === null ? `killed by ${signal}` : `exit code ${code}`;
+      child.stdin.destroy();
+      // A daemon that has left the process group may hold the pipes open.
+      setTimeout(() => child.stdio.forEach((stream) => stream?.destroy()), 1000).unref();
+    });
+    await new Promise((resolve, reject) => child.once('close', resolve).once('error', reject)).finally(() =>
+      clearTimeout(timer),
+    );
+    if (this.confinement === null)
+      throw new ProgramError(
+        `the migration was not run: the library that keeps it from other databases cannot be loaded from ${this.env['LD_PRELOAD']}. Set TMPDIR to a folder that allows executables. ${output.trim()}`,
+        null,
+      );
+    return { failure, output: output.trim() };
+  }
+
+  close(): void {
+    closeSync(this.file);
+  }
+
+  private read(offset: number): number {
+    const bytes = Buffer.alloc(4);
+    readSync(this.file, bytes, 0, bytes.length, offset);
+    return bytes.readInt32LE();
+  }
+}

@@ -1,0 +1,155 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Duplex } from 'node:stream';
+import { pathToFileURL } from 'node:url';
+import type { BuildFailure, Plugin } from 'esbuild';
+import { metadataCompiler } from '../../../runtime/modules/decorator-metadata.ts';
+import { ProgramError } from '../../../runtime/program-error.ts';
+import type { Launch } from './sandbox.ts';
+
+/** A script may mix ESM and CommonJS, so each file gets the location variables of both. */
+const LOCATION = ['url', 'filename', 'dirname'] as const;
+const DEFINED = {
+  ...Object.fromEntries(LOCATION.map((name) => [`import.meta.${name}`, `lockstep_${name}`])),
+  __filename: 'lockstep_filename',
+  __dirname: 'lockstep_dirname',
+};
+
+const REQUIRE =
+  "import { createRequire as lockstep_r } from 'node:module'; const require = lockstep_r(import.meta.url);";
+
+/** Adds decorator metadata and the location variables to each file. */
+function sources(entry: string): Plugin {
+  const withMetadata = metadataCompiler(entry);
+  return {
+    name: 'sources',
+    setup(build) {
+      build.onLoad({ filter: /\.[cm]?[jt]sx?$/ }, ({ path }) => {
+        const location = { url: pathToFileURL(path).href, filename: path, dirname: dirname(path) };
+        const variables = LOCATION.map(
+          (name) => `const lockstep_${name} = ${JSON.stringify(location[name])};`,
+        );
+        const text = readFileSync(path, 'utf8').replace(/^\uFEFF?#!/, '//');
+        // On the first line, so that the others keep their numbers.
+        return {
+          contents: `${variables.join(' ')} ${withMetadata?.(path, text) ?? text}`,
+          loader: 'default',
+        };
+      });
+    },
+  };
+}
+
+const RESOLVING = Symbol('resolving');
+
+/** Leaves imported modules in their files, under paths that Node resolves. */
+const separateFiles: Plugin = {
+  name: 'separate-files',
+  setup(build) {
+    build.onResolve({ filter: /./ }, async ({ path, kind, importer, resolveDir, pluginData }) => {
+      if (kind === 'entry-point' || pluginData === RESOLVING) return undefined;
+      const found = await build.resolve(path, { kind, importer, resolveDir, pluginData: RESOLVING });
+      if (found.errors.length > 0 || found.external) return { path, external: true };
+      return found.path.endsWith('.json') ? undefined : { path: found.path, external: true };
+    });
+  },
+};
+
+async function compile(file: string, format: 'esm' | 'cjs', plugins: readonly Plugin[]): Promise<string> {
+  const { build } = await import('esbuild');
+  const { outputFiles } = await build({
+    entryPoints: [file],
+    absWorkingDir: dirname(file),
+    write: false,
+    bundle: true,
+    packages: 'external',
+    platform: 'node',
+    format,
+    target: 'node20.19',
+    sourcemap: 'inline',
+    define: DEFINED,
+    banner: { js: format === 'esm' ? REQUIRE : '' },
+    // The source map names files relative to this one.
+    outfile: join(dirname(file), 'migration.mjs'),
+    plugins: [sources(file), ...plugins],
+    logLevel: 'silent',
+  }).catch((failure: Partial<BuildFailure>) => {
+    const [first] = failure.errors ?? [];
+    if (first === undefined) throw failure as Error;
+    const { location, text } = first;
+    if (location === null) throw new ProgramError(text, { file });
+    throw new ProgramError(text, { file: join(dirname(file), location.file), line: location.line });
+  });
+  return outputFiles[0]?.text ?? '';
+}
+
+/** A migration script with its own modules, as one ES module. Packages stay outside. @throws {ProgramError} */
+export function bundleScript(file: string): Promise<string> {
+  return compile(file, 'esm', []);
+}
+
+/**
+ * Runs in the script's process, as a preload and as ESM hooks: TypeScript that is loaded by a computed name, as with TypeORM's globs, is
+ * compiled by Lockstep. Each of the two threads has a channel, with one line of JSON per request and response.
+ */
+const HOOKS = `
+import { readSync, writeSync } from 'node:fs';
+import { createRequire, register } from 'node:module';
+import { fileURLToPath } from 'node:url';
+
+function compiled(channel, file, format) {
+  writeSync(channel, JSON.stringify({ file, format }) + '\\n');
+  const chunks = [];
+  while (chunks.at(-1)?.at(-1) !== 10) {
+    const chunk = Buffer.alloc(65536);
+    const length = readSync(channel, chunk);
+    if (length === 0) throw new Error('Lockstep has ended');
+    chunks.push(chunk.subarray(0, length));
+  }
+  const { code, error } = JSON.parse(Buffer.concat(chunks));
+  if (error !== undefined) throw new SyntaxError(error);
+  return code;
+}
+
+export function load(url, context, next) {
+  if (!/^file:.*\\.m?tsx?$/.test(url)) return next(url, context);
+  return { format: 'module', source: compiled(4, fileURLToPath(url), 'esm'), shortCircuit: true };
+}
+
+export function install() {
+  for (const extension of ['.ts', '.cts', '.tsx'])
+    createRequire(import.meta.url).extensions[extension] = (module, file) =>
+      module._compile(compiled(3, file, 'cjs'), file);
+  register(import.meta.url);
+}
+`;
+
+function serve(channel: Duplex): void {
+  channel.on('error', () => {});
+  createInterface({ input: channel })
+    .on('error', () => {})
+    .on('line', (line) => {
+      const { file, format } = JSON.parse(line) as { readonly file: string; readonly format: 'esm' | 'cjs' };
+      void compile(file, format, [separateFiles])
+        .then(
+          (code) => ({ code }),
+          (error: Partial<ProgramError>) => ({
+            error: `${file}:${error.position?.line ?? 1}: ${error.message}`,
+          }),
+        )
+        .then((response) => channel.write(`${JSON.stringify(response)}\n`));
+    });
+}
+
+/** How to start a bundled script. `folder`: a temporary one. */
+export function scriptLaunch(bundle: string, folder: string): Pick<Launch, 'argv' | 'serve'> {
+  const [hooks, start] = [join(folder, 'hooks.mjs'), join(folder, 'start.mjs')];
+  writeFileSync(hooks, HOOKS);
+  // Child processes have no channel, so they must not inherit the preload.
+  writeFileSync(start, "import { install } from './hooks.mjs'; process.execArgv.pop(); install();");
+  return {
+    argv: [process.execPath, '--enable-source-maps', `--import=${pathToFileURL(start).href}`, bundle],
+    serve,
+  };
+}
