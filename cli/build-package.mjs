@@ -33,7 +33,7 @@ if (compiler !== undefined) {
   writeFileSync(join(DIST, 'code-digest.txt'), codeDigest());
 } else {
   process.stdout.write(
-    'Without the packages for development, dist/ is not made: nothing but a package needs it.\n',
+    'Development dependencies are missing, so dist/ is not built; only packaging needs it.\n',
   );
 }
 await bundleOf('sim');

@@ -97,7 +97,7 @@ export async function bundleOf(entry, mutant) {
 function unwritable(entry, code) {
   const error = new Error(
     `${BUILD} cannot be written (${code}), and there is no bundle of these sources in it yet.\n` +
-      `Make the folder writable, or run 'npm ci' here as a user who may write to it: that makes the bundle of 'npm run sim'.`,
+      `Make the folder writable, or run 'npm ci' here as a user who may write to it: that builds the bundle for 'npm run sim'.`,
   );
   error.name = `cannot bundle ${entry}`;
   error.stack = error.message;

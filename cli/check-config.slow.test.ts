@@ -125,7 +125,7 @@ describe("check-config reads a controller's configuration (S0.1, S1.7, S4.1)", (
       '  cluster.dataDir is missing: the folder of the log and the snapshots',
       '  ctrl.options.advertiseAddress is missing: where the others reach this controller',
       '',
-      'ctrl1.yaml:3:19: ctrl.listener: the environment variable HOST is not set: OpenZiti puts nothing in its place',
+      'ctrl1.yaml:3:19: ctrl.listener: the environment variable HOST is not set: OpenZiti substitutes an empty string',
       'ctrl1.yaml:4:1: the unknown key mgmt is ignored',
       '',
       '  raft.electionTimeout                     7s',

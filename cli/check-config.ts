@@ -51,7 +51,7 @@ function table(lines: readonly SettingLine[], show: Show): string[] {
 /** The command `check-config`. */
 export const CHECK_CONFIG: Subcommand<CheckConfigRequest> = {
   name: 'check-config',
-  about: "read a controller's configuration, and say what is wrong with it or what it comes to",
+  about: "validate a controller's configuration and print its effective settings",
   words: [['<file>', "a controller's YAML"]],
   takes: "the controller's configuration: check-config ctrl1.yaml",
   accepts: SHOWING,
@@ -60,11 +60,11 @@ export const CHECK_CONFIG: Subcommand<CheckConfigRequest> = {
 Example:
   npm run sim -- check-config /etc/ziti/ctrl1.yaml
 
-The file is OpenZiti's, as it is. If it is right, the exit code is 0, and what a controller runs with
-that has it is printed: what the file states, and the default for the rest. Otherwise it is 2, and
-every mistake is named with its line and column, what stands there, what was expected, and the
-nearest right word. docs/configuration.md has every key. To see what the settings do, run a scenario
-with them: --scenario slow-network --config /etc/ziti/ctrl1.yaml
+Reads an unmodified OpenZiti file. If it is valid, the exit code is 0, and the effective settings are
+printed: those of the file, and the defaults for the rest. Otherwise the exit code is 2, and each
+error is reported with its line and column, the value found, the value expected, and a suggestion.
+docs/configuration.md lists every key. To see the effect of the settings, run a scenario with them:
+--scenario slow-network --config /etc/ziti/ctrl1.yaml
 `),
   read: ({ words: [file = ''] }) => ({ file: pathValue('check-config', file) }),
   inputs: ({ file }) => [file],

@@ -55,7 +55,7 @@ describe('what goes wrong', () => {
     writeFileSync(join(sandbox.directory, 'file'), '');
     expect(await run(...argv, '--out', 'file/below')).toBe(2);
     expect(sandbox.stderr).toMatch(
-      /^error: cannot write .*file\/below: .*not a directory\n--out DIR names another folder/,
+      /^error: cannot write .*file\/below: .*not a directory\nUse --out DIR to write/,
     );
     expect(bench.runs).toEqual([]);
   });
@@ -66,14 +66,14 @@ describe('what goes wrong', () => {
     };
     expect(await run('--seed', 'a b')).toBe(5);
     expect(sandbox.stderr).toMatch(
-      /^error: a fault in Lockstep itself, in seed a b of chaos: the queue ran backwards\n/,
+      /^error: internal error in Lockstep, in seed a b of chaos: the queue ran backwards\n/,
     );
     expect(sandbox.stderr).toContain("npm run sim -- --seed 'a b'\n");
     expect(await run('--seed', '7', '--json')).toBe(5);
     expect(errorDocumentSchema.parse(document()).error).toEqual({
       kind: 'internal',
       message:
-        'a fault in Lockstep itself, in seed 7 of chaos: the queue ran backwards\nMake it happen again with: npm run sim -- --seed 7',
+        'internal error in Lockstep, in seed 7 of chaos: the queue ran backwards\nReproduce it with: npm run sim -- --seed 7',
     });
   });
 
@@ -82,7 +82,7 @@ describe('what goes wrong', () => {
       throw new TypeError('no such thing');
     };
     expect(await run('--seed', '7')).toBe(5);
-    expect(sandbox.stderr).toMatch(/^error: a fault in Lockstep itself: no such thing\n/);
+    expect(sandbox.stderr).toMatch(/^error: internal error in Lockstep: no such thing\n/);
   });
 });
 

@@ -35,7 +35,7 @@ export async function command(
     const known =
       error instanceof CommandError
         ? error
-        : new CommandError('internal', `a fault in Lockstep itself: ${messageOf(error)}`, { cause: error });
+        : new CommandError('internal', `internal error in Lockstep: ${messageOf(error)}`, { cause: error });
     show.error(known);
     return exitCodeOf(known.kind);
   }

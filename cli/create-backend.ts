@@ -81,7 +81,7 @@ async function openTraceOfModule(
   expectUneditedHeader(trace, file);
   const from = upgradeFrom === undefined ? undefined : { ref: upgradeFrom, host };
   const loaded = await loadSystem(module, host.directory, mutant, from).catch((error: unknown) => {
-    const note = `${file} is the trace of a run of ${module}, as seen from where it was made.`;
+    const note = `${file} is the trace of a run of ${module}, relative to the directory where it was recorded.`;
     throw error instanceof CommandError ? error.withNote(note) : error;
   });
   return openSystemTrace(trace, loaded, file, host, {

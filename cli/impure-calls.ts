@@ -8,7 +8,7 @@ const LATER = 3_661_001;
 const later = (time: unknown): unknown => Number(time) + LATER;
 const asItIs = (value: unknown): unknown => value;
 
-const CLOCK = "Use 'now', which start and step are given.";
+const CLOCK = "Use the 'now' argument of start and step.";
 const CHANCE = 'For a random time, set a timer with a range; for an id, use the incarnation.';
 const DELAY = "Use a timer of the process: 'out.setTimer'.";
 

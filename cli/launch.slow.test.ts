@@ -106,7 +106,9 @@ describe('the launcher', () => {
     repository.write('scenarios/mutants/vote-twice.json', JSON.stringify({ id: 'vote-twice', patches }));
     const { status, stderr } = await sim('--mutant', 'vote-twice');
     expect(status).toBe(5);
-    expect(stderr).toContain('the mutant vote-twice does not fit core/vote.ts: it has 2 places, not one');
+    expect(stderr).toContain(
+      'the mutant vote-twice does not apply to core/vote.ts: found 2 matches, not one',
+    );
   });
 
   test('bundles anew when a source has come or gone', async () => {

@@ -60,10 +60,10 @@ export function list(request: ListRequest, show: Show, backend: SimulationBacken
 /** The command `list`. */
 export const LIST: Subcommand<ListRequest> = {
   name: 'list',
-  about: 'what there is: scenarios, properties, mutants',
+  about: 'list scenarios, properties and mutants',
   words: [['[subject]', 'scenarios, properties or mutants']],
   accepts: [...SHOWING, 'system'],
-  help: asCalled(`Also accepted: --system (what a system of your own has), --json, --quiet (names only),
+  help: asCalled(`Also accepted: --system (list those of your own system), --json, --quiet (names only),
 --verbose.
 
 Examples:

@@ -52,7 +52,7 @@ export function mutatedSources(id) {
     const places = text.split(find).length - 1;
     if (places !== 1) {
       throw new Error(
-        `the mutant ${id} does not fit ${file}: it has ${places} places, not one, that read\n${find}`,
+        `the mutant ${id} does not apply to ${file}: found ${places} matches, not one, of\n${find}`,
       );
     }
     sources.set(

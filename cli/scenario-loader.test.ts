@@ -102,7 +102,7 @@ describe('a scenario that is wrong gets exit code 2, a position, and the nearest
     expect(sandbox.stderr).toBe("error: there is no scenario 'chaso': did you mean chaos?\n");
     expect(await run('--scenario', 'tea-time')).toBe(2);
     expect(sandbox.stderr).toContain(
-      "there is no scenario 'tea-time': there are calm, changes-at-elections, chaos, ",
+      "there is no scenario 'tea-time': available: calm, changes-at-elections, chaos, ",
     );
   });
 

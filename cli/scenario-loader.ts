@@ -34,7 +34,7 @@ export function scenarioNamed(
     const error = refusal('scenario', nameOrPath, reading.mistakes);
     // The settings of a system stand at the top of its files, where the system that runs by default does not know them.
     throw reading.mistakes.some(({ column }) => column === 1)
-      ? error.withNote('If this is a scenario of a system of your own, name its module: system: ./FILE.ts')
+      ? error.withNote('If this is a scenario of your own system, name its module: system: ./FILE.ts')
       : error;
   }
   const text = catalogue.textOf(nameOrPath);
@@ -44,7 +44,7 @@ export function scenarioNamed(
     throw new CommandError('scenario', message);
   }
   const nearest = nearestWord(nameOrPath, catalogue.names);
-  const hint = nearest === null ? `there are ${catalogue.names.join(', ')}` : `did you mean ${nearest}?`;
+  const hint = nearest === null ? `available: ${catalogue.names.join(', ')}` : `did you mean ${nearest}?`;
   throw new CommandError('scenario', `there is no scenario '${nameOrPath}': ${hint}`);
 }
 
@@ -86,7 +86,7 @@ export function refusal(
   mistakes: readonly FileMistake[],
 ): CommandError {
   const [first, ...others] = mistakes;
-  if (first === undefined) throw new Error(`${file} is refused without a reason`);
+  if (first === undefined) throw new Error(`${file} was rejected without a reason`);
   const { message, line, column } = first;
   return new CommandError(kind, message, {
     position: { file, line, column },

@@ -91,7 +91,7 @@ describe.each(['SIGINT', 'SIGTERM'] as const)('%s ends', { timeout: TIMEOUT_MS }
     const argv = ['check-history', 'hard.jsonl', '--model', 'kv', '--steps', '1000000000000'];
     expect(await ended('sim', argv, signal)).toEqual({
       code: 130,
-      said: 'interrupted: whether hard.jsonl is linearizable is not known\n',
+      said: 'interrupted: it is unknown whether hard.jsonl is linearizable\n',
     });
   });
 

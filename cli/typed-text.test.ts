@@ -28,7 +28,7 @@ describe('a character that looks like a plain one is named with its position', (
     [
       'a no-break space behind a colon',
       `${HEAD}duration:\u00a05m\n`,
-      /mine\.yaml:\d+:\d+: found what is no YAML .*\(3:10 is a no-break space \(U\+00A0\): write a space\)/,
+      /mine\.yaml:\d+:\d+: found invalid YAML .*\(3:10 is a no-break space \(U\+00A0\): write a space\)/,
     ],
     [
       'one behind a value',
@@ -43,7 +43,7 @@ describe('a character that looks like a plain one is named with its position', (
     [
       'a dash for a hyphen',
       `${HEAD}properties: [state–machine]\n`,
-      /\(3:19 is a dash that is no hyphen \(U\+2013\): write -\)/,
+      /\(3:19 is a dash that is not a hyphen \(U\+2013\): write -\)/,
     ],
   ])('%s of a scenario', async (_, text, message) => {
     expect(await run('--scenario', file('mine.yaml', text), '--seed', '1')).toBe(2);

@@ -30,13 +30,13 @@ describe('what the environment says about gates', () => {
 
   it.each(['0/16', '17/16', '3', '3/0', 'a/b', '3/1001'])('is not %s for a part', (shard) => {
     expect(() => readOverrides({ LOCKSTEP_SHARD: shard }, four)).toThrow(
-      `LOCKSTEP_SHARD takes a part and the number of parts, such as 3/16, from 1/1 to 1000/1000, not '${shard}'`,
+      `LOCKSTEP_SHARD takes a shard and the number of shards, such as 3/16, from 1/1 to 1000/1000, not '${shard}'`,
     );
   });
 
   it('has no parts of seeds that each machine draws for itself', () => {
     const environment = { LOCKSTEP_SHARD: '3/16', LOCKSTEP_GATE_SEED: 'random' };
-    expect(() => readOverrides(environment, four)).toThrow('gives each part of LOCKSTEP_SHARD other seeds');
+    expect(() => readOverrides(environment, four)).toThrow('gives each shard of LOCKSTEP_SHARD other seeds');
   });
 });
 

@@ -31,7 +31,7 @@ export function readOverrides(environment: Environment, chance: () => number): E
   const shard = text('LOCKSTEP_SHARD');
   if (shard !== null && seed === 'random')
     throw new Error(
-      'LOCKSTEP_GATE_SEED=random gives each part of LOCKSTEP_SHARD other seeds: name one seed for all parts',
+      'LOCKSTEP_GATE_SEED=random gives each shard of LOCKSTEP_SHARD other seeds: name one seed for all shards',
     );
   return {
     replay: text('LOCKSTEP_REPLAY'),

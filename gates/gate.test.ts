@@ -142,13 +142,13 @@ describe('a gate', () => {
     const warn = vi.spyOn(console, 'warn').mockReturnValue();
     const asking = { ...sound, spec: (input: GateInput) => ({ ...sound.spec(input), plan: inVain }) };
     gate(asking);
-    expect(warn.mock.calls).toEqual([[expect.stringContaining('no request of any plan has reached a node')]]);
+    expect(warn.mock.calls).toEqual([[expect.stringContaining('no request of any plan reached a node')]]);
   });
 
   it('names what makes a run that passes come out differently', () => {
     const spec = (input: GateInput): RunSpec<Ring> => ({ ...sound.spec(input), seed: Math.random() });
     expect(() => gate({ ...sound, spec })).toThrow(
-      /differently when it was run again: .*\n.*Math\.random is called: /,
+      /different result when it was run again: .*\n.*Math\.random is called: /,
     );
   });
 
@@ -189,7 +189,7 @@ describe('a gate that fails', () => {
     expect(await command(['replay', traceOf(report)], host, createBackend(host))).toBe(2);
     const [, replay = ''] = /^ {2}replay it +(LOCKSTEP_REPLAY=.*)$/m.exec(report) ?? [];
     expect(sandbox.stderr).toContain(
-      `this run is made by a test, which replays it\nReplay it with: ${replay}\n`,
+      `this run comes from a test, which replays it\nReplay it with: ${replay}\n`,
     );
     sandbox.remove();
   });
@@ -201,7 +201,7 @@ describe('a gate that fails', () => {
       return broken.spec(input);
     };
     const report = failure({ ...broken, spec, shrinkRuns: 3 });
-    expect(report).toContain('After 3 runs of shrinking, which was all it was allowed, this is left of it:');
+    expect(report).toContain('After 3 runs of shrinking, the max allowed, this remains:');
     const few = runs;
     runs = 0;
     failure({ ...broken, spec });
@@ -233,7 +233,7 @@ describe('a gate that fails', () => {
       times += 1;
       return { ...broken.spec(input), seed: input.seed + times };
     };
-    expect(() => gate({ ...broken, spec })).toThrow(/came out differently when it was run again/);
+    expect(() => gate({ ...broken, spec })).toThrow(/gave a different result when it was run again/);
   });
 
   it('moves the files of an older counterexample aside', () => {
@@ -256,7 +256,7 @@ describe('the replay of a counterexample', () => {
     const report = failure(broken);
     vi.stubEnv('LOCKSTEP_REPLAY', traceOf(report));
     const again = failure(broken);
-    expect(again).toMatch(/^Reproduced: every event is as the trace has it\.\n\nVIOLATED {2}one-holder/);
+    expect(again).toMatch(/^Reproduced: every event matches the trace\.\n\nVIOLATED {2}one-holder/);
   });
 
   it('passes once the code was put right, and names the first event that differs', () => {
@@ -273,10 +273,10 @@ describe('the replay of a counterexample', () => {
     expect(runs).toBe(1);
     expect(hashes).not.toEqual([hashOf(report)]);
     const [, line = ''] =
-      /^The code has changed: the run diverges at .*:(\d+)\.\n {2}the trace says {2}(.*)/.exec(lines) ?? [];
+      /^The code has changed: the run diverges at .*:(\d+)\.\n {2}in the trace {2}(.*)/.exec(lines) ?? [];
     const text = readFileSync(traceOf(report), 'utf8').split('\n')[Number(line) - 1] ?? '';
-    expect(lines).toContain(`the trace says  ${text}`);
-    expect(lines).toContain("Today's verdict:\n\nPASSED");
+    expect(lines).toContain(`in the trace  ${text}`);
+    expect(lines).toContain('Current verdict:\n\nPASSED');
   });
 
   it('refuses a trace of another test, and what is no trace', () => {

@@ -31,7 +31,7 @@ describe("the README's gate of one's own", { timeout: 120_000 }, () => {
     expect(again.status).toBe(1);
     const [title, verdict, ...rest] = failure(again.stdout);
     expect(title).toBe(transcript('ring.test.ts')[0]);
-    expect(verdict).toBe('Counterexample: Reproduced: every event is as the trace has it.');
+    expect(verdict).toBe('Counterexample: Reproduced: every event matches the trace.');
     // The same, but for what was drawn and how to draw it again.
     const shown = transcript('ring.test.ts');
     const until = shown.findIndex((line) => line.startsWith('  report '));

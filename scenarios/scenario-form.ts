@@ -36,7 +36,7 @@ const configuration: NodeConfiguration<Scenario> = {
 /** How a scenario of controllers, or of plain Raft members, becomes the input of a run, and back. */
 export const scenarioForm: ScenarioForm<Scenario, GeneratedRun, Candidate> = {
   configuration,
-  plainest: { name: 'cluster', summary: 'What holds where nothing is stated.', system: 'either' },
+  plainest: { name: 'cluster', summary: 'The defaults.', system: 'either' },
   read(file, text) {
     const parsed = parseScenario(file, text, VOCABULARY);
     return parsed.ok ? { value: parsed.scenario } : { mistakes: mistakesOf(parsed.problems) };
@@ -87,7 +87,7 @@ export const scenarioForm: ScenarioForm<Scenario, GeneratedRun, Candidate> = {
     const found = runInputOf(header);
     if (typeof found === 'string') return found;
     const strange = strangeRequest(header.plan.requests);
-    if (strange !== null) return `the header's plan cannot be carried out: ${strange}`;
+    if (strange !== null) return `the header's plan cannot be executed: ${strange}`;
     const { generated, selected } = found;
     const checked = selected ?? generated.properties ?? [];
     // Where a scenario simulates either, it may name properties that say nothing of what was generated.

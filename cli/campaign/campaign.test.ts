@@ -63,7 +63,7 @@ describe('a campaign', () => {
   it('has a page with --report, whatever the verdict', async () => {
     bench.outcome = (seed) => resultOf(seed, seed === 5);
     expect(await run('--seeds', '3..7', '--report', '--no-shrink')).toBe(1);
-    expect(sandbox.stdout).toContain('\n  page       reports/out/chaos-3..7.html\n');
+    expect(sandbox.stdout).toContain('\n  html       reports/out/chaos-3..7.html\n');
     const page = readFileSync(join(sandbox.directory, 'reports/out/chaos-3..7.html'), 'utf8');
     expect(page).toContain('title="5: ');
     expect(page.match(/<tr><td>\d<\/td>/g)).toHaveLength(5);
@@ -90,7 +90,7 @@ describe('a campaign', () => {
     bench.runs.length = 0;
     bench.outcome = (seed) => resultOf(Number(seed) + (seed === 2 ? bench.runs.length : 0), seed === 1);
     expect(await run('--seeds', '1..9')).toBe(3);
-    expect(sandbox.stderr).toMatch(/^error: seed 2 of chaos came out differently when it was run again: /);
+    expect(sandbox.stderr).toMatch(/^error: seed 2 of chaos gave a different result when it was run again: /);
     expect(bench.runs.filter(({ seed }) => seed === 2)).toHaveLength(2);
   });
 
@@ -209,7 +209,7 @@ describe('a campaign', () => {
     });
     expect(readFileSync(junit, 'utf8')).toContain('name="verdict" value="interrupted"');
     expect(await run(...argv)).toBe(130);
-    expect(sandbox.stdout).toMatch(/^(nothing to resume.*\n)?INTERRUPTED {2}chaos: .*,\s+nothing is known: /);
+    expect(sandbox.stdout).toMatch(/^(nothing to resume.*\n)?INTERRUPTED {2}chaos: .*,\s+no results: /);
   });
 
   it('is not called vacuous on Ctrl-C for what it might still have exercised', async () => {
@@ -262,9 +262,9 @@ describe('a campaign', () => {
     };
     expect(await run('--seeds', '1..5')).toBe(5);
     expect(sandbox.stdout).toMatch(
-      /^VIOLATED {2}chaos: broken off by an error after 2 of 5 seeds,\s+violated so far/,
+      /^VIOLATED {2}chaos: aborted by an error after 2 of 5 seeds,\s+violated so far/,
     );
-    expect(sandbox.stderr).toMatch(/^error: a fault in Lockstep itself, in seed 3 of chaos: boom/);
+    expect(sandbox.stderr).toMatch(/^error: internal error in Lockstep, in seed 3 of chaos: boom/);
     expect(await run('--seeds', '1..5', '--json')).toBe(5);
     expect(errorDocumentSchema.parse(document()).error.kind).toBe('internal');
   });

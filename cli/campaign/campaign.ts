@@ -124,7 +124,7 @@ async function executed(
     );
     if (cut && record.exists && !show.json && !show.quiet) {
       const command = request.queue === undefined ? 'The same command with --resume' : 'The same command';
-      show.lines(['', `${command} goes on from here (${record.shown}).`]);
+      show.lines(['', `${command} resumes from here (${record.shown}).`]);
     }
     if (shard !== undefined && hashes !== undefined && !cut) {
       const state = { ...tally.state(), failures: { ...tally.state().failures, kept: summary.failures } };
@@ -134,7 +134,7 @@ async function executed(
         ...{ rerun, elapsedMs: elapsed(), state, hashes, slowest, inputs: inputs.all },
       };
       const path = writeShard(content, request.out, host);
-      if (!show.json && !show.quiet) show.lines(['', `Part ${shard.number} of ${shard.of}: ${path}`]);
+      if (!show.json && !show.quiet) show.lines(['', `Shard ${shard.number} of ${shard.of}: ${path}`]);
     }
     return cut ? EXIT.interrupted : campaignExitCode(summary);
   } finally {
@@ -150,17 +150,17 @@ function earlier(
 ): CampaignProgressFile | null {
   if (resume && queue === undefined) return record.read();
   if (!record.exists) return null;
-  let why = 'how far the same campaign had come';
+  let why = 'the progress of an earlier run of this campaign';
   if (queue !== undefined) {
     try {
       return record.read();
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
-      why = `${error.message.replace(/^--resume: /, '')}; what it had shown`;
+      why = `${error.message.replace(/^--resume: /, '')}; its results`;
     }
   }
   // A user who forgets --resume must not lose hours of work.
-  show.notes([`beginning anew: ${why} is kept in ${String(record.setAside())}`]);
+  show.notes([`starting over: ${why} is kept in ${String(record.setAside())}`]);
   return null;
 }
 
@@ -172,14 +172,14 @@ function expectSomethingToCover(
   if (!untilCovered || coverage.wanted > 0) return;
   throw new CommandError(
     'usage',
-    `--until-covered: of what ${scenario} checks, nothing is required, and nothing is a state to be seen`,
+    `--until-covered: ${scenario} has no required property and no coverage state`,
   );
 }
 
 function resumption(record: CampaignRecord, tally: CampaignTally, from: number): string {
   return tally.runs === 0
-    ? `nothing to resume at ${record.shown}: beginning with seed ${from}`
-    : `going on after ${counted(tally.runs, 'run')} with seed ${from + tally.runs} (${record.shown})`;
+    ? `nothing to resume at ${record.shown}: starting at seed ${from}`
+    : `resuming after ${counted(tally.runs, 'run')} with seed ${from + tally.runs} (${record.shown})`;
 }
 
 function changesOf({ nodes, durationMicros, config, properties }: CampaignRequest): ScenarioChanges {

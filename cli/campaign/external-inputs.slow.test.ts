@@ -73,7 +73,7 @@ describe('what a system reads besides its modules', () => {
     write('repaired.txt', 'no');
     expect(await part(1)).toBe(1);
     expect(await run('merge', 'parts')).toBe(2);
-    expect(sandbox.stderr).toContain(`${name}, which the system reads, was not the same for both`);
+    expect(sandbox.stderr).toContain(`${name}, which the system reads, differed between them`);
   });
 
   it('counts when it is read during a run, too', async () => {

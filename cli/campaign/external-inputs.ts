@@ -31,13 +31,9 @@ export class GatheredInputs {
     if (inputs === undefined) return;
     const name = differingInput(this.found, inputs);
     if (name !== null)
-      throw new CommandError(
-        'scenario',
-        `${name}, which ${this.system} reads, was not the same in all runs`,
-        {
-          notes: ['Give it one value on all machines, for as long as the campaign runs.'],
-        },
-      );
+      throw new CommandError('scenario', `${name}, which ${this.system} reads, differed between runs`, {
+        notes: ['Use the same value on all machines for the whole campaign.'],
+      });
     this.found = { ...this.found, ...inputs };
   }
 }

@@ -59,7 +59,7 @@ describe('a campaign until all is covered', () => {
     expect(sandbox.stdout).toMatch(/^PASSED {2}chaos: 6 runs \(seeds 1\.\.6\), .*,\s+1 of 2 seen\n/);
     expect(sandbox.stdout).toMatch(/^ +coverage +not seen: log-truncated$/m);
     await run('--seeds', '1..6', '--verbose');
-    expect(sandbox.stdout).toContain('\nUp to seed 6, of 2 that are wanted 1 was seen.\n');
+    expect(sandbox.stdout).toContain('\nUp to seed 6, of 2 target states 1 was seen.\n');
   });
 
   it('has exit code 4 if a required state was never seen', async () => {
@@ -106,7 +106,7 @@ describe('a campaign until all is covered', () => {
     const { error } = errorDocumentSchema.parse(JSON.parse(sandbox.stdout));
     expect(error).toMatchObject({
       kind: 'usage',
-      message: expect.stringContaining('nothing is required') as string,
+      message: expect.stringContaining('no required property') as string,
     });
   });
 

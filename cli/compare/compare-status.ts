@@ -13,11 +13,11 @@ import { comparisonTable } from './comparison-table.ts';
 async function main(args: readonly string[]): Promise<number> {
   const command = new Command('npm run -s compare --')
     .description(
-      'Sets the old online status (fixed 15 s) beside the new one, in the same runs; prints a table.',
+      'Compares the old online status (fixed 15 s) with the new one, in the same runs; prints a table.',
     )
     .option('--scenario <name>', 'a scenario of controllers with the documented delays', 'status-convergence')
-    .option('--seeds <a..b>', 'the seeds, both ends included', seedRangeValue, { from: 1, to: 20 })
-    .helpOption('-h, --help', 'print this and stop')
+    .option('--seeds <a..b>', 'the seed range, inclusive', seedRangeValue, { from: 1, to: 20 })
+    .helpOption('-h, --help', 'print this help')
     .allowExcessArguments(false)
     .exitOverride();
   try {

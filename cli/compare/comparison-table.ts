@@ -1,7 +1,7 @@
 import { count, duration } from '../../reports/index.ts';
 import type { Compared } from '../default-system.ts';
 
-const TITLES = ['', 'n', 'p50', 'p99', 'max', 'later than 3 s', 'right, of all observations'] as const;
+const TITLES = ['', 'n', 'p50', 'p99', 'max', 'later than 3 s', 'correct, of all observations'] as const;
 
 /** The comparison as a Markdown table, its columns aligned. */
 export function comparisonTable(compared: readonly Compared[]): string[] {

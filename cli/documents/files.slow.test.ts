@@ -39,7 +39,7 @@ async function failureOf(name: string, system: string): Promise<{ report: string
 it('shows two programs whose race is found, and told with the operations of both', async () => {
   const { report } = await failureOf('race', block('two-counters.ts'));
   for (const node of ['ann', 'bob'])
-    expect(report).toMatch(new RegExp(` ${node} [^:]+: next\\(\\); reads /count`));
+    expect(report).toMatch(new RegExp(` ${node} calls next\\(\\); reads /count`));
   expect(report).toMatch(/\(just before the change by (?:ann|bob)\)/);
 });
 
@@ -50,6 +50,6 @@ it('finds that a kill between two changes empties the file of one of them', asyn
     .replace('faults: []', "faults: ['kill']")
     .replace('map(({ response }) => response.result)', 'flatMap(({ response }) => response.result ?? [])');
   const { report, scenario } = await failureOf('kill', alone);
-  expect(report).toContain('empties /count; ends by SIGKILL');
+  expect(report).toContain('empties /count; is killed by SIGKILL');
   expect(scenario).toMatch(/signal: SIGKILL, afterChange: \d/);
 });

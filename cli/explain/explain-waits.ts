@@ -63,7 +63,7 @@ async function searched(
   { forMs, host, interrupt, yieldNow }: Course,
   begin: (explainer: Explainer) => ReturnType<Explainer['search']>,
 ): Promise<Pick<Explanation, 'runs' | 'realMs' | 'ending'> & { readonly explainer: Explainer }> {
-  if (experiments === undefined) throw new Error('this run cannot be made in other ways');
+  if (experiments === undefined) throw new Error('this run cannot be varied');
   const explainer = new Explainer(experiments, experiments.terms);
   const start = host.clock();
   const passed = (): number => host.clock() - start;

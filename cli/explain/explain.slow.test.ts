@@ -158,7 +158,9 @@ faults: [{ at: 90s, crash: ctrl1, for: 20s }, { at: 90s, crash: ctrl2, for: 20s 
   it('keeps what is known when time is up, and on Ctrl-C', async () => {
     sandbox.tickMs = 10;
     expect(await run('explain', 'swarm', '--seed', '1', '--for', '2s')).toBe(0);
-    expect(sandbox.stdout).toMatch(/client1 not served for [^]*: the search has not come[^]*time was up/);
+    expect(sandbox.stdout).toMatch(
+      /client1 not served for [^]*: the search did not finish[^]*time limit reached/,
+    );
     sandbox.tickMs = 0;
     let turns = 0;
     sandbox.onYield = () => {
@@ -202,10 +204,10 @@ faults: [{ at: 90s, crash: ctrl1, for: 20s }, { at: 90s, crash: ctrl2, for: 20s 
   });
 
   it.each([
-    [['explain', 'x.jsonl', '--seed', '1'], '--seed does not go with a trace'],
+    [['explain', 'x.jsonl', '--seed', '1'], '--seed cannot be used with a trace'],
     [['explain', 'calm', '--scenario', 'chaos'], 'explain takes one run'],
-    [['--seeds', '1..5', '--explain'], '--explain goes with one run'],
-    [['--seed', '1', '--explain-for', '5s'], '--explain-for goes with --explain'],
+    [['--seeds', '1..5', '--explain'], '--explain requires a single run'],
+    [['--seed', '1', '--explain-for', '5s'], '--explain-for requires --explain'],
   ])('refuses %j', async (argv, message) => {
     expect(await run(...argv)).toBe(2);
     expect(sandbox.stderr).toContain(message);

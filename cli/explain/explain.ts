@@ -70,7 +70,7 @@ async function explainTrace(
     const opened = await openTrace(request, () => yieldNow({ now: 0, events: 0 }), host, backend);
     const { prepared } = opened;
     if (prepared.experiments === undefined)
-      throw new CommandError('trace', 'this run can only be made again as it was, so nothing explains it', {
+      throw new CommandError('trace', 'this run can only be replayed unchanged, so it cannot be explained', {
         position: { file: request.file },
       });
     const explanation = await withProgress(prepared, request, host, interrupt);
@@ -104,7 +104,7 @@ function shown(explanation: Explanation, show: Show): ExitCode {
 /** The command `explain`. */
 export const EXPLAIN: Subcommand<ExplainRequest> = {
   name: 'explain',
-  about: 'find out by experiment why clients waited in a run',
+  about: 'find the faults that made clients wait in a run',
   words: [['[run]', 'its trace.jsonl, its scenario, or a module that defines a system']],
   accepts: [
     ...SHOWING,
@@ -122,27 +122,33 @@ export const EXPLAIN: Subcommand<ExplainRequest> = {
     'report',
   ],
   help: asCalled(`Also accepted: --seed, --scenario, --system, --nodes, --duration, --config, --mutant and --upgrade-from,
-as for a run; --for or --explain-for (the time that it may take; default: 30s), --report (write the page
-of the run, with what it waited for), --out, --json, --quiet.
+as for a run; --for or --explain-for (time limit; default: 30s), --report (write the HTML report
+of the run, with the explanation), --out, --json, --quiet.
 
 Examples:
   npm run sim -- explain --seed 42
   npm run sim -- explain ./mine.yaml --seed 1 --for 1m
   npm run sim -- explain reports/out/chaos-17/trace.jsonl
 
-The run is made again with fewer faults, and with other delays, until it is known which faults clients waited
-for: with these alone they wait again, and without them they do not.
+The run is repeated with fewer faults and other delays to find the faults that cause each wait:
+with only these faults the wait recurs, and without them it does not.
 `),
   read({ words: [word], raw }) {
     const isTrace = word !== undefined && /[./]/.test(word) && !isScenario(word);
     if (word !== undefined && (raw.scenario ?? raw.system) !== undefined)
       throw new CommandError('usage', `explain takes one run: ${word}, or what --scenario or --system names`);
     if (isTrace && raw.seed !== undefined)
-      throw new CommandError('usage', '--seed does not go with a trace: it holds its seed');
+      throw new CommandError('usage', '--seed cannot be used with a trace: the trace contains its seed');
     if (isTrace && raw.upgradeFrom !== undefined)
-      throw new CommandError('usage', '--upgrade-from does not go with a trace: it holds its commit');
+      throw new CommandError(
+        'usage',
+        '--upgrade-from cannot be used with a trace: the trace contains its commit',
+      );
     if (isTrace && raw.out !== undefined)
-      throw new CommandError('usage', '--out does not go with a trace: its page is written beside it');
+      throw new CommandError(
+        'usage',
+        '--out cannot be used with a trace: the HTML report is written next to it',
+      );
     const { for: given, explainFor, report, ...options } = raw;
     const run = runOrCampaign(word === undefined || isTrace ? options : { ...options, scenario: word });
     if (run.command !== 'run') throw new Error('the options describe a campaign');

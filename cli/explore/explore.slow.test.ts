@@ -57,7 +57,7 @@ describe('a violation', () => {
     );
     expect([await run('why', files.trace ?? ''), sandbox.stderr]).toEqual([
       2,
-      expect.stringContaining('steps of this run are given'),
+      expect.stringContaining('steps of this run are fixed'),
     ]);
     expect(shrunk.match(/^ {2}- /gm)).toHaveLength(5);
   });
@@ -68,7 +68,7 @@ describe('a violation', () => {
       /^VIOLATED {2}the-backup-has-every-confirmed-value {2}register, in 5 steps/,
     );
     expect(sandbox.stdout.match(/(?<=^ {2})\d(?= {2})/gm)?.join('')).toBe('12345');
-    expect(sandbox.stdout).toContain('the shortest that there is within the bounds');
+    expect(sandbox.stdout).toContain('the shortest within the bounds');
   });
 });
 
@@ -83,7 +83,7 @@ describe('steps in a file', () => {
 
   it.each([
     ['to: backup, sent: 2', 'to: bakup, sent: 2', /steps\.yaml:7:.*bakup/],
-    ['steps:', 'duration: 1s\nsteps:', /duration beside steps/],
+    ['steps:', 'duration: 1s\nsteps:', /duration together with steps/],
     ['request: increment', 'reqest: increment', /unknown step reqest/],
   ])('are refused with %s as %s', async (right, wrong, message) => {
     write('steps.yaml', STEPS.replace(right, wrong));
@@ -105,7 +105,7 @@ describe('without a violation', () => {
     expect(await explore('--depth', '3', '--quiet')).toBe(0);
     expect(sandbox.stdout).toBe('INCOMPLETE  register: nothing found up to depth 3\n');
     expect(await explore('--requests', 'any', '--for', '30ms')).toBe(0);
-    expect(sandbox.stdout).toMatch(/nothing found up to depth \d+\n {2}stopped +the time was over/);
+    expect(sandbox.stdout).toMatch(/nothing found up to depth \d+\n {2}stopped +the time limit was reached/);
   });
 
   it('says that a two-phase commit never reached a commit, and which bounds cut the search', async () => {
@@ -219,7 +219,7 @@ describe('what is refused', () => {
       ),
     );
     expect(await explore('--strategy', 'breadth')).toBe(3);
-    expect(sandbox.stderr).toContain('a variable of the module');
+    expect(sandbox.stderr).toContain('a module-level variable');
   });
 
   it.each([['explore'], ['--seed=1']])('a misspelt known bug of the Raft core, with %s', async (word) => {

@@ -54,7 +54,7 @@ export async function explore(
   if (subject.invariants.length === 0 && properties?.includes('no-crash') !== true)
     throw new CommandError(
       'usage',
-      `explore checks the invariants that are made with always(), and ${properties === null ? `${opened.name} has` : '--properties names'} none`,
+      `explore checks the invariants defined with always(), and ${properties === null ? `${opened.name} has` : '--properties names'} none`,
     );
   const bounds = boundsOf(subject, request.bounds);
   if (bounds.crashes === 0 && (request.bounds.crashes ?? 0) !== 0)
@@ -120,7 +120,7 @@ async function writeFailure(
     yieldNow: () => host.yieldNow(),
     wantsFiles: () => true,
   });
-  if (context === null) throw new Error('the order that was found violates nothing');
+  if (context === null) throw new Error('the order of events that was found violates no property');
   // The search has used the modules for a long time: what processes keep in them may be all that makes this order fail.
   const alone = prepared.repeatReloaded?.();
   if (alone !== undefined)

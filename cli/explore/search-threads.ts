@@ -29,7 +29,7 @@ export async function searchThreads(
   return {
     async answer(task) {
       const answer = await pool.run(task).catch((error: unknown) => {
-        const message = `a fault in Lockstep itself: a thread of the search has ended: ${messageOf(error)}`;
+        const message = `internal error in Lockstep: a thread of the search exited: ${messageOf(error)}`;
         throw new CommandError('internal', message, { cause: error });
       });
       if ('fault' in answer) throw deserializeError(answer.fault);

@@ -34,9 +34,7 @@ export function searchableOf(
   const whole = system.searchSubject?.(input);
   if (whole === undefined)
     throw new CommandError('usage', `explore searches pure processes, and ${name} runs programs`, {
-      notes: [
-        'A running program cannot be copied, so the search could not go back to it. Test it with --seeds.',
-      ],
+      notes: ['A running program cannot be copied, so the search cannot backtrack. Test it with --seeds.'],
     });
   const invariants = whole.invariants.filter(({ id }) => properties.some((each) => each.id === id));
   const ids = ['no-crash', ...invariants.map(({ id }) => id)];
@@ -65,7 +63,7 @@ export function searchableOf(
     shortened: (order) => guarded(() => shortened(orderedInput(order), violationOf)),
     failure(order, folder) {
       const violation = guarded(() => violationOf(orderedInput(order)));
-      if (violation === null) throw new Error('an order has stopped failing');
+      if (violation === null) throw new Error('an order of events no longer fails');
       const selected = [violation.property];
       const scenario = scenarioWith(order, {
         name: shrunkTitle(name, seed, violation).name,
@@ -92,7 +90,7 @@ function pure<R>(work: () => R, { stackOf }: LoadedSystem): R {
   let fault: CommandError | null = null;
   const result = withImpureCalls(work, ({ name, remedy: hint, at }) => {
     const position = stackOf(at)[0]?.position;
-    const message = `${name} is called: only its arguments may decide what a step does. ${hint}`;
+    const message = `${name} is called: only its arguments may determine what a step does. ${hint}`;
     fault ??= new CommandError('nondeterminism', message, position === undefined ? {} : { position });
   });
   if (fault !== null) throw fault as CommandError;
@@ -103,7 +101,7 @@ function faultOf({ message, isImpure }: SearchError, file: string): CommandError
   if (!isImpure) return new CommandError('system', message, { position: { file } });
   return new CommandError('nondeterminism', message, {
     notes: [
-      'A process or a property depends on more than the content of its arguments: on a variable of the module, or on the number that a request has as its id.',
+      'A process or a property depends on more than the content of its arguments: on a module-level variable, or on the numeric id of a request.',
     ],
   });
 }

@@ -185,14 +185,14 @@ describe('a line that is wrong is named with its line and column, what was found
       'kv',
       ['{"process":0,"type":"invoke","f":"get"}'],
       '1:1',
-      /expected "key" to be a text or/,
+      /expected "key" to be a string or/,
     ],
     [
       'a key of no kind',
       'register',
       [{ ...invoke, key: {} }],
       '1:58',
-      /expected \"key\" to be a text or a number$/,
+      /expected \"key\" to be a string or a number$/,
     ],
     [
       'a write of nothing',
@@ -206,7 +206,7 @@ describe('a line that is wrong is named with its line and column, what was found
       'register',
       [{ ...invoke, value: [1] }],
       '1:50',
-      /^found \[1\], expected "value" to be a text/,
+      /^found \[1\], expected "value" to be a string/,
     ],
     [
       'a cas of one',
@@ -221,7 +221,7 @@ describe('a line that is wrong is named with its line and column, what was found
       'kv',
       [{ process: 0, type: 'invoke', f: 'append', key: 1, value: 1 }],
       '1:59',
-      /^found 1, expected "value" to be a text/,
+      /^found 1, expected "value" to be a string/,
     ],
     [
       'an answer to nothing',
@@ -283,14 +283,14 @@ describe('a line that is wrong is named with its line and column, what was found
         { process: 0, type: 'ok', f: 'read' },
       ],
       '2:1',
-      /^found no such field, expected "value" to be what the read has found, null for none$/,
+      /^found no such field, expected "value" to be the value that the read returned, null for none$/,
     ],
     [
       'a number that would be read as its neighbour',
       'register',
       ['{"process":0,"type":"invoke","f":"write","value":9007199254740993}'],
       '1:50',
-      /^found 9007199254740993, expected "value" to have numbers from .* or texts$/,
+      /^found 9007199254740993, expected "value" to have numbers from .* or strings$/,
     ],
     [
       'such a number in a list',
@@ -318,7 +318,7 @@ describe('a line that is wrong is named with its line and column, what was found
       'register',
       [`{"process":${DEEP}}`],
       '1:12',
-      /^found \[{40}…, expected "process" to be a number or a text$/,
+      /^found \[{40}…, expected "process" to be a number or a string$/,
     ],
   ])('%s', async (_, model, lines, at, message) => {
     expect(await check(lines, '--model', model, '--json')).toBe(2);

@@ -85,7 +85,7 @@ export async function checkHistory(request: CheckHistoryRequest, show: Show, hos
         `${paint.yellow('VACUOUS')}  ${about}`,
         ...(show.quiet
           ? []
-          : ['', 'No operation was completed (type ok), so there is no answer that could have been wrong.']),
+          : ['', 'No operation was completed (type ok), so there is no response to check.']),
       ]);
       break;
     case 'unknown':
@@ -120,8 +120,8 @@ function otherBeginning(
   const value = JSON.stringify(initial);
   return [
     ofAll === undefined
-      ? `This answer is right if ${objects} begins with ${value}, but a later one is wrong then. If it does, say so to see that one:`
-      : `The history is linearizable if ${objects} begins with ${value}. If it does, say so:`,
+      ? `This response is correct if ${objects} starts with ${value}, but then a later one is wrong. To see that one, pass the initial value:`
+      : `The history is linearizable if ${objects} starts with ${value}. If it does, pass the initial value:`,
     `  ${COMMAND} check-history ${shellWord(file)} --model ${model} ${initialOption(initial)}`,
     '',
   ];
@@ -135,7 +135,7 @@ function scalarIn(state: ScalarState | undefined): Scalar | undefined {
 function interruptedCheck(file: string, known: LinearizabilityVerdict | undefined): CommandError {
   const message =
     known === undefined
-      ? `interrupted: whether ${file} is linearizable is not known`
+      ? `interrupted: it is unknown whether ${file} is linearizable`
       : `interrupted before the smallest window was found: ${file} is not linearizable`;
   return new CommandError('interrupted', message);
 }
@@ -146,13 +146,13 @@ const MAX_STEPS = 1_000_000_000_000;
 /** The command `check-history`. */
 export const CHECK_HISTORY: Subcommand<CheckHistoryRequest> = {
   name: 'check-history',
-  about: 'say whether what clients saw is linearizable, and if not, where',
+  about: 'check whether a client history is linearizable, and show where it is not',
   words: [['<file>', 'a history: JSON Lines, EDN of Jepsen or Maelstrom, or a log for Porcupine']],
   takes: 'the history to check: check-history history.jsonl --model kv',
   options: [
-    ['--model <MODEL>', `what the operations are about: ${HISTORY_MODELS.join(', ')}`],
-    ['--initial <VALUE>', 'what each register or key begins with, such as 0 (default: nothing)'],
-    ['--steps <N>', 'give up after so many steps of the search (default: 50,000,000)'],
+    ['--model <MODEL>', `the data model: ${HISTORY_MODELS.join(', ')}`],
+    ['--initial <VALUE>', 'initial value of each register or key, such as 0 (default: none)'],
+    ['--steps <N>', 'max steps of the search (default: 50,000,000)'],
   ],
   accepts: SHOWING,
   help: asCalled(`Also accepted: --json, --quiet, --verbose.
@@ -160,7 +160,7 @@ export const CHECK_HISTORY: Subcommand<CheckHistoryRequest> = {
 Example:
   npm run sim -- check-history history.jsonl --model cas-register
 
-The file has the events in their order. As JSON, one on each line:
+The file lists the events in order. As JSON, one per line:
 
   { "process": 0, "type": "invoke", "f": "write", "value": 1 }
   { "process": 0, "type": "ok",     "f": "write", "value": 1 }
@@ -170,18 +170,18 @@ The file has the events in their order. As JSON, one on each line:
   { "process": 2, "type": "ok",     "f": "read",  "value": 2 }
 
 type    invoke; then ok: it took effect; fail: it did not; info, or no such line: the outcome is unknown
-f       register: read, write; cas-register: these and cas; kv: get, put, append (of texts)
-key     which register, or which key; may be left out for registers
-value   what is written; of a cas [old, new]; in the ok of a read or get what was read, null for none;
+f       register: read, write; cas-register: these and cas; kv: get, put, append (of strings)
+key     which register, or which key; optional for registers
+value   the value written; for a cas [old, new]; in the ok of a read or get the value read, null for none;
         without key, a list [key, value] has both
-result  in the ok of a cas: false if it has compared and did not match
+result  in the ok of a cas: false if the comparison failed
 
-Whatever else a line has is ignored, and so are the lines of the process nemesis. All begins empty, or
+Other fields are ignored, and so are the lines of the process nemesis. Values start empty, or
 with the value of --initial, as the registers of many Jepsen tests do with 0.
 The history.edn of Jepsen and Maelstrom has the same fields, and so have the logs that Porcupine reads.
 
 Exit codes: 0 linearizable; 1 not linearizable: the smallest window that no order explains is shown;
-2 the file is wrong: line and column are named; 4 vacuous: no operation was completed (none has type
+2 invalid file: line and column are reported; 4 vacuous: no operation was completed (none has type
 ok), or undecided: the search reached the limit of --steps.
 `),
   read: ({ words: [file = ''], own: { model, initial, steps } }) => ({

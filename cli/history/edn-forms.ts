@@ -139,7 +139,7 @@ function endOf(open: Open, line: string, from: number): number | null {
 }
 
 function unclosed({ lines, ...place }: Open): HistoryFault {
-  return new HistoryFault(place, cutShort(lines[0] ?? ''), 'a } that closes it');
+  return new HistoryFault(place, cutShort(lines[0] ?? ''), 'a closing }');
 }
 
 function after(pattern: RegExp, line: string, at: number): number {

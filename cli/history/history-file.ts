@@ -56,7 +56,7 @@ const PACKED: readonly (readonly [first: string, name: string, conversion: strin
   ['\x28\xb5\x2f\xfd', 'a zstd archive', 'unzstd'],
   ['\xfd7zXZ', 'an xz archive', 'unxz'],
   ['BZh', 'a bzip2 archive', 'bunzip2'],
-  ['JEPSEN', "Jepsen's binary file", 'the history.edn beside it'],
+  ['JEPSEN', "Jepsen's binary file", 'the history.edn next to it'],
 ];
 
 /** What the file is instead of text, and what to do with it; null for a text. */

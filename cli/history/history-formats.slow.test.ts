@@ -123,7 +123,7 @@ describe('a history in EDN', () => {
     [
       'a map without its end',
       '{:type :invoke, :f :read',
-      /^error: history:2:1: found \{:type :invoke, :f :read, expected a } that closes it/,
+      /^error: history:2:1: found \{:type :invoke, :f :read, expected a closing }/,
     ],
     ['mismatched brackets', '{:value [1 2}}', /^error: history:2:1: found/],
     ['a bracket too many', '{:value 1}]', /^error: history:2:1: found/],

@@ -59,7 +59,7 @@ export class HistoryLine {
     if (!(Array.isArray(value) ? value.flat(2).some(isRounded) : isRounded(value))) return;
     const at = this.indexOf(name) ?? 0;
     const [asWritten = shown(value)] = /^(?:\[[^\]]*\]|[^,}\s]+)/.exec(this.source.text.slice(at)) ?? [];
-    const expected = `${this.notation.name(name)} to have numbers from −(2^53−1) to 2^53−1, or texts`;
+    const expected = `${this.notation.name(name)} to have numbers from −(2^53−1) to 2^53−1, or strings`;
     throw new HistoryFault(this.placeOf(name), cutShort(asWritten), expected);
   }
 

@@ -101,7 +101,7 @@ export class HistoryReader {
       case 'put':
         return { kind: 'put', key: key ?? '', value: scalarOf(line, value) };
       case 'append': {
-        if (typeof value !== 'string') throw line.fault('value', 'a text, which is put behind the one there');
+        if (typeof value !== 'string') throw line.fault('value', 'a string to append');
         return { kind: 'append', key: key ?? '', value };
       }
     }
@@ -111,7 +111,7 @@ export class HistoryReader {
     const key = line.field('key');
     if (typeof key === 'string' || typeof key === 'number') return key;
     if (!this.rules.needsKey && (key === undefined || key === null)) return undefined;
-    throw line.fault('key', 'a text or a number');
+    throw line.fault('key', 'a string or a number');
   }
 }
 
@@ -124,7 +124,7 @@ function outputOf(line: HistoryLine, { f, input, isKeyed }: Asked, where: string
   switch (input.kind) {
     case 'read':
     case 'get': {
-      const expected = `what the ${f} has found, null for none`;
+      const expected = `the value that the ${f} returned, null for none`;
       if (isScalar(value)) return value;
       throw line.fault('value', expected);
     }
@@ -159,7 +159,7 @@ function processOf(line: HistoryLine): ProcessName {
   // One name can be written with combining accents or without.
   if (typeof process === 'string') return process.normalize();
   if (typeof process === 'number') return process;
-  throw line.fault('process', 'a number or a text');
+  throw line.fault('process', 'a number or a string');
 }
 
 function asksAgain(line: HistoryLine, process: ProcessName, asked: Asked): HistoryFault {
@@ -206,7 +206,7 @@ function pairOf(line: HistoryLine, value: unknown): readonly [Scalar, Scalar] {
 
 function scalarOf(line: HistoryLine, value: unknown): Scalar {
   if (isScalar(value)) return value;
-  throw line.fault('value', 'a text, a number, true, false or null');
+  throw line.fault('value', 'a string, a number, true, false or null');
 }
 
 function isScalar(value: unknown): value is Scalar {

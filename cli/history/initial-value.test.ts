@@ -36,11 +36,11 @@ describe('what a register begins with', () => {
     ['kv', edn.replaceAll(':read', ':get, :key 1').replaceAll(':write', ':put, :key 1')],
   ])('can be stated, and is named where only that is wrong: %s, %s', async (model, text) => {
     expect(await check(text, model)).toBe(1);
-    expect(sandbox.stdout).toMatch(/The history is linearizable if (the register|each key) begins with 0\./);
+    expect(sandbox.stdout).toMatch(/The history is linearizable if (the register|each key) starts with 0\./);
     expect(sandbox.stdout).toContain(`check-history history --model ${model} --initial=0\n`);
     expect(await check(text, model, '--initial=0')).toBe(0);
     expect(await check(text, model, '--initial', '-1')).toBe(1);
-    expect(sandbox.stdout).toContain('that no order explains, beginning with -1:');
+    expect(sandbox.stdout).toContain('that no order explains, starting with -1:');
   });
 
   const read3 = `{:process 1, :type :invoke, :f :read} {:process 1, :type :ok, :f :read, :value 3}`;
@@ -49,13 +49,13 @@ describe('what a register begins with', () => {
     const text = `${edn}\n${read3}`;
     expect(await check(text, 'register')).toBe(1);
     expect(sandbox.stdout).toContain(
-      'This answer is right if the register begins with 0, but a later one is wrong then.',
+      'This response is correct if the register starts with 0, but then a later one is wrong.',
     );
     expect(sandbox.stdout).toContain('check-history history --model register --initial=0\n');
     expect(await check(text, 'register', '--json')).toBe(1);
     expect(JSON.parse(sandbox.stdout)).toMatchObject({ windowLinearizableFrom: 0 });
     expect(await check(text, 'register', '--initial=0')).toBe(1);
-    expect(sandbox.stdout).toMatch(/read +3 .*no order explains this answer/);
+    expect(sandbox.stdout).toMatch(/read +3 .*no order explains this response/);
     expect(sandbox.stdout).not.toContain('--initial');
   });
 

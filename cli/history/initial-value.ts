@@ -8,7 +8,7 @@ export function initialValue(text: string): Scalar {
   const value = parsed(text);
   const isRounded = typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER;
   if ((typeof value !== 'object' || value === null) && !isRounded) return value;
-  const expected = 'a number from −(2^53−1) to 2^53−1, true, false, nil or a text';
+  const expected = 'a number from −(2^53−1) to 2^53−1, true, false, nil or a string';
   throw new CommandError('usage', `--initial takes ${expected}, not '${text}'`);
 }
 

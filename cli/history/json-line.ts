@@ -28,6 +28,6 @@ function parsed(line: Excerpt): unknown {
   } catch {
     const fault = findJsonFault(line.text);
     const place = placeIn(line, (fault?.column ?? 1) - 1);
-    throw new HistoryFault(place, fault?.found ?? 'no JSON', fault?.expected ?? 'a JSON object');
+    throw new HistoryFault(place, fault?.found ?? 'invalid JSON', fault?.expected ?? 'a JSON object');
   }
 }

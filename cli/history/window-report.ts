@@ -65,14 +65,14 @@ export function windowReport(
       formatResponse(operation),
       count(operation.invoked),
       operation.answered === undefined ? '–' : count(operation.answered),
-      operation.culprit === true ? 'no order explains this answer' : '',
+      operation.culprit === true ? 'no order explains this response' : '',
     ];
     return operation.culprit === true ? row.map((text) => ({ text, paint: paint.red })) : row;
   });
   const layout = [
     { title: 'Process', align: 'left' as const },
-    { title: 'Asks', align: 'left' as const },
-    { title: 'Is answered', align: 'left' as const },
+    { title: 'Request', align: 'left' as const },
+    { title: 'Response', align: 'left' as const },
     { title: 'From line', align: 'right' as const },
     { title: 'To line', align: 'right' as const },
     { title: '', align: 'left' as const },
@@ -80,18 +80,15 @@ export function windowReport(
   const title = mayBeSmaller === true ? 'A window' : 'The smallest window';
   const beginning = initial === null || initial === '' ? 'nothing' : JSON.stringify(initial);
   return [
-    `${title}${key} that no order explains, ${fromStart ? `beginning with ${beginning}` : 'whatever was before'}:`,
+    `${title}${key} that no order explains, ${fromStart ? `starting with ${beginning}` : 'for any earlier state'}:`,
     '',
     ...(hidden > 0 ? [`  ${counted(hidden, 'operation')} before these, not shown; --json has all`] : []),
     ...columns(layout, rows, paint.dim),
     '',
-    `Each may have taken effect at any moment between its two lines of ${file}; one without an answer by then, at any`,
+    `Each may have taken effect at any moment between its two lines of ${file}; one without a response by then, at any`,
     'moment after its first line, or never.',
     ...(mayBeSmaller === true
-      ? [
-          '',
-          'The search reached its limit of steps: there may be a smaller window, or one that ends earlier.',
-        ]
+      ? ['', 'The search reached its step limit: there may be a smaller window, or one that ends earlier.']
       : []),
   ];
 }
@@ -102,7 +99,7 @@ function formatRequests({ f, value }: WindowOperation): string {
 }
 
 function formatResponse({ f, value, result, type }: WindowOperation): string {
-  if (type === 'info') return 'not known';
+  if (type === 'info') return 'unknown';
   if (result !== undefined) return result ? 'matched' : 'did not match';
   return f === 'read' || f === 'get' ? inWords(value) : 'done';
 }

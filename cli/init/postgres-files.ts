@@ -67,7 +67,7 @@ export const POSTGRES_FILES: readonly StarterFile[] = [
   {
     path: 'lockstep/system.ts',
     text: SYSTEM,
-    purpose: 'the nodes, what they are asked for, and what must hold',
+    purpose: 'the nodes, their requests, and the invariants',
   },
   { path: 'lockstep/shop.ts', text: SERVICE, purpose: 'a service with pg, and a bug' },
   { path: 'lockstep/schema.sql', text: SCHEMA, purpose: 'its table' },

@@ -62,7 +62,7 @@ describe('init', () => {
     mkdirSync(pathOf('lockstep'));
     writeFileSync(pathOf(SYSTEM), 'mine');
     expect(await run('init')).toBe(2);
-    expect(sandbox.stderr).toContain(`there is already ${SYSTEM}`);
+    expect(sandbox.stderr).toContain(`and found ${SYSTEM}`);
     expect(readFileSync(pathOf(SYSTEM), 'utf8')).toBe('mine');
     expect(existsSync(pathOf(WORKFLOW))).toBe(false);
   });

@@ -42,7 +42,7 @@ const EXAMPLES: Readonly<Record<InitExample, Example>> = {
     system: './lockstep/tickets.ts',
     seeds: 100,
     remark: [
-      'The report says which run fails and why. The office responds before it has saved the ticket: let it save',
+      'The report says which run fails and why. The office responds before it has saved the ticket: save',
       'first, and both commands pass.',
     ],
   },
@@ -54,7 +54,7 @@ const EXAMPLES: Readonly<Record<InitExample, Example>> = {
     remark: [
       'Two customers read the stock before either order is written. With select … for update in shop.ts, both',
       'commands pass. Then name your own service and its migrations in system.ts, such as ../src/server.ts and',
-      '../migrations, with what it is asked for and what must hold.',
+      '../migrations, with its requests and invariants.',
     ],
   },
 };
@@ -65,7 +65,7 @@ export function init({ example }: Pick<InitRequest, 'example'>, show: Show, { di
   const taken = files.filter(({ path, text }) => !isFree(resolve(directory, path), text));
   if (taken.length > 0) {
     const paths = taken.map(({ path }) => path).join(', ');
-    throw new CommandError('output', `init replaces no file, and there is already ${paths}`, {
+    throw new CommandError('output', `init does not overwrite files, and found ${paths}`, {
       notes: ['Move it, or run init in another folder.'],
     });
   }
@@ -116,7 +116,7 @@ function isInstalled(name: string, directory: string): boolean {
 /** The command `init`. */
 export const INIT: Subcommand<InitRequest> = {
   name: 'init',
-  about: 'write an example: a small system with a bug, its test and a workflow',
+  about: 'create an example: a small system with a bug, its test and a workflow',
   words: [['[example]', 'tickets (the default), or postgres: a service with PostgreSQL']],
   accepts: SHOWING,
   read: ({ words: [example] }) => ({ example: oneOf('init', INIT_EXAMPLES, example) ?? 'tickets' }),

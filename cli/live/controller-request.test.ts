@@ -65,12 +65,12 @@ describe('ctl', () => {
   });
 
   it.each([
-    [['add', 'nowhere'], "UNREACHABLE: no controller of this trust domain has answered at 'nowhere'"],
+    [['add', 'nowhere'], "UNREACHABLE: no controller of this trust domain responded at 'nowhere'"],
     [['add'], 'ctl add takes an address'],
     [['remove'], 'ctl remove takes the id of a member'],
     [['list', 'ctrl1'], 'ctl list takes no controller'],
     [['lst'], "ctl does not know 'lst': did you mean list?"],
-    [['remove', 'ctrl2', '--learner'], '--learner goes with add alone'],
+    [['remove', 'ctrl2', '--learner'], '--learner is only valid with add'],
   ])('explains what cannot be done: %s', async (words, message) => {
     expect(await ctl('ctrl2.yml', ...words)).toBe(2);
     expect(sandbox.stderr).toContain(message);
@@ -78,7 +78,7 @@ describe('ctl', () => {
 
   it('says that a controller does not run', async () => {
     expect(await ctl('ctrl3.yml', 'list')).toBe(2);
-    expect(sandbox.stderr).toMatch(/the controller of ctrl3.yml does not answer: .*ECONNREFUSED/);
+    expect(sandbox.stderr).toMatch(/the controller of ctrl3.yml does not respond: .*ECONNREFUSED/);
   });
 });
 

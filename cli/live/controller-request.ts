@@ -68,8 +68,8 @@ export async function askController(request: CtlRequest, show: Show, host: Host)
     });
   const answer = await askOwnController(identity, listener, httpRequestOf(verb, request)).catch(
     (error: unknown) => {
-      const message = `the controller of ${config} does not answer: ${messageOf(error)}`;
-      throw new CommandError('usage', message, { notes: ['Start it, or ask another member.'] });
+      const message = `the controller of ${config} does not respond: ${messageOf(error)}`;
+      throw new CommandError('usage', message, { notes: ['Start it, or use another member.'] });
     },
   );
   if ('error' in answer) {
@@ -90,7 +90,7 @@ export async function askController(request: CtlRequest, show: Show, host: Host)
 
 async function keepBackup(file: string, content: Buffer, show: Show, host: Host): Promise<ExitCode> {
   await writeNewFile(resolve(host.directory, file), content).catch((error: unknown) => {
-    const notes = ['A backup replaces no file: name a new one, in a folder that is there.'];
+    const notes = ['A backup does not overwrite files: name a new file in an existing folder.'];
     throw new CommandError('output', `cannot write the backup: ${reasonOf(error)}`, {
       position: { file },
       notes,
@@ -131,7 +131,7 @@ function doneLine({ verb, controller }: CtlRequest, { unchanged }: { readonly un
   // It may have been this very request that has moved it, before its answer was lost.
   if (verb === 'transfer-leadership' && unchanged === true)
     return `${controller ?? 'another controller'} leads`;
-  return unchanged === true ? `${what}: it was so already` : `${what}: done`;
+  return unchanged === true ? `${what}: no change needed` : `${what}: done`;
 }
 
 /** The command `ctl`, in the words of OpenZiti's. */
@@ -143,8 +143,8 @@ export const CTL: Subcommand<CtlRequest> = {
     ['[controller]', 'its address to add it, otherwise its id; for backup and restore, a file'],
   ],
   options: [
-    ['--learner', 'with add: it does not vote'],
-    ['--yes', 'with recover and restore: go on without asking'],
+    ['--learner', 'with add: add it as a non-voter'],
+    ['--yes', 'with recover and restore: skip the confirmation'],
   ],
   accepts: [...SHOWING, 'config'],
   help: asCalled(`It needs --config: the YAML of a controller that runs on this machine. Also accepted: --json, --quiet.
@@ -155,10 +155,10 @@ Examples:
   npm run sim -- ctl transfer-leadership ctrl2 --config ctrl1.yml
   npm run sim -- ctl backup monday.backup --config ctrl1.yml
 
-Any member can be asked. If the cluster refuses, the exit code is 2. See docs/live.md.
+Any member accepts requests. If the cluster refuses, the exit code is 2. See docs/live.md.
 
 recover and restore make a stopped controller the only member of a new cluster: with its own
-data, or with a backup's. They say what may be lost, and ask first. See docs/recovery.md.
+data, or with a backup's. They show what may be lost, and ask for confirmation. See docs/recovery.md.
 `),
   read({ words: [word = '', controller], own: { learner, yes }, raw: { config } }) {
     if (config === undefined)
@@ -170,9 +170,10 @@ data, or with a backup's. They say what may be lost, and ask first. See docs/rec
     const wanted = VERBS[verb];
     if (controller === undefined ? wanted !== 'none' && wanted !== 'id or none' : wanted === 'none')
       throw new CommandError('usage', usageOf(verb));
-    if (learner === true && verb !== 'add') throw new CommandError('usage', '--learner goes with add alone');
+    if (learner === true && verb !== 'add')
+      throw new CommandError('usage', '--learner is only valid with add');
     if (yes === true && verb !== 'recover' && verb !== 'restore')
-      throw new CommandError('usage', '--yes goes with recover and restore alone');
+      throw new CommandError('usage', '--yes is only valid with recover and restore');
     return {
       config: pathValue('--config', config),
       verb,
@@ -191,7 +192,7 @@ function verbOf(word: string): OperatorCommand {
   const verb = verbs.find((each) => each === word);
   if (verb !== undefined) return verb;
   const nearest = nearestWord(word, verbs);
-  const hint = nearest === null ? `there are ${verbs.join(', ')}` : `did you mean ${nearest}?`;
+  const hint = nearest === null ? `available: ${verbs.join(', ')}` : `did you mean ${nearest}?`;
   throw new CommandError('usage', `ctl does not know '${word}': ${hint}`);
 }
 

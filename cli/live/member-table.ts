@@ -31,7 +31,7 @@ export function memberTable(
     return [
       id,
       addr,
-      isOutside(member) ? 'no member' : yes(isVoter),
+      isOutside(member) ? 'not a member' : yes(isVoter),
       yes(isLeader),
       yes(isConnected),
       version,

@@ -62,7 +62,8 @@ export function readLocation(path: string, { directory, environment }: Host): Co
 /** What the file lacks, in sentences. */
 function missingIn({ server, start }: ControllerFile): readonly string[] {
   const reasons = [...start.reasons];
-  if (start.outcome === 'alone') reasons.push('cluster is missing: the folder of the state, and more');
+  if (start.outcome === 'alone')
+    reasons.push('cluster is missing: it sets the data directory, among other things');
   for (const [key, file] of Object.entries(server.identity)) {
     if (file === null && key !== 'serverCert') reasons.push(`identity.${key} is missing: the path of a file`);
   }

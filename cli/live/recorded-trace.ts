@@ -28,13 +28,9 @@ export function openRecordedTrace(trace: Trace, { nodes }: RecordedConfiguration
   for (const [node, name] of Object.entries(nodes)) names[Number(node)] = name;
   const refuse = (): Promise<never> =>
     Promise.reject(
-      new CommandError(
-        'trace',
-        'real machines have made this run: replay-recording repeats their recordings',
-        {
-          position: { file },
-        },
-      ),
+      new CommandError('trace', 'this run was recorded on real machines: use replay-recording', {
+        position: { file },
+      }),
     );
   const prepared = {
     scenario,

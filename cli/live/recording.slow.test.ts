@@ -79,6 +79,6 @@ it(
     const line = lines[falsified] ?? '';
     writeFileSync(file, lines.with(falsified, line.replace(/"min":\d+/, '"min":1')).join('\n'));
     expect(await replay()).toBe(3);
-    expect(sandbox.stderr).toContain(`ctrl2.jsonl:${falsified + 1}: the controller does something else now`);
+    expect(sandbox.stderr).toContain(`ctrl2.jsonl:${falsified + 1}: the controller's behaviour differs`);
   },
 );

@@ -27,7 +27,7 @@ export async function recoverCluster(
 ): Promise<ExitCode> {
   const confirm = async ({ text }: RecoveryPlan): Promise<boolean> => {
     for (const line of text.split('\n')) show.aside(line);
-    return isConfirmed || (await host.ask?.('Go on? Type yes: '))?.trim() === 'yes';
+    return isConfirmed || (await host.ask?.('Continue? Type yes: '))?.trim() === 'yes';
   };
   const source = backup === null ? null : resolve(host.directory, backup);
   const recovered = await recoverController(readLocation(config, host), source, confirm).catch(
@@ -37,14 +37,14 @@ export async function recoverCluster(
   );
   if (recovered === null)
     throw new CommandError('usage', 'nothing was changed', {
-      notes: ['To go on, answer yes in a terminal, or add --yes.'],
+      notes: ['To continue, type yes in a terminal, or add --yes.'],
     });
   const { term, index, dropped, kept } = recovered;
   if (show.json) show.document({ schema: 1, data: { term, index, dropped, kept } });
   else if (!show.quiet)
     show.lines([
       '',
-      kept === null ? 'Done.' : `Done. The state from before is kept in ${kept}.`,
+      kept === null ? 'Done.' : `Done. The previous state is kept in ${kept}.`,
       `Start this controller: ${COMMAND} controller --config ${config}`,
       'Then start each other one with an empty dataDir. If it still has its old one, rename that and keep it.',
     ]);

@@ -58,7 +58,7 @@ export function replayRecordings(
     }
     const heads = replayed.map(({ file, name, starts, steps }) => {
       const times = starts === 1 ? '1 start' : `${starts} starts`;
-      return `${show.paint.green('SAME')}  ${file}: ${name} does all ${steps} steps as recorded (${times})`;
+      return `${show.paint.green('SAME')}  ${file}: ${name} replays all ${steps} steps as recorded (${times})`;
     });
     const shown =
       path === null ? [] : [`  trace      ${path}`, `  show       ${COMMAND} show ${shellWord(path)}`];
@@ -92,7 +92,7 @@ function differenceError(
   ours: string,
 ): CommandError {
   const other = `It was recorded with other code (digest ${theirs}; this is ${ours}).`;
-  return new CommandError('divergence', 'the controller does something else now than was recorded', {
+  return new CommandError('divergence', "the controller's behaviour differs from the recording", {
     position: { file, line },
     notes: [
       `  recorded  ${recorded ?? 'nothing more'}`,
@@ -156,9 +156,9 @@ async function readably<T>(file: string, read: () => Promise<T>): Promise<T> {
 /** The command `replay-recording`. */
 export const REPLAY_RECORDING: Subcommand<ReplayRecordingRequest> = {
   name: 'replay-recording',
-  about: 'repeat what running controllers have recorded, and compare step by step',
-  words: [['<file...>', 'what controller --record has written']],
-  takes: 'what controller --record has written: replay-recording ctrl1.jsonl',
+  about: 'replay the recordings of live controllers and compare step by step',
+  words: [['<file...>', 'files written by controller --record']],
+  takes: 'files written by controller --record: replay-recording ctrl1.jsonl',
   accepts: [...SHOWING, 'trace', 'out'],
   help: asCalled(`Also accepted: --trace (one trace of all of them, for the command show), --out, --json, --quiet.
 
@@ -166,7 +166,7 @@ Example:
   npm run sim -- controller --config ctrl1.yml --record ctrl1.jsonl
   npm run sim -- replay-recording ctrl1.jsonl ctrl2.jsonl ctrl3.jsonl --trace
 
-Exit code 3: a controller does something else now than it did then.
+Exit code 3: a controller's behaviour differs from its recording.
 `),
   read: ({ words, raw }) => ({
     files: words.map((file) => pathValue('replay-recording', file)),

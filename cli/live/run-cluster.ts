@@ -93,16 +93,16 @@ function advice(
   const lines = [
     `Three controllers run on this machine. Ctrl-C ends them, and removes ${folder}.`,
     '',
-    'Which one leads? It answers 200, the others 429:',
+    'Which one is the leader? It returns 200, the others 429:',
     ...controllers.map(({ webPort }) => {
       return `  curl --cacert ${folder}/ca.pem https://localhost:${webPort}/health-checks/controller/raft`;
     }),
-    'The members, and a key that all of them keep:',
+    'The members, and a key that is replicated to all of them:',
     `  ${COMMAND} ctl list --config ${folder}/${first?.id ?? ''}.yml`,
     `  curl ${own} -X PUT -d 42 https://localhost:${first?.webPort ?? 0}/store/7`,
-    'Kill it, and another one leads, mostly within ten seconds:',
+    'Kill it, and another one becomes leader, usually within ten seconds:',
     ...controllers.map(({ id }, at) => `  kill -9 ${children[at]?.pid ?? 0}   # ${id}`),
-    'It goes on where it was:',
+    'Restart it with its data:',
     `  ${COMMAND} controller --config ${folder}/${first?.id ?? ''}.yml`,
     '',
   ];
@@ -112,7 +112,7 @@ function advice(
 /** The command `cluster`. */
 export const CLUSTER: Subcommand = {
   name: 'cluster',
-  about: 'run three controllers on this machine, and print what to try, until Ctrl-C',
+  about: 'run a local cluster of three controllers until Ctrl-C',
   accepts: [],
   help: `Exit codes: 0 after Ctrl-C, which removes the controllers' files; 2 if all three controllers have
 stopped before that, and their files remain.

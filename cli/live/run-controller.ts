@@ -46,7 +46,7 @@ export function runController({ config, record }: ControllerRequest, host: Host)
     if (reason === null) await controller.handOver();
     await controller.stop();
     if (reason === null) return EXIT.passed;
-    throw new CommandError('output', `the controller has stopped, as going on would be unsafe: ${reason}`);
+    throw new CommandError('output', `the controller stopped because continuing would be unsafe: ${reason}`);
   }).finally(stopListening);
 }
 

@@ -19,7 +19,7 @@ export function expectMutants<M extends Pick<Mutant, 'id'>>(
   if (all.length === 0) {
     throw new CommandError('usage', `${option}: there are no known bugs here`, {
       notes: [
-        'A system of your own names its folder of them as knownBugs.',
+        'Your own system names their folder in knownBugs.',
         "Those of Lockstep's own cluster change its sources, which an installed package does not have: clone the repository.",
       ],
     });
@@ -68,7 +68,7 @@ export function expectBundledWith(
   if (mutant !== id) {
     throw new CommandError(
       'internal',
-      `this program was made ${mutant === null ? 'without a mutant' : `with the mutant ${mutant}`}, not with ${id}`,
+      `this program was built ${mutant === null ? 'without a mutant' : `with the mutant ${mutant}`}, not with ${id}`,
     );
   }
 }

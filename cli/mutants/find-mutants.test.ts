@@ -145,7 +145,7 @@ describe('mutants', () => {
 
   it('is a fault of its own where the code as it is violates something with the same seeds', async () => {
     expect(await run(() => campaignOf(2), '--only', 'no-noop', '--seeds', '1..4')).toBe(5);
-    expect(sandbox.stderr).toContain('the code as it is violates a property of calm with seed 2');
+    expect(sandbox.stderr).toContain('the unmodified code violates a property of calm with seed 2');
     expect(sandbox.stderr).toContain('npm run sim -- --scenario calm --seed 2');
   });
 
@@ -189,7 +189,7 @@ describe('mutants', () => {
     expect(await sandbox.run(new FakeBackend(), '--mutant', 'no-nop')).toBe(2);
     expect(sandbox.stderr).toContain("--mutant: there is no mutant 'no-nop'; did you mean no-noop?");
     expect(await sandbox.run(new FakeBackend(), '--mutant', 'no-noop')).toBe(5);
-    expect(sandbox.stderr).toContain('this program was made without a mutant, not with no-noop');
+    expect(sandbox.stderr).toContain('this program was built without a mutant, not with no-noop');
     sandbox.mutant = 'no-noop';
     expect(await sandbox.run(new FakeBackend(), '--seed', '1', '--mutant', 'no-noop')).toBe(0);
   });

@@ -152,11 +152,9 @@ function propertiesOf({ family, property }: Mutant): readonly string[] | null {
 function unsound(scenario: string, seeds: readonly number[]): CommandError {
   return new CommandError(
     'internal',
-    `the code as it is violates a property of ${scenario} with ${seeds.length === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}: what the same seeds say of known bugs means nothing`,
+    `the unmodified code violates a property of ${scenario} with ${seeds.length === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}: results for known bugs with these seeds are meaningless`,
     {
-      notes: [
-        `See for yourself: ${COMMAND} ${scenarioOption(scenario).join(' ')} --seed ${String(seeds[0])}`,
-      ],
+      notes: [`Reproduce it: ${COMMAND} ${scenarioOption(scenario).join(' ')} --seed ${String(seeds[0])}`],
     },
   );
 }
@@ -181,13 +179,13 @@ const DEFAULT_SEEDS = '1..200';
 /** The command `mutants`. */
 export const MUTANTS: Subcommand<MutantsRequest> = {
   name: 'mutants',
-  about: 'how soon each known bug is found',
+  about: 'measure how quickly each known bug is found',
   options: [
-    ['--only <ID,ID>', 'these bugs alone (see list mutants)'],
-    ['--shrink', 'make the first failure of each small: a minute more for each at most'],
+    ['--only <ID,ID>', 'only these bugs (see list mutants)'],
+    ['--shrink', 'shrink the first failure of each (up to a minute per bug)'],
   ],
   accepts: [...SHOWING, 'system', 'junit', 'seeds', 'jobs'],
-  help: asCalled(`Also accepted: --system (the bugs of a system of your own), --seeds (default: 1..200), --jobs
+  help: asCalled(`Also accepted: --system (the bugs of your own system), --seeds (default: 1..200), --jobs
 (default: all processors), --junit, --json, --quiet, --verbose.
 
 Examples:
@@ -196,9 +194,9 @@ Examples:
   npm run sim -- --mutant no-noop --seed 1         one run with the bug in the code
   npm run sim -- list mutants
 
-A known bug is a small change of core's sources, made while they are bundled. Each has a scenario
-and the properties that are meant to find it: a campaign with these is made over the changed code.
-Then the code as it is runs with the same seeds, and must violate nothing. Exit code 1: a bug was
+A known bug is a small patch to core's sources, applied during bundling. Each has a scenario
+and the properties that are meant to find it: a campaign with these runs on the patched code.
+Then the unmodified code runs with the same seeds, and must violate nothing. Exit code 1: a bug was
 missed. The report then says whether no run reached it, or no property noticed it.
 `),
   read: ({ own: { only, shrink }, raw }) => ({

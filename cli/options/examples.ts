@@ -2,43 +2,43 @@ import { asCalled } from '../../reports/index.ts';
 
 /** Stands below the help of the command. */
 export const EXAMPLES = asCalled(`Examples:
-  npm run sim -- --seed 42                         one run of the controller cluster: a verdict on
-                                                   each of its four documented properties
+  npm run sim -- init postgres                     create an example service with PostgreSQL
+  npm run sim -- --system ./lock.ts --seeds 1..200 test your own protocol (see docs/systems.md) or
+                                                   Node service (see docs/programs.md)
+  npm run sim -- --seed 42                         one run of the built-in controller cluster: a
+                                                   verdict on its four documented properties
   npm run sim -- --seed 42 --scenario isolation    another scenario
-  npm run sim -- --scenario ./mine.yaml --trace    your own, with a seed drawn for you and a trace
+  npm run sim -- --scenario ./mine.yaml --trace    your own, with a random seed and a trace
   npm run sim -- --seeds 1..2000                   a campaign over two thousand fault plans, on all
                                                    cores; the result is the same with --jobs 1
-  npm run sim -- --seeds 1..2000 --resume          what Ctrl-C has stopped goes on
-  npm run sim -- --for 10m --scenario membership   as many as ten minutes allow, from seed 1 on
+  npm run sim -- --seeds 1..2000 --resume          resume after Ctrl-C
+  npm run sim -- --for 10m --scenario membership   as many runs as fit in ten minutes, from seed 1
   npm run sim -- --until-covered --for 10m --scenario swarm
-                                                   only until every state was seen that a campaign
-                                                   should see (kind sometimes in list properties)
-  npm run sim -- --system ./lock.ts --seeds 1..200 a system of your own (see docs/systems.md), or a
-                                                   server as it is, such as one with express (see
-                                                   docs/programs.md)
+                                                   stop once every coverage state is seen (kind
+                                                   sometimes in list properties)
   npm run sim -- --seed 1 --scenario slow-network --config ctrl1.yaml
-                                                   what your controllers' settings do there
-  npm run sim -- check-config ctrl1.yaml           whether that file is right, and what it comes to
-  npm run sim -- check-history h.jsonl --model kv  whether what your own clients saw is linearizable
-  npm run -s sim -- --seeds 1..200 --json          for a program to read
-  npm run sim -- --seeds 1..200 --junit r.xml      for a CI server to read (see docs/ci.md)
-  npm run sim -- --seeds 1..50 --mutant no-noop    whether a known bug is found
+                                                   test your controllers' settings
+  npm run sim -- check-config ctrl1.yaml           validate that file and print its settings
+  npm run sim -- check-history h.jsonl --model kv  check a client history for linearizability
+  npm run -s sim -- --seeds 1..200 --json          machine-readable output
+  npm run sim -- --seeds 1..200 --junit r.xml      JUnit XML for a CI server (see docs/ci.md)
+  npm run sim -- --seeds 1..50 --mutant no-noop    check that a known bug is found
   npm run sim -- replay reports/out/chaos-17/trace.jsonl
-                                                   a failure once more, event by event
+                                                   replay a failure, event by event
 
-When a property is violated, the run is repeated with its trace: what was expected, what was seen,
-the events that led there and the command that replays them are printed, and kept in reports/out.
+When a property is violated, the run is repeated with tracing. The expected and actual values, the
+events that led to the violation and the replay command are printed, and saved in reports/out.
 
 Exit codes:
   0  nothing was violated
   1  a property was violated, a replay reproduced a violation, mutants missed a known bug, or a
      history is not linearizable
-  2  an option, a scenario, a configuration, a trace or a history was wrong, or a file could not be
-     written
+  2  an option, a scenario, a configuration, a trace or a history was invalid, or a file could not
+     be written
   3  a run was not deterministic, or a replay diverged from its trace
-  4  a campaign never exercised a property that its scenario or --properties asks for, or nothing
-     succeeded that was tried in it; or a history has no completed operation, or the search for its
-     order reached its limit
-  5  a fault in Lockstep itself
-130  interrupted: what was known by then was printed
+  4  a campaign never exercised a property that its scenario or --properties requires, or none of
+     its requests succeeded; or a history has no completed operation, or its check reached the step
+     limit
+  5  internal error in Lockstep
+130  interrupted: partial results were printed
 `);

@@ -21,7 +21,7 @@ export function refuseOthers(command: string, program: Command, allowed: readonl
   for (const option of program.options) {
     const name = option.attributeName();
     if (program.getOptionValueSource(name) === 'cli' && !allowed.includes(name)) {
-      throw new CommandError('usage', `${option.long ?? name} does not go with ${command}`);
+      throw new CommandError('usage', `${option.long ?? name} cannot be used with ${command}`);
     }
   }
 }
@@ -31,7 +31,7 @@ export function unknownWord(given: string): CommandError {
   const word = withoutPasswords(given);
   const option = /\.ya?ml$/i.test(word) ? '--scenario' : /\.[cm]?[jt]s$/i.test(word) ? '--system' : null;
   if (option !== null) {
-    const hint = `a file is given with its option: did you mean ${option} ${word}?`;
+    const hint = `a file needs its option: did you mean ${option} ${word}?`;
     return new CommandError('usage', `unknown command '${word}': ${hint}`);
   }
   const commands = SUBCOMMANDS.map(({ name }) => name);

@@ -54,7 +54,7 @@ export function jobsOf({ jobs }: RawOptions): number | null {
 /** How what is found is shown. */
 export function showOf({ json, quiet, verbose }: RawOptions): ShowOptions {
   if (quiet === true && verbose === true)
-    throw new CommandError('usage', '--verbose does not go with --quiet: give one of the two');
+    throw new CommandError('usage', '--verbose cannot be used with --quiet: use only one');
   return { json: json === true, quiet: quiet === true, ...(verbose === true ? { verbose } : {}) };
 }
 
@@ -63,7 +63,7 @@ export function shrinkTimeOf({ shrink, shrinkFor }: RawOptions): number {
   if (shrink !== false)
     return shrinkFor === undefined ? DEFAULT_SHRINK_MS : durationValue('--shrink-for', shrinkFor) / 1000;
   if (shrinkFor === undefined) return 0;
-  throw new CommandError('usage', '--shrink-for does not go with --no-shrink: give one of the two');
+  throw new CommandError('usage', '--shrink-for cannot be used with --no-shrink: use only one');
 }
 
 /** For how many milliseconds it is looked for why clients waited. */

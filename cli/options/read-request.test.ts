@@ -104,13 +104,13 @@ describe('one run', () => {
   it('prints tables with --verbose, which is the opposite of --quiet', () => {
     expect(request('--verbose')).toEqual({ ...run, verbose: true });
     expect(request('replay', 'x.jsonl', '--verbose')).toMatchObject({ command: 'replay', verbose: true });
-    expect(problem('--verbose', '--quiet')).toBe('--verbose does not go with --quiet: give one of the two');
+    expect(problem('--verbose', '--quiet')).toBe('--verbose cannot be used with --quiet: use only one');
   });
 
   it('looks for a smaller failure for as long as the options say, or not at all', () => {
     expect(request('--shrink-for', '5s')).toEqual({ ...run, shrinkMs: 5_000, shrinksAgain: true });
     expect(request('--no-shrink')).toEqual({ ...run, shrinkMs: 0 });
-    expect(problem('--no-shrink', '--shrink-for', '5s')).toContain('give one of the two');
+    expect(problem('--no-shrink', '--shrink-for', '5s')).toContain('use only one');
   });
 });
 
@@ -283,8 +283,8 @@ describe('a bad option gets one clear sentence with the nearest valid word', () 
     [['--sceanrio', 'calm'], /did you mean --scenario\?/],
     [['--jsn'], /did you mean --json\?/],
     [['-x'], /^unknown option '-x'$/],
-    [['--seed', ''], /^--seed was given an empty text/],
-    [['--seed='], /^--seed was given an empty text/],
+    [['--seed', ''], /^--seed was given an empty string/],
+    [['--seed='], /^--seed was given an empty string/],
     [['--seed', '1', '--seed', '2'], /^--seed is given twice$/],
     [['--json', '--json'], /^--json is given twice$/],
     [['--scenario', 'a', '--scenario=b'], /^--scenario is given twice$/],
@@ -303,13 +303,13 @@ describe('a bad option gets one clear sentence with the nearest valid word', () 
     [['--seeds', '1.5..3'], /not '1\.5\.\.3'$/],
     [['--seeds', '1..9007199254740992'], /not '1\.\.9007199254740992'$/],
     [['--seeds', '9..3'], /^--seeds 9\.\.3 is empty: .* try 3\.\.9$/],
-    [['--for', '10'], /^--for takes a length of time with its unit, such as .*, not '10'$/],
+    [['--for', '10'], /^--for takes a duration with its unit, such as .*, not '10'$/],
     [['--for', 'ten minutes'], /not 'ten minutes'$/],
     [['--for', '-5m'], /not '-5m'$/],
     [['--for', '10q'], /not '10q'$/],
     [['--for', '0s'], /^--for must be longer than zero, not '0s'$/],
     [['--for', '1001h'], /^--for can be at most 1000h/],
-    [['--duration', '5'], /^--duration takes a length of time/],
+    [['--duration', '5'], /^--duration takes a duration/],
     [['--duration', '5M'], /^--duration takes .* not '5M'$/],
     [['--duration', '0ms'], /^--duration must be longer than zero/],
     [['--nodes', '0'], /^--nodes takes an integer from 1 to 101, not '0'$/],
@@ -321,27 +321,21 @@ describe('a bad option gets one clear sentence with the nearest valid word', () 
     [['--seeds', '1..9', '--jobs', '1025'], /^--jobs takes an integer from 1 to 1024, not '1025'$/],
     [['--seeds', '1..9', '--jobs', '1.5'], /^--jobs takes an integer .* not '1\.5'$/],
     [['--jobs', 'all'], /^--jobs takes an integer .* not 'all'$/],
-    [['--properties', ''], /^--properties takes names with commas between them/],
+    [['--properties', ''], /^--properties takes comma-separated names/],
     [['--properties', 'a,,b'], /not 'a,,b'$/],
     [['--properties', 'a,b,a'], /^--properties names a twice: name it once$/],
     [['--out', ''], /^--out takes a path/],
     [['--scenario', ''], /^--scenario takes a path/],
-    [
-      ['--seed', '1', '--seeds', '1..2'],
-      /^--seed is for one run and --seeds for a campaign: give one of the two$/,
-    ],
+    [['--seed', '1', '--seeds', '1..2'], /^--seed is for one run and --seeds for a campaign: use only one$/],
     [['--seed', '--for', '10m'], /^--seed is for one run and --for for a campaign/],
     [['--seed', '1', '--until-covered'], /^--seed is for one run and --until-covered for a campaign/],
-    [
-      ['--until-sure', '1/9', '--until-failure'],
-      /^--until-sure decides the seeds: leave out --until-failure$/,
-    ],
-    [['--until-covered', '--trace'], /^--trace goes with one run, not with --until-covered/],
-    [['mutants', '--until-covered'], /^--until-covered does not go with mutants$/],
-    [['replay', 'x.jsonl', '--until-covered'], /^--until-covered does not go with replay$/],
-    [['--seed', '1', '--resume'], /^--resume goes with a campaign: give its --seeds or its --for, too$/],
-    [['--seeds', '1..2', '--trace'], /^--trace goes with one run, not with --seeds/],
-    [['--for', '1m', '--trace'], /^--trace goes with one run, not with --for/],
+    [['--until-sure', '1/9', '--until-failure'], /^--until-sure chooses the seeds: omit --until-failure$/],
+    [['--until-covered', '--trace'], /^--trace is for one run, not for --until-covered/],
+    [['mutants', '--until-covered'], /^--until-covered cannot be used with mutants$/],
+    [['replay', 'x.jsonl', '--until-covered'], /^--until-covered cannot be used with replay$/],
+    [['--seed', '1', '--resume'], /^--resume requires a campaign: add its --seeds or --for$/],
+    [['--seeds', '1..2', '--trace'], /^--trace is for one run, not for --seeds/],
+    [['--for', '1m', '--trace'], /^--trace is for one run, not for --for/],
     [['lst'], /^unknown command 'lst': did you mean list\?$/],
     [['reply', 'x'], /^unknown command 'reply': did you mean replay\?$/],
     [
@@ -353,9 +347,9 @@ describe('a bad option gets one clear sentence with the nearest valid word', () 
     [['./lock.ts'], /did you mean --system .\/lock.ts\?$/],
     [['mutant'], /^unknown command 'mutant': did you mean mutants\?$/],
     [['mutants', 'x'], /^too many arguments for mutants/],
-    [['mutants', '--only', 'a,,b'], /^--only takes names with commas between them/],
+    [['mutants', '--only', 'a,,b'], /^--only takes comma-separated names/],
     [['mutants', '--seeds', '5..1'], /^--seeds 5\.\.1 is empty/],
-    [['mutants', '--scenario', 'calm'], /^--scenario does not go with mutants$/],
+    [['mutants', '--scenario', 'calm'], /^--scenario cannot be used with mutants$/],
     [['mutants', '--jobs', '0'], /^--jobs /],
     [
       ['check-history'],
@@ -367,7 +361,7 @@ describe('a bad option gets one clear sentence with the nearest valid word', () 
     [['check-history', 'x', '--model', 'cas-registr'], /; did you mean cas-register\?$/],
     [['check-history', 'x', '--model', 'kv', '--model', 'kv'], /^--model is given twice$/],
     [['check-history', 'x', '--model', 'kv', '--steps', '0'], /^--steps takes an integer from 1 to/],
-    [['check-history', 'x', '--model', 'kv', '--seed', '1'], /^--seed does not go with check-history$/],
+    [['check-history', 'x', '--model', 'kv', '--seed', '1'], /^--seed cannot be used with check-history$/],
     [['check-histori', 'x'], /^unknown command 'check-histori': did you mean check-history\?$/],
 
     [['--mutant'], /^the value is missing: --mutant <ID>$/],
@@ -376,22 +370,22 @@ describe('a bad option gets one clear sentence with the nearest valid word', () 
     [['replay', 'a', 'b'], /^too many arguments for replay: Expected 1 argument but got 2$/],
     [['check-config'], /^check-config takes the controller's configuration: check-config ctrl1\.yaml$/],
     [['check-config', ''], /^check-config takes a path/],
-    [['check-config', 'a', '--seed', '1'], /^--seed does not go with check-config$/],
+    [['check-config', 'a', '--seed', '1'], /^--seed cannot be used with check-config$/],
     [['chek-config', 'a'], /^unknown command 'chek-config': did you mean check-config\?$/],
     [['--config'], /^the value is missing: --config </],
     [['--config', ''], /^--config takes a path/],
     [['--config', 'a', '--config', 'b'], /^--config is given twice$/],
-    [['replay', 'a', '--config', 'b'], /^--config does not go with replay$/],
-    [['replay', 'a', '--seed', '1'], /^--seed does not go with replay$/],
-    [['replay', 'a', '--out', 'b'], /^--out does not go with replay$/],
-    [['replay', 'a', '--trace'], /^--trace does not go with replay$/],
+    [['replay', 'a', '--config', 'b'], /^--config cannot be used with replay$/],
+    [['replay', 'a', '--seed', '1'], /^--seed cannot be used with replay$/],
+    [['replay', 'a', '--out', 'b'], /^--out cannot be used with replay$/],
+    [['replay', 'a', '--trace'], /^--trace cannot be used with replay$/],
     [['--junit'], /^the value is missing: --junit <FILE>$/],
     [['--junit', ''], /^--junit takes a path/],
     [['--junit', 'a', '--junit', 'b'], /^--junit is given twice$/],
-    [['list', '--junit', 'a'], /^--junit does not go with list$/],
-    [['check-config', 'a', '--junit', 'b'], /^--junit does not go with check-config$/],
-    [['list', '--nodes', '3'], /^--nodes does not go with list$/],
-    [['list', '--no-shrink'], /^--no-shrink does not go with list$/],
+    [['list', '--junit', 'a'], /^--junit cannot be used with list$/],
+    [['check-config', 'a', '--junit', 'b'], /^--junit cannot be used with check-config$/],
+    [['list', '--nodes', '3'], /^--nodes cannot be used with list$/],
+    [['list', '--no-shrink'], /^--no-shrink cannot be used with list$/],
     [
       ['list', 'scenaros'],
       /^list takes scenarios, properties, mutants or nothing, not 'scenaros'; did you mean scenarios\?$/,

@@ -59,15 +59,15 @@ export function readRequest(argv: readonly string[], conditions: ReadingConditio
       json: argv.includes('--json'),
     };
   }
-  if (found.asked === undefined) throw new Error('no command has taken the arguments');
+  if (found.asked === undefined) throw new Error('no command handled the arguments');
   return { kind: 'request', ...found.asked };
 }
 
 function commandLine({ version }: ReadingConditions, take: (asked: Asked) => void): Command {
   const program = new Command(COMMAND)
     .description(
-      'Runs a simulated cluster through the faults that a seed draws, checks every property after every\n' +
-        'event, and gives a verdict. The same seed gives the same run, event by event.',
+      'Deterministic simulation testing for protocols and Node services. Runs a system on a virtual clock,\n' +
+        'injects faults, and checks every property after every event. The same seed gives the same run.',
     )
     .usage('[options] | COMMAND [FILE]')
     .version(version, '-V, --version', 'print the version')

@@ -29,7 +29,7 @@ export function runOptions(): Option[] {
   return [
     new Option(
       '--seed [SEED]',
-      "one run; an integer from 0 to 2^53−1 or any text (if left out, the scenario's own, or drawn)",
+      "one run; an integer from 0 to 2^53−1 or any string (default: the scenario's seed, or random)",
     ),
     new Option(
       '--scenario <NAME>',
@@ -37,52 +37,52 @@ export function runOptions(): Option[] {
     ),
     new Option(
       '--system <FILE>',
-      'a system of your own: a module such as ./lock.ts (see docs/systems.md; docs/programs.md for an ordinary server)',
+      'your own system: a module such as ./lock.ts (see docs/systems.md; docs/programs.md for a Node service)',
     ),
     new Option(
       '--upgrade-from <REF>',
-      "begin with the programs of this git tag or commit, and upgrade them to the working tree's (see docs/upgrades.md)",
+      "start with the programs of this git tag or commit, and upgrade them to the working tree's (see docs/upgrades.md)",
     ),
-    new Option('--nodes <N>', "size of the cluster, instead of the scenario's"),
+    new Option('--nodes <N>', 'cluster size (overrides the scenario)'),
     new Option(
       '--duration <TIME>',
-      "length of the run before its recovery, such as 5m, instead of the scenario's",
+      'virtual time before the recovery phase, such as 5m (overrides the scenario)',
     ),
-    new Option('--config <FILE>', "a controller's YAML that all nodes run with, instead of the scenario's"),
+    new Option('--config <FILE>', 'controller configuration (YAML) for all nodes (overrides the scenario)'),
     new Option('--properties <ID,ID>', 'check only these (see list properties)'),
-    new Option('--mutant <ID>', 'with a known bug in the code (see list mutants)'),
-    new Option('--trace', 'write the trace of the run even if nothing is violated'),
+    new Option('--mutant <ID>', 'inject a known bug into the code (see list mutants)'),
+    new Option('--trace', 'write the trace even if the run passes'),
     new Option(
       '--report',
-      'write a page that shows the run in a browser, and its trace, even if nothing is violated; or the page of a campaign',
+      'write the HTML report and trace even if the run passes; or the HTML report of a campaign',
     ),
-    new Option('--seeds <A..B>', 'a campaign: one run for each seed of the range, both ends included'),
-    new Option('--shard <K/N>', 'only the K-th of N parts of these seeds, for merge to add up'),
-    new Option('--queue <URL>', 'have workers on other machines make the runs (see docs/campaigns.md)'),
-    new Option('--for <TIME>', 'a campaign that ends after this real time, such as 10m'),
+    new Option('--seeds <A..B>', 'a campaign: one run per seed of the range, inclusive'),
+    new Option('--shard <K/N>', 'run only shard K of N of these seeds (see merge)'),
+    new Option('--queue <URL>', 'distribute the runs to workers on other machines (see docs/campaigns.md)'),
+    new Option('--for <TIME>', 'a campaign that ends after this wall-clock time, such as 10m'),
     new Option(
       '--until-covered',
-      `a campaign that ends as soon as every state is seen (default: --seeds ${DEFAULT_SEEDS})`,
+      `a campaign that ends once every coverage state is seen (default: --seeds ${DEFAULT_SEEDS})`,
     ),
     new Option(
       '--until-failure',
-      `a campaign that ends with the first run that fails (default: --seeds ${DEFAULT_SEEDS})`,
+      `a campaign that ends at the first failure (default: --seeds ${DEFAULT_SEEDS})`,
     ),
     new Option(
       '--until-sure <K/N>',
-      'a campaign that shows with 95 % certainty whether a failure is gone that K of N seeds had',
+      'a campaign that shows with 95 % confidence whether a failure seen in K of N seeds is fixed',
     ),
-    new Option('--jobs <N>', 'runs of a campaign at a time (default: as many as there are processors)'),
-    new Option('--resume', 'go on where a campaign with the same options was stopped'),
-    new Option('--out <DIR>', `where traces and reports are written (default: ${DEFAULT_OUT})`),
-    new Option('--no-shrink', 'do not look for the smallest run that fails in the same way'),
-    new Option('--shrink-for <TIME>', 'look no longer than this for each failure (default: 60s)'),
-    new Option('--explain', 'find out by experiment why clients waited in a run (see explain)'),
-    new Option('--explain-for <TIME>', 'take no longer than this for it (default: 30s)'),
-    new Option('--junit <FILE>', 'write JUnit XML, for CI servers to read'),
-    new Option('--json', 'one JSON document on stdout and nothing else (with npm run -s)'),
-    new Option('--quiet', 'the verdict only'),
-    new Option('--verbose', 'all that is known, in tables, before the summary'),
+    new Option('--jobs <N>', 'parallel runs of a campaign (default: number of processors)'),
+    new Option('--resume', 'resume an interrupted campaign with the same options'),
+    new Option('--out <DIR>', `folder for traces and reports (default: ${DEFAULT_OUT})`),
+    new Option('--no-shrink', 'do not shrink failures to a minimal run'),
+    new Option('--shrink-for <TIME>', 'time limit for shrinking each failure (default: 60s)'),
+    new Option('--explain', 'find the faults that made clients wait (see explain)'),
+    new Option('--explain-for <TIME>', 'time limit for --explain (default: 30s)'),
+    new Option('--junit <FILE>', 'write JUnit XML for CI servers'),
+    new Option('--json', 'print only one JSON document on stdout (with npm run -s)'),
+    new Option('--quiet', 'print only the verdict'),
+    new Option('--verbose', 'print detailed tables before the summary'),
   ];
 }
 
@@ -107,18 +107,18 @@ export function runOrCampaign(raw: RawOptions): RunRequest | CampaignRequest {
     ...showOf(raw),
   };
   if (raw.explainFor !== undefined && raw.explain !== true)
-    throw new CommandError('usage', '--explain-for goes with --explain');
+    throw new CommandError('usage', '--explain-for requires --explain');
   const jobs = jobsOf(raw);
   if (raw.untilSure !== undefined) return runOrCampaign(withConfirmingSeeds(raw.untilSure, raw));
   const openEnd = openEndOf(raw);
   if (raw.shard !== undefined && (raw.seeds === undefined || openEnd !== undefined)) {
-    const why = raw.seeds === undefined ? 'needs --seeds' : `does not go with ${String(openEnd)}`;
-    throw new CommandError('usage', `--shard ${why}: its parts are parts of a range of seeds`);
+    const why = raw.seeds === undefined ? 'needs --seeds' : `cannot be used with ${String(openEnd)}`;
+    throw new CommandError('usage', `--shard ${why}: shards divide a range of seeds`);
   }
   if (raw.queue !== undefined) expectQueueable(raw);
   if (raw.seeds === undefined && openEnd === undefined) {
     if (raw.resume === true)
-      throw new CommandError('usage', '--resume goes with a campaign: give its --seeds or its --for, too');
+      throw new CommandError('usage', '--resume requires a campaign: add its --seeds or --for');
     const seed = raw.seed === undefined || raw.seed === true ? null : seedValue(raw.seed);
     return {
       command: 'run',
@@ -130,16 +130,13 @@ export function runOrCampaign(raw: RawOptions): RunRequest | CampaignRequest {
     };
   }
   if (raw.explain === true)
-    throw new CommandError('usage', '--explain goes with one run, not with a campaign: give its --seed');
+    throw new CommandError('usage', '--explain requires a single run, not a campaign: use --seed');
   const campaign = raw.seeds === undefined ? String(openEnd) : '--seeds';
   if (raw.seed !== undefined) {
-    throw new CommandError(
-      'usage',
-      `--seed is for one run and ${campaign} for a campaign: give one of the two`,
-    );
+    throw new CommandError('usage', `--seed is for one run and ${campaign} for a campaign: use only one`);
   }
   if (raw.trace === true) {
-    const message = `--trace goes with one run, not with ${campaign}: a campaign writes the traces of its failures`;
+    const message = `--trace is for one run, not for ${campaign}: a campaign writes the traces of its failures`;
     throw new CommandError('usage', message);
   }
   const seeds = raw.seeds ?? (raw.for === undefined ? DEFAULT_SEEDS : undefined);
@@ -170,9 +167,9 @@ function openEndOf(raw: RawOptions): string | undefined {
 
 function expectQueueable(raw: RawOptions): void {
   if (raw.jobs !== undefined)
-    throw new CommandError('usage', '--jobs does not go with --queue: give it to the workers');
+    throw new CommandError('usage', '--jobs cannot be used with --queue: pass it to the workers');
   const other = raw.shard === undefined ? openEndOf(raw) : '--shard';
-  const why = other !== undefined ? `does not go with ${other}` : 'needs --seeds';
+  const why = other !== undefined ? `cannot be used with ${other}` : 'needs --seeds';
   if (other !== undefined || raw.seeds === undefined)
     throw new CommandError('usage', `--queue ${why}: workers share a range of seeds`);
 }
@@ -181,8 +178,7 @@ function expectQueueable(raw: RawOptions): void {
 function withConfirmingSeeds(text: string, { untilSure: _, ...raw }: RawOptions): RawOptions {
   const given = (['seed', 'seeds'] as const).find((name) => raw[name] !== undefined);
   const other = given === undefined ? openEndOf(raw) : `--${given}`;
-  if (other !== undefined)
-    throw new CommandError('usage', `--until-sure decides the seeds: leave out ${other}`);
+  if (other !== undefined) throw new CommandError('usage', `--until-sure chooses the seeds: omit ${other}`);
   const match = /^\s*(\d{1,9})\s*\/\s*(\d{1,9})\s*$/.exec(text);
   const [failures, runs] = [Number(match?.[1]), Number(match?.[2])];
   if (!(failures >= 1 && failures <= runs)) {
@@ -202,6 +198,6 @@ function scenarioOf(raw: RawOptions): string {
       : pathValue('--scenario', raw.scenario);
   const other = OF_CLUSTERS.find((name) => raw[name] !== undefined);
   if (other === 'scenario') throw scenarioBesideSystem();
-  if (other !== undefined) throw new CommandError('usage', `--${other} does not go with --system`);
+  if (other !== undefined) throw new CommandError('usage', `--${other} cannot be used with --system`);
   return systemValue(raw.system);
 }

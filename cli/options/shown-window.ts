@@ -26,15 +26,18 @@ export function windowOf(
   const only = (['from', 'to', 'node'] as const).find((name) => raw[name] !== undefined);
   const format = raw.export === undefined ? undefined : formatOf(raw.export);
   if (format !== undefined && only !== undefined)
-    throw new CommandError('usage', `--${only} does not go with --export: it has the whole run`);
+    throw new CommandError(
+      'usage',
+      `--${only} cannot be used with --export: an export contains the whole run`,
+    );
   if (raw.text !== true && only !== undefined)
-    throw new CommandError('usage', `--${only} goes with --text: a page has the whole run`);
+    throw new CommandError('usage', `--${only} requires --text: the HTML report contains the whole run`);
   const from = raw.from === undefined ? 0 : momentValue('--from', raw.from);
   const to = raw.to === undefined ? Infinity : momentValue('--to', raw.to);
   if (from > to)
     throw new CommandError(
       'usage',
-      `--from ${raw.from ?? ''} is after --to ${raw.to ?? ''}: nothing is in between`,
+      `--from ${raw.from ?? ''} is after --to ${raw.to ?? ''}: the range is empty`,
     );
   return {
     text: raw.text === true,
@@ -57,7 +60,7 @@ function formatOf(text: string): ExportFormat {
 function momentValue(option: string, text: string): Micros {
   const match = /^(\d{1,6}):([0-5]?\d)(?:\.(\d{1,6}))?$/.exec(text.trim());
   if (match === null) {
-    const message = `${option} takes a time of the run in minutes and seconds, such as 0:57 or 0:57.415, not '${text}'`;
+    const message = `${option} takes a virtual time in minutes and seconds, such as 0:57 or 0:57.415, not '${text}'`;
     throw new CommandError('usage', message);
   }
   const [, minutes, seconds, fraction = ''] = match;

@@ -15,8 +15,8 @@ it('makes as many runs as a fix needs, with other seeds', () => {
 it.each([
   [['--until-sure', '5/4'], "such as 5/200, not '5/4'"],
   [['--until-sure', '0/4'], "such as 5/200, not '0/4'"],
-  [['--until-sure', '1/4', '--seeds', '1..9'], '--until-sure decides the seeds: leave out --seeds'],
-  [['--until-sure', '1/4', '--until-covered'], 'leave out --until-covered'],
+  [['--until-sure', '1/4', '--seeds', '1..9'], '--until-sure chooses the seeds: omit --seeds'],
+  [['--until-sure', '1/4', '--until-covered'], 'omit --until-covered'],
 ])('is explained where it makes no sense: %j', (argv, message) => {
   expect(() => read(...argv)).toThrow(message);
 });

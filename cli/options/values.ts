@@ -28,7 +28,7 @@ function trimmed(text: string): string {
 export function seedValue(given: string): Seed {
   const text = trimmed(given);
   if (text === '')
-    throw new CommandError('usage', '--seed was given an empty text; leave the value out to draw a seed');
+    throw new CommandError('usage', '--seed was given an empty string; omit the value for a random seed');
   return parseSeed(text);
 }
 
@@ -59,7 +59,7 @@ export function durationValue(option: string, text: string): Micros {
   if (Number.isNaN(micros)) {
     throw new CommandError(
       'usage',
-      `${option} takes a length of time with its unit, such as 500ms, 90s, 10m or 2h, not '${text}'`,
+      `${option} takes a duration with its unit, such as 500ms, 90s, 10m or 2h, not '${text}'`,
     );
   }
   if (micros <= 0) throw new CommandError('usage', `${option} must be longer than zero, not '${text}'`);
@@ -85,10 +85,7 @@ export function integerValue(option: string, text: string, min: number, max: num
 export function wordListValue(option: string, text: string): string[] {
   const words = text.split(',').map(trimmed);
   if (words.includes('')) {
-    throw new CommandError(
-      'usage',
-      `${option} takes names with commas between them, such as a,b, not '${text}'`,
-    );
+    throw new CommandError('usage', `${option} takes comma-separated names, such as a,b, not '${text}'`);
   }
   const twice = words.find((word, at) => words.indexOf(word) !== at);
   if (twice !== undefined) {
@@ -110,7 +107,7 @@ export function systemValue(text: string): string {
   if (isSystemPath(path)) return pathOfModule(path);
   throw new CommandError(
     'usage',
-    `--system takes the path of a module of TypeScript or JavaScript, such as ./lock.ts, not '${text}'`,
+    `--system takes the path of a TypeScript or JavaScript module, such as ./lock.ts, not '${text}'`,
   );
 }
 
@@ -130,7 +127,7 @@ export function oneOf<T extends string>(
 
 /** Why `--scenario` and `--system` are not given together, and what to give instead. */
 export function scenarioBesideSystem(): CommandError {
-  return new CommandError('usage', '--scenario does not go with --system', {
+  return new CommandError('usage', '--scenario cannot be used with --system', {
     notes: ['A scenario file names its system itself (system:), so --scenario FILE is enough.'],
   });
 }

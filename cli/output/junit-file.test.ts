@@ -107,7 +107,7 @@ describe('--junit', () => {
     expect(await run('--seed', '17')).toBe(2);
     expect(sandbox.stderr).toMatch(/^error: cannot write .*r\.xml: /);
     expect(sandbox.stderr).toContain(
-      'It was to say of chaos-17: one-leader-per-term: seed 17: Term 7 has two leaders: ctrl1 and ctrl3.\n',
+      'Unwritten result of chaos-17: one-leader-per-term: seed 17: Term 7 has two leaders: ctrl1 and ctrl3.\n',
     );
     expect(readdirSync(join(sandbox.directory, 'results/a'))).toEqual(['r.xml']);
     bench.outcome = (seed) => {
@@ -117,7 +117,7 @@ describe('--junit', () => {
     rmSync(path(), { recursive: true });
     expect(await run('--seeds', '1..2', '--json')).toBe(2);
     const { error } = errorDocumentSchema.parse(JSON.parse(sandbox.stdout));
-    expect(error.message).toContain('It was to say of chaos: nothing is wrong');
+    expect(error.message).toContain('Unwritten result of chaos: passed');
   });
 
   it('of a campaign that is vacuous has an error', async () => {
@@ -150,9 +150,9 @@ describe('--junit', () => {
       const [error] = testCase(written(), 'completed').children;
       expect(error?.attributes).toEqual({
         type: 'internal',
-        message: 'a fault in Lockstep itself, in seed 3 of chaos: boom',
+        message: 'internal error in Lockstep, in seed 3 of chaos: boom',
       });
-      expect(error?.text).toContain('Make it happen again with: npm run sim -- --seed 3');
+      expect(error?.text).toContain('Reproduce it with: npm run sim -- --seed 3');
     }
   });
 
@@ -182,7 +182,7 @@ describe('--junit', () => {
     const [error] = testCase(written(), 'completed').children;
     expect(error?.attributes['type']).toBe('divergence');
     expect(error?.text).toMatch(
-      /a\/trace\.jsonl:12: the run does not follow the trace[^]*the trace says {2}this/,
+      /a\/trace\.jsonl:12: the run diverges from the trace[^]*in the trace {2}this/,
     );
   });
 
@@ -265,8 +265,8 @@ describe('--junit is refused before any work, with exit code 2,', () => {
 
   it('where a link, or a device, would be taken away', async () => {
     symlinkSync('elsewhere', join(sandbox.directory, 'link'));
-    await refused('link', /cannot write link: it is no ordinary file/);
-    await refused('/dev/null', /cannot write \/dev\/null: it is no ordinary file/);
+    await refused('link', /cannot write link: it is not a regular file/);
+    await refused('/dev/null', /cannot write \/dev\/null: it is not a regular file/);
   });
 
   it('below something that is no directory', async () => {

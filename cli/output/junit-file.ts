@@ -84,9 +84,9 @@ export class JunitFile {
 /** What is wrong, in a line each, or that nothing is. */
 function inShort({ name, cases }: JunitSuite): string[] {
   const wrong = cases.flatMap(({ name: id, outcome }) =>
-    'message' in outcome ? [`It was to say of ${name}: ${id}: ${outcome.message}`] : [],
+    'message' in outcome ? [`Unwritten result of ${name}: ${id}: ${outcome.message}`] : [],
   );
-  return wrong.length === 0 ? [`It was to say of ${name}: nothing is wrong`] : wrong;
+  return wrong.length === 0 ? [`Unwritten result of ${name}: passed`] : wrong;
 }
 
 /**
@@ -100,5 +100,5 @@ function expectReplaceable(path: string, given: string): void {
   new OutputFile(path).abandon();
   const there = lstatSync(path, { throwIfNoEntry: false });
   if (there === undefined || there.isFile()) return;
-  throw refusal(there.isDirectory() ? 'a directory' : 'no ordinary file');
+  throw refusal(there.isDirectory() ? 'a directory' : 'not a regular file');
 }

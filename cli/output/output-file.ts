@@ -107,7 +107,7 @@ export function writeFileWhole(path: string, content: string): void {
  * @throws {CommandError} of kind `output`
  */
 export function expectWritable(directory: string): void {
-  const notes = ['--out DIR names another folder for traces and reports.'];
+  const notes = ['Use --out DIR to write traces and reports elsewhere.'];
   attempt(directory, notes, () => {
     let nearest = directory;
     while (statSync(nearest, { throwIfNoEntry: false }) === undefined && dirname(nearest) !== nearest) {

@@ -20,7 +20,7 @@ const document = (): unknown => JSON.parse(sandbox.stdout);
 describe('replay (C5)', () => {
   it('reproduces a passing run: exit code 0', async () => {
     expect(await run('replay', 'a/trace.jsonl')).toBe(0);
-    expect(sandbox.stdout).toMatch(/^Reproduced: every event is as the trace has it\.\n\nPASSED/);
+    expect(sandbox.stdout).toMatch(/^Reproduced: every event matches the trace\.\n\nPASSED/);
   });
 
   it('reproduces a violation: exit code 1 and the report of the failure', async () => {
@@ -48,9 +48,9 @@ describe('replay (C5)', () => {
     bench.divergence = { line: 17, event: 16, expected: '{"n":16,"e":"timer"}', seen: '{"n":16,"e":"drop"}' };
     expect(await run('replay', 'a/trace.jsonl')).toBe(3);
     expect(sandbox.stderr.split('\n')).toEqual([
-      'error: a/trace.jsonl:17: the run does not follow the trace: they differ at event 16',
-      '  the trace says  {"n":16,"e":"timer"}',
-      '  the run does    {"n":16,"e":"drop"}',
+      'error: a/trace.jsonl:17: the run diverges from the trace at event 16',
+      '  in the trace  {"n":16,"e":"timer"}',
+      '  in this run   {"n":16,"e":"drop"}',
       '',
     ]);
     expect(await run('replay', 'a/trace.jsonl', '--json')).toBe(3);
@@ -66,7 +66,7 @@ describe('replay (C5)', () => {
     bench.divergence = { line: 17, event: 16, expected: 'a', seen: 'b' };
     expect(await run('replay', 'a/trace.jsonl')).toBe(0);
     expect(sandbox.stdout).toMatch(
-      /^The trace was written by other code .*line 17 of the trace, event 16\. Today's verdict:\n\nPASSED/,
+      /^The trace was written by other code .*line 17 of the trace, event 16\. Current verdict:\n\nPASSED/,
     );
     expect(await run('replay', 'a/trace.jsonl', '--json')).toBe(0);
     expect(runDocumentSchema.parse(document()).verdict).toBe('passed');
@@ -76,16 +76,14 @@ describe('replay (C5)', () => {
   it('says so if other code still does the same', async () => {
     bench.traceDigest = 'ffffffffffffffff';
     expect(await run('replay', 'a/trace.jsonl')).toBe(0);
-    expect(sandbox.stdout).toContain('Every event is still as the trace has it.');
+    expect(sandbox.stdout).toContain('Every event still matches the trace.');
   });
 
   it('takes no code for the reason of an edited header', async () => {
     bench.traceDigest = 'ffffffffffffffff';
     bench.divergence = { line: 1, event: null, expected: 'a', seen: 'b' };
     expect(await run('replay', 'a/trace.jsonl')).toBe(3);
-    expect(sandbox.stderr).toContain(
-      'a/trace.jsonl:1: the run does not follow the trace: they differ at line 1',
-    );
+    expect(sandbox.stderr).toContain('a/trace.jsonl:1: the run diverges from the trace at line 1');
   });
 
   it('refuses what is no trace: exit code 2 with line and column', async () => {

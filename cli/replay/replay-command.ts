@@ -109,26 +109,26 @@ function preface({ divergence }: Replayed, trace: OpenTrace, ours: string): stri
   const { codeDigest: theirs, changed } = trace;
   const known = isKnown(trace, ours);
   if (changed === undefined && (known ? theirs === ours : divergence === null))
-    return ['Reproduced: every event is as the trace has it.', ''];
+    return ['Reproduced: every event matches the trace.', ''];
   const other =
     changed === undefined
       ? !known
         ? 'The code has changed since the trace was written.'
         : `The trace was written by other code or with another --mutant (digest ${theirs}; this is ${ours}).`
-      : `The code has changed since the trace was written: ${changed} or a file that it uses says something else now.`;
-  if (divergence === null) return [`${other} Every event is still as the trace has it.`, ''];
+      : `The code has changed since the trace was written: ${changed} or a file that it uses is different now.`;
+  if (divergence === null) return [`${other} Every event still matches the trace.`, ''];
   const event = divergence.event === null ? '' : `, event ${divergence.event}`;
   return [
-    `${other} Its plan was run again: the run diverges at line ${divergence.line} of the trace${event}. Today's verdict:`,
+    `${other} Its plan was run again: the run diverges at line ${divergence.line} of the trace${event}. Current verdict:`,
     '',
   ];
 }
 
 function divergenceError(file: string, { line, event, expected, seen }: Divergence): CommandError {
   const where = event === null ? `line ${line}` : `event ${event}`;
-  return new CommandError('divergence', `the run does not follow the trace: they differ at ${where}`, {
+  return new CommandError('divergence', `the run diverges from the trace at ${where}`, {
     position: { file, line },
-    notes: [`  the trace says  ${expected}`, `  the run does    ${seen}`],
+    notes: [`  in the trace  ${expected}`, `  in this run   ${seen}`],
   });
 }
 
@@ -166,14 +166,16 @@ async function guarded<T>(file: string, action: () => Promise<T>): Promise<T> {
     if (error instanceof CommandError) throw error;
     if (error instanceof SpecError) {
       const position = { file, line: 1 };
-      throw new CommandError('trace', `the run of the header cannot be: ${error.message}`, { position });
+      throw new CommandError('trace', `the trace header describes an invalid run: ${error.message}`, {
+        position,
+      });
     }
     throw new CommandError(
       'internal',
-      `a fault in Lockstep itself, in the replay of ${file}: ${messageOf(error)}`,
+      `internal error in Lockstep, in the replay of ${file}: ${messageOf(error)}`,
       {
         cause: error,
-        notes: [`Make it happen again with: ${COMMAND} replay ${shellWord(file)}`],
+        notes: [`Reproduce it with: ${COMMAND} replay ${shellWord(file)}`],
       },
     );
   }
@@ -182,8 +184,8 @@ async function guarded<T>(file: string, action: () => Promise<T>): Promise<T> {
 /** The command `replay`. */
 export const REPLAY: Subcommand<ReplayRequest> = {
   name: 'replay',
-  about: 'run a trace again and compare event by event',
-  words: [['<file>', 'a trace.jsonl that a run has written']],
+  about: 'replay a trace and compare event by event',
+  words: [['<file>', 'the trace.jsonl of a run']],
   takes: 'the trace to replay: replay reports/out/…/trace.jsonl',
   accepts: [...SHOWING, 'junit', 'mutant'],
   help: asCalled(`Also accepted: --mutant (the one that the trace was written with), --junit, --json, --quiet,
@@ -192,10 +194,10 @@ export const REPLAY: Subcommand<ReplayRequest> = {
 Example:
   npm run sim -- replay reports/out/chaos-17/trace.jsonl
 
-The run in the trace's header is run again, and each event compared with its line. If all agree, the
-exit code is the run's own: 0, or 1 for the violation reproduced. At the first difference it is 3,
-and the line, the event, what the trace says and what happened are named. If the trace is from other
-code than this, that is said, the plan is run again, and today's verdict given.
+Repeats the run in the trace's header and compares each event with the trace. If all match, the exit
+code is that of the run: 0, or 1 for a reproduced violation. At the first difference it is 3, and
+the line, the recorded event and the actual event are printed. If the code has changed since the
+trace was written, its plan is run again and the current verdict is reported.
 `),
   read: ({ words: [file = ''], raw }) => ({
     file: pathValue('replay', file),

@@ -22,11 +22,11 @@ export async function replayed<T extends ProcessTypes>(
 /** An edited header may ask for anything, so nothing is made from it. */
 export function expectUneditedHeader({ footer, headerDigest }: Trace, file: string): void {
   if (footer.headerDigest === headerDigest) return;
-  throw new CommandError('divergence', 'the header is not the one that the run was made from', {
+  throw new CommandError('divergence', 'the header does not match the recorded run', {
     position: { file, line: 1 },
     notes: [
-      `  the trace says  the digest of the header is ${footer.headerDigest}`,
-      `  but it is       ${headerDigest}: header or footer was edited`,
+      `  in the trace  the digest of the header is ${footer.headerDigest}`,
+      `  actual        ${headerDigest}: header or footer was edited`,
     ],
   });
 }

@@ -28,7 +28,7 @@ afterAll(() => {
 it('a replay of what a script did names the test that repeats it', async () => {
   expect(await command(['replay', trace], host, createBackend(host))).toBe(2);
   expect(sandbox.stderr).toContain(
-    'this run is made by a script, which repeats it\n' +
+    'this run comes from a script, which reproduces it\n' +
       'Run the script again, its seed is 7: npx vitest run cli/replay/script-trace.test.ts\n',
   );
 });
@@ -37,6 +37,6 @@ it('it can be shown without the script, as text and as a page', async () => {
   expect(await command(['show', trace, '--text'], host, createBackend(host))).toBe(0);
   expect(sandbox.stdout).toContain('logs "listening on 8080"');
   expect(await command(['show', trace], host, createBackend(host))).toBe(0);
-  expect(sandbox.stdout).toContain('Only a script can make this run again');
+  expect(sandbox.stdout).toContain('Only a script can reproduce this run');
   expect(existsSync(trace.replace('.jsonl', '.html'))).toBe(true);
 });

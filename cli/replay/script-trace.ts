@@ -28,7 +28,7 @@ export function openScriptTrace(trace: Trace, { place }: ScriptConfiguration, fi
   }
   const refuse = (): Promise<never> =>
     Promise.reject(
-      new CommandError('trace', 'this run is made by a script, which repeats it', {
+      new CommandError('trace', 'this run comes from a script, which reproduces it', {
         position: { file },
         notes: [`Run the script again, its seed is ${JSON.stringify(seed)}: ${commandOf(place)}`],
       }),
@@ -49,7 +49,7 @@ export function openScriptTrace(trace: Trace, { place }: ScriptConfiguration, fi
 }
 
 /** How the script is run again: most are tests of vitest. */
-function commandOf(place = 'the one that has named this file'): string {
+function commandOf(place = 'the one that reported this file'): string {
   const [, test] = /^(.*\.(?:test|spec)\.\w+):\d+$/.exec(place) ?? [];
   return test === undefined ? place : `npx vitest run ${shellWord(test)}`;
 }

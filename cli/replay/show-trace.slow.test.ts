@@ -80,7 +80,7 @@ describe('the page of a trace', () => {
     writeFileSync(at('lock.ts'), module.replace('saves: false', 'saves: true'));
     expect(await run('show', TRACE)).toBe(0);
     expect(sandbox.stdout).toMatch(
-      /^The code has changed since .* no states\.\n\n {2}page {7}\S+\n {2}replay /,
+      /^The code has changed since .* no states\.\n\n {2}html {7}\S+\n {2}replay /,
     );
     expect(readFileSync(at(page)).length).toBeLessThan(whole);
   });
@@ -136,12 +136,12 @@ describe('show refuses', () => {
   it('options that make no sense together', async () => {
     copyFileSync(at(TRACE), at('x.jsonl'));
     for (const [argv, message] of [
-      [['--from', '0:01'], '--from goes with --text'],
+      [['--from', '0:01'], '--from requires --text'],
       [['--text', '--from', '0:02', '--to', '0:01'], '--from 0:02 is after --to 0:01'],
-      [['--text', '--from', 'noon'], '--from takes a time of the run'],
+      [['--text', '--from', 'noon'], '--from takes a virtual time'],
       [['--export', 'pdf'], "--export takes shiviz, perfetto, mermaid, not 'pdf'"],
       [['--export', 'mermiad'], 'did you mean mermaid?'],
-      [['--export', 'shiviz', '--text', '--node', 'keeper'], '--node does not go with --export'],
+      [['--export', 'shiviz', '--text', '--node', 'keeper'], '--node cannot be used with --export'],
     ] as const) {
       expect(await run('show', 'x.jsonl', ...argv)).toBe(2);
       expect(sandbox.stderr).toContain(message);

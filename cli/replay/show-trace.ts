@@ -19,11 +19,12 @@ import { windowOf } from '../options/shown-window.ts';
 import { pathValue } from '../options/values.ts';
 import type { ShowTraceRequest } from './show-request.ts';
 
-const CHANGED = 'The code has changed since the trace was written: the page has its messages, but no states.';
+const CHANGED =
+  'The code has changed since the trace was written: the HTML report has messages, but no states.';
 
-const RECORDED = 'Real machines have made this run: the page has its messages, but no states.';
+const RECORDED = 'This run was recorded on real machines: the HTML report has messages, but no states.';
 
-const SCRIPTED = 'Only a script can make this run again: the page has its messages, but no states.';
+const SCRIPTED = 'Only a script can reproduce this run: the HTML report has messages, but no states.';
 
 /** Shows a trace: as a page beside it, or a part of it in the terminal. */
 export async function showTrace(
@@ -59,7 +60,7 @@ export async function showTrace(
     if (show.json) show.document({ schema: 1, page: path, states: again !== null });
     else {
       if (again === null) show.lines([isRepeatable ? CHANGED : isRecorded ? RECORDED : SCRIPTED, '']);
-      show.lines(show.quiet ? [path] : [`  page       ${path}`, `  replay     ${replay}`]);
+      show.lines(show.quiet ? [path] : [`  html       ${path}`, `  replay     ${replay}`]);
     }
     return EXIT.passed;
   });
@@ -68,15 +69,15 @@ export async function showTrace(
 /** The command `show`. */
 export const SHOW: Subcommand<ShowTraceRequest> = {
   name: 'show',
-  about: 'show a trace as a page for the browser, or a part of it as text',
-  words: [['<file>', 'a trace.jsonl that a run has written']],
+  about: 'show a trace as an HTML report, or a part of it as text',
+  words: [['<file>', 'the trace.jsonl of a run']],
   takes: 'the trace to show: show reports/out/…/trace.jsonl',
   options: [
     ['--text', 'print the events instead'],
-    ['--export <FORMAT>', `write it for another tool instead: ${EXPORT_FORMATS.join(', ')}`],
-    ['--from <TIME>', 'print from this time of the run on, such as 0:57 (with --text)'],
+    ['--export <FORMAT>', `export it for another tool instead: ${EXPORT_FORMATS.join(', ')}`],
+    ['--from <TIME>', 'print from this virtual time, such as 0:57 (with --text)'],
     ['--to <TIME>', 'print up to this time, such as 0:57.5 (with --text)'],
-    ['--node <NAME,NAME>', 'print only what concerns these nodes (with --text)'],
+    ['--node <NAME,NAME>', 'print only events of these nodes (with --text)'],
   ],
   accepts: [...SHOWING, 'mutant'],
   help: asCalled(`Also accepted: --mutant (the one that the trace was written with), --json, --quiet.
@@ -86,8 +87,9 @@ Examples:
   npm run sim -- show reports/out/chaos-17/trace.jsonl --text --from 0:57 --to 0:58 --node ctrl3
   npm run sim -- show reports/out/chaos-17/shrunk/trace.jsonl --export mermaid --text
 
-The page, or the file for another tool, is written beside the trace; with --text, it is printed. The run is made again for it, to know the states of all nodes.
-If the code has changed since, and the run comes out differently, the page has the messages alone.
+The HTML report or export is written next to the trace; with --text, it is printed. The run is
+replayed to recover the states of all nodes. If the code has changed and the run diverges, the
+report has only the messages.
 `),
   read: ({ words: [file = ''], own, raw }) => ({
     file: pathValue('show', file),

@@ -63,10 +63,10 @@ describe('a trace of the Raft cluster', () => {
     expect(await run('replay', path)).toBe(3);
     const event = /"n":(\d+)/.exec(all[line] ?? '')?.[1];
     expect(sandbox.stderr).toContain(
-      `error: ${path}:${line + 1}: the run does not follow the trace: they differ at event ${event}\n`,
+      `error: ${path}:${line + 1}: the run diverges from the trace at event ${event}\n`,
     );
-    expect(sandbox.stderr).toMatch(/the trace says {2}\{.*"e":"timer"/);
-    expect(sandbox.stderr).toMatch(/the run does {4}\{.*"e":"timer"/);
+    expect(sandbox.stderr).toMatch(/in the trace {2}\{.*"e":"timer"/);
+    expect(sandbox.stderr).toMatch(/in this run {3}\{.*"e":"timer"/);
   });
 
   it.each([
@@ -100,7 +100,7 @@ describe('a trace of the Raft cluster', () => {
     );
     rewrite(lines().with(0, header));
     expect(await run('replay', path)).toBe(3);
-    expect(sandbox.stderr).toContain(`${path}:1: the header is not the one that the run was made from`);
+    expect(sandbox.stderr).toContain(`${path}:1: the header does not match the recorded run`);
   });
 
   it('with another verdict is reported at the footer, exit code 3', async () => {
@@ -150,7 +150,7 @@ describe('a trace of the Raft cluster', () => {
       ...(await scenario.prepare(1).run(noInterrupt)).result,
     });
     expect(await run('replay', file('x.jsonl', `${lines.join('\n')}\n`))).toBe(2);
-    expect(sandbox.stderr).toMatch(/^error: x\.jsonl:1: the run of the header cannot be: .*ctrl99/);
+    expect(sandbox.stderr).toMatch(/^error: x\.jsonl:1: the trace header describes an invalid run: .*ctrl99/);
   });
 
   it.each([
@@ -177,7 +177,7 @@ describe('a trace of the Raft cluster', () => {
     rewrite(forged);
     expect(await run('replay', path)).toBe(2);
     expect(sandbox.stderr).toContain(
-      `${path}:1: the header's plan cannot be carried out: plan.requests[0].body: `,
+      `${path}:1: the header's plan cannot be executed: plan.requests[0].body: `,
     );
     expect(sandbox.stderr).toContain(problem);
   });

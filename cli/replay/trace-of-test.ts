@@ -24,7 +24,7 @@ export function isTestConfiguration(value: unknown): value is TestConfiguration 
 /** Says how the trace of a test is replayed. */
 export function testOnly({ command }: TestConfiguration, file: string): CommandError {
   const run = typeof command === 'string' ? command : 'npx vitest run';
-  return new CommandError('trace', 'this run is made by a test, which replays it', {
+  return new CommandError('trace', 'this run comes from a test, which replays it', {
     position: { file },
     notes: [`Replay it with: LOCKSTEP_REPLAY=${shellWord(file)} ${run}`],
   });

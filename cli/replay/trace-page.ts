@@ -105,7 +105,7 @@ export async function sameRun(
 ): Promise<ShownRun> {
   const run = await repeatedRun(trace, opened, yieldNow);
   if (run !== null) return run;
-  const message = 'the run does not come out as in the trace: the code has changed since';
+  const message = 'the run diverges from the trace: the code has changed since it was written';
   throw new CommandError('divergence', message, { position: { file } });
 }
 

@@ -52,13 +52,9 @@ export async function why(
       });
     const { configuration } = trace.header;
     if (isSystemConfiguration(configuration) && configuration.order !== undefined)
-      throw new CommandError(
-        'trace',
-        'all steps of this run are given, so nothing in it is a matter of chance',
-        {
-          position: { file },
-        },
-      );
+      throw new CommandError('trace', 'all steps of this run are fixed, so nothing in it is random', {
+        position: { file },
+      });
     const run = await sameRun(file, trace, opened, yieldNow);
     const { prepared } = opened;
     const start = host.clock();
@@ -117,20 +113,20 @@ const DEFAULT_MS = 60_000;
 /** The command `why`. */
 export const WHY: Subcommand<WhyRequest> = {
   name: 'why',
-  about: 'name the event with which the failure of a trace became likely',
-  words: [['<file>', 'the trace.jsonl of a run that has failed']],
-  takes: 'the trace of a run that has failed: why reports/out/…/shrunk/trace.jsonl',
+  about: 'find the event after which the failure of a trace became likely',
+  words: [['<file>', 'the trace.jsonl of a failed run']],
+  takes: 'the trace of a failed run: why reports/out/…/shrunk/trace.jsonl',
   accepts: [...SHOWING, 'mutant', 'for', 'report'],
-  help: asCalled(`Also accepted: --for (the time that it may take; default: 60s), --report (write a page that shows
+  help: asCalled(`Also accepted: --for (time limit; default: 60s), --report (write an HTML report that shows
 the result along the run), --mutant (the one that the trace was written with), --json, --quiet.
 
 Examples:
   npm run sim -- why reports/out/chaos-17/shrunk/trace.jsonl
   npm run sim -- why reports/out/chaos-17/shrunk/trace.jsonl --for 5m --report
 
-The run is made again and again up to one of its events, and goes on from there with other delays and
-timeouts, and without later faults. The event is named after which most of these continuations fail,
-and before which few do. The smallest run of a failure gives the clearest answer.
+The run is replayed up to one of its events, and continued many times from there with other delays
+and timeouts, and without later faults. The result is the event after which most continuations fail,
+and before which few do. A shrunk run gives the clearest result.
 `),
   read: ({ words: [file = ''], raw }) => ({
     file: pathValue('why', file),

@@ -14,6 +14,6 @@ export function chosenSeed(
   const own = seed ?? (seeds.length === 1 ? seeds[0] : undefined);
   if (own !== undefined) return own;
   const drawn = host.drawSeed();
-  show.aside(`seed ${drawn} (drawn)`);
+  show.aside(`seed ${drawn} (random)`);
   return drawn;
 }

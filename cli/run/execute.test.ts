@@ -111,7 +111,7 @@ describe('a run that violates a property', () => {
     bench.outcome = () => resultOf(bench.runs.length, true);
     expect(await run('--seed', '17')).toBe(3);
     expect(sandbox.stderr).toMatch(
-      /^error: seed 17 of chaos came out differently .*hash 0+1; then .*hash 0+2\n/,
+      /^error: seed 17 of chaos gave a different result .*hash 0+1; then .*hash 0+2\n/,
     );
     expect(sandbox.stderr).toContain('npm run sim -- --seed 17');
     expect(readdirSync(join(sandbox.directory, 'reports/out/chaos-17'))).toEqual([]);

@@ -298,8 +298,8 @@ async function guarded<T>(execution: Execution, action: () => Promise<T>): Promi
       throw new CommandError('scenario', `${scenario} cannot be run: ${error.message}`);
     throw new CommandError(
       'internal',
-      `a fault in Lockstep itself, in seed ${seed} of ${scenario}: ${messageOf(error)}`,
-      { cause: error, notes: [`Make it happen again with: ${rerunCommand(execution)}`] },
+      `internal error in Lockstep, in seed ${seed} of ${scenario}: ${messageOf(error)}`,
+      { cause: error, notes: [`Reproduce it with: ${rerunCommand(execution)}`] },
     );
   }
 }

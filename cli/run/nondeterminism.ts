@@ -9,5 +9,5 @@ export function isSameRun(first: RunResult, second: RunResult): boolean {
 export function differenceOf(what: string, first: RunResult, second: RunResult): string {
   const summarized = ({ verdict, events, hash }: RunResult): string =>
     `${verdict} after ${events} events, hash ${hash}`;
-  return `${what} came out differently when it was run again: first ${summarized(first)}; then ${summarized(second)}`;
+  return `${what} gave a different result when it was run again: first ${summarized(first)}; then ${summarized(second)}`;
 }

@@ -47,7 +47,7 @@ describe('one run (C5)', () => {
 
   it('draws a seed and prints it first', async () => {
     expect(await run()).toBe(0);
-    expect(sandbox.stdout).toMatch(/^seed 8675309 \(drawn\)\nPASSED {2}chaos, seed 8675309/);
+    expect(sandbox.stdout).toMatch(/^seed 8675309 \(random\)\nPASSED {2}chaos, seed 8675309/);
   });
 
   it('says that a range of seeds is the text of one seed here', async () => {
@@ -105,7 +105,7 @@ describe('one run (C5)', () => {
   it('keeps the document clean when it draws a seed', async () => {
     await run('--json');
     expect(document()).toMatchObject({ seed: 8_675_309 });
-    expect(sandbox.stderr).toBe('seed 8675309 (drawn)\n');
+    expect(sandbox.stderr).toBe('seed 8675309 (random)\n');
   });
 
   it('colours on a terminal, unless NO_COLOR is set', async () => {

@@ -59,7 +59,7 @@ export async function runOnce(
   const seed = chosenSeed(request, scenario, show, host);
   if (request.seed === null && seeds.length > 1) {
     const others = campaignCommand(1, Number(seeds.at(-1)), rerunOptions(request));
-    show.notes([`the scenario has failed with a seed that its file does not hold; to find it: ${others}`]);
+    show.notes([`the scenario failed with a seed that its file does not record; to find it: ${others}`]);
   }
   if (/^\d+\.\.\d+$/.test(String(seed)))
     show.notes([`one run with the seed '${seed}'; for a campaign, write --seeds ${seed}`]);

@@ -101,7 +101,7 @@ async function openedFile(path: string): Promise<Opened> {
 
 /** Runs the command, and opens the page that it names in the line before the one that replays. */
 async function opened(argv: readonly string[]): Promise<Opened> {
-  const [, path = 'missing'] = /^ {2}page {7}(.*)\n {2}replay /m.exec(await printed(argv)) ?? [];
+  const [, path = 'missing'] = /^ {2}html {7}(.*)\n {2}replay /m.exec(await printed(argv)) ?? [];
   return openedFile(path);
 }
 
@@ -192,7 +192,7 @@ describe('the page of a run', () => {
   it('shows a campaign, and leads from there to the runs that failed', async () => {
     writeFileSync(join(directory, 'markup.ts'), MODULE);
     const output = await printed(['--system', './markup.ts', '--seeds', '1..3', '--report', '--no-shrink']);
-    const [, path = 'missing'] = /^ {2}page {7}(.*1\.\.3\.html)$/m.exec(output) ?? [];
+    const [, path = 'missing'] = /^ {2}html {7}(.*1\.\.3\.html)$/m.exec(output) ?? [];
     const { page, errors } = await openedFile(path);
     expect(await page.locator('h1').innerText()).toContain('3 runs (seeds 1..3), 3 failures');
     await page.getByRole('link', { name: 'seed 2' }).click();

@@ -100,7 +100,7 @@ it('shrinking moves a plan from the edge of the times that fail to their middle'
   const { shrunk } = await documentOf(RACE_SCENARIO, '--shrink-for', '1m');
   expect(shrunk?.robustness).toEqual({ runs: 20, seeds: 20, timings: 20, percent: 5 });
   await run('--scenario', './stored.yaml', '--shrink-for', '1m');
-  expect(sandbox.stdout).toMatch(/fails +with 20 of 20 seeds, and 20 of 20 if its times vary by 5 %/);
+  expect(sandbox.stdout).toMatch(/fails +with 20 of 20 seeds, and 20 of 20 with timings varied by 5 %/);
   // Another simulator, in which the race begins later.
   write('race.ts', raceSystem(1030, 1430));
   expect(await run('--scenario', shrunk?.scenario ?? '', '--json')).toBe(1);

@@ -19,7 +19,7 @@ export function blame(loaded: LoadedSystem, error: unknown): unknown {
   const [place] = loaded.stackOf(error);
   if (place === undefined) return error;
   // A property that sorts a list of a state, for instance.
-  const hint = isFrozenWrite(error) ? ' (states are never changed in place: change a copy)' : '';
+  const hint = isFrozenWrite(error) ? ' (states are immutable: change a copy)' : '';
   const message = `it throws an error during a run: ${messageOf(error)}${hint}`;
   return new CommandError('system', message, { position: place.position, cause: error });
 }

@@ -90,7 +90,7 @@ function shippedSystem(path: string): LoadedSystem {
   const system = searched.get(name)?.();
   if (system !== undefined) return { ...loaded, path, name, system };
   const names = [...searched.keys()].map((each) => `${SHIPPED}${each}`);
-  throw fault(`no such system ships; there are ${names.join(', ')}`, { file: path });
+  throw fault(`no such built-in system; available: ${names.join(', ')}`, { file: path });
 }
 
 /** The files of a system that a known bug changes, with the bug in them. Only the system itself says where its bugs are. */
@@ -106,7 +106,7 @@ async function withBug(
     const source = resolve(directory, dirname(path), file);
     const parts = (changed.get(source) ?? readFileSync(source, 'utf8')).split(find);
     if (parts.length !== 2)
-      throw fault(`the bug ${mutant} does not fit ${file}: ${parts.length - 1} places read ${find}`, {
+      throw fault(`the bug ${mutant} does not apply to ${file}: ${parts.length - 1} matches of ${find}`, {
         file: path,
       });
     changed.set(source, parts.join(replace));
@@ -155,7 +155,7 @@ async function bundledModule(
             column: location.column + 1,
           };
     if (!first.text.startsWith('Top-level await')) throw fault(first.text, position);
-    const message = 'a system must be there at once: it cannot use await at the top level';
+    const message = 'a system must load synchronously: it cannot use top-level await';
     throw fault(message, position).withNote(asNode(file));
   }
 }

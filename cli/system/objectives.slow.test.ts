@@ -113,7 +113,7 @@ describe('the objectives of a system', () => {
     expect(sandbox.stdout).toMatch(/all-is-well\n[^]*objective-served\nobjective-outage\n$/);
     const down = `faults: [{ at: 12s, ${DOWN.system} }]\n`;
     expect(await scenario('system', `${down}objectives: { outage: 5s }`, '--no-shrink')).toBe(1);
-    expect(sandbox.stdout).toContain('someone who asks is served within 5 s');
+    expect(sandbox.stdout).toContain('some client is served within 5 s');
     expect(await scenario('system', `${down}objectives: { served: 40% }`, '--no-shrink')).toBe(0);
     expect(await scenario('system', `${down}objectives: { served: 80% }`, '--no-shrink')).toBe(1);
     expect(await scenario('system', 'properties: [all-is-well]', '--json')).toBe(0);

@@ -67,7 +67,7 @@ export function mutantsOf(loaded: LoadedSystem, directory: string): readonly Mut
         position: { file },
         notes: [`It takes the path of a scenario file, from the folder of ${path}.`],
       });
-    if (typeof named !== 'string') throw refusal(`${JSON.stringify(named)} is no path`);
+    if (typeof named !== 'string') throw refusal(`${JSON.stringify(named)} is not a path`);
     const scenario = join(dirname(path), named);
     let text: string;
     try {

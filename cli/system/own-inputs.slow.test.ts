@@ -43,7 +43,7 @@ describe('a system that generates and simplifies its own inputs', () => {
   it('is refused with the place of its definition if the seed does not decide', async () => {
     expect(await account(['random.int(1, 100)', 'Math.random()'], '--seed', '1')).toBe(2);
     expect(sandbox.stderr).toMatch(
-      /^error: \.\/account\.ts:\d+:16: defineSystem: generate returns two inputs for the same seed: requests\[0\]\.body\.withdraw is 0\.\d+, then 0\.\d+; draw everything from the random source/,
+      /^error: \.\/account\.ts:\d+:16: defineSystem: generate returns two inputs for the same seed: requests\[0\]\.body\.withdraw is 0\.\d+, then 0\.\d+; use only the random source/,
     );
   });
 
@@ -51,7 +51,7 @@ describe('a system that generates and simplifies its own inputs', () => {
     const clock = 'Math.floor(Date.now() / 3_600_000)';
     expect(await account(['random.int(1, 100)', clock], '--seed', '1')).toBe(3);
     expect(sandbox.stderr).toMatch(
-      /^error: \.\/account\.ts:\d+:\d+: generate calls Date\.now: only the seed may decide what a run does/,
+      /^error: \.\/account\.ts:\d+:\d+: generate calls Date\.now: only the seed may determine what a run does/,
     );
     expect(await account(['random.int(1, 100)', `${clock} % 3`], '--seeds', '1..3', '--jobs', '1')).toBe(3);
   });
@@ -60,7 +60,7 @@ describe('a system that generates and simplifies its own inputs', () => {
     const late = ["node: 'account'", "node: random.int(1, 2000) === 7 ? 'bank' : 'account'"] as const;
     expect(await account(late, '--seeds', '1..500', '--jobs', '1')).toBe(2);
     expect(sandbox.stderr).toMatch(
-      /^error: \.\/account\.ts: defineSystem: generate returns requests\[\d+\]\.node: there is no node "bank"; there are: account\n/,
+      /^error: \.\/account\.ts: defineSystem: generate returns requests\[\d+\]\.node: there is no node "bank"; available: account\n/,
     );
   });
 

@@ -22,7 +22,7 @@ export function generatedInput(
   const [first] = calls;
   if (first === undefined) return input;
   const [place] = loaded.stackOf(first.at);
-  const message = `generate calls ${first.name}: only the seed may decide what a run does. Draw everything from the random source that it is given.`;
+  const message = `generate calls ${first.name}: only the seed may determine what a run does. Use only the random source that it receives.`;
   throw new CommandError('nondeterminism', message, { position: place?.position ?? { file: loaded.path } });
 }
 

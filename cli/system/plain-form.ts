@@ -65,12 +65,12 @@ export function plainForm(
       return 'problems' in scenario ? { mistakes: mistakesOf(scenario.problems) } : { value: scenario };
     },
     complaintAbout(scenario, { nodes, properties: chosen }) {
-      if (nodes !== null) return '--nodes does not go with a system of your own';
+      if (nodes !== null) return '--nodes cannot be used with your own system';
       const known = this.propertiesOf(scenario).map(({ id }) => id);
       const unknown = chosen?.find((id) => !known.includes(id));
       if (unknown === undefined) return null;
       const nearest = nearestWord(unknown, known);
-      const hint = nearest === null ? `there are ${known.join(', ')}` : `did you mean ${nearest}?`;
+      const hint = nearest === null ? `available: ${known.join(', ')}` : `did you mean ${nearest}?`;
       return `--properties: there is no property '${unknown}': ${hint}`;
     },
     propertiesOf: (scenario) => properties(objectivesIn(scenario, system)),

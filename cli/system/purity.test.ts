@@ -54,7 +54,7 @@ describe.each([[ONE_RUN], [CAMPAIGN]])('%j names the place where a process is no
     expect(await run('--system', 'my.ts', ...argv)).toBe(3);
     expect(sandbox.stderr).toMatch(/^error: my\.ts:8:\d+: a calls /);
     expect(sandbox.stderr).toContain(
-      `a calls ${name} when it handles its timer work: only the seed may decide`,
+      `a calls ${name} when it handles its timer work: only the seed may determine`,
     );
   });
 
@@ -80,7 +80,7 @@ it.each([1, 2])('a campaign finds what a process keeps outside its state with %i
   const made = { seed: 1, result, observations, faults: 0, skipped: 0, realMs: 1 };
   const check = new RepeatCheck(own, [], sandbox.host());
   const pool = { size, runs: () => Promise.reject(new Error('this thread makes the run itself')) };
-  await expect(check.take(made, pool)).rejects.toThrow('seed 1 of my came out differently');
+  await expect(check.take(made, pool)).rejects.toThrow('seed 1 of my gave a different result');
 });
 
 it.each([[ONE_RUN], [CAMPAIGN]])(
@@ -113,9 +113,9 @@ const once = {
   writeFileSync(file, readFileSync(file, 'utf8').replace('[holds]', '[holds, once]'));
   expect(await run('--system', 'my.ts', '--seeds', '1..9', '--jobs', '1')).toBe(3);
   expect(sandbox.stderr).toMatch(
-    /^error: seed \d of my came out differently .*: first violated .*; then passed/,
+    /^error: seed \d of my gave a different result .*: first violated .*; then passed/,
   );
-  expect(sandbox.stderr).toContain('a property or a process keeps something in a variable of the module');
+  expect(sandbox.stderr).toContain('a property or a process keeps data in a module-level variable');
 });
 
 it('a campaign finds the same where the nodes run programs', async () => {
@@ -130,8 +130,8 @@ const goesOn = always('time goes on', ({ now }) => {
 export default defineSystem({ nodes: { a: program('./idle.js') }, faults: [], properties: [goesOn] });`;
   writeFileSync(join(sandbox.directory, 'my.ts'), code);
   expect(await run('--system', 'my.ts', '--seeds', '1..9', '--jobs', '1')).toBe(3);
-  expect(sandbox.stderr).toContain('came out differently');
-  expect(sandbox.stderr).toContain('so a property keeps something in a variable of the module');
+  expect(sandbox.stderr).toContain('gave a different result');
+  expect(sandbox.stderr).toContain('so a property keeps data in a module-level variable');
 });
 
 it('says why a property cannot change a state', async () => {
@@ -145,7 +145,5 @@ it('says why a property cannot change a state', async () => {
       .replace('[holds]', '[holds, sorted]'),
   );
   expect(await run('--system', 'my.ts', ...ONE_RUN)).toBe(2);
-  expect(sandbox.stderr).toMatch(
-    /^error: my\.ts:3:\d+: .*\(states are never changed in place: change a copy\)/,
-  );
+  expect(sandbox.stderr).toMatch(/^error: my\.ts:3:\d+: .*\(states are immutable: change a copy\)/);
 });

@@ -18,17 +18,17 @@ export function repeatLater<T extends ProcessTypes>(spec: () => RunSpec<T>, stac
   const causes = [...calls.values()].map(({ name, remedy: hint, at }) => {
     const [place] = stackOf(at);
     const where = place === undefined ? '' : `${formatLocation(place.position)}: `;
-    return `${where}${name} is called: only the seed may decide what a run does. ${hint}`;
+    return `${where}${name} is called: only the seed may determine what a run does. ${hint}`;
   });
   return { result, causes: causes.length === 0 ? [OTHER_CAUSE] : causes };
 }
 
 const OTHER_CAUSE =
-  'It reads no clock and draws no random number: a process keeps something outside its state, or a property outside its monitor.';
+  'It reads no clock and draws no random number: a process keeps data outside its state, or a property outside its monitor.';
 
 /** The cause where nodes run programs, which start anew in each run. */
 export const LEFT_BY_PROPERTY =
-  'No program reaches anything outside its run, so a property keeps something in a variable of the module, from one run to the next. Keep the history of a monitor in variables of its function monitor.';
+  'No program reaches anything outside its run, so a property keeps data in a module-level variable between runs. Keep the history of a monitor in local variables of its monitor function.';
 
 /** The same run, which ends with an {@link ImpureProcessError} where a process is not pure. */
 export function strictRun<T extends ProcessTypes>(spec: RunSpec<T>): RunSpec<T> {

@@ -44,7 +44,7 @@ export async function backendFor(
 ): Promise<SimulationBackend> {
   const opened = await openedSystem(nameOrPath, mutant, host, upgradeFrom);
   if (opened === null && upgradeFrom !== undefined)
-    throw new CommandError('usage', '--upgrade-from goes with a system of your own: name it with --system');
+    throw new CommandError('usage', '--upgrade-from requires your own system: name it with --system');
   if (opened === null) return shipped;
   const { loaded } = opened;
   if (loaded.isShipped === true) expectBundledWith(mutant, host, shipped);
@@ -56,7 +56,7 @@ export async function backendFor(
     mutants: () => mutantsOf(loaded, host.directory),
     open(_path, changes) {
       if (changes.config !== null)
-        throw new CommandError('usage', '--config does not go with a system of your own');
+        throw new CommandError('usage', '--config cannot be used with your own system');
       return openSystem(opened, changes, host);
     },
   };

@@ -47,7 +47,7 @@ describe('a scenario’s file names its system', () => {
     ['./no.ts', 'a folder/no.ts: there is no such file'],
     ['/nowhere/lock.ts', '/nowhere/lock.ts: there is no such file'],
     ['file:///nowhere/a%20b.ts', '/nowhere/a b.ts: there is no such file'],
-    ['file://elsewhere/lock.ts', 'file://elsewhere/lock.ts leads to no file of this machine'],
+    ['file://elsewhere/lock.ts', 'file://elsewhere/lock.ts is not a local file'],
     ['./lock', 'a folder/lock: there is no such file'],
     ['../a folder', 'a folder: it is a folder'],
   ])('and %s leads nowhere, which is said with both names', async (system, message) => {

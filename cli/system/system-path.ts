@@ -20,7 +20,7 @@ export function pathOfModule(named: string): string {
   try {
     return fileURLToPath(named);
   } catch (error) {
-    throw new CommandError('system', `${named} leads to no file of this machine: ${messageOf(error)}`);
+    throw new CommandError('system', `${named} is not a local file: ${messageOf(error)}`);
   }
 }
 

@@ -42,7 +42,7 @@ export interface RunRecipe extends ChosenInput<SystemInput> {
 }
 
 const LEFT_BEHIND =
-  'The module was loaded again in between: a property or a process keeps something in a variable of the module, from one run to the next. Keep the history of a monitor in variables of its function monitor.';
+  'The module was loaded again in between: a property or a process keeps data in a module-level variable between runs. Keep the history of a monitor in local variables of its monitor function.';
 
 /** What the scenarios of a system say. */
 export function formOf(loaded: LoadedSystem, { directory }: Pick<Host, 'directory'>): AnyForm {
@@ -149,7 +149,7 @@ export function observerOf(
 function skippedIn({ skippedSteps }: RunResult): readonly Finding[] {
   if (skippedSteps === undefined) return [];
   const text = `These steps could not happen: ${skippedSteps.join(', ')}.`;
-  const hint = 'The code does something else by then. Only a new search shows whether another order fails.';
+  const hint = 'The code behaves differently by then. Only a new search shows whether another order fails.';
   return [{ kind: 'skipped-steps', subjects: [], text, remedy: hint }];
 }
 

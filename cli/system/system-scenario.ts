@@ -55,7 +55,7 @@ const anyNode = nodeShape('node', '.{1,60}', 'the name of a node');
 
 /** Whatever JSON can say: only the system knows what it means. */
 const anything: Shape<Plain> = {
-  expected: 'what the node is asked for',
+  expected: 'the body of the request',
   read: (node) => node.toJSON() as Plain,
   print: (value) => value,
   schema: () => ({}),
@@ -69,10 +69,10 @@ const BESIDE_STEPS = [...GENERATED, 'generate', 'duration', 'recovery'];
 
 /** The keys that the scenario file of every system has. */
 const FIELDS = [
-  required('name', line, 'What it is called.'),
+  required('name', line, 'The name of the scenario.'),
   SUMMARY,
-  required('system', line, 'The module that defines the system, from the folder of this file.'),
-  optional('upgradeFrom', line, 'The release that its programs begin with, as for --upgrade-from.'),
+  required('system', line, 'The module that defines the system, relative to this file.'),
+  optional('upgradeFrom', line, 'The release that its programs start with, as for --upgrade-from.'),
   SEED,
   optional(
     'network',
@@ -80,8 +80,12 @@ const FIELDS = [
     NETWORK_DOC,
   ),
   ...MACHINE_FIELDS,
-  optional('duration', durationRange(1, MAX_RUN), 'How long the faults may go on. Default 5m.'),
-  optional('recovery', single(durations, [0, MAX_RUN]), 'How long the run goes on then. Default 60s.'),
+  optional('duration', durationRange(1, MAX_RUN), 'Duration of the fault phase. Default 5m.'),
+  optional(
+    'recovery',
+    single(durations, [0, MAX_RUN]),
+    'Duration of the recovery phase after it. Default 60s.',
+  ),
   optional(
     'faults',
     listOf(
@@ -101,19 +105,19 @@ const FIELDS = [
       }),
       'faults',
     ),
-    'What goes wrong, and when.',
+    'The faults to inject, and when.',
   ),
   optional(
     'requests',
     listOf(
       record('a request: { at: DURATION, node: NODE, body: … }', [
         required('at', single(durations), 'When it arrives.'),
-        required('node', anyNode, 'The node that is asked.'),
-        required('body', anything, 'What it is asked for.'),
+        required('node', anyNode, 'The node that receives it.'),
+        required('body', anything, 'The body of the request.'),
       ]),
       'requests',
     ),
-    'What nodes are asked for, and when.',
+    'The requests to send to nodes, and when.',
   ),
   optional(
     'steps',
@@ -121,7 +125,7 @@ const FIELDS = [
     'All events of the run, one after the other. Default: the seed decides their order.',
   ),
   OBJECTIVES,
-  optional('properties', propertyList, 'What is checked. Default: all.'),
+  optional('properties', propertyList, 'The properties to check. Default: all.'),
   optional(
     'generate',
     listOf(oneOf(GENERATED), 'parts of a run', { distinct: true }),
@@ -174,8 +178,8 @@ export function parseSystemScenario(
     const idle = scenario?.steps === undefined ? undefined : BESIDE_STEPS.find((key) => key in scenario);
     if (idle !== undefined)
       top.complain(root, {
-        found: `${idle} beside steps`,
-        expected: 'steps alone: they are all that happens',
+        found: `${idle} together with steps`,
+        expected: 'steps alone: they define the whole run',
       });
     const nodes = scenario === null ? system.nodes : nodesOf(system, scenario);
     const promised = scenario === null ? undefined : { ...system.objectives, ...scenario.objectives };

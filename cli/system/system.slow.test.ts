@@ -41,7 +41,7 @@ describe('a system of the user’s own', () => {
     expect(sandbox.stdout).toMatch(new RegExp(`^VIOLATED {2}${PROPERTY}`));
     expect(text(`reports/out/lock-${FAILING}/report.txt`)).toContain(`--seed ${FAILING} --system ./lock.ts`);
     expect(sandbox.stdout.replace(/^ +[\d:.]+ +/gm, '')).toMatch(
-      /fault +crash keeper.*\nkeeper +starts, disk blank\nkeeper +is asked by (client\d)[^;]*\n\1 +heldUntil becomes \d+; receives granted/,
+      /fault +crash keeper.*\nkeeper +starts, disk blank\nkeeper +receives request [^;\n]*from (client\d)[^;]*\n\1 +heldUntil becomes \d+; receives granted/,
     );
   });
 
@@ -65,7 +65,7 @@ describe('a system of the user’s own', () => {
     writeFileSync(join(sandbox.directory, 'lock.ts'), module);
     expect(await lock('--seed', String(FAILING), '--no-shrink', '--verbose')).toBe(1);
     expect(sandbox.stdout).toMatch(
-      /keeper +starts, disk blank\n.* keeper +is asked by client\d: [^]*is now\s+lent\n/,
+      /keeper +starts, disk blank\n.* keeper +receives request [^]*from\s+client\d[^]*is now\s+lent\n/,
     );
     expect(sandbox.stdout).toMatch(/Node +Is +State +Lease.*\n +keeper +running +lent +\{/);
     // The trace has what happened, and no words.
@@ -169,16 +169,16 @@ describe('a system of the user’s own', () => {
       ['--config', 'x.yaml'],
     ]) {
       expect(await lock(...option)).toBe(2);
-      expect(sandbox.stderr).toBe(`error: ${option[0] ?? ''} does not go with --system\n`);
+      expect(sandbox.stderr).toBe(`error: ${option[0] ?? ''} cannot be used with --system\n`);
     }
     expect(await lock('--scenario', 'calm')).toBe(2);
     expect(sandbox.stderr).toMatch(
-      /^error: --scenario does not go with --system\n.*--scenario FILE is enough/,
+      /^error: --scenario cannot be used with --system\n.*--scenario FILE is enough/,
     );
     expect(await lock('--mutant', 'no-noop')).toBe(2);
     expect(sandbox.stderr).toMatch(/^error: --mutant: there are no known bugs here\n.*knownBugs/);
     expect(await run('--system', 'raft')).toBe(2);
-    expect(sandbox.stderr).toMatch(/^error: --system takes the path of a module/);
+    expect(sandbox.stderr).toMatch(/^error: --system takes the path of a TypeScript or JavaScript module/);
   });
 });
 
@@ -200,7 +200,10 @@ describe('a module that is wrong gets one sentence with the place', () => {
       'my.ts:5:11: it throws an error when it is loaded: Cannot read',
     ],
     ["import { x } from './gone.ts';\nexport default x;", 'my.ts:4:19: Could not resolve "./gone.ts"'],
-    ['export default await 1;', 'my.ts:4:16: a system must be there at once: it cannot use await'],
+    [
+      'export default await 1;',
+      'my.ts:4:16: a system must load synchronously: it cannot use top-level await',
+    ],
     [
       'export default defineSystem({ nodes: { a: { ...idle, step: async () => ({}) } }, properties: [holds] });',
       "my.ts:4:16: defineSystem: step of 'a' returns a Promise instead of a state",
@@ -223,7 +226,7 @@ describe('a module that is wrong gets one sentence with the place', () => {
     const [first, ...notes] = sandbox.stderr.trimEnd().split('\n');
     expect(first).toContain(`error: ${sentence}`);
     // What defines no system may be the program that was to be tested.
-    const mayBeProgram = /default export|at once/.test(sentence);
+    const mayBeProgram = /default export|load synchronously/.test(sentence);
     expect(notes).toEqual(mayBeProgram ? [expect.stringContaining("program('./my.ts')")] : []);
     expect(sandbox.stdout).toBe('');
   });
@@ -240,7 +243,7 @@ it('a campaign whose requests never arrive has shown nothing, and says so', asyn
   writeFileSync(join(sandbox.directory, 'my.ts'), HEAD + code);
   expect(await run('--system', 'my.ts', '--seeds', '1..3', '--jobs', '1')).toBe(4);
   expect(sandbox.stdout.replace(/\s+/g, ' ')).toContain(
-    'requests-delivered: A request of the plan reaches the node that it names.',
+    'requests-delivered: A workload request reaches the node that it names.',
   );
   writeFileSync(
     join(sandbox.directory, 'my.ts'),

@@ -30,7 +30,7 @@ export function packageFacts(specifier: string, directory: string): PackageFacts
     );
   const folder = installed(name, directory);
   if (folder === null)
-    throw new CommandError('usage', `this project does not have the package ${name}`, {
+    throw new CommandError('usage', `the package ${name} is not installed in this project`, {
       notes: [`Install it first: npm install ${name}`],
     });
   const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { version?: unknown };

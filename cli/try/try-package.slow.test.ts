@@ -49,7 +49,7 @@ it('does not kill a store that has no files, and gives a program one document', 
 
 it('does not kill a store that answers first by design', async () => {
   expect(await tried('lazy-store', '--seeds', '1..10')).toBe(0);
-  expect(sandbox.stdout).toContain('writes its files after it has answered');
+  expect(sandbox.stdout).toContain('writes its files after it has responded');
 });
 
 it('has several processes of one machine take a lock', async () => {
@@ -69,7 +69,7 @@ it('leaves its best guess to the user, and does not replace what they have made 
   const changed = `// mine\n${written(file)}`;
   writeFileSync(join(sandbox.directory, 'lockstep', file), changed);
   expect(await tried('secret-store')).toBe(2);
-  expect(sandbox.stderr).toContain('try replaces no file');
+  expect(sandbox.stderr).toContain('try does not overwrite files');
   expect(written(file)).toBe(changed);
 });
 

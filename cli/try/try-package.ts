@@ -43,7 +43,7 @@ const DEFAULT_SEEDS = '1..300';
 const KEEPING: Readonly<Record<Keeps, string>> = {
   files: 'on files, so its processes are killed',
   later:
-    'that writes its files after it has answered: a kill would always lose the last writes, so there is none',
+    'that writes its files after it has responded: a kill would always lose the last writes, so there is none',
   memory: 'in memory, so its process is not killed',
 };
 
@@ -69,18 +69,18 @@ async function tryPackage(
     const [reason] = messageOf(outcome.error).split('\n', 1);
     throw new CommandError(
       'system',
-      `${facts.specifier} does not work as a ${kind.name} in any of the ways that were tried`,
+      `${facts.specifier} does not work as a ${kind.name} with any of the usages that were tried`,
       {
         notes: [
           `${app} has the first of them, which fails: ${reason ?? ''}`,
-          `Correct it as the package's manual says, and run: ${again}`,
+          `Correct it according to the package's documentation, and run: ${again}`,
         ],
       },
     );
   }
   show.notes([
     `${facts.specifier} ${facts.version} works as a ${kind.name} ${KEEPING[outcome.result]}.`,
-    `Compare ${app} with the package's manual: a failure counts only if it is used as it is meant to be.`,
+    `Compare ${app} with the package's documentation: a failure counts only if the package is used as intended.`,
     '',
   ]);
   const asked = campaignOf(request.options, system);
@@ -116,7 +116,7 @@ async function usageOf(
     throw new CommandError('system', `nothing was found in ${specifier} that has ${wanted}`, {
       notes: [
         ...exported.flatMap(inWords),
-        `Name the methods with --property and --call (${kinds.map(({ name: kind, calls: names }) => `a ${kind}: ${names}`).join('; ')}). A package that takes functions, or has no methods, needs a system by hand: see docs/ready-made.md.`,
+        `Name the methods with --property and --call (${kinds.map(({ name: kind, calls: names }) => `a ${kind}: ${names}`).join('; ')}). A package that takes functions, or has no methods, needs a hand-written system: see docs/ready-made.md.`,
       ],
     });
   } finally {
@@ -155,10 +155,10 @@ function writeNew(files: Readonly<Record<string, string>>, { directory }: Host):
   const all = Object.entries(files).map(([path, text]) => ({ path, text, at: resolve(directory, path) }));
   const taken = all.find(({ at, text }) => existsSync(at) && readFileSync(at, 'utf8') !== text);
   if (taken !== undefined)
-    throw new CommandError('output', `try replaces no file, and there is already ${taken.path}`, {
+    throw new CommandError('output', `try does not overwrite files, and found ${taken.path}`, {
       notes: [
         asCalled(
-          `Remove it, or run what is there: npm run sim -- --system ${all.at(-1)?.path ?? ''} --seeds ${DEFAULT_SEEDS}`,
+          `Remove it, or run the existing system: npm run sim -- --system ${all.at(-1)?.path ?? ''} --seeds ${DEFAULT_SEEDS}`,
         ),
       ],
     });
@@ -168,11 +168,11 @@ function writeNew(files: Readonly<Record<string, string>>, { directory }: Host):
 /** The command `try`. */
 export const TRY: Subcommand<TryRequest> = {
   name: 'try',
-  about: 'write a system around a package of the project, run it, and show the first failure',
+  about: 'generate a system for an installed package, run it, and show the first failure',
   words: [['<package>', 'a store, a lock or a queue that the project has installed']],
   takes: 'the name of a package, such as try keyv-file',
   options: [
-    ['--property <NAME>', `what it promises: ${PROPERTIES.join(', ')} (default: what fits its methods)`],
+    ['--property <NAME>', `the property to check: ${PROPERTIES.join(', ')} (default: what fits its methods)`],
     [
       '--call <METHODS>',
       `its methods, for ${PACKAGE_KINDS.map(({ name: kind, calls }) => `a ${kind} ${calls}`).join(', ')} (default: the usual names)`,

@@ -72,7 +72,7 @@ export async function installAndBuild(
         // The end of what npm says is its help.
         const help = lines.findIndex((line) => line.includes('Clean install a project'));
         const said = (help < 0 ? lines : lines.slice(0, help)).slice(-LAST_LINES);
-        reject(upgradeError(`${failure}: ${name} ${args.slice(0, 2).join(' ')} says`, said));
+        reject(upgradeError(`${failure}: ${name} ${args.slice(0, 2).join(' ')} reports`, said));
       });
       stdin?.end();
     });

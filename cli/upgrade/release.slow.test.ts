@@ -29,7 +29,7 @@ describe('--upgrade-from', () => {
     expect(await upgrade(tag)).toBe(EXIT.violated);
     expect(project.snapshot()).toEqual(before);
     expect(project.stdout).toMatch(
-      /upgraded from v1;\S+ \(\w{7}\): server; with the present code throughout: eve/,
+      /upgraded from v1;\S+ \(\w{7}\): server; with the current code throughout: eve/,
     );
     expect(project.stdout).toContain('count 1, then total 1');
     expect(project.stdout).toMatch(/versions +next version: server/);
@@ -56,7 +56,7 @@ describe('--upgrade-from', () => {
     project.write({ 'system.mjs': system.replace('faults:', "deployment: ['server'], faults:") });
     project.release('v1');
     expect(await upgrade('v1')).toBe(EXIT.passed);
-    expect(project.stdout).toContain('server; with the present code throughout: other');
+    expect(project.stdout).toContain('server; with the current code throughout: other');
   });
 });
 
@@ -111,7 +111,7 @@ describe('a release that cannot be had', () => {
 
   it('is none of the system that comes with Lockstep', async () => {
     expect(await project.lockstep('--upgrade-from', 'v1')).toBe(EXIT.badInput);
-    expect(project.stderr).toContain('goes with a system of your own');
+    expect(project.stderr).toContain('requires your own');
     expect(existsSync(project.cache)).toBe(false);
   });
 });

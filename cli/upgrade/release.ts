@@ -81,7 +81,7 @@ export class Release implements EarlierRelease {
     });
     if (needy < 0) return packages[0] ?? null;
     throw upgradeError(`${this.ref} has no lock file for the dependencies in ${manifests[needy] ?? ''}`, [
-      `Without one of ${[...MANAGERS.keys()].join(', ')}, nobody knows which versions it ran with.`,
+      `Without one of ${[...MANAGERS.keys()].join(', ')}, its dependency versions are unknown.`,
       'Name a later commit that has one, or install the release yourself and give program() both files.',
     ]);
   }
@@ -106,7 +106,7 @@ export class Release implements EarlierRelease {
       unfinished = mkdtempSync(`${folder}-unfinished-`);
     } catch (error) {
       throw upgradeError(`${cache} cannot be written: ${reasonOf(error)}`, [
-        'XDG_CACHE_HOME names another folder.',
+        'Set XDG_CACHE_HOME to use another folder.',
       ]);
     }
     try {

@@ -103,7 +103,7 @@ function git(args: readonly string[], cwd: string, env: Environment, input = '')
         .split('\n', 1);
       reject(
         upgradeError(
-          error.code === 'ENOENT' ? 'it needs git, which is not in PATH' : `git says of ${cwd}: ${said}`,
+          error.code === 'ENOENT' ? 'it needs git, which is not in PATH' : `git reports for ${cwd}: ${said}`,
         ),
       );
     });

@@ -11,7 +11,7 @@ import { upgradeError } from './repository.ts';
 export function upgradedNodes(system: DefinedSystem, { ref, commit, hasProgram }: Release): string {
   if (!hasProgram)
     throw upgradeError(`${ref} has none of the programs that are to be upgraded`, [
-      "Each is looked for at the path that it has now. One that has moved needs both: program('./old.ts', { next: './new.ts' })",
+      "Each is looked up at its current path. One that has moved needs both: program('./old.ts', { next: './new.ts' })",
     ]);
   const { nodes } = system.build(system.generate(0), true).system;
   const named = (change: 'upgrade' | null): string =>
@@ -22,6 +22,6 @@ export function upgradedNodes(system: DefinedSystem, { ref, commit, hasProgram }
       .map(({ name }) => name)
       .join(', ');
   const from = commit.id.startsWith(ref) ? commit.id.slice(0, 7) : `${ref} (${commit.id.slice(0, 7)})`;
-  const others = named(null) === '' ? '' : `; with the present code throughout: ${named(null)}`;
+  const others = named(null) === '' ? '' : `; with the current code throughout: ${named(null)}`;
   return `upgraded from ${from}: ${named('upgrade')}${others}`;
 }

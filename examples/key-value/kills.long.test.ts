@@ -49,7 +49,7 @@ async function restart(name: string): Promise<void> {
 
 /** Replaces files of `keys/`, and waits until these members have read them. */
 async function replaceKeys(names: readonly string[], files: Readonly<Record<string, string>>): Promise<void> {
-  const renewals = (name: string): number => cluster.log(name).split('certificates were read again').length;
+  const renewals = (name: string): number => cluster.log(name).split('certificates were reloaded').length;
   const before = new Map(names.map((name) => [name, renewals(name)]));
   const next = join(cluster.folder, 'next');
   for (const [file, content] of Object.entries(files)) {

@@ -81,14 +81,12 @@ export function arbitraryGate<D, T extends ProcessTypes>(
   const idle = unexercisedLines(shard === null ? (given.exercise ?? []) : [], trials);
   if (idle !== null) throw new Counterexample(idle, from);
   if (trials.askedInVain)
-    console.warn(
-      `${location.test}: no request of any plan has reached a node, so that nothing was asked for.`,
-    );
+    console.warn(`${location.test}: no request of any plan reached a node, so nothing was tested.`);
   if (runBudget.wasCut) {
     const wanted = bounds.runs === null ? '' : ` of ${bounds.runs}`;
     console.warn(
       `${location.test}: the test's time limit left time for ${counted(runs, 'run')}${wanted}. ` +
-        'Give the test more: test(name, { timeout: 0 }, …).',
+        'Raise its timeout: test(name, { timeout: 0 }, …).',
     );
   }
   return { runs, exercised: Object.fromEntries(trials.exercised), hashes: trials.hashes };

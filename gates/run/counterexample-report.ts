@@ -59,8 +59,8 @@ export function reportCounterexample<D, T extends ProcessTypes>(
   if (divergence !== null) {
     const { line, expected, seen } = divergence;
     throw new Error(
-      `What was drawn for "${location.test}" does not give the same run once it was written down: is it plain data?\n` +
-        `${files.trace}:${line}\n  the trace says  ${expected}\n  the run does    ${seen}`,
+      `The value generated for "${location.test}" does not give the same run after serialization: is it plain data?\n` +
+        `${files.trace}:${line}\n  in the trace  ${expected}\n  in this run   ${seen}`,
     );
   }
   const left = leftOver(found, spec);
@@ -76,10 +76,10 @@ function leftOver<D, T extends ProcessTypes>(found: Found<D>, spec: (input: D) =
     counted(faults.length, 'fault'),
     ...(requests.length === 0 ? [] : [counted(requests.length, 'request')]),
   ];
-  const ending = spent ? ', which was all it was allowed' : '';
+  const ending = spent ? ', the max allowed' : '';
   return [
     `Run ${run}${runs === null ? '' : ` of ${runs}`} was the first to fail, with ${amounts.join(' and ')}.`,
-    `After ${counted(attempts, 'run')} of shrinking${ending}, this is left of it:`,
+    `After ${counted(attempts, 'run')} of shrinking${ending}, this remains:`,
     '',
     ...formatJson(best.input),
   ];

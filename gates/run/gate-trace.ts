@@ -33,6 +33,6 @@ export function gateInputOf({ header }: Trace): { readonly input: unknown } | nu
 /** Makes the run of a trace again, and compares it event by event. */
 export function replayed<D, T extends ProcessTypes>(trace: Trace, spec: (input: D) => RunSpec<T>): Replay {
   const found = gateInputOf(trace);
-  if (found === null) throw new Error('the trace is not of a gate');
+  if (found === null) throw new Error('the trace was not written by a gate');
   return replayTrace(trace, () => spec(found.input as D));
 }

@@ -44,13 +44,13 @@ export function replayOf<D, T extends ProcessTypes>(
   expectSame(result, again.result, file);
   const preface =
     divergence === null
-      ? ['Reproduced: every event is as the trace has it.', '']
+      ? ['Reproduced: every event matches the trace.', '']
       : [
           `The code has changed: the run diverges at ${file}:${divergence.line}.`,
-          `  the trace says  ${divergence.expected}`,
-          `  the run does    ${divergence.seen}`,
+          `  in the trace  ${divergence.expected}`,
+          `  in this run   ${divergence.seen}`,
           '',
-          "Today's verdict:",
+          'Current verdict:',
           '',
         ];
   const verdict = again.summary.length > 0 ? again.summary : [`PASSED  ${scenario}, hash ${result.hash}`];
@@ -59,5 +59,5 @@ export function replayOf<D, T extends ProcessTypes>(
 
 function expectSame(first: RunResult, second: RunResult, file: string): void {
   if (first.hash === second.hash) return;
-  throw new Error(`the run of ${file} is not the same twice: first hash ${first.hash}, then ${second.hash}`);
+  throw new Error(`the run of ${file} is not deterministic: first hash ${first.hash}, then ${second.hash}`);
 }

@@ -21,9 +21,7 @@ describe('a gate goes on', () => {
     expect(paced(boundsOf({ budget: '1s' }, 100), 5).runs).toBe(200);
     expect(paced(boundsOf({ budget: '1s', runs: 50 }, 100), 5).runs).toBe(50);
     expect(paced(boundsOf({ budget: '1s' }, 100), 5_000).runs).toBe(1);
-    expect(() => boundsOf({ budget: '1 second' }, 100)).toThrow(
-      /^budget takes a length of time with its unit/,
-    );
+    expect(() => boundsOf({ budget: '1 second' }, 100)).toThrow(/^budget takes a duration with its unit/);
   });
 
   it('until the test would fail by its time limit', () => {

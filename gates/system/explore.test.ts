@@ -17,7 +17,7 @@ it('returns how far a search came that found nothing', async () => {
 it('throws the report of a violation', async () => {
   const error = await explore(twoPhaseCommit({ impatient: true }), BOUNDS).catch((thrown: unknown) => thrown);
   const { message } = error as Error;
-  rmSync(dirname(dirname(/^ {2}page +(.*)$/m.exec(message)?.[1] ?? 'no/such/page')), { recursive: true });
+  rmSync(dirname(dirname(/^ {2}html +(.*)$/m.exec(message)?.[1] ?? 'no/such/page')), { recursive: true });
   expect(message).toMatch(/VIOLATED {2}all-nodes-agree[^]*in 9 steps[^]*timer outcome-missing fires/);
 });
 

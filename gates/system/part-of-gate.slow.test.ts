@@ -157,7 +157,7 @@ describe('the parts of a gate', () => {
       campaigns: [{ seeds: { done: 2 } }, { gate: `${name} (2)` }, { verdict: 'passed' }],
     });
     const missing = await lockstep('merge', ...parts.slice(0, -1));
-    expect(missing.stderr).toContain('another gate: 1 of 2 parts are missing: 2');
+    expect(missing.stderr).toContain('another gate: 1 of 2 shards are missing: 2');
     rmSync(another, { recursive: true });
   });
 

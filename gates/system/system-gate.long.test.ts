@@ -111,7 +111,7 @@ describe('a gate over a system', () => {
         { runs: 3 },
       ),
     ).toMatch(
-      /^seed 1 came out differently when it was run again: first passed after.*\nIt reads no clock .* outside/,
+      /^seed 1 gave a different result when it was run again: first passed after.*\nIt reads no clock .* outside/,
     );
   });
 
@@ -128,7 +128,7 @@ describe('a gate over a system', () => {
       faults: [],
       properties: [goesOn],
     });
-    expect(await said(system, { runs: 3 })).toContain('so a property keeps something in a variable');
+    expect(await said(system, { runs: 3 })).toContain('so a property keeps data in a module-level variable');
   });
 
   it('does not pass if no request reaches its node', async () => {
@@ -139,7 +139,7 @@ describe('a gate over a system', () => {
       ),
     ).toBe(
       'Nothing was violated in 3 runs, but these properties were never exercised:\n' +
-        '  requests-delivered: A request of the plan reaches the node that it names.',
+        '  requests-delivered: A workload request reaches the node that it names.',
     );
   });
 
@@ -179,14 +179,14 @@ describe('a gate over a system', () => {
       ),
     ).toBeNull();
     const hour = (): number => Math.floor(Date.now() / 3_600_000);
-    expect(await said(late(hour), { runs: 3 })).toContain('Date.now is called: only the seed may decide');
+    expect(await said(late(hour), { runs: 3 })).toContain('Date.now is called: only the seed may determine');
   });
 
   it('replays the trace that it is given instead, with the system as the test has it', async () => {
     const first = await said(lockSystem({ saves: false }), { runs: 1, seed: 4 });
     const replay = traceOf(first);
     const again = await said(lockSystem({ saves: false }), {}, { replay });
-    expect(again).toMatch(/^Reproduced: every event is as the trace has it\.\n\nVIOLATED/);
+    expect(again).toMatch(/^Reproduced: every event matches the trace\.\n\nVIOLATED/);
     const log = vi.spyOn(console, 'log').mockReturnValue();
     expect(await said(lockSystem({ saves: true }), {}, { replay })).toBeNull();
     expect(log.mock.calls[0]?.[0]).toMatch(/^The code has changed since .* the run diverges at line \d+/);
@@ -241,7 +241,7 @@ describe('a test file with gates', { timeout: 120_000 }, () => {
   });
 
   it('names the page of the run in an annotation of the test', () => {
-    const pages = [...stdout.matchAll(/The run as a page: (reports\/out\/gates\/\S+\/report\.html)/g)];
+    const pages = [...stdout.matchAll(/HTML report: (reports\/out\/gates\/\S+\/report\.html)/g)];
     expect(pages.length).toBeGreaterThanOrEqual(2);
     for (const [, page = ''] of pages) expect(existsSync(join(project.directory, page)), page).toBe(true);
   });
@@ -253,7 +253,7 @@ describe('a test file with gates', { timeout: 120_000 }, () => {
     expect(replays).toHaveLength(2);
     for (const line of replays) {
       const { code, said } = await lockstep(line);
-      expect(said).toMatch(/^Reproduced: every event is as the trace has it\./);
+      expect(said).toMatch(/^Reproduced: every event matches the trace\./);
       expect(said).toContain(`VIOLATED  ${PROPERTY}`);
       expect(code).toBe(1);
     }
@@ -266,7 +266,7 @@ describe('a test file with gates', { timeout: 120_000 }, () => {
     expect(report).toMatch(
       /VIOLATED {2}.*\n {2}ring, seed \d+, shrunk to [^]*?\n {2}actual [^]*?\n {2}replay +\S.*\/shrunk\/trace\.jsonl\n/,
     );
-    const [shrunk = '', found = ''] = report.split(/^Shrunk in .* The run before that:$/m);
+    const [shrunk = '', found = ''] = report.split(/^Shrunk in .* Original run:$/m);
     expect(commandsIn(shrunk, 'replay')).toHaveLength(1);
     expect(commandsIn(found, 'run')).toEqual([expect.stringMatching(/ --system \.\/ring\.ts$/)]);
   });
@@ -275,7 +275,7 @@ describe('a test file with gates', { timeout: 120_000 }, () => {
     const { stdout, status } = project.typed(
       "LOCKSTEP_SHARD=1/1 LOCKSTEP_GATE_RUNS=4 npx vitest run token.test.ts -t 'passes'",
     );
-    expect(stdout).toContain('Part 1 of 1: reports/out/gates/token-passes/');
+    expect(stdout).toContain('Shard 1 of 1: reports/out/gates/token-passes/');
     expect(status).toBe(0);
     const { code, said } = await lockstep('merge reports/out');
     expect(said).toMatch(/^PASSED {2}token: 4 runs \(seeds 1\.\.4\)/);

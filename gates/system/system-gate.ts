@@ -51,8 +51,8 @@ export function systemGate(
     });
     if (problem === null) return;
     // Reporters show annotations beside the test, such as GitHub's beside the line. Vitest has them since 3.2.
-    const page = /^ {2}page +(\S.*)$/m.exec(problem)?.[1];
-    if (page !== undefined && 'annotate' in context) await context.annotate(`The run as a page: ${page}`);
+    const page = /^ {2}html +(\S.*)$/m.exec(problem)?.[1];
+    if (page !== undefined && 'annotate' in context) await context.annotate(`HTML report: ${page}`);
     throw declared.saying(problem.split('\n'));
   });
 }

@@ -90,13 +90,13 @@ describe('a campaign has tested nothing', () => {
       'whose calls hide that they reach nobody',
       `${SERVED}, ann: program('./client.ts')`,
       `ann: [{ call: 'silent' }]`,
-      '127.0.0.1 is the node that asks',
+      '127.0.0.1 is the requesting node itself',
     ],
     [
       'whose programs reach nobody of their own accord',
       `${SERVED}, ann: program('./asking.ts')`,
       '',
-      'no program has reached another',
+      'no program reached another',
     ],
   ])('%s', async (_what, nodes, requests, reason) => {
     // Whatever is checked: what the user leaves out need not be exercised.

@@ -224,7 +224,7 @@ export class RunningController {
 
   /** Answers SIGHUP, which asks a server to read its files again. */
   async hangUp(): Promise<void> {
-    this.log.line('INFO', 'identity', 'SIGHUP: reading the certificates; other settings take a restart');
+    this.log.line('INFO', 'identity', 'SIGHUP: reading the certificates; other settings need a restart');
     await this.certificates.read();
   }
 
@@ -333,7 +333,7 @@ function recordingAt(path: string | undefined, log: (message: string) => void): 
   if (path === undefined) return null;
   try {
     return new RecordingFile(path, (error) => {
-      log(`nothing is recorded any more: ${error.message}`);
+      log(`recording stopped: ${error.message}`);
     });
   } catch (error) {
     throw new StartError(`cannot record into ${path}: ${(error as Error).message}`);

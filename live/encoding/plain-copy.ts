@@ -22,5 +22,5 @@ export function plainCopy<Value>(value: Value): Value {
 }
 
 function notPlain(what: string): TypeError {
-  return new TypeError(`${what} is no plain data`);
+  return new TypeError(`${what} is not plain data`);
 }

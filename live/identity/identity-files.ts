@@ -60,7 +60,7 @@ export async function loadIdentity(
   const identity = identityIn(certificate);
   if (identity?.role !== role) {
     throw new StartError(
-      `${files.cert} is no ${role}'s certificate: its only URI has to be spiffe://TRUST-DOMAIN/${role}/ID, and its names are ${certificate.subjectAltName ?? 'none'}`,
+      `${files.cert} is not a ${role}'s certificate: its only URI has to be spiffe://TRUST-DOMAIN/${role}/ID, and its names are ${certificate.subjectAltName ?? 'none'}`,
     );
   }
   return { ...identity, client: { cert, key }, server: { cert: serverCert, key }, ca };
@@ -81,7 +81,7 @@ function expectCertificates(file: string, text: string): void {
   } catch (error) {
     throw new StartError(`${file} has a damaged certificate: ${(error as Error).message}`);
   }
-  throw new StartError(`${file} has no certificate, or ends within one`);
+  throw new StartError(`${file} has no certificate, or is truncated`);
 }
 
 /** @throws {StartError} if they are no certificate and its key */
@@ -90,10 +90,10 @@ function expectPair(certFile: string, cert: string, keyFile: string, key: string
     createSecureContext({ cert, key });
     // That takes an empty key, and one of another kind.
     if (!new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)))
-      throw new Error('the key is another one');
+      throw new Error('the key does not match');
   } catch (error) {
     throw new StartError(
-      `${certFile} and ${keyFile} are no certificate and its key: ${(error as Error).message}`,
+      `${certFile} and ${keyFile} are not a matching certificate and key: ${(error as Error).message}`,
     );
   }
 }

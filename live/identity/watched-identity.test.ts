@@ -47,18 +47,14 @@ afterEach(() => {
 });
 
 it.each<[string, Parameters<typeof write>[0], RegExp]>([
-  ['a certificate without its key', { cert: issued().cert }, /are no certificate and its key/],
-  ['an empty key', { key: '' }, /are no certificate and its key/],
-  ['an empty certificate', { cert: '' }, /cert has no certificate, or ends within one/],
-  [
-    'half a certificate',
-    { cert: issued().cert.slice(0, 300) },
-    /cert has no certificate, or ends within one/,
-  ],
+  ['a certificate without its key', { cert: issued().cert }, /are not a matching certificate and key/],
+  ['an empty key', { key: '' }, /are not a matching certificate and key/],
+  ['an empty certificate', { cert: '' }, /cert has no certificate, or is truncated/],
+  ['half a certificate', { cert: issued().cert.slice(0, 300) }, /cert has no certificate, or is truncated/],
   [
     'half a second authority',
     { ca: first.cert + second.cert.slice(0, 8) },
-    /ca has no certificate, or ends within/,
+    /ca has no certificate, or is truncated/,
   ],
   ['the certificate of another member', issued(first, days(-1, 90), 'b'), /names spiffe:\/\/test\/member\/b/],
   ['a certificate that has expired', issued(first, days(-3, -2)), /is only valid from/],
@@ -69,7 +65,7 @@ it.each<[string, Parameters<typeof write>[0], RegExp]>([
   await write(texts);
   await watched.read();
   expect(renewals).toEqual([]);
-  expect(lines).toEqual([expect.stringMatching(/^WARNING the certificates from before stay in use/)]);
+  expect(lines).toEqual([expect.stringMatching(/^WARNING the previous certificates stay in use/)]);
   expect(lines[0]).toMatch(reason);
 });
 

@@ -80,7 +80,7 @@ export class WatchedIdentity {
       if (this.isStopped) return;
       const { message } = error as Error;
       if (message !== this.refusal)
-        this.events.log('WARNING', `the certificates from before stay in use: ${message}`);
+        this.events.log('WARNING', `the previous certificates stay in use: ${message}`);
       this.refusal = message;
     }
     this.warnOfExpiry();
@@ -106,10 +106,7 @@ export class WatchedIdentity {
     this.current = found;
     this.validity = validity;
     this.warnedAt = -Infinity;
-    this.events.log(
-      'INFO',
-      `the certificates were read again: ${cert} is valid until ${dateOf(validity.to)}`,
-    );
+    this.events.log('INFO', `the certificates were reloaded: ${cert} is valid until ${dateOf(validity.to)}`);
   }
 
   private warnOfExpiry(): void {

@@ -54,7 +54,7 @@ export class CatchUp<M extends MachineTypes> {
       do await this.goOn();
       while (this.latest !== null);
     } catch (error) {
-      this.port.halt(`the state of the leader could not be taken over: ${String(error)}`);
+      this.port.halt(`the state of the leader could not be installed: ${String(error)}`);
     }
     this.running = null;
   }

@@ -161,7 +161,7 @@ it('the leader names a follower that runs on an older copy of its folder', async
   const start = (name: string): Promise<RaftMember<List>> =>
     local.startStreaming(name, listMachine(), withLearner);
   const [a, b] = [await start('a'), await start('b')];
-  await expect(a.propose(new Set() as never)).rejects.toThrow('an instance of Set is no plain data');
+  await expect(a.propose(new Set() as never)).rejects.toThrow('an instance of Set is not plain data');
   await hasNumbers(b, 0);
   await b.stop();
   await cp(local.path('b'), local.path('older'), { recursive: true });

@@ -15,7 +15,7 @@ export function asSent<Value>(
   );
   if ('error' in json || json.value === undefined) {
     const why = 'error' in json ? ` (${json.error})` : '';
-    throw new RaftError('COMMAND_FAILED', `a ${what} has to be plain data, as JSON has it${why}`);
+    throw new RaftError('COMMAND_FAILED', `a ${what} has to be plain JSON data${why}`);
   }
   const bytes = Buffer.byteLength(json.value);
   if (bytes > MAX_COMMAND_BYTES) throw new CommandTooLargeError(what, bytes);

@@ -33,7 +33,7 @@ export function checkedSettings<M extends MachineTypes>(
       throw cannotStart(`the machine has no initial state, so it is a streaming one, and needs ${missing}()`);
   } else if (!isPlain(machine.initial)) {
     throw cannotStart(
-      'the initial state of the machine has to be plain data, as JSON has it: no Map, no Date. For other states, a machine has snapshot() and restore() instead of initial (docs/raft.md)',
+      'the initial state of the machine has to be plain JSON data: no Map, no Date. For other states, a machine has snapshot() and restore() instead of initial (docs/raft.md)',
     );
   }
   const own = members[name];

@@ -10,7 +10,7 @@ export class CommandTooLargeError extends RangeError {
   readonly bytes: number;
 
   constructor(what: string, bytes: number) {
-    super(`a ${what} of ${bytes} bytes is above the limit of ${MAX_COMMAND_BYTES}: divide it into several`);
+    super(`a ${what} of ${bytes} bytes is above the limit of ${MAX_COMMAND_BYTES}: split it`);
     this.name = 'CommandTooLargeError';
     this.bytes = bytes;
   }

@@ -28,5 +28,5 @@ it('a follower that has missed many of the largest commands catches up', async (
   // This needs all of the log on both.
   await a.propose('last');
   expect(await again.read('count')).toBe(70);
-  expect(local.lines.join()).not.toContain('reads nothing any more');
+  expect(local.lines.join()).not.toContain('has stopped reading');
 });

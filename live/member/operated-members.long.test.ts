@@ -94,7 +94,9 @@ it.each([1, 2])('an authority is renewed while the members run, without an elect
     }
     for (const name of NAMES) await write(name, 'ca.pem', next.cert);
     expect(NAMES.map((name) => seenAt(world, name).leaders)).toEqual(leaders);
-    expect(world.logs('a').join()).toMatch(/stay in use: own.pem and own.key are no certificate and its key/);
+    expect(world.logs('a').join()).toMatch(
+      /stay in use: own.pem and own.key are not a matching certificate and key/,
+    );
 
     // It knows the new authority alone, and the others have not been started again.
     await losePower(world, 'c');

@@ -25,8 +25,8 @@ it('a learner watches without a vote, and is promoted, made the leader and demot
   expect([a.voters, a.learners, b.learners]).toEqual([['a'], ['b'], ['b']]);
   expect(a.metrics()).toMatchObject({ isLeader: true, voters: 1, learners: 1, peers: 1 });
   expect(a.metrics().saves).toBeGreaterThan(3);
-  await expect(b.transferLeadership('b')).rejects.toThrow(/b cannot become the leader: it is no voter/);
-  await expect(a.promote('z')).rejects.toThrow(/z cannot be promoted: it is no member/);
+  await expect(b.transferLeadership('b')).rejects.toThrow(/b cannot become the leader: it is not a voter/);
+  await expect(a.promote('z')).rejects.toThrow(/z cannot be promoted: it is not a member/);
   await expect(a.demote('a')).rejects.toThrow(/a cannot be demoted: it is the last voter/);
 
   await b.promote('b');

@@ -51,7 +51,7 @@ export function readIndexes<M extends MachineTypes>(ask: Ask<M>): Execute<null, 
 export function outOfReach(): RaftError {
   return new RaftError(
     'NO_LEADER',
-    'no leader has answered in time, and nothing was written: try again, and see that more than half of the members run, reach each other and have their folders; if not, the cluster needs a recovery (docs/recovery.md)',
+    'no leader responded in time, and nothing was written: try again, and check that more than half of the members run, reach each other and have their folders; if not, the cluster needs a recovery (docs/recovery.md)',
   );
 }
 
@@ -59,6 +59,6 @@ export function outOfReach(): RaftError {
 export function unknownOutcome(): RaftError {
   return new RaftError(
     'UNKNOWN_OUTCOME',
-    'no leader has answered in time, and what was asked for may have been done: look before you ask again',
+    'no leader responded in time, and the request may have been executed: check before you retry',
   );
 }

@@ -75,7 +75,7 @@ it('a backup replaces no file, and a restore takes only a complete one, also ove
   await writeFile(local.path('half'), backup.subarray(0, -1));
   for (const [file, reason] of [
     ['half', /is incomplete or damaged/],
-    ['a/member.state', /is no backup/],
+    ['a/member.state', /is not a backup/],
     ['none', /ENOENT/],
   ] as const)
     await expect(restoreMember(settings, local.path(file), yes)).rejects.toMatchObject(saying(reason));

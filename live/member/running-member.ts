@@ -307,7 +307,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     if (answer?.kind === 'transferred') await this.runtime.when(({ raft }) => isDone(raft), this.timeout);
     if (isDone(this.raft)) return;
     if (answer?.kind !== 'refused') throw unknownOutcome();
-    const invalid = name === undefined ? 'there is no other voter' : 'it is no voter';
+    const invalid = name === undefined ? 'there is no other voter' : 'it is not a voter';
     const why = answer.reason === 'INVALID_CHANGE' ? invalid : 'it has not taken over in time';
     throw new RaftError('COMMAND_FAILED', `${name ?? 'another member'} cannot become the leader: ${why}`);
   }
@@ -322,11 +322,11 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     if (answer === null) throw unknownOutcome();
     if (answer.kind === 'changed') return;
     const invalid =
-      kind === 'remove' || this.voters.includes(name) ? 'it is the last voter' : 'it is no member';
+      kind === 'remove' || this.voters.includes(name) ? 'it is the last voter' : 'it is not a member';
     const lagging =
       kind === 'promote'
         ? 'it has not caught up yet, and gets its vote when it has'
-        : 'no majority of the voters that would be left answers: start them, or remove a lost one first';
+        : 'no majority of the remaining voters responds: start them, or remove a lost one first';
     const why = answer.kind === 'refused' && answer.reason === 'NOT_CAUGHT_UP' ? lagging : invalid;
     throw new RaftError('COMMAND_FAILED', `${name} cannot be ${DONE[kind]}: ${why}`);
   }
@@ -444,7 +444,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     if (this.mismatched.has(other)) return;
     this.mismatched.add(other);
     this.settings.log?.(
-      `${other} has ${expected} members in its settings, and ${this.name} has ${this.founders.length}: they found a cluster when both have the same`,
+      `${other} has ${expected} members in its settings, and ${this.name} has ${this.founders.length}: they bootstrap a cluster only if both have the same`,
     );
   }
 

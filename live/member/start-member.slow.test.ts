@@ -73,7 +73,7 @@ describe('the members of a cluster', () => {
       message: 'one is no number',
     });
     for (const value of [undefined, 1n])
-      await expect(b.propose(value as never)).rejects.toThrow(/a command has to be plain data/);
+      await expect(b.propose(value as never)).rejects.toThrow(/a command has to be plain JSON data/);
 
     const first = a.leader ?? '';
     const others = [a, b, c].filter(({ name }) => name !== first);
@@ -139,7 +139,7 @@ it.each<[string, (settings: MemberSettings<Sum>) => object, RegExp]>([
   ['no file', () => ({ identity: { cert: 'none', key: 'none', ca: 'none' } }), /cannot read none/],
   ['another name', () => ({ members: { z: 'localhost:1' } }), /that of a, and the members are z: add it/],
   ['no port', () => ({ members: { a: 'localhost' } }), /members.a has to be HOST:PORT/],
-  ['a Map', () => ({ machine: { ...sum, initial: new Map() } }), /has to be plain data/],
+  ['a Map', () => ({ machine: { ...sum, initial: new Map() } }), /has to be plain JSON data/],
   ['unsound options', () => ({ raft: { heartbeatTimeout: 1 } }), /raft: .* must be/],
   ['a file as folder', ({ identity }) => ({ folder: identity.cert }), /ENOTDIR|EEXIST/],
 ])('a member does not start with %s', async (_, change, message) => {
@@ -158,7 +158,9 @@ it('a member tells when another one has other members in its settings', async ()
   await start('b', { log, members: { a, b } });
   await vi.waitFor(
     () => {
-      expect(lines.join()).toMatch(/b has 2 members in its settings, and a has 3: they found a cluster when/);
+      expect(lines.join()).toMatch(
+        /b has 2 members in its settings, and a has 3: they bootstrap a cluster only if/,
+      );
     },
     { timeout: 30_000 },
   );

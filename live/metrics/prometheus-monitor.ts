@@ -8,7 +8,7 @@ const GAUGES: readonly (readonly [name: string, help: string, value: (status: No
   ['lockstep_raft_has_leader', '1 if this controller knows a leader', ({ hasLeader }) => Number(hasLeader)],
   ['lockstep_raft_commit_index', 'Index of the last committed entry', ({ commitIndex }) => commitIndex],
   ['lockstep_raft_applied_index', 'Index of the last applied entry', ({ appliedIndex }) => appliedIndex],
-  ['lockstep_raft_log_entries', 'Entries in the log behind the snapshot', ({ logEntries }) => logEntries],
+  ['lockstep_raft_log_entries', 'Entries in the log after the snapshot', ({ logEntries }) => logEntries],
   ['lockstep_raft_voters', 'Voters in the latest configuration', ({ voters }) => voters],
   ['lockstep_raft_learners', 'Learners in the latest configuration', ({ learners }) => learners],
   ['lockstep_connected_peers', 'Other controllers that this one is connected with', ({ peers }) => peers],
@@ -51,7 +51,7 @@ export class PrometheusMonitor implements ControllerMonitor {
     });
     this.requests = new Histogram({
       name: 'lockstep_http_request_duration_seconds',
-      help: 'Time from a request over HTTP to its answer',
+      help: 'Latency of HTTP requests',
       labelNames: ['method', 'status'],
       buckets: SECONDS,
       registers,

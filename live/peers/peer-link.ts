@@ -75,7 +75,7 @@ export class PeerLink {
         for (const frame of reader.read(piece)) this.take(frame as Frame);
       } catch (error) {
         if (!(error instanceof SyntaxError)) throw error;
-        this.close(`${peer.id} has sent something that is no message: ${error.message}`);
+        this.close(`${peer.id} sent an invalid message: ${error.message}`);
       }
     });
     socket.on('error', (error: Error) => {
@@ -86,7 +86,7 @@ export class PeerLink {
       events.closed(this, this.reason);
     });
     this.beat = setInterval(() => {
-      if (performance.now() - this.heardAt > SILENCE_MS) this.close(`nothing comes from ${peer.id} any more`);
+      if (performance.now() - this.heardAt > SILENCE_MS) this.close(`${peer.id} has stopped sending`);
       else this.write({});
     }, BEAT_MS);
     this.write({ hello: { protocol: PROTOCOL, fetches: true, ...own } });
@@ -118,7 +118,7 @@ export class PeerLink {
   private write(frame: Frame): void {
     if (this.socket.destroyed) return;
     this.socket.write(frameOf(frame));
-    if (this.socket.writableLength > MAX_UNREAD) this.close(`${this.peer.id} reads nothing any more`);
+    if (this.socket.writableLength > MAX_UNREAD) this.close(`${this.peer.id} has stopped reading`);
   }
 
   private take({ hello, peers, message }: Frame): void {
@@ -146,6 +146,6 @@ export function peerAt(socket: TLSSocket, own: LoadedIdentity): PeerIdentity | s
   const peer = certificate === undefined ? null : identityIn(certificate);
   if (peer?.role !== own.role) return `its certificate is not that of a ${own.role}`;
   if (peer.trustDomain !== own.trustDomain)
-    return `${peer.uri} is of another trust domain than ${own.trustDomain}`;
+    return `${peer.uri} is in another trust domain than ${own.trustDomain}`;
   return peer.id === own.id ? `it is ${own.id} as well` : peer;
 }

@@ -108,7 +108,7 @@ it('is connected again after one of them was away', async () => {
 it.each<[string, Special, RegExp]>([
   ['of another authority', { authority: authorityOf('theirs') }, /its certificate is not valid here/],
   ['whose certificate has expired', { to: new Date(Date.now() - DAY_MS / 2) }, /CERT_HAS_EXPIRED/],
-  ['of another trust domain', { trustDomain: 'theirs' }, /is of another trust domain than/],
+  ['in another trust domain', { trustDomain: 'theirs' }, /is in another trust domain than/],
   ['with the same id', { id: 'ctrl1' }, /it is ctrl1 as well/],
   ['with the same number', { id: 'c8q' }, /has the same number as/],
 ])('refuses a controller %s, whichever end dials', async (_, { id = 'ctrl2', ...settings }, reason) => {

@@ -34,7 +34,7 @@ export async function* readRecording(path: string): AsyncGenerator<FoundStep> {
   for await (const text of linesOf(path)) {
     line += 1;
     const step = stepIn(text);
-    if (line === 1 && step?.start === undefined) throw new RecordingError('it is no recording', 1);
+    if (line === 1 && step?.start === undefined) throw new RecordingError('it is not a recording', 1);
     if (step === null) {
       broken ??= line;
       continue;

@@ -60,7 +60,7 @@ describe('a recording', () => {
     recorded(step(3));
     await expect(found()).rejects.toMatchObject({ name: 'RecordingError', line: 3 });
     writeFileSync(path, '{"schema":1}\n');
-    await expect(found()).rejects.toThrow('it is no recording');
+    await expect(found()).rejects.toThrow('it is not a recording');
     writeFileSync(path, '');
     recorded({ ...first, start: { ...start, recording: 2 } });
     await expect(found()).rejects.toThrow(/has version 2 of its format, .* versions up to 1/);

@@ -56,7 +56,7 @@ export async function readBackup<M extends MachineTypes>(path: string, role: Rol
   const [first, image] = texts;
   const title = first === undefined ? null : (fromExactJson(first) as Title);
   if (title?.format !== 'lockstep-backup')
-    throw new StateFileError(`${path} is no backup`, 'name a file that a backup has written');
+    throw new StateFileError(`${path} is not a backup`, 'name a backup file');
   if (title.version > VERSION)
     throw new StateFileError(
       `${path} has version ${title.version} of its format, and this program reads versions up to ${VERSION}`,

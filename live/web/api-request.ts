@@ -26,7 +26,7 @@ export function requestFor(method: string, target: string, body: string): Contro
   const key = Number(digits);
   if (method === 'GET') return { kind: 'read', tag: 0, query: { kind: 'get', key } };
   if (method !== 'PUT')
-    return { status: 405, code: 'METHOD_NOT_ALLOWED', message: 'a key takes GET and PUT' };
+    return { status: 405, code: 'METHOD_NOT_ALLOWED', message: 'a key accepts GET and PUT' };
   const value = wholeNumber(body);
   const session = wholeNumber(searchParams.get('session') ?? '0');
   const sequence = wholeNumber(searchParams.get('sequence') ?? '0');

@@ -100,7 +100,7 @@ it('refuses to remove a controller that there has never been', async () => {
   asked = null;
   expect(await client.ask(port(), '/members/ctrl8', { method: 'DELETE' })).toMatchObject({
     status: 409,
-    json: { error: { code: 'NOT_A_MEMBER', message: 'ctrl8 is no member: name one that is listed' } },
+    json: { error: { code: 'NOT_A_MEMBER', message: 'ctrl8 is not a member: name one that is listed' } },
   });
   expect(asked).toBeNull();
 });
@@ -134,7 +134,7 @@ it.each([
   ['with a body that is far too long', 400, '/store/1', { method: 'PUT', body: '1'.repeat(100_000) }],
   ['with a key that there cannot be', 404, '/store/10000', {}],
   ['with a method that means nothing', 405, '/store/1', { method: 'DELETE' }],
-  ['with a path that is no path', 404, '/store//', {}],
+  ['with a path that is not a path', 404, '/store//', {}],
 ] as const)('refuses a request %s', async (_, status, path, asking) => {
   asked = null;
   expect(await client.ask(port(), path, asking)).toMatchObject({ status, json: { error: {} } });

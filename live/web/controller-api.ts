@@ -61,7 +61,7 @@ export function controllerApi(api: ControllerApi): WebHandler {
         const unknown = namedIn(target).find((id) => !api.knows(id));
         return unknown === undefined
           ? operated(operation, closed, api)
-          : failed(409, 'NOT_A_MEMBER', `${unknown} is no member: name one that is listed`);
+          : failed(409, 'NOT_A_MEMBER', `${unknown} is not a member: name one that is listed`);
       }
       const body = await bodyOf(message);
       if (body === null)
@@ -92,7 +92,7 @@ async function operated(
       ? failed(
           503,
           'NO_LEADER',
-          'no leader has confirmed that this controller is up to date: ask another one',
+          'no leader has confirmed that this controller is up to date: try another one',
         )
       : { status: 200, plain: { type: 'application/octet-stream', text: content } };
   }
@@ -103,7 +103,7 @@ async function operated(
     return failed(
       409,
       'UNREACHABLE',
-      `no controller of this trust domain has answered at '${address}': start it, and name it as tls:HOST:PORT`,
+      `no controller of this trust domain responded at '${address}': start it, and name it as tls:HOST:PORT`,
     );
   return answerFrom(await api.ask({ kind: 'join', tag: 0, node, address, suffrage }, closed), api);
 }
@@ -160,7 +160,7 @@ function answerFrom(response: ControllerResponse, { nameOf, epoch, hears }: Cont
     case 'connected':
     case 'changed':
     case 'transferred':
-      throw new Error(`nothing was asked that is answered with ${response.kind}`);
+      throw new Error(`no request expects the response ${response.kind}`);
   }
 }
 

@@ -44,7 +44,7 @@ export async function askOwnController(
         const content = Buffer.concat(pieces);
         if (type === 'application/json') resolve(JSON.parse(content.toString()) as ControllerAnswer);
         else if (type === 'application/octet-stream') resolve({ data: content });
-        else reject(new Error(`its answer was ${response.statusCode ?? 0} without content`));
+        else reject(new Error(`its response was ${response.statusCode ?? 0} without content`));
       });
       response.on('error', reject);
     });

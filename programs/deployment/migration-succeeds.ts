@@ -4,7 +4,7 @@ import type { LogNote } from '../node/process/console.ts';
 import type { EndNote } from '../runtime/termination.ts';
 
 const ID = 'migration-succeeds';
-const SENTENCE = 'A migration succeeds once the faults are over, also if it was interrupted before.';
+const SENTENCE = 'A migration succeeds after the faults end, even if it was interrupted before.';
 
 /** The first attempt may have begun during a fault, and the second may find the database still starting. */
 const ATTEMPTS = 3;
@@ -30,7 +30,7 @@ export const migrationSucceeds: PropertyFamily<ProcessTypes> = {
         failures.set(node, (failures.get(node) ?? 0) + 1);
         if (failures.get(node) !== ATTEMPTS) return;
         const [error = ''] = readableLine(said).split('\n', 1);
-        const message = `${view.name(node)} fails again and again: ${error}`;
+        const message = `${view.name(node)} fails repeatedly: ${error}`;
         report.violate(ID, { node, message, expected: SENTENCE, seen: message });
       },
     };

@@ -97,7 +97,7 @@ describe('a program as a migration', () => {
       property: 'migration-succeeds',
       versions: { job: 'migrating', server: 'old' },
     });
-    expect(violation?.message).toMatch(/^job fails again and again: .*EEXIST/);
+    expect(violation?.message).toMatch(/^job fails repeatedly: .*EEXIST/);
     const { properties } = await interrupted('yes');
     expect(properties.find(({ id }) => id === 'deployment-completes')?.status).toBe('held');
   });

@@ -26,7 +26,7 @@ export const assertionsHold: PropertyFamily<ProcessTypes> = {
       report.violate(ASSERTIONS_HOLD, {
         node,
         others: [],
-        message: `This does not hold: ${note.sentence}`,
+        message: `Assertion failed: ${note.sentence}`,
         expected: note.sentence,
         seen: `the opposite${details}`,
       });

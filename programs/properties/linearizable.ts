@@ -23,7 +23,8 @@ export function linearizable<State, Input, Output>(
     properties: [
       {
         id: LINEARIZABLE,
-        sentence: 'Some order of the operations explains all answers, each taking effect while it lasts.',
+        sentence:
+          'Some order of the operations explains all responses, each taking effect between its start and end.',
         requirements: [],
         kind: 'always',
       },
@@ -67,8 +68,8 @@ export function linearizable<State, Input, Output>(
             report.violate(LINEARIZABLE, {
               node,
               others: [],
-              message: 'No order of the operations explains this answer',
-              expected: 'an answer that a single copy of the data could give',
+              message: 'No order of the operations explains this response',
+              expected: 'a response that a single copy of the data could give',
               seen: JSON.stringify(note.output),
               evidence: evidence(),
             });

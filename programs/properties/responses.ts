@@ -17,7 +17,7 @@ export function responsesTo(requests: readonly unknown[]): readonly PropertyFami
 /** Requests that need a field which no answer has, as with a mistyped name, are never made. */
 function fieldAnswered(field: string): PropertyFamily<ProcessTypes> {
   const id = propertyIdOf(`an answer has ${field}`);
-  const sentence = `An answer has the field '${field}', which other requests need.`;
+  const sentence = `A response has the field '${field}', which other requests need.`;
   return {
     name: id,
     properties: [{ id, sentence, requirements: [], kind: 'sometimes' }],
@@ -52,7 +52,7 @@ const requestsAnswered: PropertyFamily<ProcessTypes> = {
   properties: [
     {
       id: REQUESTS_ANSWERED,
-      sentence: 'A request of the plan is answered, and not with an error of the connection.',
+      sentence: 'A workload request gets a response, not a connection error.',
       requirements: [],
       kind: 'sometimes',
     },

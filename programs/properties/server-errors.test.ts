@@ -25,11 +25,11 @@ it('responses with a status from 500 on are reported under what needs attention'
     return errors.findings(world.result()).findings?.[0]?.text;
   };
   expect(await remarkOf('/200', '/404')).toBeUndefined();
-  expect(await remarkOf('/200', '/500')).toBe('GET http://server/500 was answered with status 500');
+  expect(await remarkOf('/200', '/500')).toBe('GET http://server/500 returned status 500');
   expect(await remarkOf('/502')).toBe(
-    'GET http://server/502 was answered with status 502; it had logged: Error: the store is gone',
+    'GET http://server/502 returned status 502; it had logged: Error: the store is gone',
   );
   expect(await remarkOf('/503', '/500')).toBe(
-    'GET http://server/503 was answered with status 503; 2 such answers in this run',
+    'GET http://server/503 returned status 503; 2 such responses in this run',
   );
 });

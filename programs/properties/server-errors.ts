@@ -26,7 +26,7 @@ export function serverErrors(): RunObserver<ProcessTypes> {
           if (origin >= 0 || typeof response !== 'object' || response === null) return;
           const { status = 0, method = '', url = '' } = response as HttpResponse;
           if (status < FIRST_SERVER_ERROR) return;
-          first ??= `${method} ${url} was answered with status ${status}`;
+          first ??= `${method} ${url} returned status ${status}`;
           times += 1;
           const server = /^\w+:\/\/([^/:]+)/.exec(url)?.[1] ?? view.name(node);
           reason ??= logged.get(server);
@@ -35,7 +35,7 @@ export function serverErrors(): RunObserver<ProcessTypes> {
     ],
     findings() {
       if (first === null) return {};
-      const often = times === 1 ? first : `${first}; ${times} such answers in this run`;
+      const often = times === 1 ? first : `${first}; ${times} such responses in this run`;
       const text = reason === undefined ? often : `${often}; it had logged: ${errorsIn(reason)}`;
       const hint = reason === undefined ? undefined : hintFor(reason);
       return {

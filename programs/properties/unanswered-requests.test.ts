@@ -29,9 +29,9 @@ it('requests without an answer are reported, unless a fault can have hindered th
   expect(await remarkOf([cut], '/never', '/200', '/{id}')).toBeUndefined();
   // The third is asked when the faults are over.
   expect(await remarkOf([cut], '/200', '/200', '/never')).toBe(
-    '1 of 1 request had no answer while there was no fault, most often GET http://server/never',
+    '1 of 1 request got no response while no fault was active, most often GET http://server/never',
   );
   expect(await remarkOf([], '/200', '/never', '/never')).toBe(
-    '2 of 3 requests had no answer while there was no fault, most often GET http://server/never',
+    '2 of 3 requests got no response while no fault was active, most often GET http://server/never',
   );
 });

@@ -47,7 +47,7 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
       if (most === undefined) return {};
       const times = [...unanswered.values()].reduce((sum, each) => sum + each, 0);
       const of = `${times} of ${asked} request${asked === 1 ? '' : 's'}`;
-      const text = `${of} had no answer while there was no fault, most often ${most[0]}`;
+      const text = `${of} got no response while no fault was active, most often ${most[0]}`;
       return { findings: [{ kind: 'unanswered', subjects: [], text, times }] };
     },
   };

@@ -29,7 +29,7 @@ it('an event for an error needs a listener, or a supervisor', () => {
   const ofPool = hintFor(
     thrownBy(new Queue(), 'Error\n    at Client.end (/app/node_modules/pg/lib/client.js:9:1)'),
   );
-  expect(ofPool).toContain("add pool.on('error', …) for connections at rest");
+  expect(ofPool).toContain("add pool.on('error', …) for idle connections");
   expect(hintFor(new Error('read ECONNRESET'))).toBeUndefined();
 });
 

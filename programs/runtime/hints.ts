@@ -10,7 +10,7 @@ export function hintFor(error: unknown): string | undefined {
   const [, path] = /ENOENT: no such file or directory, \w+ '([^']+)'/.exec(text) ?? [];
   if (path !== undefined) {
     const name = path.replace(/^(\.?\/)+/, '');
-    return `a file beside the program is on its simulated machine only if the node names it: program(…, { files: { '${name}': '…' } })`;
+    return `a file next to the program is on its simulated machine only if the node names it: program(…, { files: { '${name}': '…' } })`;
   }
   const [, port] = /ECONNREFUSED (?:127\.0\.0\.1|::1):(\d+)/.exec(text) ?? [];
   return port === undefined
@@ -34,7 +34,7 @@ function remedyForUnheard(error: unknown): string | undefined {
     /^Emitted 'error' event on (\S+?)\d* instance/m.exec(String(tell.call(error))) ?? [];
   // A pool of pg listens to the connections that it keeps, and to none that it has lent.
   const listeners = /node_modules\/pg(-pool)?\//.test(error.stack ?? '')
-    ? "pool.on('error', …) for connections at rest, and pool.on('connect', (client) => client.on('error', …)) for those in use"
+    ? "pool.on('error', …) for idle connections, and pool.on('connect', (client) => client.on('error', …)) for those in use"
     : "on('error', …) to it";
-  return `nothing listens for the event 'error' of a ${name}: add ${listeners}. If a supervisor starts the program again after such an error, say so in the system: program(…, { restart: '1s' })`;
+  return `nothing listens for the event 'error' of a ${name}: add ${listeners}. If a supervisor restarts the program after such an error, declare that in the system: program(…, { restart: '1s' })`;
 }

@@ -144,7 +144,7 @@ describe('what a plan asks a program for', () => {
 
   it('is told with what a loss of power has taken, and with signals', () => {
     const lost = { kind: 'lost', files: ['/a', '/b', '/c'], more: 2 };
-    expect(programLabels.note?.(lost)).toBe('has lost changes to /a, /b, /c, 2 more');
+    expect(programLabels.note?.(lost)).toBe('loses unsynced changes to /a, /b, /c, 2 more');
     expect(programLabels.timer?.('SIGTERM')).toBe('receives SIGTERM');
   });
 
@@ -239,8 +239,8 @@ describe('assertions in programs', () => {
   });
 
   it.each([
-    ['assertion', 'assertions-hold', 'This does not hold: turns are counted'],
-    ['read', 'linearizable', 'No order of the operations explains this answer'],
+    ['assertion', 'assertions-hold', 'Assertion failed: turns are counted'],
+    ['read', 'linearizable', 'No order of the operations explains this response'],
     ['throw', 'no-crash', 'a lie'],
     ['reject', 'no-crash', 'a lie'],
   ])('fail for a program that is wrong: %s', async (lies, property, message) => {
@@ -257,9 +257,9 @@ describe('assertions in programs', () => {
 it('refuses an option that there is not', () => {
   const misspelt: object = { environment: { PORT: '8080' } };
   expect(() => program('./server.ts', misspelt)).toThrow(
-    "program: there is no option 'environment'; there are args",
+    "program: there is no option 'environment'; available: args",
   );
   expect(() => httpClient(misspelt)).toThrow(
-    "httpClient: there is no option 'environment'; there are env, files",
+    "httpClient: there is no option 'environment'; available: env, files",
   );
 });

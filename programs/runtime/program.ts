@@ -137,7 +137,7 @@ const NOTHING = {};
 export function expectKnown(caller: string, options: object, names: readonly string[]): void {
   const unknown = Object.keys(options).find((name) => !names.includes(name));
   if (unknown !== undefined)
-    throw new TypeError(`${caller}: there is no option '${unknown}'; there are ${names.join(', ')}`);
+    throw new TypeError(`${caller}: there is no option '${unknown}'; available: ${names.join(', ')}`);
 }
 
 /** The path of a file that a module in a folder names. */

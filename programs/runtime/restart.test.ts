@@ -66,7 +66,7 @@ describe('a program that ends', () => {
   });
 
   it('refuses a time that is none', () => {
-    expect(() => program('../testing/watcher.ts', { restart: '0s' })).toThrow(/'0s' is no time/);
+    expect(() => program('../testing/watcher.ts', { restart: '0s' })).toThrow(/'0s' is not a restart delay/);
   });
 });
 

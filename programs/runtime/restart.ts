@@ -13,5 +13,5 @@ export function restartDelay(restart: Restart): Micros | null {
   if (restart === false) return null;
   const micros = microsOf(restart);
   if (micros !== null) return micros;
-  throw new TypeError(`restart: '${restart}' is no time after which a program can start again, such as '1s'`);
+  throw new TypeError(`restart: '${restart}' is not a restart delay, such as '1s'`);
 }

@@ -19,8 +19,8 @@ export interface FailedRun {
 }
 
 const UNFINISHED =
-  'the script has not ended. It may wait for an answer that never comes, or for something outside the simulation, such as a ' +
-  'timer of the machine';
+  'the script did not finish. It may be waiting for a response that never comes, or for something outside the simulation, such as a ' +
+  'real timer';
 
 /** The error that tells of a failure: with the seed, the last events, and the file that has all of them, which is written. */
 export function errorOf(failure: Failure, { seed, result, trace, words, calledAt }: FailedRun): Error {

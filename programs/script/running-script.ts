@@ -85,7 +85,7 @@ export class RunningScript implements ScriptWorld {
       } catch (error) {
         cause = error;
       }
-      if (this.now >= end) throw new Error(`the condition has not come true within ${timeout}`, { cause });
+      if (this.now >= end) throw new Error(`the condition did not become true within ${timeout}`, { cause });
       await this.wait(POLL_MICROS);
     }
   }
@@ -157,7 +157,8 @@ export class RunningScript implements ScriptWorld {
     if (before === undefined)
       throw new Error(`${node} has one version: name the other with program(file, { next })`);
     const isMigration = before !== 'old' && before !== 'next';
-    if (isMigration && version === 'old') throw new Error(`${node} is a migration, which is not taken back`);
+    if (isMigration && version === 'old')
+      throw new Error(`${node} is a migration, which cannot be rolled back`);
     await this.inject({ kind: 'restart', node, version });
     while (now() !== (isMigration ? 'migrated' : version)) await this.wait(POLL_MICROS);
     await this.loaded(node);
@@ -177,6 +178,6 @@ export class RunningScript implements ScriptWorld {
 
 function microsFrom(duration: Duration): Micros {
   const micros = microsOf(duration);
-  if (micros === null) throw new TypeError(`'${duration}' is no length of time such as '500ms' or '3s'`);
+  if (micros === null) throw new TypeError(`'${duration}' is not a duration such as '500ms' or '3s'`);
   return micros;
 }

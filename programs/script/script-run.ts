@@ -139,7 +139,7 @@ export class ScriptRun implements UnsettledRun {
     const names = Array.from({ length: view.nodeCount }, (_, index) => view.name(index));
     const index = names.indexOf(node);
     if (index >= 0) return index;
-    throw new Error(`there is no node '${node}'; there are: ${names.join(', ')}`);
+    throw new Error(`there is no node '${node}'; available: ${names.join(', ')}`);
   }
 
   private resume(continuation: () => void): void {

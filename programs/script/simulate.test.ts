@@ -121,7 +121,7 @@ describe('a script fails', () => {
     });
     expect(message).toMatch(/^enough\n/);
     expect(message).toMatch(/ server .*syncs journal\n/);
-    expect(message).toMatch(/ server .*has journal on its disk\n/);
+    expect(message).toMatch(/ server .*finishes syncing journal\n/);
   });
 
   it('by an assertion in a program, and by an invariant', async () => {
@@ -129,7 +129,7 @@ describe('a script fails', () => {
       await world.start('a', program('../testing/asserting.ts', { env: { LIES: 'assertion' } }));
       await world.sleep('10s');
     });
-    expect(message).toMatch(/^a violates assertions-hold: This does not hold: turns are counted\n\nseed 1, /);
+    expect(message).toMatch(/^a violates assertions-hold: Assertion failed: turns are counted\n\nseed 1, /);
     const few = always('there are at most two nodes', ({ nodes }) => nodes.length <= 2);
     const crowded = simulate(
       1,
@@ -156,7 +156,9 @@ describe('a script fails', () => {
       /^world\.sleep is reached after something outside the simulation, so the run could/,
     );
     expect(await failure(awaitsReal)).toMatch(/^the end of the script is reached after something outside/);
-    expect(await failure(() => new Promise(() => {}))).toMatch(/^the script has not ended\. It may wait for/);
+    expect(await failure(() => new Promise(() => {}))).toMatch(
+      /^the script did not finish\. It may be waiting for/,
+    );
   });
 
   it('if it names what is not there', async () => {
@@ -164,7 +166,7 @@ describe('a script fails', () => {
     expect(await failure((world) => world.start('a', missing))).toMatch(
       /nowhere\.ts: there is no such program\n/,
     );
-    expect(await failure((world) => world.crash('a'))).toMatch(/there is no node "a"; there are: test\n/);
-    expect(await failure((world) => world.call('a', 'b'))).toMatch(/there is no node 'a'; there are: test\n/);
+    expect(await failure((world) => world.crash('a'))).toMatch(/there is no node "a"; available: test\n/);
+    expect(await failure((world) => world.call('a', 'b'))).toMatch(/there is no node 'a'; available: test\n/);
   });
 });

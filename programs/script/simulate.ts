@@ -55,7 +55,7 @@ async function executed(
   calledAt: Error,
 ): Promise<RunResult> {
   const limit = microsOf(timeout);
-  if (limit === null) throw new TypeError(`timeout: '${timeout}' is no length of time such as '10min'`);
+  if (limit === null) throw new TypeError(`timeout: '${timeout}' is not a duration such as '10min'`);
   const trace = new RecordedEvents();
   const outcome: { failure: Failure | null } = { failure: 'unfinished' };
   const execute = async (): Promise<void> => {

@@ -115,8 +115,8 @@ describe('a service', () => {
   it.each([
     [{ routes: { '/messages': () => ({}) } }, "a route is named as 'POST /orders/{id}', and not '/messages'"],
     [{ host: 'https://api.example' }, "host is a name such as 'api.example.com'"],
-    [{ mishaps: ['lost'] }, "there is no fault 'lost'; there are rateLimit,"],
-    [{ faults: ['lost'] }, "there is no fault 'lost'; there are rateLimit,"],
+    [{ mishaps: ['lost'] }, "there is no fault 'lost'; available: rateLimit,"],
+    [{ faults: ['lost'] }, "there is no fault 'lost'; available: rateLimit,"],
     [{ faults: [], mishaps: [] }, 'mishaps is another name for faults'],
     [{ quota: { requests: 5, per: 1000 } }, 'quota is written as'],
     [{ webhook: '' }, "there is no option 'webhook'"],

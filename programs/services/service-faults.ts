@@ -43,7 +43,7 @@ export function isRecovering(): boolean {
 /** @throws {TypeError} if no fault has this name */
 export function expectServiceFault(name: unknown): asserts name is ServiceFault {
   if (!SERVICE_FAULTS.includes(name as ServiceFault))
-    throw new TypeError(`there is no fault '${String(name)}'; there are ${SERVICE_FAULTS.join(', ')}`);
+    throw new TypeError(`there is no fault '${String(name)}'; available: ${SERVICE_FAULTS.join(', ')}`);
 }
 
 /** Possible rates of a fault in one run. Each fault is absent from half of the runs, because one can mask another. */

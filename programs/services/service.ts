@@ -102,17 +102,17 @@ export class Service<State> {
       case 'slowAnswer': {
         const after = random.pick([100, 500]) * random.int(2, 20) * MILLISECOND;
         const response = this.once(request, name, now + after);
-        trace(`has handled ${name}, and delays its answer by ${durationOfMicros(after)}`, fault);
+        trace(`handles ${name}, and delays its response by ${durationOfMicros(after)}`, fault);
         return { answer: response, after };
       }
       case 'lostAnswer': {
         this.once(request, name, now);
         const [how, outcome] = random.pick<readonly [string, Outcome]>([
           ['the connection is reset', { answer: null, after: 0 }],
-          ['the connection stays silent', { answer: null, after: SILENCE }],
-          ['its gateway answers 504', { answer: asSent({ status: 504, body: 'Gateway Timeout' }), after: 0 }],
+          ['the connection hangs', { answer: null, after: SILENCE }],
+          ['its gateway returns 504', { answer: asSent({ status: 504, body: 'Gateway Timeout' }), after: 0 }],
         ]);
-        trace(`has handled ${name}, and loses its answer: ${how}`, fault);
+        trace(`handles ${name}, and drops its response: ${how}`, fault);
         return outcome;
       }
     }
@@ -132,7 +132,7 @@ export class Service<State> {
   private limited(name: string, wait: Micros, fault?: ServiceFault): Outcome {
     const seconds = Math.ceil(wait / SECOND);
     const why = fault === undefined ? 'the quota is used up' : 'other clients have used up the quota';
-    trace(`refuses ${name} for ${seconds} s: ${why}`, fault);
+    trace(`rejects ${name} for ${seconds} s: ${why}`, fault);
     const response = this.refused({ reason: 'rateLimit', status: 429, message: 'Too many requests.' });
     return {
       answer: { ...response, headers: { ...response.headers, 'retry-after': String(seconds) } },
@@ -158,16 +158,16 @@ export class Service<State> {
       return response;
     }
     if (known.digest !== digest) {
-      trace(`refuses ${name}: the idempotency key ${short(key)} belongs to another request`);
+      trace(`rejects ${name}: the idempotency key ${short(key)} belongs to another request`);
       const message = 'This idempotency key was used for another request.';
       return this.refused({ reason: 'keyOfAnother', status: 422, message });
     }
     if (program().kernel.now < known.doneAt) {
-      trace(`refuses ${name}: the request with the idempotency key ${short(key)} is still under way`);
+      trace(`rejects ${name}: the request with the idempotency key ${short(key)} is still in progress`);
       const message = 'A request with this idempotency key is still under way.';
       return this.refused({ reason: 'keyInUse', status: 409, message });
     }
-    trace(`knows the idempotency key ${short(key)}, and repeats its answer to ${name}`);
+    trace(`knows the idempotency key ${short(key)}, and replays its response to ${name}`);
     return { ...known.answer, headers: { ...known.answer.headers, 'idempotent-replayed': 'true' } };
   }
 
@@ -203,7 +203,7 @@ export class Service<State> {
       },
     });
     if (!isAnswer(response))
-      throw new TypeError(`the route for ${name} must return { status, headers, body }, and no promise`);
+      throw new TypeError(`the route for ${name} must return { status, headers, body }, not a promise`);
     return asSent(response);
   }
 }

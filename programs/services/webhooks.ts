@@ -106,12 +106,12 @@ export class Webhooks {
         delivery.wait = Math.min(MAX_PAUSE, SECOND * 2 ** delivery.failures);
         delivery.reason = 'failed';
         delivery.failures += 1;
-        trace(`will send ${delivery.name} again: ${failure}`);
+        trace(`will retry ${delivery.name}: ${failure}`);
       } else if (delivery.isRepeated && !isRecovering()) {
         delivery.wait = random.pick([1, 100]) * random.int(1, 30) * MILLISECOND;
         delivery.reason = 'late';
         delivery.isRepeated = false;
-        trace(`will send ${delivery.name} a second time, although it was confirmed`, 'repeatedWebhook');
+        trace(`will send ${delivery.name} a second time, although it was acknowledged`, 'repeatedWebhook');
       } else break;
     }
     this.open.splice(this.open.indexOf(delivery), 1);
@@ -126,7 +126,7 @@ export class Webhooks {
     const { kernel } = program();
     const headers = { 'content-type': 'application/json', ...this.headers(body, kernel.milliseconds) };
     const controller = new AbortController();
-    const timer = kernel.after(TIMEOUT, () => controller.abort(new Error('there was no answer')));
+    const timer = kernel.after(TIMEOUT, () => controller.abort(new Error('there was no response')));
     try {
       const response = await fetch(url, {
         method: 'POST',
@@ -136,7 +136,7 @@ export class Webhooks {
         signal: controller.signal,
       });
       await response.text();
-      return response.ok ? null : `the answer was ${response.status}`;
+      return response.ok ? null : `the status was ${response.status}`;
     } catch (error) {
       const { cause, message } = error as Error;
       return cause instanceof Error ? cause.message : message;

@@ -59,13 +59,13 @@ describe('a campaign adds up', () => {
     expect([summary.verdict, summary.vacuous]).toEqual(['passed', []]);
     expect(summary.attention.remarks?.at(-1)).toEqual({
       kind: 'nothing-tested',
-      text: 'a run has tested nothing: none of 30 requests succeeded: 30 × 404',
+      text: 'a run tested nothing: none of 30 requests succeeded: 30 × 404',
       runs: 2,
       firstSeed: 6,
     });
     const shown = campaignSummary(summary, [], plainPaint).join('\n');
     expect(shown).toMatch(
-      /attention {2}a run has tested nothing: .*\n.*\(2 runs, e\.g\. seed 6\)\n +something else/,
+      /attention {2}a run tested nothing: .*\(2\s+runs, e\.g\. seed 6\)\n +something else/,
     );
   });
 

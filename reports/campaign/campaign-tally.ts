@@ -90,7 +90,7 @@ function findingsOf(run: TalliedRun): readonly Finding[] {
   const { findings = [], result } = run;
   const [reason] = result.violation === null ? nothingTested(evidenceOf(run)) : [];
   if (reason === undefined) return findings;
-  const text = `a run has tested nothing: ${reason}`;
+  const text = `a run tested nothing: ${reason}`;
   return [{ kind: NOTHING_TESTED, subjects: [], text }, ...findings];
 }
 

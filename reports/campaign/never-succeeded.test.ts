@@ -34,7 +34,7 @@ it('says nothing of bad luck, nor where nothing succeeded at all', () => {
 it('names the most frequent, and counts the others', () => {
   const refused = { 'POST /a': 3, 'POST /b': 6, 'POST /c': 5, 'POST /d': 4, 'POST /e': 3 };
   const [first, , , more] = inVain(requests({ 'GET /': 1 }, refused));
-  expect([first, more]).toEqual(['POST /b never succeeded: 6 × 409 (sold)', 'nor have 2 other requests']);
+  expect([first, more]).toEqual(['POST /b never succeeded: 6 × 409 (sold)', 'nor did 2 other requests']);
 });
 
 it('looks at all runs together, if each of them tells the requests apart', () => {

@@ -25,7 +25,7 @@ export function neverSucceeded({ attempts }: Evidence): readonly string[] {
   const more = inVain.length - NAMED;
   return [
     ...inVain.slice(0, NAMED).map(inWords),
-    ...(more > 0 ? [`nor have ${counted(more, 'other request')}`] : []),
+    ...(more > 0 ? [`nor did ${counted(more, 'other request')}`] : []),
   ];
 }
 

@@ -25,7 +25,7 @@ describe('runs have tested nothing', () => {
 
   it('with a word of bad luck where little was tried', () => {
     const [, luck] = nothingTested(evidenceOf({ attempts: [attempts('requests', 0, 3)] }));
-    expect(luck).toContain('bad luck');
+    expect(luck).toContain('may be chance');
   });
 
   it('if there is nothing to try, and a program ends at each start', () => {

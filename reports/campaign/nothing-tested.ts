@@ -14,7 +14,7 @@ export const NOTHING_TESTED = 'nothing-tested';
 const NONE: Readonly<Record<AttemptKind, (tried: number) => string>> = {
   requests: (tried) => `none of ${counted(tried, 'request')} succeeded`,
   operations: (tried) => `none of ${counted(tried, 'client operation')} was served`,
-  connections: (tried) => `no program has reached another in ${counted(tried, 'attempt')}`,
+  connections: (tried) => `no program reached another in ${counted(tried, 'attempt')}`,
 };
 
 /**
@@ -29,7 +29,7 @@ export function nothingTested({ attempts, programs }: Evidence): readonly string
   const [first] = inVain;
   if (first === undefined) return [];
   const luck = canBeBadLuck({ attempts, programs })
-    ? ['these are few, and it can be bad luck: try more seeds']
+    ? ['few attempts, so this may be chance: try more seeds']
     : [];
   return [inWords(first), ...ended, ...remedies(inVain), ...luck];
 }
@@ -75,7 +75,7 @@ function inWords({ kind, tried, failures }: Attempts): string {
 function formatEnd({ node, starts, lastError }: ProgramEvidence): string {
   const { message = '', place = null } = lastError ?? {};
   const times = starts === 1 ? 'its only start' : `each of ${count(starts)} starts`;
-  return `${node} ended at ${times}, at last with: ${message}${place === null ? '' : ` (${place})`}`;
+  return `${node} exited at ${times}, last with: ${message}${place === null ? '' : ` (${place})`}`;
 }
 
 /** A machine of its own has an address of its own: programs that shared one are apart here. */
@@ -84,6 +84,6 @@ function remedies(inVain: readonly Attempts[]): readonly string[] {
     failures.some(({ first }) => /ECONNREFUSED 127\.0\.0\.1/.test(first)),
   );
   return isOwn
-    ? ['127.0.0.1 is the node that asks: others are reached by their names, as in http://server:8080']
+    ? ['127.0.0.1 is the requesting node itself: reach other nodes by name, as in http://server:8080']
     : [];
 }

@@ -247,7 +247,7 @@ describe('the chain from a fault to a violation', () => {
     expect(chainTo('b', events, 15, ['a'])).toEqual([1, 3, 4, 5, 6]);
     const routine = { ...plainVocabulary, isRoutine: (message: unknown) => message === 'ask' };
     const steps = chainSteps(events.slice(2), routine).map(({ words }) => words);
-    expect(steps).toEqual(['receives yes from keeper', 'is asked by the plan: go']);
+    expect(steps).toEqual(['receives yes from keeper', 'receives request go from the workload']);
   });
 
   it('ends with the event that violated the property, wherever it was', () => {

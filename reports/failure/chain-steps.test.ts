@@ -51,7 +51,7 @@ it('says where a node has not saved yet what it tells others, and which steps ot
   ];
   const changeOf = (event: number): string => `count becomes ${event}`;
   const steps = chainSteps(chain, plainVocabulary, { changeOf });
-  expect(steps[0]?.words).toBe('count becomes 1; receives one from z; has not saved that yet');
+  expect(steps[0]?.words).toBe('count becomes 1; receives one from z; not yet durable');
   expect(steps.map(({ isAction }) => isAction === true)).toEqual([true, false, true, true]);
 });
 

@@ -98,7 +98,7 @@ export function chainSteps(
       const words = [
         ...(change === null ? [] : [change]),
         ...told,
-        ...(isSaving(ended, chain.at(-1)) ? ['has not saved that yet'] : []),
+        ...(isSaving(ended, chain.at(-1)) ? ['not yet durable'] : []),
       ];
       // The end of a save whose beginning is not part of the chain says nothing by itself.
       if (words.length > 0)

@@ -22,14 +22,17 @@ describe('an event in words', () => {
       'notes: won; saves',
     ],
     [{ e: 'timer', node: 'a', timer: 'x', effects: [{ since: 3 }, { save: 4 }] }, 'timer x fires; saves'],
-    [{ e: 'request', node: 'a', from: 'c', id: 1, body: { kind: 'get' } }, 'is asked by c: get'],
-    [{ e: 'request', node: 'a', from: null, id: 1, body: { kind: 'get' } }, 'is asked by the plan: get'],
+    [{ e: 'request', node: 'a', from: 'c', id: 1, body: { kind: 'get' } }, 'receives request get from c'],
+    [
+      { e: 'request', node: 'a', from: null, id: 1, body: { kind: 'get' } },
+      'receives request get from the workload',
+    ],
     [{ e: 'durable', node: 'a' }, 'save is durable'],
-    [{ e: 'start', node: 'a', disk: 'durable', incarnation: 5 }, 'starts, disk as saved'],
+    [{ e: 'start', node: 'a', disk: 'durable', incarnation: 5 }, 'starts, disk intact'],
     [{ e: 'start', node: 'a', disk: 'corrupt', incarnation: 5 }, 'starts, disk corrupt'],
-    [{ e: 'drop', node: 'a', from: 'b', why: 'cut' }, 'misses a message from b, as the link is cut'],
-    [{ e: 'drop', node: 'a', from: 'b', why: 'down' }, 'misses a message from b, as it is down'],
-    [{ e: 'drop', node: 'a', from: null, why: 'down' }, 'misses a request of the plan, as it is down'],
+    [{ e: 'drop', node: 'a', from: 'b', why: 'cut' }, 'drops a message from b: link is cut'],
+    [{ e: 'drop', node: 'a', from: 'b', why: 'down' }, 'drops a message from b: node is down'],
+    [{ e: 'drop', node: 'a', from: null, why: 'down' }, 'drops a workload request: node is down'],
     [
       {
         e: 'fault',
@@ -43,18 +46,18 @@ describe('an event in words', () => {
       { e: 'fault', position: 1, fault: { kind: 'crash', node: 'a' }, effects: [{ skipped: 'nobody' }] },
       'FAULT crash a; skipped: no matching node',
     ],
-    [{ e: 'fault-end', fault: { kind: 'isolate', node: 'a' } }, 'over: isolate a'],
+    [{ e: 'fault-end', fault: { kind: 'isolate', node: 'a' } }, 'fault ends: isolate a'],
     [
       { e: 'flap', fault: { kind: 'flap', target: 'a', up: 1_000, down: 2_000 }, down: true },
       'down: flap a: 2 ms down, 1 ms up',
     ],
     [{ e: 'resume', node: 'a' }, 'resumes after its pause'],
     [{ e: 'recovery' }, 'RECOVERY: faults stop, everything is healed and restarted'],
-    [{ e: 'skipped', position: 3, request: {} }, 'a request of the plan is skipped: not applicable now'],
+    [{ e: 'skipped', position: 3, request: {} }, 'a workload request is skipped: not applicable now'],
     [{ e: 'eclipse' }, 'eclipse'],
     [
       { e: 'durable', node: 'a', effects: [{ note: 'up' }, { respond: 3, body: 42 }] },
-      'save is durable; notes: up; answers 42',
+      'save is durable; notes: up; returns 42',
     ],
     [
       { e: 'durable', node: 'a', effects: [{ down: 'a', reason: 'disk full' }] },
@@ -69,7 +72,7 @@ describe('an event in words', () => {
           { send: 'client', message: { kind: 'yes' }, fate: 'lost' },
         ],
       },
-      'save is durable; answers yes to client (lost)',
+      'save is durable; returns yes to client (lost)',
     ],
     [
       {
@@ -82,7 +85,7 @@ describe('an event in words', () => {
           { send: 'e', message: { kind: 'y' }, fate: 'held' },
         ],
       },
-      'save is durable; sends x to b, c (lost); sends y to d (cut), e (held back)',
+      'save is durable; sends x to b, c (lost); sends y to d (cut), e (delayed)',
     ],
   ])('%j', (event, words) => {
     expect(describeEvent({ n: 1, t: 2, ...event } as TraceEvent, plainVocabulary).words).toBe(words);

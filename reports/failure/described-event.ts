@@ -78,10 +78,9 @@ export function cause(event: TraceEvent, vocabulary: Vocabulary): string {
     case 'deliver':
       return `receives ${vocabulary.payload(event['message'])} from ${text('from')}`;
     case 'request': {
-      const asked = vocabulary.payload(event['body']);
-      return event['from'] === null
-        ? `is asked by the plan: ${asked}`
-        : `is asked by ${text('from')}: ${asked}`;
+      const received = `receives request ${vocabulary.payload(event['body'])}`;
+      if (event['from'] !== null) return `${received} from ${text('from')}`;
+      return vocabulary.request?.(event['body']) ?? `${received} from the workload`;
     }
     case 'timer':
       return vocabulary.timer?.(text('timer')) ?? `timer ${text('timer')} fires`;
@@ -90,15 +89,15 @@ export function cause(event: TraceEvent, vocabulary: Vocabulary): string {
     case 'start':
       return `starts${'version' in event ? ` the ${text('version')} version` : ''}, disk ${formatDisk(text('disk'))}`;
     case 'drop': {
-      const why = event['why'] === 'down' ? 'as it is down' : 'as the link is cut';
+      const why = event['why'] === 'down' ? 'node is down' : 'link is cut';
       return event['from'] === null
-        ? `misses a request of the plan, ${why}`
-        : `misses a message from ${text('from')}, ${why}`;
+        ? `drops a workload request: ${why}`
+        : `drops a message from ${text('from')}: ${why}`;
     }
     case 'fault':
       return `FAULT ${formatFault(event['fault'] as Fault)}`;
     case 'fault-end':
-      return `over: ${formatFault(event['fault'] as Fault)}`;
+      return `fault ends: ${formatFault(event['fault'] as Fault)}`;
     case 'flap':
       return `${event['down'] === true ? 'down' : 'up'}: ${formatFault(event['fault'] as Fault)}`;
     case 'resume':
@@ -106,18 +105,18 @@ export function cause(event: TraceEvent, vocabulary: Vocabulary): string {
     case 'recovery':
       return 'RECOVERY: faults stop, everything is healed and restarted';
     case 'skipped':
-      return 'a request of the plan is skipped: not applicable now';
+      return 'a workload request is skipped: not applicable now';
     default:
       return event.e;
   }
 }
 
 function formatDisk(kind: string): string {
-  return kind === 'durable' ? 'as saved' : kind;
+  return kind === 'durable' ? 'intact' : kind;
 }
 
 /**
- * Effects in their order; messages of one kind to several nodes share a line, and so does an answer with its receiver.
+ * Effects in their order; messages of one kind to several nodes share a line, and so does a response with its receiver.
  */
 export function consequences(
   effects: readonly Effect[],
@@ -125,7 +124,7 @@ export function consequences(
   vocabulary: Vocabulary,
 ): string[] {
   const lines: string[] = [];
-  let group: { verb: 'sends' | 'answers'; words: string; to: string[] } | null = null;
+  let group: { verb: 'sends' | 'returns'; words: string; to: string[] } | null = null;
   for (const effect of effects) {
     if ('send' in effect) {
       const words = vocabulary.payload(effect['message']);
@@ -139,8 +138,8 @@ export function consequences(
     }
     group = null;
     if ('respond' in effect) {
-      group = { verb: 'answers', words: vocabulary.payload(effect['body']), to: [] };
-      lines.push(`answers ${group.words}`.trimEnd());
+      group = { verb: 'returns', words: vocabulary.payload(effect['body']), to: [] };
+      lines.push(`returns ${group.words}`.trimEnd());
     } else if ('note' in effect) lines.push(vocabulary.note(effect['note']));
     else if ('did' in effect) {
       const words = vocabulary.action?.(effect['did']);
@@ -149,7 +148,7 @@ export function consequences(
     } else if ('becomes' in effect) lines.push(`is now ${String(effect['becomes'])}`);
     else if ('save' in effect) lines.push('saves');
     else if ('down' in effect) lines.push(formatDown(effect, node));
-    else if ('isolated' in effect) lines.push('is cut off from the others');
+    else if ('isolated' in effect) lines.push('is isolated');
     else if ('skipped' in effect) lines.push(`skipped: ${formatSkipped(effect['skipped'])}`);
   }
   return lines;
@@ -162,7 +161,7 @@ function formatDelivery(fate: unknown): string {
     case 'cut':
       return ' (cut)';
     case 'held':
-      return ' (held back)';
+      return ' (delayed)';
     default:
       return '';
   }
@@ -170,7 +169,7 @@ function formatDelivery(fate: unknown): string {
 
 /** Traces say `nobody` where a symbol such as `@leader` fits no node. */
 function formatSkipped(why: unknown): string {
-  if (why === 'fault model') return 'beyond the fault model';
+  if (why === 'fault model') return 'outside the fault model';
   return why === 'nobody' ? 'no matching node' : String(why);
 }
 

@@ -200,7 +200,7 @@ function lostSteps(
     const lost = event && effectsOf(event).find(({ send, fate }) => send === to && fate === 'lost');
     if (event === undefined || lost === undefined) return [];
     const message = vocabulary.payload(lost['message']);
-    const words = `${message} from ${nodeOf(event) ?? ''} to ${to} is lost by chance`;
+    const words = `${message} from ${nodeOf(event) ?? ''} to ${to} is lost (random packet loss)`;
     return [{ n, at: event.t, node: null, words }];
   });
 }

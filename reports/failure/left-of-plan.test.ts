@@ -37,13 +37,13 @@ describe('what is left of a shrunk plan', () => {
   it('is told beside a chain that does not lead there, with the answers', () => {
     expect(stepsOf(events)).toEqual([
       '5 fault fill the disk of server',
-      '10 bob is asked by the plan: write; answers after 4 µs: done',
-      '20 ann is asked by the plan: read; answers old',
+      '10 bob receives request write from the workload; after 4 µs returns done',
+      '20 ann receives request read from the workload; returns old',
     ]);
   });
 
   it('is not told of a run that was not shrunk, whose plan has much that does not matter', () => {
-    expect(stepsOf(events, false)).toEqual(['20 ann is asked by the plan: read; answers old']);
+    expect(stepsOf(events, false)).toEqual(['20 ann receives request read from the workload; returns old']);
   });
 
   it('is told once: neither what the chain has, nor a request that led to it', () => {
@@ -85,9 +85,9 @@ describe('what is left of a shrunk plan', () => {
       asked(20, 'ann', 1, 'read'),
     ]);
     expect(steps).toEqual([
-      '2 fault 3 faults more',
+      '2 fault 3 more faults',
       ...[4, 5, 6].map((t) => `${t} fault pause ann for 1 µs`),
-      '20 ann is asked by the plan: read',
+      '20 ann receives request read from the workload',
     ]);
   });
 });

@@ -57,7 +57,7 @@ export function leftSteps(
   const others = faults.filter((each) => !told.includes(each));
   return left.flatMap((event): readonly ChainStep[] => {
     const { n, t: at } = event;
-    if (event === others[0]) return [{ n, at, node: null, words: `${counted(others.length, 'fault')} more` }];
+    if (event === others[0]) return [{ n, at, node: null, words: counted(others.length, 'more fault') }];
     if (others.includes(event)) return [];
     if (event.e === 'fault') return chainSteps([event], vocabulary);
     const words = formatOperation(event, events, vocabulary);
@@ -89,5 +89,5 @@ function formatOperation(request: TraceEvent, events: readonly TraceEvent[], voc
   if (answered === undefined) return asked;
   const when = answered === request ? '' : ` after ${durationOfMicros(answered.t - request.t)}`;
   const answer = vocabulary.payload(effectsOf(answered).find(answers)?.['body']);
-  return `${asked}; answers${when}${answer === '' ? '' : `: ${answer}`}`;
+  return `${asked};${when} returns${answer === '' ? '' : ` ${answer}`}`;
 }

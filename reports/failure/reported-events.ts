@@ -139,7 +139,7 @@ function changedParts(before: unknown, after: unknown, path: string): readonly s
       changedParts(known[name], after[name], path === '' ? name : `${path}.${name}`),
     );
   }
-  if (is === undefined) return [`${path} is gone`];
+  if (is === undefined) return [`${path} is removed`];
   const value = is;
   const shown = value.length > MAX_LENGTH ? `${value.slice(0, MAX_LENGTH)}…` : value;
   return [`${path === '' ? 'the state' : path} becomes ${shown}`];

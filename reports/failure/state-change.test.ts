@@ -6,7 +6,7 @@ it.each([
   [{ at: { work: false, since: 3 } }, { at: { work: true, since: 3 } }, 'at.work becomes true'],
   [[], [1], 'the state becomes [1]'],
   [undefined, { jobs: [] }, 'jobs becomes []'],
-  [{ a: 1, b: 1 }, { b: 1 }, 'a is gone'],
+  [{ a: 1, b: 1 }, { b: 1 }, 'a is removed'],
   [{}, { a: 1, b: 2, c: 3, d: 4, e: 5 }, 'a becomes 1, b becomes 2, c becomes 3 and 2 more'],
   [{ job: 1 }, { job: 1 }, null],
 ])('%j and then %j', (before, after, words) => {

@@ -89,9 +89,9 @@ function outcomeOf(
 function neverExercised(message: string, sentence: string | undefined): JunitOutcome {
   const text = [
     ...(sentence === undefined ? [] : [sentence, '']),
-    'Nothing was violated here, and nothing was shown either: what the property speaks of has not happened.',
-    'It is required by the list `exercise` of the scenario, or by --properties. Run more seeds; or give the',
-    'scenario faults and work with which it happens; or take it from the list.',
+    'No violation, but no evidence either: the situation that the property covers never occurred.',
+    'It is required by the list `exercise` of the scenario, or by --properties. Run more seeds; or add',
+    'faults and workload that trigger it; or remove it from the list.',
   ].join('\n');
   return { kind: 'error', type: 'never-exercised', message, text };
 }
@@ -107,9 +107,9 @@ function violated(id: string, summary: CampaignSummary, rerun: Rerun): JunitOutc
   const shown = kinds.slice(0, KINDS_SHOWN);
   const text = [
     ...(sentence === undefined ? [] : [sentence]),
-    `Violated in ${share}${kinds.length > 1 ? `, in ${kinds.length} ways` : ''}.`,
+    `Violated in ${share}${kinds.length > 1 ? `, in ${kinds.length} kinds of failure` : ''}.`,
     ...shown.flatMap((kind) => ['', ...kindLines(kind, summary, rerun)]),
-    ...(kinds.length > shown.length ? ['', `And ${counted(kinds.length - shown.length, 'way')} more.`] : []),
+    ...(kinds.length > shown.length ? ['', `And ${counted(kinds.length - shown.length, 'more kind')}.`] : []),
   ].join('\n');
   return { kind: 'failure', type: 'violated', message: `${found}(${share})`, text };
 }

@@ -130,7 +130,7 @@ describe('the document of --junit', () => {
 
 describe('a suite that was broken off', () => {
   it('says why in the case that all was done, and keeps the others', () => {
-    const broken = brokenSuite(suite, 'internal', 'boom', 'Make it happen again with: …');
+    const broken = brokenSuite(suite, 'internal', 'boom', 'Reproduce it with: …');
     expect(outcomes(junitDocument([broken]))).toEqual({
       completed: 'error',
       a: 'failure',

@@ -16,7 +16,7 @@ export function mutantsSuite(summary: MutantsSummary, untried: readonly string[]
   const text =
     untried.length > 0
       ? 'The others were not tried.'
-      : 'The code without them was not run with all of the same seeds: it may violate something as well.';
+      : 'The unmodified code was not run with all of the same seeds: it may violate a property as well.';
   const outcome: JunitOutcome = cut
     ? { kind: 'error', type: 'interrupted', message, text }
     : { kind: 'held' };
@@ -54,7 +54,7 @@ function outcomeOf(
     '',
     miss === undefined ? 'No property was violated with this bug in the code.' : formatMiss(miss),
     '',
-    `Hunt for it alone: ${COMMAND} mutants --only ${id} --seeds ${range}`,
+    `Run only this bug: ${COMMAND} mutants --only ${id} --seeds ${range}`,
   ].join('\n');
   const message = `missed with seeds ${range} of ${scenario}: ${summary}`;
   return { kind: 'failure', type: 'missed', message, text };

@@ -33,8 +33,8 @@ describe('a text for XML', () => {
 
   it('is cut where it is too long, between characters, and says how much is missing', () => {
     expect(xmlText('abcdef', 6)).toBe('abcdef');
-    expect(xmlText('abcdefg', 6)).toBe('abcdef… (1 characters more)');
-    expect(xmlText('a😀😀', 2)).toBe('a… (4 characters more)');
+    expect(xmlText('abcdefg', 6)).toBe('abcdef… (1 more characters)');
+    expect(xmlText('a😀😀', 2)).toBe('a… (4 more characters)');
   });
 
   it('is one line in an attribute, so that a parser changes nothing of it', () => {

@@ -16,7 +16,7 @@ export function xmlText(text: string, longest: number = MAX_TEXT_LENGTH): string
   if (allowed.length <= longest) return allowed;
   // A pair must not be cut in two.
   const kept = allowed.slice(0, longest).replace(/[\ud800-\udbff]$/, '');
-  return `${kept}… (${allowed.length - kept.length} characters more)`;
+  return `${kept}… (${allowed.length - kept.length} more characters)`;
 }
 
 /** A text as an attribute may hold it: in one line, because parsers make spaces of lines' ends. */

@@ -98,7 +98,7 @@ describe('the page of a run', () => {
     const run = decoded(page());
     const arrival = run.event(run.eventCount);
     expect(arrival).toMatchObject({ kind: 'deliver', text: 'receives three from ann', node: 1, from: 0 });
-    expect(run.event(arrival.cause).text).toBe('is asked by the plan: three');
+    expect(run.event(arrival.cause).text).toBe('receives request three from the workload');
     expect([...effectsOfEvent(run, arrival.cause)]).toEqual([arrival.n]);
     expect(inFlight(run, arrival.cause, 9)).toEqual([arrival.n]);
     expect(inFlight(run, arrival.n, 9)).toEqual([]);
@@ -109,7 +109,7 @@ describe('the page of a run', () => {
     const [, bob] = run.states;
     if (bob === undefined) throw new Error('bob has no states');
     const second = valueAt(bob, ['state', 'heard', '1']);
-    const heard = eventsWith(run, 'bob receives two')[0] ?? 0;
+    const heard = eventsWith(run, 'bob receives two from ann').at(-1) ?? 0;
     expect([heard - 1, heard, run.eventCount].map((event) => plainAt(second, event))).toEqual([
       null,
       'two',
@@ -124,7 +124,7 @@ describe('the page of a run', () => {
       isViolation: true,
       event: { text: 'receives three from ann' },
     });
-    expect(story?.steps.at(-1)?.sentBy?.text).toBe('is asked by the plan: three');
+    expect(story?.steps.at(-1)?.sentBy?.text).toBe('receives request three from the workload');
     expect(story?.nodes).toEqual([0, 1]);
   });
 

@@ -9,7 +9,7 @@ import { readsClocks } from './search-report.ts';
 import type { SearchReport } from './search-report.ts';
 
 const ONE_TIMING =
-  'the system reads them, and they moved only when a timer fired, by its longest delay: seeds try other timings';
+  'the system reads them, but they advanced only when a timer fired, by its max delay: seeds try other timings';
 
 /** Names per list in the terminal; `--json` has all. */
 const MAX_NAMES = 12;
@@ -40,7 +40,7 @@ export function searchSummary(report: SearchReport, paint: Paint): string[] {
         ['steps', [failure.file]],
         ['report', some(files.report)],
         ['run', some(rerun)],
-        ['page', some(files.page)],
+        ['html', some(files.page)],
         ['replay', some(replay ?? replayOf(files.trace, mutant))],
       ],
       paint.dim,
@@ -50,7 +50,7 @@ export function searchSummary(report: SearchReport, paint: Paint): string[] {
 
 function seedLines({ failedSeed }: SearchReport, paint: Paint): string[] {
   if (failedSeed === null) return [];
-  const text = `${failedSeed.seed} violates it, either beyond the bounds or by what a search cannot see, such as a change in place or a variable of the module`;
+  const text = `${failedSeed.seed} violates it, either beyond the bounds or through something the search cannot see, such as in-place mutation or a module-level variable`;
   return summaryFacts(
     [
       [
@@ -66,7 +66,7 @@ function verdictOf(report: SearchReport, paint: Paint): string {
   const { ending, progress, scenario, failedSeed } = report;
   const { states, depth, walks, neverExercised } = progress;
   if (failedSeed !== null)
-    return `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(failedSeed.property)}  ${scenario}, by a seed and not by the search`;
+    return `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(failedSeed.property)}  ${scenario}, found by a seed, not by the search`;
   const ink =
     neverExercised.length > 0 || neverReachedOf(report).length > 0 || ending !== 'complete'
       ? paint.yellow
@@ -95,13 +95,13 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
   ];
   const speed = realMs >= 1000 && transitions > 0 ? `, ${rough((1000 * states) / realMs)} states/s` : '';
   const facts = [
-    ['way', wayOf(report)],
+    ['path', wayOf(report)],
     ['stopped', stopOf(report)],
     [
       'bounds',
       formatBounds(report.bounds) + (report.isNarrowed ? "; only states within the system's limits" : ''),
     ],
-    ['cut by', isComplete || report.failure !== null ? '' : reachedBoundsOf(report)],
+    ['limit hit', isComplete || report.failure !== null ? '' : reachedBoundsOf(report)],
     ...neverReachedOf(report).map((text, at) => [at === 0 ? 'unreached' : '', text] as const),
     ['clocks', readsClocks(report) && report.failure === null ? ONE_TIMING : ''],
     ['searched', searched.join(', ')],
@@ -116,7 +116,7 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
         ? ''
         : `nothing to check in any state: ${neverExercised.join(', ')}`,
     ],
-    ['left out', unchecked.length === 0 ? '' : `only seeds check ${unchecked.join(', ')}`],
+    ['skipped', unchecked.length === 0 ? '' : `only seeds check ${unchecked.join(', ')}`],
     [
       'time',
       `${duration(realMs)} on ${counted(threads, 'thread')}${report.lacksMemoryForThreads ? ' (more need more --memory)' : ''}${speed}`,
@@ -164,16 +164,18 @@ function neverReachedOf({ neverReached }: SearchReport): string[] {
 
 function wayOf({ progress: { found, depth, transitions } }: SearchReport): string {
   if (found === null) return '';
-  if (found.isShortest) return 'the shortest that there is within the bounds';
+  if (found.isShortest) return 'the shortest within the bounds';
   const shorter = transitions === 0 ? '' : `; there is none of ${counted(depth, 'step')} or fewer`;
-  return `from a random walk, with no step to spare${shorter}`;
+  return `from a random walk, minimized${shorter}`;
 }
 
 function stopOf({ ending, progress, memoryBytes }: SearchReport): string {
   const limit = `${count(Math.round(memoryBytes / 2 ** 20))} MB`;
   const reasons = [
-    ...(progress.isFull ? [`the memory of ${limit} was full, and only walks went on (--memory)`] : []),
-    ...(ending === 'time' ? ['the time was over (--for); smaller bounds end sooner'] : []),
+    ...(progress.isFull
+      ? [`the memory limit of ${limit} was reached; only random walks continued (--memory)`]
+      : []),
+    ...(ending === 'time' ? ['the time limit was reached (--for); smaller bounds finish sooner'] : []),
     ...(ending === 'interrupted' ? ['it was interrupted'] : []),
   ];
   return reasons.join('; ');

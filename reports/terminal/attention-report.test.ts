@@ -16,7 +16,7 @@ const finding: Finding = {
   subjects: ['ctrl3'],
   text: 'join ctrl3 as voter: ALREADY_INITIALIZED',
   reason: 'initialised: a member of cluster 4',
-  remedy: 'Remove the controller from its cluster and wipe its data directory, then ask again.',
+  remedy: 'Remove the controller from its cluster and wipe its data directory, then retry.',
 };
 const counts = {
   refused: [
@@ -48,7 +48,7 @@ Needs attention
   0:03.000000  join ctrl3 as voter: ALREADY_INITIALIZED
                initialised: a member of cluster 4
                → Remove the controller from its cluster and wipe its data
-                 directory, then ask again.
+                 directory, then retry.
   Nodes
   ctrl3  is alone`,
     );
@@ -67,7 +67,7 @@ Needs attention
     expect(linesOf(report).slice(0, 3)).toEqual([
       'Needs attention (see the end): 1 remark',
       'Needs attention',
-      '  What else an operator would notice',
+      '  Other operator-visible findings',
     ]);
     const { remarks } = runDocumentSchema.parse(runDocument(report));
     expect(remarks).toEqual([{ ...finding, subjects: undefined }]);
@@ -98,9 +98,9 @@ describe('what needs attention in a campaign', () => {
     const lines = campaignReport(resumed.summary(1), [], plainPaint);
     const at = lines.findIndex((line) => line.includes('nodes outside the cluster'));
     expect(lines.slice(at + 1, at + 5)).toEqual([
-      '  join: ALREADY_INITIALIZED                                  26     2           2',
-      '  join: TIMEOUT                                               2     2           2',
-      '  removed, but still runs                                     2     2           2',
+      '  join: ALREADY_INITIALIZED                                26     2           2',
+      '  join: TIMEOUT                                             2     2           2',
+      '  removed, but still runs                                   2     2           2',
       '',
     ]);
   });

@@ -37,7 +37,7 @@ export function attentionReport(report: RunReport, paint: Paint): string[] {
 function sectionsOf({ account, findings = [] }: RunReport): readonly FindingSection[] {
   if (account !== undefined) return account().sections;
   if (findings.length === 0) return [];
-  const title = 'What else an operator would notice';
+  const title = 'Other operator-visible findings';
   const inShort = counted(findings.length, 'remark');
   return [{ title, inShort, entries: findings.map((finding) => ['', finding]) }];
 }
@@ -79,7 +79,7 @@ export function attentionTable(
       ? []
       : [
           [
-            'requests of clients not served',
+            'client requests not served',
             count(unserved.unserved),
             count(unserved.runs),
             String(unserved.firstSeed),
@@ -98,7 +98,7 @@ export function attentionTable(
   ];
   if (rows.length === 0) return [];
   const layout: Column[] = [
-    { title: "Operators' requests refused, nodes outside the cluster", align: 'left' },
+    { title: 'Refused operator requests, nodes outside the cluster', align: 'left' },
     { title: 'Times', align: 'right' },
     { title: 'Runs', align: 'right' },
     { title: 'First seed', align: 'right' },

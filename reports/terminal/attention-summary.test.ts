@@ -14,7 +14,7 @@ const finding = (text: string, fields: Partial<Finding> = {}): Finding => {
   return { kind: 'any', subjects: [], text, ...fields };
 };
 const explained = (text: string): Finding =>
-  finding(text, { reason: `found ${text}`, remedy: 'Wait, then ask again.' });
+  finding(text, { reason: `found ${text}`, remedy: 'Wait, then retry.' });
 
 describe('what needs attention', () => {
   it('begins with the worst that was observed, and then has what can be repaired', () => {
@@ -49,7 +49,7 @@ describe('what needs attention', () => {
     expect(findingLines(found('ABCDEF')).slice(0, 4)).toEqual([
       'A',
       '  found A',
-      '  → Wait, then ask again.',
+      '  → Wait, then retry.',
       'B',
     ]);
     expect(findingLines(found('ABCDEFGHIJ')).slice(-2)).toEqual(['G', 'and 3 more, with --verbose']);

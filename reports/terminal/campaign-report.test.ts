@@ -54,7 +54,7 @@ describe('the report of a campaign', () => {
       (seed) => (seed % 4 === 0 ? 2 : 0),
     );
     expect(text(tally)).toContain(
-      '\nSkipped in 5 runs: 10 faults and requests of the scenario, for a node that the seed did not draw, or after the end.\n',
+      '\nSkipped in 5 runs: 10 faults and requests of the scenario, for a node that this run does not have, or after its end.\n',
     );
     expect(campaignDocument(tally.summary(1)).skipped).toEqual({ items: 10, runs: 5 });
     const none = tallied(() => false, []);
@@ -88,7 +88,7 @@ describe('the verdict of a campaign in one line', () => {
     );
     const failed = tallied((seed) => seed === 9, [], 20, 9);
     expect(campaignVerdictLine(failed.summary(1, 'broken-off'), plainPaint)).toMatch(
-      /^VIOLATED {2}chaos: broken off by an error after 9 of 20 seeds, violated so far: 1 failure, /,
+      /^VIOLATED {2}chaos: aborted by an error after 9 of 20 seeds, violated so far: 1 failure, /,
     );
     const none = new CampaignTally({
       scenario: 'x',
@@ -98,7 +98,7 @@ describe('the verdict of a campaign in one line', () => {
       required: ['y'],
     }).summary(0, 'interrupted');
     expect(campaignVerdictLine(none, plainPaint)).toBe(
-      'INTERRUPTED  x: interrupted after 0 seeds, nothing is known: no failure, 0 ms of virtual time',
+      'INTERRUPTED  x: interrupted after 0 seeds, no results: no failure, 0 ms of virtual time',
     );
   });
 });

@@ -63,7 +63,7 @@ function skippedLines({ skipped: { items, runs } }: CampaignSummary): string[] {
   if (items === 0) return [];
   const what = `${counted(items, 'fault or request', 'faults and requests')} of the scenario`;
   const where = counted(runs, 'run');
-  return ['', `Skipped in ${where}: ${what}, for a node that the seed did not draw, or after the end.`];
+  return ['', `Skipped in ${where}: ${what}, for a node that this run does not have, or after its end.`];
 }
 
 /** One line that says how a campaign ended. */
@@ -84,11 +84,11 @@ function formatSeen({ seen, wanted }: Coverage): string {
 
 /** How far an interrupted campaign came, and its verdict so far: never vacuous. */
 function howFar({ end, seeds, ranged, verdict }: CampaignSummary): string {
-  const how = end === 'interrupted' ? 'interrupted' : 'broken off by an error';
+  const how = end === 'interrupted' ? 'interrupted' : 'aborted by an error';
   const of = ranged
     ? `${count(seeds.done)} of ${counted(seeds.to - seeds.from + 1, 'seed')}`
     : counted(seeds.done, 'seed');
-  return `${how} after ${of}, ${seeds.done === 0 ? 'nothing is known' : `${verdict} so far`}`;
+  return `${how} after ${of}, ${seeds.done === 0 ? 'no results' : `${verdict} so far`}`;
 }
 
 function verdictWord({ verdict, end }: CampaignSummary, paint: Paint): string {
@@ -103,7 +103,7 @@ function verdictWord({ verdict, end }: CampaignSummary, paint: Paint): string {
     case 'interrupted':
       break;
   }
-  return paint.yellow(end === 'interrupted' ? 'INTERRUPTED' : 'BROKEN OFF');
+  return paint.yellow(end === 'interrupted' ? 'INTERRUPTED' : 'ABORTED');
 }
 
 function propertyTable({ properties, end }: CampaignSummary, paint: Paint): string[] {
@@ -174,7 +174,7 @@ function failureLists(summary: CampaignSummary, rerun: Rerun, paint: Paint): str
 function failureTable(failures: readonly CampaignFailure[], paint: Paint): string[] {
   const layout = [
     { title: 'Seed', align: 'right' },
-    { title: 'What', align: 'left', maxWidth: 76 },
+    { title: 'Violation', align: 'left', maxWidth: 76 },
   ] as const;
   const rows = failures.map(({ seed, violation }): Cell[] => [
     String(seed),
@@ -257,12 +257,12 @@ function untilCoveredLines({ coverage, untilCovered, seeds, end }: CampaignSumma
   const { wanted, seen, missing } = coverage;
   const last = seeds.from + seeds.done - 1;
   if (missing.length === 0) {
-    return ['', `All ${count(wanted)} that are wanted were seen: it ended with seed ${last}.`];
+    return ['', `All ${count(wanted)} target states were seen by seed ${last}.`];
   }
   const yet = end === 'ended' ? '' : ' yet';
   return [
     '',
-    `Up to seed ${last}, of ${count(wanted)} that are wanted ${count(seen)} ${seen === 1 ? 'was' : 'were'} seen.`,
+    `Up to seed ${last}, of ${count(wanted)} target states ${count(seen)} ${seen === 1 ? 'was' : 'were'} seen.`,
     ...facts([[`not seen${yet}`, missing.join(', ')]], paint.dim),
   ];
 }

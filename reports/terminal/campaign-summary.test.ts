@@ -68,7 +68,7 @@ describe('the last lines of a campaign', () => {
       shrunk: { ...shrunk, report: `${failure.seed}.txt` },
     }));
     const lines = linesOf({ ...summary, failures }).map((line) => line.trim());
-    const left = `time was up with ${sampleShrunk.after.requests} requests left: --shrink-for 5m may find a smaller run`;
+    const left = `time limit reached at ${sampleShrunk.after.requests} requests: --shrink-for 5m may find a smaller run`;
     expect(lines.filter((line) => line === left)).toHaveLength(2);
     expect(lines.filter((line) => line.endsWith('.txt'))).toEqual(['6.txt', 'report     3.txt']);
   });

@@ -47,11 +47,11 @@ export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: P
         ['coverage', [...statesLines(summary), ...missed(summary)]],
         ['vacuous', vacuousLines(summary.vacuous)],
         ['failed', failedLines(summary, clearest)],
-        ['answers', answerLines(summary.measures, summary.evidence)],
+        ['responses', answerLines(summary.measures, summary.evidence)],
         ['clients', campaignClientLines(summary.attention)],
         ['attention', campaignAttentionLines(untold(summary))],
         ['runs', [`${count(events)} events in ${duration(realMs)}, hash ${hash}`]],
-        ['page', some(summary.page)],
+        ['html', some(summary.page)],
         ['next', some(nextCampaign(summary, rerun))],
         ['after fix', some(confirmingCampaign(summary, rerun))],
       ],
@@ -96,7 +96,7 @@ function hardlyExercised({ properties, seeds: { done } }: CampaignSummary): stri
   if (done < RUNS_TO_JUDGE) return [];
   const rare = properties.filter(({ required, runs }) => required && runs < HARDLY * done);
   const named = rare.map(({ id, runs }) => `${id} in ${counted(runs, 'run')}`);
-  return missedLines('hardly exercised', named);
+  return missedLines('rarely exercised', named);
 }
 
 /**
@@ -134,7 +134,7 @@ function shrunkLines({ shrunk }: CampaignFailure, withReport: boolean): string[]
     `  ${shrunk.scenario}`,
     ...(withReport ? [`  ${shrunk.report}`] : []),
     ...(shrunk.ending === 'out-of-time'
-      ? [`  time was up with ${left} left: --shrink-for 5m may find a smaller run`]
+      ? [`  time limit reached at ${left}: --shrink-for 5m may find a smaller run`]
       : []),
   ];
 }
@@ -167,7 +167,7 @@ function failureLines(
         ['report', some(smallest.report)],
         // A test can only replay what shrinking has left.
         ['run', shrunk?.replay === undefined ? [smallest.rerun] : []],
-        ['page', some(smallest.page)],
+        ['html', some(smallest.page)],
         ['replay', some(replay)],
         // The smallest run gives the clearest answer.
         ['why', shrunk === undefined ? [] : some(decisionRunCommand(shrunk.trace, rerun))],

@@ -44,7 +44,7 @@ export function chainLines(
     left += 1;
   }
   const rows = steps.flatMap(({ name, time, isFault, lines }, i): Cell[][] => [
-    ...(i === gap && left > 0 ? [['', '', `… ${counted(left, 'step')} more`]] : []),
+    ...(i === gap && left > 0 ? [['', '', `… ${counted(left, 'more step')}`]] : []),
     ...lines.map((line, j): Cell[] => [
       j === 0 ? { text: time, paint: paint.dim } : '',
       j > 0 ? '' : isFault ? { text: name, paint: paint.yellow } : name,

@@ -41,15 +41,15 @@ export function decisiveEventReport(found: DecisiveEvent, paint: Paint): string[
     'tried',
     [
       `${counted(runs, 'continuation')} in ${duration(realMs)}`,
-      ...(isOne || isCertain ? [] : ['time was up: --for 5m tells more']),
+      ...(isOne || isCertain ? [] : ['time limit reached: try --for 5m']),
     ],
   ];
   const links: [string, string[]][] = [
-    ['page', page === undefined ? [] : [page]],
+    ['html', page === undefined ? [] : [page]],
     ['next', next === undefined ? [] : [next]],
   ];
   const rows: [string, string[]][] = isCertain
-    ? [['violated', [`${formatShare(before)} from the start, without any fault of the plan`]]]
+    ? [['violated', [`${formatShare(before)} from the start, without any planned fault`]]]
     : [
         ['event', isOne ? eventLines(first) : [`between ${moment(first.at)} and ${moment(latest.at)}`]],
         ['before', [formatShare(before)]],

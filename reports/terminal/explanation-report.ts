@@ -30,7 +30,7 @@ function explanationFacts({
   ending,
 }: Explanation): (readonly [string, readonly string[]])[] {
   const tried = `${counted(runs, 'run')} in ${duration(realMs)}`;
-  const left = ending === 'interrupted' ? 'interrupted' : 'time was up: explain --for gives it more';
+  const left = ending === 'interrupted' ? 'interrupted' : 'time limit reached: raise it with explain --for';
   return [
     ...byCause(waits).map(
       ([wait, ...others]) => [minuteAndSecond(wait.from), linesOf(wait, others)] as const,
@@ -60,12 +60,12 @@ export function waitsOfPage({ waits, open }: Explanation): readonly PageWait[] {
 }
 
 function formatOpen(time: OpenWait): string {
-  return `${formatWait(time)}: the search has not come to an end`;
+  return `${formatWait(time)}: the search did not finish`;
 }
 
 function formatUsual({ start, outage, answer }: NonNullable<Explanation['usual']>): string {
-  if (start === Infinity) return 'a run without faults serves nobody';
-  return `without faults, nobody is served for up to ${durationOfMicros(outage)}, and an answer takes up to ${durationOfMicros(answer)}`;
+  if (start === Infinity) return 'even without faults, no client is served';
+  return `without faults, the longest outage is ${durationOfMicros(outage)}, and the max latency is ${durationOfMicros(answer)}`;
 }
 
 function verdictOf({ usual, waits, open, ending }: Explanation, paint: Paint): string {
@@ -75,7 +75,7 @@ function verdictOf({ usual, waits, open, ending }: Explanation, paint: Paint): s
     const none = open.length > 0 ? 'UNDECIDED' : 'NOT EXPLAINED';
     return `${paint.bold(found > 0 ? 'EXPLAINED' : none)}  ${paint.bold(`${found} of ${counted(all, 'wait')}`)}`;
   }
-  if (usual === null && ending !== 'complete') return `${paint.bold('UNDECIDED')}  nothing is known yet`;
+  if (usual === null && ending !== 'complete') return `${paint.bold('UNDECIDED')}  no results yet`;
   return `${paint.bold('NO WAIT')}  no client waited longer than without faults`;
 }
 
@@ -122,7 +122,7 @@ function sentencesOf(wait: ExplainedWait): string[] {
   const { because, parts, since, again, left, remedies } = wait;
   const what = formatWait(wait);
   if (because === 'chance')
-    return [`${what}: by chance, for with other delays the same faults do not lead to it`];
+    return [`${what}: timing-dependent; with other delays the same faults do not cause it`];
   if (because === 'no-fault')
     return [
       `${what}: no fault is needed, the settings alone cause it`,
@@ -137,11 +137,11 @@ function sentencesOf(wait: ExplainedWait): string[] {
   const percent = Math.round(100 * left);
   const rest = percent === 0 ? 'nothing' : `${percent} %`;
   const [these, them] = parts.length === 1 ? ['this', 'it'] : ['these', 'them'];
-  const from = since === null ? '' : ` from ${minuteAndSecond(since)} on`;
+  const from = since === null ? '' : ` from ${minuteAndSecond(since)}`;
   return [
     isOpen ? `${open}, of which these matter most` : what,
-    `with only ${these}${from}, the wait returns in ${again.times} of ${again.of} draws`,
-    `without ${them}, ${rest} is left`,
+    `with only ${these}${from}, the wait recurs in ${again.times} of ${again.of} reruns`,
+    `without ${them}, ${rest} remains`,
     ...formatHints(remedies),
   ];
 }
@@ -158,7 +158,7 @@ function formatWait({ kind, clients, ...time }: OpenWait): string {
   const long = durationOfMicros(lengthOf(time));
   const others = clients.length > MAX_NAMES ? [`${clients.length - MAX_NAMES} more`] : [];
   const whom = enumerated([...clients.slice(0, MAX_NAMES), ...others]);
-  if (kind === 'late') return `late answers for ${long} to ${whom}`;
+  if (kind === 'late') return `slow responses for ${long} to ${whom}`;
   // Many short waits can add up to a time in which nobody was served.
-  return clients.length === 0 ? `nobody served for ${long}` : `${whom} not served for ${long}`;
+  return clients.length === 0 ? `no client served for ${long}` : `${whom} not served for ${long}`;
 }

@@ -108,7 +108,9 @@ function paintOf({ weight }: DescribedEvent, paint: Paint): Ink {
 function nodeStateTable(nodeStates: readonly FinalNodeState[], paint: Paint): string[] {
   if (nodeStates.length === 0) return [];
   const facts = [...new Set(nodeStates.flatMap((state) => Object.keys(state.facts)))];
-  const layout = ['Node', 'Is', ...facts.map(capital)].map((title) => ({ title, align: 'left' }) as const);
+  const layout = ['Node', 'Status', ...facts.map(capital)].map(
+    (title) => ({ title, align: 'left' }) as const,
+  );
   const rows = nodeStates.map(({ node, condition, facts: known }): Cell[] => [
     node,
     condition === 'running' ? condition : { text: condition, paint: paint.yellow },

@@ -30,7 +30,7 @@ describe('the last lines of a failure', () => {
     expect(steps.length).toBeGreaterThan(8);
     expect(steps.length).toBeLessThanOrEqual(16);
     expect(steps[0]).toMatch(/^ {2}0:00.000000 {2}fault {3}step 0/);
-    expect(steps.join('\n')).toMatch(/… \d+ steps more\n/);
+    expect(steps.join('\n')).toMatch(/… \d+ more steps\n/);
     expect(steps.at(-2)).toMatch(/^ {2}0:39.000000 {2}ctrl39 {2}step 39; word/);
     expect(steps.at(-1)).toMatch(/…$/);
     expect(Math.max(...steps.map((line) => line.length))).toBeLessThanOrEqual(80);
@@ -43,6 +43,6 @@ describe('the last lines of a failure', () => {
       return n === 20 ? { ...step, isNeeded: true } : step;
     });
     const lines = linesOf({ ...context, chain }).join('\n');
-    expect(lines).toMatch(/\n\n +… 15 steps more\n.*step 9\n.*step 16\n.*step 17\n/);
+    expect(lines).toMatch(/\n\n +… 15 more steps\n.*step 9\n.*step 16\n.*step 17\n/);
   });
 });

@@ -19,7 +19,7 @@ function one({ subject, entries }: Listing, paint: Paint): string[] {
     { title: title(subject), align: 'left' },
     ...(withKind ? [{ title: 'Kind', align: 'left' } as const] : []),
     {
-      title: subject === 'properties' ? 'What holds' : 'What happens',
+      title: subject === 'properties' ? 'Description' : 'Description',
       align: 'left',
       maxWidth: SUMMARY_WIDTH,
     },

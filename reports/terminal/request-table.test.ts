@@ -14,9 +14,9 @@ it('tells of each request how often it was made, and what came of it, the most f
   const attempts = counter.attempts === null ? [] : [counter.attempts];
   expect(requestTable(evidenceOf({ attempts }), plainPaint).map((line) => line.trim())).toEqual([
     '',
-    'Request      Asked  Succeeded  Otherwise',
-    'POST /loans      6          0  4 × no answer, 2 × 409',
-    'GET /            1          1',
+    'Request      Sent  Succeeded  Failures',
+    'POST /loans     6          0  4 × no answer, 2 × 409',
+    'GET /           1          1',
   ]);
   expect(requestTable(evidenceOf({}), plainPaint)).toEqual([]);
 });

@@ -24,9 +24,9 @@ export function requestTable({ attempts }: Evidence, paint: Paint): string[] {
     });
   const layout = [
     { title: 'Request', align: 'left' },
-    { title: 'Asked', align: 'right' },
+    { title: 'Sent', align: 'right' },
     { title: 'Succeeded', align: 'right' },
-    { title: 'Otherwise', align: 'left' },
+    { title: 'Failures', align: 'left' },
   ] as const;
   return ['', ...columns(layout, rows, paint.bold)];
 }

@@ -34,14 +34,14 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
       ...Object.entries(account?.facts ?? {}).map(
         ([title, lines]) => [title, lines.flatMap(onOneLineOrMore)] as const,
       ),
-      ['answers', answerLines(result.measures, evidence)],
+      ['responses', answerLines(result.measures, evidence)],
     ],
     paint.dim,
   );
   const after = summaryFacts(
     [
       ['run', [`${count(result.events)} events in ${duration(realMs)}, hash ${result.hash}`]],
-      ['page', some(files.page)],
+      ['html', some(files.page)],
       ['replay', rerun === null ? [] : some(replayOf(files.trace, mutant))],
       ['next', next === undefined ? [] : [next]],
       ['explain', explain === undefined ? [] : [explain]],

@@ -47,7 +47,7 @@ describe('the report of a passing run', () => {
     const context = new FailureTimeline(plainVocabulary).context(sampleViolation, []);
     const said = [
       'isolate ctrl6 at 20 s (this run has no such node)',
-      'a request of client9 at 30 s (the run is over by then)',
+      'a request to client9 at 30 s (the run has ended by then)',
     ];
     for (const lines of [
       runReport(report, plainPaint),

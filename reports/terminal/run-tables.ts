@@ -117,7 +117,7 @@ function whatHappened(
     ...(skipped === null ? [] : [['skipped', skipped] satisfies [string, string]]),
     ['network', `${sent}, ${lost}`],
     ['nodes', `${stops}, ${work}`],
-    ['clients', `${counted(counts.requests, 'request')}, ${counted(counts.responses, 'answer')}`],
+    ['clients', `${counted(counts.requests, 'request')}, ${counted(counts.responses, 'response')}`],
   ];
   // Otherwise the summary has them.
   if (isRoutine === true) {

@@ -24,9 +24,9 @@ export function shrunkFirstSummary(report: RunReport, shrunk: ShrunkReport, pain
     ...violationLines({ violation, sentence, waitingFor: null, chain }, paint),
     ...summaryFacts(
       [
-        ['passes', nearestPassLines(shrunk.nearestPass)],
+        ['diverges', nearestPassLines(shrunk.nearestPass)],
         ['fails', robustnessLines(shrunk)],
-        ['page', some(shrunk.page)],
+        ['html', some(shrunk.page)],
         ['replay', [shrunk.replay ?? replayCommand(shrunk.trace, mutant)]],
         ['why', shrunk.replay === undefined ? [decisionCommand(shrunk.trace, mutant)] : []],
         // Where the command cannot run the system, it cannot run a scenario of it either.
@@ -37,7 +37,7 @@ export function shrunkFirstSummary(report: RunReport, shrunk: ShrunkReport, pain
       paint.dim,
     ),
     '',
-    ...folded(`Shrunk ${effort(shrunk)}. The run before that:`),
+    ...folded(`Shrunk ${effort(shrunk)}. Original run:`),
     ...summaryFacts(
       [
         ['replay', some(report.replay ?? replayOf(files.trace, mutant))],

@@ -22,12 +22,12 @@ export function shrunkSummary(shrunk: ShrunkReport, mutant: string | undefined, 
     '',
     ...summaryFacts(
       [
-        ['passes', nearestPassLines(nearestPass)],
+        ['diverges', nearestPassLines(nearestPass)],
         ['fails', robustnessLines(shrunk)],
         ['scenario', [scenario]],
         // Where the command cannot run the system, it cannot run a scenario of it either.
         ['run', replay === undefined ? [rerun] : []],
-        ['page', some(page)],
+        ['html', some(page)],
         ['replay', [replay ?? replayCommand(trace, mutant)]],
         ['why', replay === undefined ? [decisionCommand(trace, mutant)] : []],
       ],
@@ -47,14 +47,18 @@ export function shrunkTables(shrunk: ShrunkReport, paint: Paint): string[] {
   ];
 }
 
-/** What happens in the nearest run that passes, and what happens here instead of it. */
+/** The first event in which the failing run differs from the most similar passing run, as each of them has it. */
 export function nearestPassLines(nearest: NearestPass | undefined): string[] {
   if (nearest === undefined) return [];
   const words = ({ at, node, words }: DescribedEvent): string => {
     const [opening = ''] = words.replace(/^FAULT /, '').split('; ');
     return `${moment(at)} ${node ?? 'fault'} ${opening}`;
   };
-  const lines = [`with ${words(nearest.instead)}`, `instead of ${words(nearest.event)}`];
+  const lines = [
+    'from a similar run that passes, at this event:',
+    `failing: ${words(nearest.event)}`,
+    `passing: ${words(nearest.instead)}`,
+  ];
   return lines.flatMap((line) => wrappedInto(1, line, SUMMARY_WIDTH));
 }
 
@@ -62,7 +66,7 @@ export function nearestPassLines(nearest: NearestPass | undefined): string[] {
 export function robustnessLines({ robustness }: ShrunkReport): string[] {
   if (robustness === undefined) return [];
   const { runs, seeds, timings, percent } = robustness;
-  return [`with ${seeds} of ${runs} seeds, and ${timings} of ${runs} if its times vary by ${percent} %`];
+  return [`with ${seeds} of ${runs} seeds, and ${timings} of ${runs} with timings varied by ${percent} %`];
 }
 
 /** In one line, for --quiet. Nodes are named if there are fewer of them. */
@@ -79,9 +83,9 @@ export function effort({ attempts, realMs, ending }: ShrunkReport): string {
     case 'nothing-left':
       return made;
     case 'out-of-time':
-      return `${made}: time was up, there may be a smaller one`;
+      return `${made}: time limit reached, a smaller run may exist`;
     case 'interrupted':
-      return `${made}: interrupted, there may be a smaller one`;
+      return `${made}: interrupted, a smaller run may exist`;
   }
 }
 
@@ -92,7 +96,7 @@ function sizeTable({ before, after }: ShrunkReport, paint: Paint): string[] {
     { title: 'Requests', align: 'right' },
     { title: 'Nodes', align: 'right' },
     { title: 'Clients', align: 'right' },
-    { title: 'Up to the violation', align: 'right' },
+    { title: 'Time to violation', align: 'right' },
   ] as const;
   const row = (name: string, size: RunSize): Cell[] => [
     name,

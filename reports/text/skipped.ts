@@ -14,7 +14,7 @@ export function formatSkipped({ skipped }: FaultPlan): string | null {
 }
 
 function formatItem({ what, why }: SkippedItem): string {
-  const name = 'fault' in what ? formatFault(what.fault) : `a request of ${what.node}`;
-  const reason = why === 'absent' ? 'this run has no such node' : 'the run is over by then';
+  const name = 'fault' in what ? formatFault(what.fault) : `a request to ${what.node}`;
+  const reason = why === 'absent' ? 'this run has no such node' : 'the run has ended by then';
   return `${name} at ${durationOfMicros(what.at)} (${reason})`;
 }

@@ -4,8 +4,8 @@ const WORDS: readonly (readonly [VersionState, string])[] = [
   ['old', 'old version'],
   ['next', 'next version'],
   ['migrated', 'migration done'],
-  ['migrating', 'migration under way'],
-  ['unmigrated', 'migration not begun'],
+  ['migrating', 'migration in progress'],
+  ['unmigrated', 'migration not started'],
 ];
 
 /** What the nodes ran when a property was violated: `old version: a; next version: b, c`. Null: they have one version. */

@@ -5,6 +5,8 @@ import { withRunTimes } from '../../sim/format/text/run-times.ts';
 export interface Vocabulary {
   /** Formats a message, request or response: `append (term 7, 3 entries)`. */
   payload(payload: unknown): string;
+  /** What a node does with a workload request, following its name. Default: `receives request …`. */
+  readonly request?: (body: unknown) => string | undefined;
   /** Whether a message is routine, such as an acknowledgement. Reports omit it. Default: false. */
   readonly isRoutine?: (payload: unknown) => boolean;
   /** Whether a note records a fault that its process injected itself. Default: false. */
@@ -34,6 +36,7 @@ export const plainVocabulary: Vocabulary = {
 export function vocabularyOf(words: SystemWords = {}): Vocabulary {
   return {
     payload: (payload) => withRunTimes(words.message?.(payload) ?? plainVocabulary.payload(payload)),
+    request: (body) => words.request?.(body),
     isFault: (note) => words.isFault?.(note) === true,
     isRoutine: (payload) => words.isRoutine?.(payload) === true,
     isAnswer: (payload) => words.isAnswer?.(payload) === true,

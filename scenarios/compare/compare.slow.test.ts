@@ -20,7 +20,7 @@ describe('the old online status beside the new one (S1.6)', () => {
       { name: 'nothing', convergence: null, late: 0, right: 0, observed: 0 },
     ]);
     expect(table).toEqual([
-      '|            | n     | p50    | p99    | max    | later than 3 s | right, of all observations |',
+      '|            | n     | p50    | p99    | max    | later than 3 s | correct, of all observations |',
       '| ---------- | ----- | ------ | ------ | ------ | -------------- | -------------------------- |',
       '| as built   | 1,234 | 590 ms | 2.11 s | 2.31 s | 0              | 100 % of 1,000             |',
       '| fixed 15 s | 1,234 | 590 ms | 2.11 s | 14.8 s | 207            | 95.90 % of 1,000           |',

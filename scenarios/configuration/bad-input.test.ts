@@ -47,7 +47,7 @@ describe("a controller's file that is wrong (S0.1, S4.1)", () => {
       'discovery: { seeds: [nowhere] }',
     ].join('\n');
     expect(problemsOf(text).map(describeProblem)).toEqual([
-      'ctrl.yaml:2:3: raft: found initialMembers, which there no longer is, expected no list of members: who belongs to the cluster is agreed on at run time. Write where this controller is and where to look for the others, as in ctrl: { options: { advertiseAddress: tls:ctrl1.example:1280 } } and discovery: { seeds: [tls:ctrl2.example:1280], bootstrapExpect: 3 }',
+      'ctrl.yaml:2:3: raft: found initialMembers, which no longer exists, expected no list of members: who belongs to the cluster is agreed on at run time. Write where this controller is and where to look for the others, as in ctrl: { options: { advertiseAddress: tls:ctrl1.example:1280 } } and discovery: { seeds: [tls:ctrl2.example:1280], bootstrapExpect: 3 }',
       'ctrl.yaml:3:20: raft.electionTimeout: found 5, expected a duration with its unit, not negative, such as 200ms, 1.5s or 1m30s (from 1ms to 1h); did you mean 5s?',
       expect.stringMatching(/^ctrl\.yaml:4:22: discovery\.seeds\[0\]: found nowhere, /),
     ]);

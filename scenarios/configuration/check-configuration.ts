@@ -37,7 +37,7 @@ const ORDERS: readonly Order[] = [
     lower: ['raft', 'leaderLeaseTimeout'],
     upper: ['raft', 'heartbeatTimeout'],
     strict: false,
-    why: 'voters keep to a leader no longer than that',
+    why: 'voters stay with a leader no longer than that',
   },
   {
     lower: ['raft', 'heartbeatTimeout'],
@@ -49,7 +49,7 @@ const ORDERS: readonly Order[] = [
     lower: ['raft', 'heartbeatInterval'],
     upper: ['raft', 'leaderLeaseTimeout'],
     strict: true,
-    why: 'else a leader steps down between two heartbeats',
+    why: 'otherwise a leader steps down between two heartbeats',
   },
   {
     lower: ['raft', 'warnWhenLeaderlessFor'],
@@ -62,19 +62,19 @@ const ORDERS: readonly Order[] = [
     upper: ['raft', 'warnWhenLeaderlessFor'],
     strict: false,
     ifStated: true,
-    why: 'else leaders that stay for longer than it takes to warn do not end a leaderless episode',
+    why: 'otherwise leaders that stay for longer than it takes to warn do not end a leaderless episode',
   },
   {
     lower: ['controller', 'join', 'stepTimeout'],
     upper: ['controller', 'join', 'timeout'],
     strict: true,
-    why: 'else a join is given up before its first check is',
+    why: 'otherwise a join times out before its first check does',
   },
   {
     lower: ['controller', 'heartbeat', 'base_timeout'],
     upper: ['eviction', 'after'],
     strict: true,
-    why: 'else members are removed before they count as offline',
+    why: 'otherwise members are removed before they count as offline',
   },
 ];
 
@@ -136,7 +136,7 @@ function checkHeartbeats(complete: CompleteConfiguration, root: Node, top: Place
   const timeout = valueAt(complete, timeoutPath) ?? 0;
   const oldest = 2 * interval + ROUND_TRIP;
   if (oldest < timeout) return;
-  const why = `else every controller is offline now and then, because proof of life is up to two intervals and a round trip (${formatDuration(ROUND_TRIP)}) old`;
+  const why = `otherwise every controller is offline now and then, because proof of life is up to two intervals and a round trip (${formatDuration(ROUND_TRIP)}) old`;
   const [intervalNode, timeoutNode] = [nodeAt(root, intervalPath), nodeAt(root, timeoutPath)];
   if (intervalNode !== undefined && timeout > ROUND_TRIP + 2 * MILLISECOND) {
     const byDefault = timeoutNode === undefined ? ' by default' : '';
@@ -161,7 +161,8 @@ function checkReservation(complete: CompleteConfiguration, root: Node, top: Plac
   const path = paths.find((each) => nodeAt(root, each) !== undefined);
   const node = path === undefined ? undefined : nodeAt(root, path);
   if (path === undefined || node === undefined) return;
-  const why = 'else a node is no longer reserved when it may still be bound, and its join fails for nothing';
+  const why =
+    'otherwise a node is no longer reserved when it may still be bound, and its join fails needlessly';
   const needs = `stepTimeout and bindTimeout together, ${formatDuration(step + bind)}`;
   placeOf(top, root, path).complain(node, {
     expected:

@@ -25,12 +25,12 @@ function raftShape(form: Form) {
       optional(
         'electionTimeout',
         timeout,
-        'A candidacy not decided after a time from once to twice this starts anew. Default 5s.',
+        'An undecided election restarts after one to two times this. Default 5s.',
       ),
       optional(
         'heartbeatTimeout',
         timeout,
-        'A follower that hears no leader stands for election after one to three times this; for this long after hearing one it grants no vote. Default 3s.',
+        'A follower that hears no leader starts an election after one to three times this; for this long after hearing one it grants no vote. Default 3s.',
       ),
       optional(
         'leaderLeaseTimeout',
@@ -50,13 +50,13 @@ function raftShape(form: Form) {
       optional(
         'reads',
         oneOf(['lease', 'read-index']),
-        'lease: a leader with a valid lease answers reads at once; read-index: after a round of heartbeats. Default lease.',
+        'lease: a leader with a valid lease serves reads immediately; read-index: after a round of heartbeats. Default lease.',
       ),
-      optional('maxAppendEntries', form.count(1, 10_000), 'Most entries in one message. Default 64.'),
+      optional('maxAppendEntries', form.count(1, 10_000), 'Max entries in one message. Default 64.'),
       optional(
         'maxInflight',
         form.count(1, 1_000),
-        'Most messages with entries on their way to one peer. Default 16.',
+        'Max messages with entries in flight to one peer. Default 16.',
       ),
       optional(
         'snapshotThreshold',
@@ -67,10 +67,10 @@ function raftShape(form: Form) {
       optional(
         'maxPending',
         form.count(1, 100_000),
-        'Most proposals, and most reads, waiting at a leader. Default 256.',
+        'Max proposals, and most reads, waiting at a leader. Default 256.',
       ),
-      optional('maxSessions', form.count(1, 100_000), 'Most client sessions. Default 64.'),
-      optional('maxApplyBatch', form.count(1, 100_000), 'Most entries applied in one go. Default 64.'),
+      optional('maxSessions', form.count(1, 100_000), 'Max client sessions. Default 64.'),
+      optional('maxApplyBatch', form.count(1, 100_000), 'Max entries applied in one batch. Default 64.'),
       optional(
         'applyDelay',
         form.duration(0, HOUR),
@@ -79,7 +79,7 @@ function raftShape(form: Form) {
       optional(
         'preferredLeader',
         form.truth,
-        'Whether this controller is to lead rather than those that are not preferred. Default false.',
+        'Whether this controller is a preferred leader. Default false.',
       ),
       optional(
         'warnWhenLeaderlessFor',
@@ -122,7 +122,7 @@ function controllerShape(form: Form): Shape<ControllerConfig> {
         optional(
           'base_timeout',
           timeout,
-          'A controller of which nothing proves for this long (and twice the average delay) that it is there is offline. Default 2s.',
+          'A controller is offline after this long (plus twice the average delay) without proof of life. Default 2s.',
         ),
         optional('dynamic_adjustment', form.truth, 'Whether the average delay counts. Default true.'),
         optional('interval', timeout, 'Time between two heartbeats to the same controller. Default 250ms.'),
@@ -137,7 +137,7 @@ function controllerShape(form: Form): Shape<ControllerConfig> {
         optional(
           'timeout',
           timeout,
-          'A controller that is asked for a join answers within this time. Default 30s.',
+          'A controller responds to a join request within this time. Default 30s.',
         ),
         optional(
           'stepTimeout',
@@ -152,7 +152,7 @@ function controllerShape(form: Form): Shape<ControllerConfig> {
         optional(
           'reservationTime',
           timeout,
-          'A node is reserved for a cluster for this long; longer than all steps together, or joins fail for nothing. Default 1m.',
+          'A node is reserved for a cluster for this long; longer than all steps together, or joins fail needlessly. Default 1m.',
         ),
       ]),
       'How joins are timed.',
@@ -170,7 +170,7 @@ function controllerShape(form: Form): Shape<ControllerConfig> {
         const key = keyIn(keyIn(node, 'heartbeat')?.value, 'state_sync_interval')?.key ?? node;
         place.key('heartbeat').complain(key, {
           found: 'state_sync_interval a second time',
-          expected: 'it once, beside heartbeat or inside it',
+          expected: 'it once, next to heartbeat or inside it',
         });
         return UNREADABLE;
       }
@@ -189,28 +189,28 @@ function discoveryShape(form: Form) {
       optional(
         'bootstrapExpect',
         form.count(0, 101),
-        'So many blank nodes found a cluster together. Default 0: the cluster is there from the start.',
+        'Number of blank nodes that bootstrap a cluster together. Default 0: the cluster exists from the start.',
       ),
       optional(
         'seeds',
         listOf(address, 'addresses', { max: 101, distinct: true }),
-        'Who is asked first. No effect in a simulation: its nodes know of each other by themselves.',
+        'Addresses that are contacted first. No effect in a simulation: its nodes know of each other by themselves.',
       ),
       optional(
         'dns',
         listOf(address, 'addresses', { max: 5, distinct: true }),
-        'DNS resolvers that are asked next. No effect in a simulation: its services are in discovery of the scenario.',
+        'DNS resolvers that are queried next. No effect in a simulation: its services are in discovery of the scenario.',
       ),
       optional(
         'registries',
         listOf(address, 'addresses', { max: 5, distinct: true }),
-        'Registries that are asked next, and told where this controller is. No effect in a simulation, as dns.',
+        'Registries that are queried next, and told where this controller is. No effect in a simulation, as dns.',
       ),
       optional(
         'retry',
         record('the waits between two attempts: { min, max }', [
-          optional('min', wait, 'The shortest, with which they begin. Default 1s.'),
-          optional('max', wait, 'The longest; twice min at least. Default 1m.'),
+          optional('min', wait, 'The shortest, used first. Default 1s.'),
+          optional('max', wait, 'The longest; at least twice min. Default 1m.'),
         ]),
         'How long it waits before it looks for the others again.',
       ),
@@ -229,7 +229,7 @@ function evictionShape(form: Form) {
       form.duration(SECOND, 24 * HOUR),
       'A leader removes a member from which it has heard nothing for longer than this. Default: no member is removed for silence.',
     ),
-    optional('minVoters', form.count(1, 101), 'So many voters stay, however many are gone. Default 3.'),
+    optional('minVoters', form.count(1, 101), 'Min number of voters that remain. Default 3.'),
   ]);
 }
 
@@ -287,7 +287,7 @@ function configurationShape(form: Form): Shape<ControllerConfiguration> {
       const { raft: older, cluster: newer, controller, discovery, eviction, ctrl } = value;
       if (older !== undefined && newer !== undefined && place.source.ignored === undefined) {
         place.key('cluster').complain(keyIn(node, 'cluster')?.key ?? node, {
-          found: 'cluster beside raft',
+          found: 'both cluster and raft',
           expected: 'one of the two: cluster is the newer name of raft',
         });
         return UNREADABLE;

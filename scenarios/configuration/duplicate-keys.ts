@@ -21,7 +21,7 @@ function dropEarlier(node: YAMLMap, place: Place): void {
       const { line } = place.source.lines.linePos(key.range?.[0] ?? 0);
       place.ignore(
         earlier.key,
-        `the key ${name} is ignored: it stands there again in line ${line}, and the last one counts`,
+        `the key ${name} is ignored: it appears again on line ${line}, and the last one counts`,
       );
     }
     last.set(name, { key, pair });

@@ -44,8 +44,8 @@ function expandText(node: Scalar<string>, environment: Variables, place: Place):
     const [, plain] = /^(\w+):?[-=+?]/.exec(name) ?? [];
     const message =
       plain === undefined
-        ? `the environment variable ${name} is not set: OpenZiti puts nothing in its place`
-        : `OpenZiti puts nothing in the place of \${${name}}: it has no defaults as a shell has them, only \${${plain}}`;
+        ? `the environment variable ${name} is not set: OpenZiti substitutes an empty string`
+        : `OpenZiti substitutes an empty string for \${${name}}: it has no shell-style defaults, only \${${plain}}`;
     place.ignore(node, message);
   }
   return unset.size === 0;

@@ -34,14 +34,14 @@ export const IDLE_RAFT_KEYS: readonly AnyField[] = [
   optional(
     'snapshotInterval',
     duration,
-    'How often OpenZiti looks whether a snapshot is due. No effect: here that is looked at whenever entries are applied. Default 2m.',
+    'How often OpenZiti checks whether a snapshot is due. No effect: here that is checked whenever entries are applied. Default 2m.',
   ),
   optional('restartSelfOnSnapshot', truth, 'No effect: nothing has to restart for a snapshot here.'),
   optional('restartSelf', truth, 'The older name of restartSelfOnSnapshot. No effect.'),
   optional(
     'nonMemberGrace',
     duration,
-    'How long OpenZiti lets a stranger stay connected. No effect: messages need no connection here. Default 1m.',
+    'How long OpenZiti lets an unknown peer stay connected. No effect: messages need no connection here. Default 1m.',
   ),
   optional('logLevel', text('a level such as INFO', '[A-Za-z]{1,20}'), 'No effect.'),
   optional('logFile', path, 'No effect.'),
@@ -54,7 +54,7 @@ export const IDLE_RAFT_KEYS: readonly AnyField[] = [
   ),
   optional('rateLimiter', anything, "OpenZiti's limit on commands. No effect."),
   optional('dialer', anything, 'How OpenZiti dials peers. No effect: messages need no connection here.'),
-  optional('peerDialer', anything, 'What dialer is taken for. No effect.'),
+  optional('peerDialer', anything, 'An alias of dialer. No effect.'),
   optional(
     'advertiseAddress',
     address,

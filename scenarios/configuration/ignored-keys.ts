@@ -12,7 +12,7 @@ const ADDRESSES = ['advertiseAddress', 'bindAddress'];
 export function noteIgnoredKeys(root: Node, top: Place): void {
   const [raft, cluster] = [keyIn(root, 'raft'), keyIn(root, 'cluster')];
   if (raft !== undefined && cluster !== undefined)
-    top.ignore(raft.key, 'raft is ignored beside cluster, which is its newer name');
+    top.ignore(raft.key, 'raft is ignored in favour of cluster, which is its newer name');
   else if (raft !== undefined && keyIn(root, 'db') !== undefined)
     top.ignore(raft.key, 'OpenZiti ignores raft: since 1.4.0, it reads cluster instead');
   for (const name of ADDRESSES) {

@@ -22,7 +22,7 @@ export function refuseMemberLists(node: unknown, place: Place): void {
     const name = String(key.value);
     if (GONE.includes(name.toLowerCase())) {
       place.retract(key);
-      place.complain(key, { found: `${name}, which there no longer is`, expected: INSTEAD });
+      place.complain(key, { found: `${name}, which no longer exists`, expected: INSTEAD });
     }
     refuseMemberLists(value, place.key(name));
   }

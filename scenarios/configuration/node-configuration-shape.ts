@@ -12,11 +12,7 @@ import type { NodeConfiguration } from './settings.ts';
 
 /** What one node may have for itself. Leases, bounds and what the cluster agrees on rest on the rest being the same. */
 const OWN_KEYS = [
-  optional(
-    'preferredLeader',
-    truth,
-    'Whether this node is to lead rather than those that are not preferred.',
-  ),
+  optional('preferredLeader', truth, 'Whether this node is a preferred leader.'),
   optional('snapshotThreshold', DRAWN.count(1, 1_000_000), 'As in `config`.'),
   optional('trailingLogs', DRAWN.count(0, 1_000_000), 'As in `config`.'),
   optional('maxInflight', DRAWN.count(1, 1_000), 'As in `config`.'),

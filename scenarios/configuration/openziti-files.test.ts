@@ -95,7 +95,7 @@ controller: { heartbeat: { base_timeout: &two 2s }, join: { stepTimeout: *two } 
     expect(mistakesOf('{ mgmt: {} }')).toEqual(['the unknown key mgmt']);
     expect(mistakesOf('{ raft: }')).toEqual(['nothing']);
     expect(mistakesOf('{ raft: &r {} }')).toEqual(['the anchor &r']);
-    expect(mistakesOf('{ raft: {}, cluster: {} }')).toEqual(['cluster beside raft']);
+    expect(mistakesOf('{ raft: {}, cluster: {} }')).toEqual(['both cluster and raft']);
   });
 });
 
@@ -121,7 +121,7 @@ describe('variables of the environment', () => {
     expect(ignored).toEqual([
       {
         message:
-          'cluster.electionTimeout: the environment variable SECONDS is not set: OpenZiti puts nothing in its place',
+          'cluster.electionTimeout: the environment variable SECONDS is not set: OpenZiti substitutes an empty string',
         line: 1,
         column: 29,
       },
@@ -132,7 +132,7 @@ describe('variables of the environment', () => {
   it('have no defaults, as they have in a shell', () => {
     const { ignored } = read('db: "${DB:-/data}"', { DB: '/db' });
     expect(ignored.map(({ message }) => message)).toEqual([
-      'db: OpenZiti puts nothing in the place of ${DB:-/data}: it has no defaults as a shell has them, only ${DB}',
+      'db: OpenZiti substitutes an empty string for ${DB:-/data}: it has no shell-style defaults, only ${DB}',
     ]);
   });
 

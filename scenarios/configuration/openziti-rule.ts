@@ -73,7 +73,7 @@ export function judge(rule: Rule, node: Node | undefined, place: Place, verdicts
       node.items.forEach((item, index) => {
         judge(rule.of, isNode(item) ? item : undefined, place.item(index), verdicts);
       });
-    else if (rule.elseIgnored !== true) complain(node, place, { expected: 'a list with something in it' });
+    else if (rule.elseIgnored !== true) complain(node, place, { expected: 'a non-empty list' });
   } else {
     const value = goValueOf(node);
     const complaint = complaintOf(rule, value);
@@ -114,7 +114,7 @@ function quotedInstead(rule: PlainRule, node: Node | undefined, { type, text }: 
   const written = isScalar(node) && type === 'bool' ? (node.source ?? '') : '';
   if (written === '' || complaintOf(rule, { type: 'string', text: written }) !== null) return null;
   return {
-    expected: `quotation marks around it, without which it is the truth value ${text}`,
+    expected: `quotation marks around it, without which it is the boolean ${text}`,
     nearest: `"${written}"`,
   };
 }
@@ -126,7 +126,7 @@ function complaintOf(rule: PlainRule, { type, text }: GoValue): Problem | null {
       return null;
     case 'text':
       if (type === 'string') return null;
-      return { expected: 'a text', ...(type === 'int' ? { nearest: `"${text}"` } : {}) };
+      return { expected: 'a string', ...(type === 'int' ? { nearest: `"${text}"` } : {}) };
     case 'truth':
       return type === 'bool' ? null : { expected: 'true or false, without quotation marks' };
     case 'decimal':
@@ -155,7 +155,7 @@ function complaintOf(rule: PlainRule, { type, text }: GoValue): Problem | null {
       const length = rule.text === true && type !== 'string' ? null : goDuration(text);
       if (length === null)
         return { expected: 'a duration with its unit', ...(type === 'int' ? { nearest: `${text}s` } : {}) };
-      if (length < from) return { expected: from < 1e6 ? 'more than no time' : `at least ${from / 1e6}ms` };
+      if (length < from) return { expected: from < 1e6 ? 'more than zero' : `at least ${from / 1e6}ms` };
       return length > to ? { expected: `at most ${to / 60e9}m` } : null;
     }
     case 'word': {
@@ -180,7 +180,7 @@ function complaintOf(rule: PlainRule, { type, text }: GoValue): Problem | null {
     }
     case 'host': {
       if (type === 'nil' || (type === 'string' && HOST.test(text))) return null;
-      if (type !== 'string') return { expected: 'a text', nearest: `"${text}"` };
+      if (type !== 'string') return { expected: 'a string', nearest: `"${text}"` };
       const [, host = ''] = /^(?:\w+:\/\/)?([^\s:/]+)(?::\d*)?(?:\/.*)?$/.exec(text) ?? [];
       return {
         expected: 'a host name alone, without a scheme or a port',

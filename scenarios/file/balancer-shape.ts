@@ -28,27 +28,27 @@ export const balancerShape = record(
     optional(
       'fall',
       countRange(1, 100),
-      'So many checks in a row must fail before a server is down. Default: as the profile says.',
+      'Number of consecutive checks that must fail before a server is down. Default: as the profile says.',
     ),
     optional(
       'rise',
       countRange(1, 100),
-      'So many checks in a row must pass before a server is up. Default: as the profile says.',
+      'Number of consecutive checks that must pass before a server is up. Default: as the profile says.',
     ),
     optional(
       'timeout',
       haproxyTime,
-      "HAProxy's `timeout check`: a server that is connected must answer within this. Where it is shorter than `timeout connect` and `inter`, HAProxy 2.6 may notice its end late: when the shorter of those is over. Default: a whole check may take `inter`.",
+      "HAProxy's `timeout check`: a server that is connected must respond within this. Where it is shorter than `timeout connect` and `inter`, HAProxy 2.6 may notice its end late: when the shorter of those is over. Default: a whole check may take `inter`.",
     ),
     optional(
       'connectTimeout',
       haproxyTime,
-      "HAProxy's `timeout connect`: with `timeout`, connecting may take so long, and at most `inter`. Default: `inter`.",
+      "HAProxy's `timeout connect`: with `timeout`, connecting may take this long, and at most `inter`. Default: `inter`.",
     ),
     optional(
       'check',
       checkWord,
-      "`http` or `httpchk`: the leader alone passes. `tcp` or `tcp-check`: HAProxy's plain `check`, which every server passes that takes connections. So clients are sent to followers, too, which refuse them here, while OpenZiti's pass writes on to the leader; the report names this cause, and no property counts such a client as owed an answer. Default http.",
+      "`http` or `httpchk`: the leader alone passes. `tcp` or `tcp-check`: HAProxy's plain `check`, which every server passes that takes connections. So clients are sent to followers, too, which refuse them here, while OpenZiti's pass writes on to the leader; the report names this cause, and no property counts such a client as owed a response. Default http.",
     ),
     optional(
       'balance',
@@ -63,7 +63,7 @@ export const balancerShape = record(
     optional(
       'shutdownSessions',
       truth,
-      "HAProxy's `on-marked-down shutdown-sessions`: connections to a server are closed when it is marked down. Without it, in `tcp` mode, a client stays connected to an old leader, which refuses what it asks, until it gives an operation up; the report says so under `attention`. Default false.",
+      "HAProxy's `on-marked-down shutdown-sessions`: connections to a server are closed when it is marked down. Without it, in `tcp` mode, a client stays connected to an old leader, which refuses its requests, until an operation times out; the report says so under `attention`. Default false.",
     ),
   ],
 );

@@ -238,13 +238,13 @@ function checkExercise(scenario: Scenario, complain: ReportProblem): void {
 /** Only controllers answer HTTP and look for each other, and only what is there can be gone through. */
 function checkBalancer({ system, balancer, discovery, workload }: Scenario, complain: ReportProblem): void {
   if (system !== 'controllers') {
-    const expected = 'system: controllers, for plain Raft members answer no HTTP';
+    const expected = 'system: controllers, because plain Raft members serve no HTTP';
     if (balancer !== undefined) complain(['balancer'], 'a load balancer', expected);
     if (workload?.visits !== undefined) complain(['workload', 'visits'], 'HTTP requests', expected);
   }
   if (discovery !== undefined && system !== 'controllers') {
     const expected = 'system: controllers, because plain Raft members do not search for others';
-    complain(['discovery'], 'services to look for each other', expected);
+    complain(['discovery'], 'discovery services', expected);
   }
   if (workload?.through === 'balancer' && balancer === undefined) {
     complain(
@@ -264,7 +264,7 @@ function checkOperator({ system, faults, chaos }: Scenario, complain: ReportProb
       'episodes',
       'system: controllers, because plain Raft members neither validate joins nor warn',
     );
-  const expected = 'system: controllers, for plain Raft members are asked for changes alone';
+  const expected = 'system: controllers, because plain Raft members accept only membership changes';
   faults?.forEach((action, index) => {
     if (!('operator' in action)) return;
     const { operator } = action;
@@ -280,7 +280,7 @@ function checkOperator({ system, faults, chaos }: Scenario, complain: ReportProb
 
 /** Settings that plain members ignore would silently have no effect. */
 function checkSystem(scenario: Scenario, source: YamlSource, complain: ReportProblem): void {
-  const expected = 'system: controllers or either, for plain Raft members do nothing of what it sets';
+  const expected = 'system: controllers or either, because it has no effect on plain Raft members';
   for (const { path, found } of settingsUnheeded(scenario)) {
     // `cluster` is another name of the section `raft`.
     const renamed = path.map((key) => (key === 'raft' && path[1] === 'config' ? 'cluster' : key));

@@ -9,7 +9,7 @@ import { mapped } from '../../sim/format/yaml/shape.ts';
 import type { Shape } from '../../sim/format/yaml/shape.ts';
 import { isActionOf } from './scenario.ts';
 
-const by = optional('by', asker, 'Who asks; without it, that is drawn, and mostly it is the operator.');
+const by = optional('by', asker, 'Who sends the request; by default random, usually the operator.');
 
 /** Every operator's action that a scenario can list, by the key that identifies it. */
 export const operatorVariants: readonly Variant<ScenarioAction>[] = [
@@ -23,17 +23,17 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
           required(
             'node',
             joiner,
-            'The node to add, which runs; or `foreign`, an initialized controller of another cluster, of which only the answers to the checks of a join are simulated.',
+            'The node to add, which runs; or `foreign`, an initialized controller of another cluster, of which only the responses to the checks of a join are simulated.',
           ),
           optional(
             'as',
             oneOf(['learner']),
-            'As a learner for good; without it, as a voter once it has caught up.',
+            'As a permanent learner; without it, as a voter once it has caught up.',
           ),
           optional(
             'via',
             member,
-            'The controller that is asked, the joiner itself perhaps; without it, any of them.',
+            'The controller that receives the request, possibly the joiner itself; without it, any of them.',
           ),
           optional(
             'address',
@@ -48,7 +48,10 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
     ({ join }) => ({ kind: 'join', ...join }),
     (join) => ({ join }),
   ),
-  ofNode('init', 'Founds a cluster with this controller alone; refused while it sees one of its deployment.'),
+  ofNode(
+    'init',
+    'Bootstraps a cluster with this controller alone; refused while it sees one of its deployment.',
+  ),
   ofNode('remove', 'Removes this member from the cluster.'),
   ofNode('promote', 'Makes this learner a voter.'),
   ofNode('demote', 'Makes this voter a learner.'),
@@ -61,7 +64,7 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
         record('transfer: { to: NODE }, or transfer: {}', [
           optional('to', member, 'Who is to lead; without it, the voter that is most up to date.'),
         ]),
-        'Hands leadership over.',
+        'Transfers leadership.',
       ),
       by,
     ]),
@@ -93,7 +96,7 @@ function variant<K extends OperatorKind, R extends { readonly at: Micros; readon
       shape,
       (record): ScenarioAction => ({ at: record.at, operator: to(record), ...given('by', record.by) }),
       (action) => {
-        if (!isActionOf(action, word)) throw new Error(`this is no ${word}`);
+        if (!isActionOf(action, word)) throw new Error(`this is not a ${word}`);
         return { at: action.at, ...from(action.operator), ...given('by', action.by) } as R;
       },
     ),

@@ -42,7 +42,7 @@ export function tooLarge(scenario: Scenario, duration: Micros): TooLarge | null 
   }
   const idle = idlePause(scenario);
   if (duration / idle > MAX_IDLE_SPELLS) {
-    return excess(['workload', 'idle'], 'idle spells', duration / idle, duration, MAX_IDLE_SPELLS, {
+    return excess(['workload', 'idle'], 'idle periods', duration / idle, duration, MAX_IDLE_SPELLS, {
       remedy: 'longer ones',
       longest: idle * MAX_IDLE_SPELLS,
     });

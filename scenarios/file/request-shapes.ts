@@ -8,7 +8,7 @@ import type { Shape } from '../../sim/format/yaml/shape.ts';
 import { at, given } from '../../sim/format/faults/fault-variant.ts';
 import type { Variant } from '../../sim/format/yaml/keyed-union.ts';
 
-const client = required('client', anyNode, 'The client that is asked, such as `client1`.');
+const client = required('client', anyNode, 'The client that sends it, such as `client1`.');
 const key = required('key', count(0, 1000), 'The key, a small number.');
 const value = required('value', count(0, 1_000_000_000), 'The value to write.');
 
@@ -84,7 +84,7 @@ function variant<K extends Operation['op'], R extends Omit<ScenarioRequest, 'ope
       shape,
       (r): ScenarioRequest => ({ at: r.at, client: r.client, operation: to(r) }),
       ({ operation, ...asked }) => {
-        if (operation.op !== word) throw new Error(`this is no ${word}`);
+        if (operation.op !== word) throw new Error(`this is not a ${word}`);
         return { ...asked, ...from(operation as Operation & { readonly op: K }) } as R;
       },
     ),

@@ -68,12 +68,12 @@ const discoveryShape = record(
     optional(
       'lies',
       range(percentages),
-      'Share of the time, up to `truth`, in which a service answers wrongly, for 5 s to a minute each: it names nodes that were there once or never (_stale_), some of the nodes only (_partial_), no node (_missing_), or unknown and invalid addresses (_wrong_), or does not answer at all (_silent_). Default 0%.',
+      'Share of the time, up to `truth`, in which a service responds wrongly, for 5 s to a minute each: it names nodes that were there once or never (_stale_), some of the nodes only (_partial_), no node (_missing_), or unknown and invalid addresses (_wrong_), or does not respond at all (_silent_). Default 0%.',
     ),
     optional(
       'truth',
       durationRange(0, MAX_RUN),
-      "From then on all services tell the truth, at the latest when the run's faults end. Default: `duration`, when they end.",
+      "From then on all services respond correctly, at the latest when the run's faults end. Default: `duration`, when they end.",
     ),
   ],
 );
@@ -113,7 +113,7 @@ export const clusterShape = record('the cluster: { nodes, spares, config, … }'
   optional(
     'preferredLeaders',
     countRange(0, 101),
-    "So many of the voters at the start, the last ones, are preferred as leaders (OpenZiti's `preferredLeader`): another leader hands over to one of them after 10 s. Default 0.",
+    "Number of initial voters, the last ones, that are preferred as leaders (OpenZiti's `preferredLeader`): another leader hands over to one of them after 10 s. Default 0.",
   ),
   optional(
     'starts',
@@ -123,12 +123,12 @@ export const clusterShape = record('the cluster: { nodes, spares, config, … }'
   optional(
     'config',
     drawnConfiguration,
-    'The settings of a controller, the same on all nodes. With `discovery: { bootstrapExpect: 3 }`, all nodes are blank at first, and so many of them found the cluster together; without it, the cluster is there from the start.',
+    'The settings of a controller, the same on all nodes. With `discovery: { bootstrapExpect: 3 }`, all nodes are blank at first, and that many of them bootstrap the cluster together; without it, the cluster exists from the start.',
   ),
   optional(
     'perNode',
     perNodeShape,
-    'What single nodes have for themselves: these keys alone, because leases, the bounds of properties and what the cluster agrees on rest on the others being the same. A node that a seed does not have is left out.',
+    'Per-node settings: these keys alone, because leases, the bounds of properties and what the cluster agrees on rest on the others being the same. A node that a seed does not have is left out.',
   ),
 ]);
 
@@ -166,7 +166,7 @@ export const workloadShape = record('the workload: { clients, rate, keys, mix, �
   optional(
     'through',
     oneOf(THROUGH),
-    'Whom clients ask: the members, or the balancer alone. Default members.',
+    'Where clients send requests: the members, or the balancer alone. Default members.',
   ),
   optional(
     'visits',
@@ -176,18 +176,18 @@ export const workloadShape = record('the workload: { clients, rate, keys, mix, �
   optional(
     'attemptTimeout',
     pause,
-    'How long a client waits for one answer before it asks another node. Default: as `electionTimeout`, but at least five one-way delays and a tenth of a second.',
+    'Timeout of one attempt, after which a client tries another node. Default: as `electionTimeout`, but at least five one-way delays and a tenth of a second.',
   ),
   optional(
     'backoff',
     pause,
     'How long it waits after a refusal that names no other node, drawn for each. Default 50ms..200ms.',
   ),
-  optional('patience', someTime, 'It gives an operation up after this long, outcome unknown. Default 30s.'),
+  optional('patience', someTime, 'Timeout of a whole operation; its outcome is then unknown. Default 30s.'),
   optional(
     'queue',
     countRange(1, 1000),
-    'Most operations that wait at one client; more are refused. Default 8.',
+    'Max operations that wait at one client; more are refused. Default 8.',
   ),
 ]);
 
@@ -267,7 +267,7 @@ export const scenarioShape: Shape<Scenario> = record(SCENARIO_DOCUMENT.expected,
     listOf(text('the id of a requirement, such as S1.5', '[A-Z]\\d+(\\.\\d+)?', 10), 'ids of requirements', {
       distinct: true,
     }),
-    'The ids of the requirements that it stands for.',
+    'The ids of the requirements that it covers.',
   ),
   SEED,
   optional(
@@ -281,37 +281,37 @@ export const scenarioShape: Shape<Scenario> = record(SCENARIO_DOCUMENT.expected,
   optional(
     'workload',
     workloadShape,
-    'What the clients do, each one operation after the other. They also ask spares that have not been started, and wait `attemptTimeout` for each: with many spares the first answers come late. Late in the recovery each client writes and reads again, twice.',
+    'What the clients do, each one operation after the other. They also try spares that have not been started, and wait `attemptTimeout` for each: with many spares the first responses come late. Late in the recovery each client writes and reads again, twice.',
   ),
   optional(
     'balancer',
     balancerShape,
-    "A load balancer in front of the controllers, as HAProxy is with `option httpchk GET /health-checks/controller/raft` and `http-check expect status 200`. Clients are sent to the servers that are up.\n\nA number without a unit counts milliseconds, as in HAProxy: `inter: 2000` is 2 s. A server that answers nothing is down after up to `fall` × (`inter` + the time that a check may take): 12 s with HAProxy's defaults. A member that is paused takes no connection here, while the kernel of a real machine does.",
+    "A load balancer in front of the controllers, as HAProxy is with `option httpchk GET /health-checks/controller/raft` and `http-check expect status 200`. Clients are sent to the servers that are up.\n\nA number without a unit counts milliseconds, as in HAProxy: `inter: 2000` is 2 s. A server that does not respond is down after up to `fall` × (`inter` + the time that a check may take): 12 s with HAProxy's defaults. A member that is paused takes no connection here, while the kernel of a real machine does.",
   ),
   optional(
     'discovery',
     discoveryShape,
-    "Where controllers look for each other, with `system: controllers`: seeds in each node's settings, and services that they ask. Services stand outside the cluster, where faults do not strike: a node that is isolated still reaches them, unless `clients` is true.",
+    "Where controllers look for each other, with `system: controllers`: seeds in each node's settings, and services that they query. Services are outside the cluster, where no faults are injected: a node that is isolated still reaches them, unless `clients` is true.",
   ),
   optional(
     'duration',
     durationRange(1, MAX_RUN),
-    "How long the faults and the workload go on; `--duration` overrides it. Of a range, each seed draws a length, short ones more often, so that long runs do not take most of a campaign's time. Default 5m.",
+    "Duration of the faults and the workload; `--duration` overrides it. Of a range, each seed draws a length, short ones more often, so that long runs do not take most of a campaign's time. Default 5m.",
   ),
   optional(
     'recovery',
     single(durations, [0, MAX_RUN]),
-    'Then everything is healed and restarted, and this long is left for what must come true. Default: `60s`, or longer where the timeouts need it.',
+    'Then everything is healed and restarted, and liveness properties have this long to hold. Default: `60s`, or longer where the timeouts need it.',
   ),
   optional(
     'faults',
     listOf(actionShape, 'faults'),
-    'What happens at fixed times: faults, and what an operator asks for.',
+    'What happens at fixed times: faults, and operator requests.',
   ),
   optional(
     'requests',
     listOf(requestShape, 'requests'),
-    "Clients' operations at fixed times, beside the workload.",
+    "Clients' operations at fixed times, in addition to the workload.",
   ),
   optional('chaos', chaosShape, 'The faults that are drawn from the seed. Without this key there are none.'),
   OBJECTIVES,

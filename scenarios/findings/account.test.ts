@@ -8,7 +8,7 @@ const refusal = (node: number, code: string, fields: Partial<RefusedRequest> = {
   request: `join ctrl${node}`,
   code,
   found: `found ${code}`,
-  remedy: 'Wait, then ask again.',
+  remedy: 'Wait, then retry.',
   at: node * 1_000_000,
   times: 1,
   ...fields,
@@ -35,7 +35,7 @@ describe('the summary of a run of the cluster', () => {
     ]);
     const refused = [refusal(1, 'X'), refusal(2, 'TIMEOUT', { found: 'one' }), refusal(3, 'TIMEOUT')];
     expect(accountOf({ ...nothing, refused }, {}).summary).toMatchObject([
-      { text: '2 × join without an answer: TIMEOUT', reason: 'first: one' },
+      { text: '2 × join without a response: TIMEOUT', reason: 'first: one' },
       { text: '1 × join refused: X', reason: 'found X' },
     ]);
   });

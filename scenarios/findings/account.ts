@@ -105,12 +105,12 @@ function sectionsOf({ refused, nonMembers, findings }: Found): readonly FindingS
     if (entries.length > 0) sections.push({ title, inShort, entries });
   };
   add(
-    'What else an operator would notice',
+    'Other operator-visible findings',
     counted(findings.length, 'remark'),
     findings.map((finding) => ['', finding]),
   );
   add(
-    "Operators' requests that were refused",
+    'Refused operator requests',
     counted(timesOf(refused), 'refused request'),
     grouped(refused, ({ code, found, remedy }) => `${code}/${found}/${remedy}`).map((group) => {
       const [{ code, found, remedy, at }] = group;

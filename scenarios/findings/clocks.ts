@@ -26,7 +26,7 @@ export function watchClocks(facts: Facts): Watcher {
     findings() {
       const lost = [
         ...(options.reads === 'lease' ? ['reads may be out of date'] : []),
-        ...(controller === undefined ? [] : ['two leader endpoints may answer 200']),
+        ...(controller === undefined ? [] : ['two leader endpoints may return 200']),
       ];
       if (drifts.size + stops.size === 0 || lost.length === 0) return [];
       const drifted = [...drifts].map(([node, ppm]) => {
@@ -35,9 +35,7 @@ export function watchClocks(facts: Facts): Watcher {
       const bound = ` (\`clockDriftBound\`: ${count(options.clockDriftPpm)} ppm)`;
       const errors = [
         ...drifted.map((text, i) => (i === drifted.length - 1 ? `${text}${bound}` : text)),
-        ...[...stops].map(
-          ([name, length]) => `the clock of ${name} stood still for ${durationOfMicros(length)}`,
-        ),
+        ...[...stops].map(([name, length]) => `the clock of ${name} stopped for ${durationOfMicros(length)}`),
       ];
       const text = `${enumerated(errors)}: a lease does not hold then, and ${enumerated(lost)}`;
       // A clock that stands still is one of a suspended machine: no setting of clocks helps.

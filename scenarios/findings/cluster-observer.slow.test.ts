@@ -46,7 +46,7 @@ describe('what needs attention although a run has passed', () => {
     const refused = attentionAfter('controllers', '{ nodes: 3, spares: 1 }', faults)?.refused ?? [];
     expect(refused.map(({ code, found }) => [code, found])).toEqual([
       ['NOT_RUNNING', 'ctrl1 was not running'],
-      ['NO_ANSWER', 'ctrl2 stopped before it answered'],
+      ['NO_ANSWER', 'ctrl2 stopped before it responded'],
     ]);
   });
 
@@ -81,7 +81,7 @@ describe('what needs attention although a run has passed', () => {
 
   it.each([
     ['{ at: 10s, drift: { node: ctrl1, ppm: 600ppm } }', 'the clock of ctrl1 ran 600 ppm too fast'],
-    ['{ at: 10s, suspend: { node: ctrl1, for: 5s } }', 'the clock of ctrl1 stood still for 5 s'],
+    ['{ at: 10s, suspend: { node: ctrl1, for: 5s } }', 'the clock of ctrl1 stopped for 5 s'],
   ])(
     'includes a clock that leases cannot rely on, only where something relies on leases: %s',
     (fault, text) => {
@@ -93,7 +93,7 @@ describe('what needs attention although a run has passed', () => {
       expect(remark?.text.startsWith(text)).toBe(true);
       expect(remark?.text).toMatch(/reads may be out of date$/);
       expect(remarksOf('raft', 'read-index')).toEqual([]);
-      expect(remarksOf('controllers', 'read-index')[0]?.text).toMatch(/two leader endpoints may answer 200$/);
+      expect(remarksOf('controllers', 'read-index')[0]?.text).toMatch(/two leader endpoints may return 200$/);
     },
   );
 
@@ -123,7 +123,7 @@ describe('what needs attention although a run has passed', () => {
       {
         request: 'join ctrl4 as voter',
         code: 'NOT_RUNNING',
-        remedy: 'Start ctrl4, then ask again.',
+        remedy: 'Start ctrl4, then retry.',
         times: 1,
       },
       { request: 'promote ctrl5', code: 'INVALID_CHANGE', times: 2 },

@@ -85,7 +85,7 @@ export class NonMembers implements ClusterMonitor {
     const holders = members.filter((member) => takesPart(asMember(view.state(member.id)), member));
     const disks = holders.length === 1 ? 'disk' : 'disks';
     const keep = ` Until then, keep the ${disks} of ${this.facts.names(holders.map(({ id }) => id))}: nobody else has the data.`;
-    return `Too many voters have lost their disks, so nothing can be changed: found a new cluster from a backup.${holders.length === 0 ? '' : keep}`;
+    return `Too many voters have lost their disks, so nothing can be changed: bootstrap a new cluster from a backup.${holders.length === 0 ? '' : keep}`;
   }
 
   /** Whether enough voters still have their disks to change the configuration. */

@@ -15,14 +15,17 @@ it('is a request that a busy client could not send, which no controller has refu
   ];
   const attention = attentionAfter('controllers', '{ nodes: 3 }', faults, '60s', '{ clients: 1, rate: 5/s }');
   expect(attention?.refused).toMatchObject([
-    { code: 'CLIENT_QUEUE_FULL', found: 'client1 did not send it: too many of its own requests were open' },
+    {
+      code: 'CLIENT_QUEUE_FULL',
+      found: 'client1 did not send it: too many of its own requests were pending',
+    },
   ]);
 });
 
 it('says so where the member that is to lead leads already', () => {
   const faults = ['{ at: 20s, transfer: { to: ctrl2 } }', '{ at: 30s, transfer: { to: ctrl2 } }'];
   const refused = attentionAfter('raft', '{ nodes: 3 }', faults)?.refused ?? [];
-  expect(refused.at(-1)).toMatchObject({ code: 'INVALID_CHANGE', found: 'ctrl2 leads already' });
+  expect(refused.at(-1)).toMatchObject({ code: 'INVALID_CHANGE', found: 'ctrl2 is already the leader' });
 });
 
 it('tells the moment and the reason of the first refusal', () => {

@@ -12,22 +12,22 @@ import { namedBy, actionOf } from '../file/scenario.ts';
 type Outcome = Extract<ClientOutcome, { readonly status: 'failed' | 'unknown' }>;
 type Refusal = Pick<RefusedRequest, 'code' | 'found' | 'remedy'>;
 
-const UNKNOWN = 'The outcome is unknown: list the members, or ask again; repeating is safe.';
+const UNKNOWN = 'The outcome is unknown: list the members, or retry; retrying is safe.';
 
 /** Refusals that come as a code alone: those of plain Raft members. */
 const REASONS: Readonly<Partial<Record<Outcome['reason'], Omit<Refusal, 'code'>>>> = {
-  TIMEOUT: { found: 'no answer came in time', remedy: UNKNOWN },
+  TIMEOUT: { found: 'no response came in time', remedy: UNKNOWN },
   TRANSFER_FAILED: {
     found: 'the voter did not become leader in time',
-    remedy: 'See that the voter is reachable and has caught up, then ask again.',
+    remedy: 'Check that the voter is reachable and has caught up, then retry.',
   },
   INVALID_CHANGE: {
-    found: 'it does not fit the present members',
+    found: 'it does not fit the current members',
     remedy: 'Name a member; leave at least one voter; transfer leadership to another voter.',
   },
   INCARNATION_REMOVED: {
     found: 'the node was a member before, and was removed',
-    remedy: 'Wipe the disk of the node and start it, then ask again.',
+    remedy: 'Wipe the disk of the node and start it, then retry.',
   },
 };
 
@@ -87,7 +87,7 @@ export class RefusedRequests implements ClusterMonitor {
     for (const [id, request] of this.open) {
       if (request.node !== node) continue;
       this.open.delete(id);
-      this.unanswered(request, `${this.view.name(node)} stopped before it answered`);
+      this.unanswered(request, `${this.view.name(node)} stopped before it responded`);
     }
   }
 
@@ -97,7 +97,7 @@ export class RefusedRequests implements ClusterMonitor {
     // A violation ends a run in the middle of everything: what is open then is no news.
     if (passed) {
       for (const request of this.open.values())
-        this.unanswered(request, 'there was no answer before the run ended');
+        this.unanswered(request, 'there was no response before the run ended');
     }
     for (const { at, action } of this.planned) {
       if (at < view.now && !isSymbolic(action)) this.neverAsked(at, action);
@@ -112,7 +112,7 @@ export class RefusedRequests implements ClusterMonitor {
   ): Refusal | undefined {
     if (body.kind === 'joined') return body.outcome.kind === 'refused' ? body.outcome.refusal : undefined;
     if (body.kind === 'init-refused')
-      return { code: body.code, found: 'this controller may not found a cluster', remedy: body.message };
+      return { code: body.code, found: 'this controller may not bootstrap a cluster', remedy: body.message };
     if (body.kind !== 'outcome' || (body.status !== 'failed' && body.status !== 'unknown')) return undefined;
     const { reason } = body;
     // Clients alone refuse with this reason: no controller has seen the request.
@@ -120,12 +120,12 @@ export class RefusedRequests implements ClusterMonitor {
     if (reason === 'INVALID_CHANGE' && target !== undefined && this.leads(target))
       return {
         code: reason,
-        found: `${this.view.name(target)} leads already`,
-        remedy: 'Nothing needs doing.',
+        found: `${this.view.name(target)} is already the leader`,
+        remedy: 'No action is needed.',
       };
     const told = this.told.get(node);
     if (told?.code === reason) return told;
-    return { code: reason, ...(REASONS[reason] ?? { found: 'no member has done it', remedy: UNKNOWN }) };
+    return { code: reason, ...(REASONS[reason] ?? { found: 'no member executed it', remedy: UNKNOWN }) };
   }
 
   private leads(node: number): boolean {
@@ -140,7 +140,7 @@ export class RefusedRequests implements ClusterMonitor {
     const via = action.kind === 'join' ? action.via : undefined;
     const node = via ?? ('node' in action ? action.node : 'the node');
     const request = { verb: action.kind, request: formatAction(action) };
-    const refusal = { found: `${node} was not running`, remedy: `Start ${node}, then ask again.` };
+    const refusal = { found: `${node} was not running`, remedy: `Start ${node}, then retry.` };
     this.refuse(request, { code: 'NOT_RUNNING', ...refusal }, at);
   }
 
@@ -158,8 +158,8 @@ export class RefusedRequests implements ClusterMonitor {
 function notSent(client: string): Refusal {
   return {
     code: 'CLIENT_QUEUE_FULL',
-    found: `${client} did not send it: too many of its own requests were open`,
-    remedy: 'Wait until some of them are answered, then ask again.',
+    found: `${client} did not send it: too many of its own requests were pending`,
+    remedy: 'Wait until some of them complete, then retry.',
   };
 }
 
@@ -183,7 +183,7 @@ function formatRequest(
   body: ClusterTypes['Request'],
   name: (node: number) => string,
 ): RequestWords | undefined {
-  if (body.kind === 'init') return { verb: 'init', request: 'found a cluster' };
+  if (body.kind === 'init') return { verb: 'init', request: 'bootstrap a cluster' };
   if (body.kind === 'join') return formatVerb(body, name);
   if (body.kind !== 'operation') return undefined;
   switch (body.op) {

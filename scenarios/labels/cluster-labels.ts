@@ -29,7 +29,7 @@ function formatState(
   const { role, durable, leader, commit, replica } = member;
   const nameOf = (node: number): string => names[node] ?? '–';
   return {
-    role: role.kind === 'follower' && !isVoter(member) ? 'no voter' : role.kind,
+    role: role.kind === 'follower' && !isVoter(member) ? 'non-voter' : role.kind,
     term: String(durable.term),
     leader: nameOf(leader),
     'voted for': nameOf(durable.vote),
@@ -51,7 +51,7 @@ export function formatAction(action: OperatorAction): string {
     case 'join':
       return joining(action.node, action.as ?? 'voter');
     case 'init':
-      return `found a cluster with ${action.node}`;
+      return `bootstrap a cluster with ${action.node}`;
     case 'transfer':
       return `transfer leadership to ${action.to ?? 'any voter'}`;
     case 'remove':

@@ -13,11 +13,11 @@ const MAX_ENTRIES_SHOWN = 3;
 
 /** What a service is told to answer. */
 const LIE_WORDS: Readonly<Record<Lie, string>> = {
-  stale: 'answer with nodes that are gone',
-  partial: 'answer with some nodes only',
-  missing: 'answer with no nodes',
-  silent: 'do not answer',
-  wrong: 'answer with nodes of other deployments',
+  stale: 'respond with nodes that are gone',
+  partial: 'respond with some nodes only',
+  missing: 'respond with no nodes',
+  silent: 'do not respond',
+  wrong: 'respond with nodes of other deployments',
 };
 
 /** What members and clients of the cluster send and observe, in words; nodes by name. */
@@ -78,13 +78,13 @@ export class MessageWords {
       case 'result':
         return `done at index ${payload.index}`;
       case 'answer':
-        return `answer ${String(payload.answer)} as of index ${payload.index}`;
+        return `response ${String(payload.answer)} as of index ${payload.index}`;
       case 'changed':
         return `change committed at ${payload.index}`;
       case 'transferred':
         return 'leadership transferred';
       case 'refused': {
-        const leader = payload.leader === null ? '' : `, ask ${this.name(payload.leader)}`;
+        const leader = payload.leader === null ? '' : `, try ${this.name(payload.leader)}`;
         return `refusal ${payload.reason}${leader}`;
       }
       case 'heartbeat':
@@ -92,7 +92,7 @@ export class MessageWords {
       case 'sync-request':
         return `request to compare the records of ${payload.nodes.map((node) => this.name(node)).join(' ')}`;
       case 'sync-response':
-        return `answer to a sync request, ${this.view(payload.view)}`;
+        return `response to a sync request, ${this.view(payload.view)}`;
       case 'connect':
         return 'connection to its web listener';
       case 'connected':

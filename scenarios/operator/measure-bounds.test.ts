@@ -23,7 +23,7 @@ describe('what is promised of the measures of a run (S1.6)', () => {
     const { controller } = generated;
     if (controller === undefined) throw new Error('the scenario has no controllers');
     const heartbeat = { ...controller.heartbeat, baseTimeout: 10_000_000 };
-    const why = "not the articles' settings";
+    const why = 'not the documented settings';
     const other = { ...generated, controller: { ...controller, heartbeat } };
     expect(boundOf(other, [])).toEqual({ measure: 'statusConvergenceMs', bound: null, why });
   });

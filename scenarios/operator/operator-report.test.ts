@@ -38,7 +38,7 @@ describe('what an operator would have seen (S1.1, S1.4, S4.2, S4.5)', () => {
     expect(verdictOf(lines, 'status accuracy')).toBe('MISSED');
     expect(verdictOf(lines, 'failover')).toBe('reported only');
     expect(verdictOf(lines, 'join')).toBeUndefined();
-    const why = "not the articles' settings";
+    const why = 'not the documented settings';
     const bounds = [{ measure: 'statusConvergenceMs', bound: null, why }];
     const other = operatorReport({ ...sampleOperator, bounds }, lateMeasures, layout);
     expect(verdictOf(other, 'status convergence')).toBe(`reported only: ${why}`);
@@ -52,9 +52,9 @@ describe('what an operator would have seen (S1.1, S1.4, S4.2, S4.5)', () => {
       operatorReport({ ...sampleOperator, moments: [{ ...sample, ...moment } as ListMoment] }, {}, layout)
         .find((line) => line.includes('before the first fault'))
         ?.split('; ')[1];
-    expect(titleOf({})).toBe('every entry is right');
-    expect(titleOf({ unjudged: 1 })).toBe('1 entry not judged (marked with ?), every other is right');
-    expect(titleOf({ unjudged: 9 })).toBe('no entry can be judged (marked with ?)');
+    expect(titleOf({})).toBe('every entry is correct');
+    expect(titleOf({ unjudged: 1 })).toBe('1 entry not checked (marked with ?), every other is correct');
+    expect(titleOf({ unjudged: 9 })).toBe('no entry can be checked (marked with ?)');
     expect(titleOf({ wrong: 2 })).toBe('2 entries wrong (marked with !)');
     expect(titleOf({ lists: [] })).toBe('no running controller lists any other');
   });

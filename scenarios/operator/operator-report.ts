@@ -69,11 +69,11 @@ function momentLines(seen: ListMoment, text: ReportLayout): string[] {
 function rightness({ wrong, unjudged, lists }: ListMoment): string {
   const all = lists.reduce((sum, { observers, rows }) => sum + observers.length * rows.length, 0);
   if (all === 0) return 'no running controller lists any other';
-  if (unjudged === all) return 'no entry can be judged (marked with ?)';
-  const open = unjudged === 0 ? '' : `${counted(unjudged, 'entry', 'entries')} not judged (marked with ?)`;
+  if (unjudged === all) return 'no entry can be checked (marked with ?)';
+  const open = unjudged === 0 ? '' : `${counted(unjudged, 'entry', 'entries')} not checked (marked with ?)`;
   const mistaken = wrong === 0 ? '' : `${counted(wrong, 'entry', 'entries')} wrong (marked with !)`;
-  if (open === '') return mistaken === '' ? 'every entry is right' : mistaken;
-  return mistaken === '' ? `${open}, every other is right` : `${mistaken}, ${open}`;
+  if (open === '') return mistaken === '' ? 'every entry is correct' : mistaken;
+  return mistaken === '' ? `${open}, every other is correct` : `${mistaken}, ${open}`;
 }
 
 function listLines({ observers, rows }: ObservedList, { paint, columns }: ReportLayout): string[] {
@@ -226,7 +226,7 @@ function boundLines(
     }
   }
   if (rows.length === 0) return [];
-  return ['', `  ${paint.bold('Against what is promised')}`, ...columns(BOUNDS, rows, paint.dim)];
+  return ['', `  ${paint.bold('Compared with the guarantees')}`, ...columns(BOUNDS, rows, paint.dim)];
 }
 
 function verdictCell(bound: number | null, holds: boolean, why: string | undefined, paint: Paint): Cell {

@@ -222,7 +222,7 @@ export function measureBounds(
   const articles = generated.controller !== undefined && hasArticlesSettings(generated.controller);
   const accurate = articles && loss <= WORKING_LOSS ? ACCURATE : null;
   // With other settings, a missing bound must not look like one that holds.
-  const why = articles || generated.controller === undefined ? {} : { why: "not the articles' settings" };
+  const why = articles || generated.controller === undefined ? {} : { why: 'not the documented settings' };
   return [
     { measure: 'statusConvergenceMs', bound: when('converges-in-3s', CONVERGED), ...why },
     {

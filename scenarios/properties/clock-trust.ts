@@ -50,7 +50,7 @@ export class ClockTrust implements ClusterMonitor {
       return `the clock of ${this.view.name(node)} runs ${Math.abs(ppm)} ppm too ${ppm > 0 ? 'fast' : 'slow'}, and clockDriftBound is ${this.driftPpm} ppm`;
     }
     for (const [name, until] of this.stopped) {
-      if (this.view.now < until + this.memory) return `the clock of ${name} stood still`;
+      if (this.view.now < until + this.memory) return `the clock of ${name} stopped`;
     }
     return null;
   }

@@ -207,7 +207,7 @@ export const OF_MEMBERSHIP: readonly Family[] = [
     const { index } = configurationAt(state.durable.log, state.durable.snapshot, lastIndex(state));
     return index === state.configuration.index
       ? null
-      : `${name} goes by that of ${state.configuration.index}, not of ${index}`;
+      : `${name} uses the configuration at ${state.configuration.index}, not at ${index}`;
   }),
   ofEach('a leader makes one change at a time, after a commit of its own', ({ name, state }) => {
     const { role, configuration, durable, commit } = state;
@@ -221,7 +221,7 @@ export const OF_MEMBERSHIP: readonly Family[] = [
   ofEach('only voters campaign', ({ name, state: { role, configuration, fixed } }) => {
     const suffrage = configuration.members.find(({ id }) => id === fixed.self)?.suffrage;
     return role.kind.endsWith('candidate') && suffrage !== 'voter'
-      ? `${name} is a ${role.kind}, and no voter`
+      ? `${name} is a ${role.kind}, and not a voter`
       : null;
   }),
 ];

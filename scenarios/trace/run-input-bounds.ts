@@ -104,7 +104,7 @@ function wrongWithControllers(generated: unknown): string | null {
     return unlike('controller.joinAs', joinAs, '"voter" or "learner"');
   }
   const version = at(generated, 'controller.version');
-  return typeof version === 'string' ? null : unlike('controller.version', version, 'a text');
+  return typeof version === 'string' ? null : unlike('controller.version', version, 'a string');
 }
 
 function outside(generated: unknown, [path, min, max]: Bound): string | null {

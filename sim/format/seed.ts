@@ -17,7 +17,7 @@ export function parseSeed(text: string): Seed {
 
 /** `seed:` of a scenario's file, read as `--seed` is. */
 export const seedShape: Shape<Seed> = {
-  expected: `an integer from 0 to ${MAX_SEED}, or any text`,
+  expected: `an integer from 0 to ${MAX_SEED}, or any string`,
   read(node, place) {
     const written = writtenText(node)?.trim() ?? '';
     if (written !== '') return parseSeed(written);

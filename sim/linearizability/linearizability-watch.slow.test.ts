@@ -148,7 +148,7 @@ describe('a watch', () => {
     const watch = new LinearizabilityWatch(compareAndSetRegister);
     const id = watch.invoke('a', { kind: 'read' });
     watch.info(id);
-    expect(() => watch.ok(id, null)).toThrow(/not under way/);
+    expect(() => watch.ok(id, null)).toThrow(/not pending/);
   });
 
   it('costs steps in proportion to the history, however long it is', () => {

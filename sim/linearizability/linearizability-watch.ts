@@ -134,7 +134,7 @@ export class LinearizabilityWatch<State, Input, Output> {
 
   private settle(id: number): { object: WatchedObject<State, Input, Output>; index: number } {
     const found = this.open.get(id);
-    if (found === undefined) throw new Error(`linearizability watch: operation ${id} is not under way`);
+    if (found === undefined) throw new Error(`linearizability watch: operation ${id} is not pending`);
     this.open.delete(id);
     return found;
   }

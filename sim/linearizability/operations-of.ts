@@ -73,17 +73,17 @@ function* outcomesOf(
     const asked = open.get(process);
     if (kind === 'invoke') {
       if (asked !== undefined) {
-        throw new HistoryError(position, `process ${process} asks again before its last question is settled`);
+        throw new HistoryError(
+          position,
+          `process ${process} invokes an operation while its previous one is pending`,
+        );
       }
       invocations += 1;
       open.set(process, position);
       continue;
     }
     if (asked === undefined) {
-      throw new HistoryError(
-        position,
-        `process ${process} has asked nothing that this could be the outcome of`,
-      );
+      throw new HistoryError(position, `process ${process} has no pending operation for this outcome`);
     }
     outcomes[asked] = position;
     open.delete(process);

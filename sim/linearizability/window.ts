@@ -86,7 +86,7 @@ export function* badWindow<State, Input, Output>(
 ): Sliced<BadWindow<Input, Output>> {
   const whole = between(history, 0, end);
   const culprit = whole.operations.find(({ answeredAt }) => answeredAt === end);
-  if (culprit === undefined) throw new Error(`bad window: nothing was answered at ${end}`);
+  if (culprit === undefined) throw new Error(`bad window: no operation completed at ${end}`);
   const isBadFrom = (initial: State): IsBad<Input, Output> => {
     const begun = beginningWith(model, initial);
     return function* (part) {

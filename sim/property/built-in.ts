@@ -11,7 +11,7 @@ export const NO_CRASH: PropertyInfo = {
 /** Nodes that only keep each other busy would make a run crawl, or never end. */
 export const NO_STORM: PropertyInfo = {
   id: 'no-storm',
-  sentence: 'A second of virtual time never holds more events than the limit of its run.',
+  sentence: "The number of events per second of virtual time stays within the run's limit.",
   requirements: ['C2'],
   kind: 'always',
 };

@@ -302,7 +302,7 @@ describe('no-crash', () => {
       script: { start: (_self, out) => void out.send(to, say('word')) },
     });
     expect(runScripted(saying(7)).result.violation?.message).toMatch(
-      /^send: there is no node 7; there are: 0 \(a\), 1 \(b\)/,
+      /^send: there is no node 7; available: 0 \(a\), 1 \(b\)/,
     );
     const timing: ScriptedRun = {
       script: { timers: ['t'], start: (_self, out) => void out.setTimer(0, 5, 2) },

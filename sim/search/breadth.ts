@@ -96,7 +96,7 @@ export class Breadth {
       const state = move === undefined ? null : space.after(before, move);
       if (state !== null) space.fingerprint(state, null);
       if (move === undefined || state === null || !seen.isAt(next, space.low, space.high))
-        throw new SearchError('the same steps have led to another state than before', true);
+        throw new SearchError('the same steps led to a different state than before', true);
       visit = { number: next, state, move };
       way.push(visit);
     }

@@ -124,7 +124,7 @@ export class Digests {
   }
 
   private object(value: object, depth: number): Digest {
-    if (depth > DEEPEST) throw new SearchError('a state or a message holds itself, so it has no end');
+    if (depth > DEEPEST) throw new SearchError('a state or a message contains a cycle');
     const { low, high } = this.content(value, depth + 1);
     const digest = { low, high, value };
     this.fresh.push(digest);
@@ -144,7 +144,7 @@ export class Digests {
     if ('toJSON' in value && typeof value.toJSON === 'function')
       return joined(type, this.list([(value.toJSON as () => unknown)()], depth));
     throw new SearchError(
-      `a state or a message holds a ${value.constructor.name}, whose content cannot be compared: use objects, arrays, Maps and Sets`,
+      `a state or a message contains a ${value.constructor.name}, whose content cannot be compared: use objects, arrays, Maps and Sets`,
     );
   }
 
@@ -153,7 +153,7 @@ export class Digests {
     const text = (value as () => unknown).toString();
     if ((this.functions.get(text) ?? value) !== value)
       throw new SearchError(
-        'a state or a message holds a closure, whose content cannot be compared: keep its values instead',
+        'a state or a message contains a closure, whose content cannot be compared: keep its values instead',
       );
     this.functions.set(text, value);
     return joined(OTHER, this.text(text));

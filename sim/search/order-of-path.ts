@@ -47,7 +47,7 @@ export function orderOfWay({ nodes }: SearchSubject, space: StateSpace, way: rea
   let state = space.first;
   const steps = way.map((code, position): OrderedStep => {
     const move = space.move(state, code);
-    if (move === undefined) throw new Error('a way of the search cannot be gone again');
+    if (move === undefined) throw new Error('a path of the search cannot be replayed');
     const { crashAtSave } = move.outcome;
     const step = stepOf(move.stimulus);
     record(move.outcome, position + 1);

@@ -242,11 +242,11 @@ describe('what a system looks at', () => {
     }
     expect(() => searchHere(single(new Hidden(), {}))).toThrow('holds a Hidden');
     const closure = single(() => 0, { step: (last) => () => last() + 1 });
-    expect(() => searchHere(closure)).toThrow('holds a closure');
+    expect(() => searchHere(closure)).toThrow('contains a closure');
     let calls = 0;
     const impure = single(0, { step: () => (calls += 1) });
     expect(() => searchHere(impure, {}, { cacheBytes: 0 })).toThrow(
-      'the same steps have led to another state',
+      'the same steps led to a different state',
     );
   });
 });

@@ -80,12 +80,12 @@ export function complaintAboutBounds(bounds: SearchBounds, timers: readonly stri
   for (const key of Object.keys(bounds).sort()) {
     const value: unknown = bounds[key as keyof SearchBounds];
     if (!Object.hasOwn(DEFAULT_BOUNDS, key))
-      return `there is no bound '${key}'; there are ${Object.keys(DEFAULT_BOUNDS).join(', ')}`;
+      return `there is no bound '${key}'; available: ${Object.keys(DEFAULT_BOUNDS).join(', ')}`;
     const byName = key === 'timers' && typeof value === 'object' && value !== null;
     const names = byName ? Object.keys(value).sort() : [];
     const unknown = names.find((name) => !timers.includes(name));
     if (unknown !== undefined)
-      return `there is no timer '${unknown}'; ${timers.length === 0 ? 'the nodes have none' : `there are ${timers.join(', ')}`}`;
+      return `there is no timer '${unknown}'; ${timers.length === 0 ? 'the nodes have none' : `available: ${timers.join(', ')}`}`;
     const values = byName ? names.map((name): unknown => Reflect.get(value, name)) : [value];
     if (!values.every((each) => each === undefined || each === 'any' || isCount(each)))
       return `${key} must be a whole number from 0, or 'any'`;

@@ -59,9 +59,9 @@ export class LateWatch implements ObjectiveWatch {
     const { report, percent, longest } = this;
     if (all === Infinity || all - late.length >= Math.ceil((all * percent) / 100)) return;
     report.miss(late, late[0]?.from ?? 0, {
-      message: 'Clients waited too long for an answer.',
-      expected: `${percent} % of the requests answered within ${longest} µs`,
-      seen: `${atMost}${all - late.length} of ${all}: not ${report.askedBy(late)}`,
+      message: 'Request latency was too high.',
+      expected: `${percent} % of the requests completed within ${longest} µs`,
+      seen: `${atMost}${all - late.length} of ${all}; missed: ${report.askedBy(late)}`,
     });
   }
 

@@ -7,8 +7,7 @@ import { isOpen } from './client-waits.ts';
 import type { ClientWait, ClientWaits } from './client-waits.ts';
 
 /** The process of a client may well have got what it asked for, and not say so. */
-const UNANSWERED =
-  'No request has had any answer: a node that is asked for something answers with out.respond(input.id, …).';
+const UNANSWERED = 'No request got a response: a node responds to a request with out.respond(input.id, …).';
 
 /** Watches one objective in a run. */
 export interface ObjectiveWatch {
@@ -100,12 +99,12 @@ export class ObjectiveReport {
     return (more > 0 ? [...names, `${more} more`] : names).join(', ').replace(/, ([^,]*)$/, ' and $1');
   }
 
-  /** `those of ann and bob, asked between 0:20.000000 and 0:25.000000` */
+  /** `requests of ann and bob, asked between 0:20.000000 and 0:25.000000` */
   askedBy(waits: readonly ClientWait[]): string {
     const times = waits.map(({ from }) => from).sort((a, b) => a - b);
     const [first = 0, last = first] = [times[0], times.at(-1)];
     const when = first === last ? `at ${moment(first)}` : `between ${moment(first)} and ${moment(last)}`;
-    return `those of ${this.namesOf(waits)}, asked ${when}`;
+    return `requests of ${this.namesOf(waits)}, sent ${when}`;
   }
 }
 

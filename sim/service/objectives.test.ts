@@ -106,7 +106,7 @@ describe('a promise to clients', () => {
       property: 'objective-served',
       atMicros: 60 * SECOND,
       expected: 'at least 95 % of the requests served',
-      seen: '90 %, 72 of 80: not those of ann and bob, asked between 0:11.000000 and 0:14.100000',
+      seen: '90 %, 72 of 80; missed: requests of ann and bob, sent between 0:11.000000 and 0:14.100000',
     });
     expect(violationIn({ served: '90 %' }, EVERY_SECOND, [crash(10.5, 4)])).toBeNull();
   });
@@ -114,7 +114,7 @@ describe('a promise to clients', () => {
   it('to be served in a share of the requests is missed as soon as too few can be', () => {
     expect(violationIn({ served: '80 %' }, [1, -2, 3, 4])).toMatchObject({
       atMicros: 2.1 * SECOND + 2000,
-      seen: 'at most 75 %, 6 of 8: not those of ann and bob, asked between 0:02.000000 and 0:02.100000',
+      seen: 'at most 75 %, 6 of 8; missed: requests of ann and bob, sent between 0:02.000000 and 0:02.100000',
     });
     expect(violationIn({ served: '75 %' }, [1, -2, 3, 4])).toBeNull();
   });
@@ -126,7 +126,7 @@ describe('a promise to clients', () => {
       atMicros: 14 * SECOND,
       node: 'ann',
       others: ['bob'],
-      seen: 'nobody for 3000000 µs, from 0:11.000000 on: ann and bob waited',
+      seen: 'no client for 3000000 µs, from 0:11.000000: ann and bob waited',
     });
   });
 
@@ -141,9 +141,17 @@ describe('a promise to clients', () => {
   });
 
   it.each([
-    ['p50', 31, 'at most 39 of 80: not those of ann and bob, asked between 0:11.000000 and 0:31.000000'],
-    ['p95', 13, 'at most 75 of 80: not those of ann and bob, asked between 0:11.000000 and 0:13.000000'],
-    ['p99', 11, 'at most 79 of 80: not those of ann, asked at 0:11.000000'],
+    [
+      'p50',
+      31,
+      'at most 39 of 80; missed: requests of ann and bob, sent between 0:11.000000 and 0:31.000000',
+    ],
+    [
+      'p95',
+      13,
+      'at most 75 of 80; missed: requests of ann and bob, sent between 0:11.000000 and 0:13.000000',
+    ],
+    ['p99', 11, 'at most 79 of 80; missed: requests of ann, sent at 0:11.000000'],
   ])('of %s is missed as soon as too few can be answered in time', (key, asked, seen) => {
     const pause: TimedFault = {
       at: 10.5 * SECOND,
@@ -164,8 +172,8 @@ describe('a promise to clients', () => {
     const late = crash(0, 4);
     expect(violationIn({ served: 1, p99: '1s' }, [1, 2, 3, 5, 6], [late])).toBeNull();
     expect(violationIn({ outage: '3s' }, [1, 2, 3, 5, 6], [late])).toMatchObject({ atMicros: 4 * SECOND });
-    expect(violationIn({ served: '1%' }, [1, 2, 3], [late])?.seen).toMatch(/^0 %, 0 of 6:/);
-    expect(violationIn({ p99: '1s' }, [1, 2, 3], [late])?.seen).toMatch(/^0 of 6:/);
+    expect(violationIn({ served: '1%' }, [1, 2, 3], [late])?.seen).toMatch(/^0 %, 0 of 6;/);
+    expect(violationIn({ p99: '1s' }, [1, 2, 3], [late])?.seen).toMatch(/^0 of 6;/);
   });
 
   it('cannot be missed where nobody asks', () => {
@@ -203,12 +211,9 @@ describe('a stated objective', () => {
 
   it.each<[unknown, string]>([
     [{ served: 99 }, 'objectives.served is 99, and must be a share such as 99%, 99.5 % or 0.995'],
-    [
-      { outage: 'long' },
-      'objectives.outage is "long", and must be a length of time such as 200ms, 10s or 1m30s',
-    ],
-    [{ p99: 0 }, 'objectives.p99 is 0, and must be a length of time such as 200ms, 10s or 1m30s'],
-    [{ p90: '1s' }, "there is no objective 'p90'; there are served, outage, p50, p95, p99"],
+    [{ outage: 'long' }, 'objectives.outage is "long", and must be a duration such as 200ms, 10s or 1m30s'],
+    [{ p99: 0 }, 'objectives.p99 is 0, and must be a duration such as 200ms, 10s or 1m30s'],
+    [{ p90: '1s' }, "there is no objective 'p90'; available: served, outage, p50, p95, p99"],
     ['99 %', "objectives must be an object such as { served: '99 %', outage: '10s' }"],
   ])('of %j is refused', (stated, message) => {
     const define = (): unknown => office(stated as StatedObjectives);

@@ -27,11 +27,11 @@ export type StatedObjectives = { readonly [K in keyof Objectives]?: number | str
 
 /** Part of what a campaign prints, and of what users write: they stay as they are. */
 const SENTENCES: Readonly<Record<keyof Objectives, string>> = {
-  served: 'Clients get what they ask for in the share of their requests that `served` states.',
-  outage: 'While clients ask, one of them is served within the time that `outage` states.',
-  p50: 'Half of the requests are answered within the time that `p50` states.',
-  p95: 'Of a hundred requests, 95 are answered within the time that `p95` states.',
-  p99: 'Of a hundred requests, 99 are answered within the time that `p99` states.',
+  served: 'The share of requests that succeed is at least `served`.',
+  outage: 'While clients send requests, no outage lasts longer than `outage`.',
+  p50: 'The median request latency is at most `p50`.',
+  p95: 'The 95th percentile of request latency is at most `p95`.',
+  p99: 'The 99th percentile of request latency is at most `p99`.',
 };
 
 const KEYS = ['served', 'outage', 'p50', 'p95', 'p99'] as const satisfies readonly (keyof Objectives)[];
@@ -88,13 +88,13 @@ export function readObjectives(stated: unknown): Objectives | string {
   const unknown = Object.keys(stated)
     .sort()
     .find((name) => !KEYS.some((key) => key === name));
-  if (unknown !== undefined) return `there is no objective '${unknown}'; there are ${KEYS.join(', ')}`;
+  if (unknown !== undefined) return `there is no objective '${unknown}'; available: ${KEYS.join(', ')}`;
   for (const key of KEYS) {
     const value = (stated as Readonly<Record<string, unknown>>)[key];
     if (value === undefined) continue;
     const number = key === 'served' ? shareOf(value) : durationOf(value);
     if (number === null) {
-      const expected = key === 'served' ? SHARE_EXPECTED : 'a length of time such as 200ms, 10s or 1m30s';
+      const expected = key === 'served' ? SHARE_EXPECTED : 'a duration such as 200ms, 10s or 1m30s';
       return `objectives.${key} is ${JSON.stringify(value) ?? typeof value}, and must be ${expected}`;
     }
     read[key] = number;

@@ -62,9 +62,9 @@ export class OutageWatch implements ObjectiveWatch {
     if (now - from >= longest) {
       const unserved = this.recent.filter(({ isServed, until }) => !isServed && until > from);
       report.miss(unserved, from, {
-        message: 'Nobody was served for too long.',
-        expected: `someone who asks is served within ${longest} µs`,
-        seen: `nobody for ${now - from} µs, from ${moment(from)} on: ${report.namesOf(unserved)} waited`,
+        message: 'An outage lasted too long.',
+        expected: `some client is served within ${longest} µs`,
+        seen: `no client for ${now - from} µs, from ${moment(from)}: ${report.namesOf(unserved)} waited`,
       });
     } else if (this.recent.some(isOpen)) this.lookAt(from + longest);
   }

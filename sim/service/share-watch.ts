@@ -54,9 +54,9 @@ export class ShareWatch implements ObjectiveWatch {
     report.miss(unserved, worst.from, {
       message: 'Too few requests were served.',
       expected: `at least ${Number((least * 100).toPrecision(12))} % of the requests served`,
-      seen: `${atMost}${Math.floor(share * 1000) / 10} %, ${all - unserved.length} of ${all}: not ${report.askedBy(unserved)}`,
+      seen: `${atMost}${Math.floor(share * 1000) / 10} %, ${all - unserved.length} of ${all}; missed: ${report.askedBy(unserved)}`,
       // What comes to nothing at once, as with a full queue, is another failure than an answer that does not come.
-      cause: report.lengthOf(worst) === 0 ? 'refused at once' : 'after a wait',
+      cause: report.lengthOf(worst) === 0 ? 'rejected immediately' : 'after a wait',
     });
   }
 }

@@ -112,7 +112,7 @@ function complaintAbout(definition: SettledDefinition): string | null {
     .sort()
     .find((name) => !Object.hasOwn(PARTS, name));
   if (unknown !== undefined)
-    return `there is no part '${unknown}' of a system; there are ${Object.keys(PARTS).join(', ')}`;
+    return `there is no part '${unknown}' of a system; available: ${Object.keys(PARTS).join(', ')}`;
   if (!isRecord(nodes) || Object.keys(nodes).length === 0) return 'nodes must name at least one node';
   const named = entriesAsWritten<unknown>(nodes);
   let stated = Object.keys(objectives).length;
@@ -120,7 +120,7 @@ function complaintAbout(definition: SettledDefinition): string | null {
   const timers = new Set<string>();
   for (const [name, given] of named) {
     if (looksLikeInteger(name))
-      return `a node cannot be named '${name}': it would not keep its place; name it node${name}`;
+      return `a node cannot be named '${name}': numeric keys change the order of nodes; name it node${name}`;
     if (!isRecord(given)) return `the node '${name}' must be a process, or { process, group }`;
     const process: unknown = 'process' in given ? given['process'] : given;
     if (!isRecord(process)) return `the node '${name}' has no process`;
@@ -140,7 +140,7 @@ function complaintAbout(definition: SettledDefinition): string | null {
     if (typeof machine === 'string' && machines.has(machine) && machines.get(machine) !== machine)
       return `'${name}' is on the machine '${machine}', and the node '${machine}' is not: give both the same machine`;
   if (!Array.isArray(properties) || properties.length + stated === 0)
-    return 'properties must hold at least one property, or objectives one objective: a run that checks nothing shows nothing';
+    return 'properties must contain at least one property, or objectives one objective: a run that checks nothing shows nothing';
   const hook = (['generate', 'simplify', 'isRecovering'] as const).find(
     (name) => !FUNCTION_OR_ABSENT.includes(typeof definition[name]),
   );
@@ -171,7 +171,7 @@ function complaintAboutFaults(faults: unknown): string | null {
   const kinds = [except, also].flat().map(String);
   const strange = kinds.find((kind) => !Object.hasOwn(FAULTS, kind));
   if (strange === undefined) return null;
-  return `there is no kind of fault '${strange}'; there are ${Object.keys(FAULTS).join(', ')}`;
+  return `there is no kind of fault '${strange}'; available: ${Object.keys(FAULTS).join(', ')}`;
 }
 
 const LIMITS: readonly string[] = [
@@ -184,7 +184,7 @@ const LIMITS: readonly string[] = [
 function complaintAboutLimits({ atMost = {}, isRecovering }: SettledDefinition): string | null {
   if (!isRecord(atMost)) return 'atMost must be an object, such as { down: 1 }';
   for (const [name, limit] of entriesAsWritten<unknown>(atMost)) {
-    if (!LIMITS.includes(name)) return `atMost has no limit '${name}'; there are ${LIMITS.join(', ')}`;
+    if (!LIMITS.includes(name)) return `atMost has no limit '${name}'; available: ${LIMITS.join(', ')}`;
     if (!isCount(limit)) return `atMost.${name} must be a whole number from 0`;
   }
   if (isRecovering !== undefined && atMost['down'] === undefined)
@@ -208,12 +208,12 @@ function complaintAboutProperties(
   ids.add(REQUESTS_DELIVERED);
   for (const [at, family] of families.entries()) {
     if (!isRecord(family) || typeof family.monitor !== 'function')
-      return `properties[${at}] must be made with always('…', …), or be a monitor with its properties`;
+      return `properties[${at}] must be created with always('…', …), or be a monitor with its properties`;
     const stated: readonly PropertyInfo[] = family.properties;
     if (!Array.isArray(stated) || stated.length === 0)
       return `properties[${at}] ('${family.name}') states no property: nothing that its monitor reports would count`;
     for (const { id, sentence } of family.properties) {
-      if (ids.has(id)) return `two properties have the id '${id}' ('${sentence}'): say one of them otherwise`;
+      if (ids.has(id)) return `two properties have the id '${id}' ('${sentence}'): reword one of them`;
       ids.add(id);
     }
   }
@@ -233,10 +233,10 @@ function complaintAboutRequests(
 ): string | null {
   for (const [name, bodies] of entriesAsWritten(requests)) {
     if (!nodes.includes(name))
-      return `requests names '${name}', and there is no such node; there are: ${nodes.join(', ')}`;
-    if (!Array.isArray(bodies)) return `requests.${name} must be a list of what the node may be asked for`;
+      return `requests names '${name}', and there is no such node; available: ${nodes.join(', ')}`;
+    if (!Array.isArray(bodies)) return `requests.${name} must be a list of requests for the node`;
     const strange = bodies.findIndex((body) => findNoJson(body) !== null);
-    if (strange >= 0) return `requests.${name}[${strange}] must be plain JSON, for traces hold it`;
+    if (strange >= 0) return `requests.${name}[${strange}] must be plain JSON, because traces store it`;
   }
   return null;
 }

@@ -30,7 +30,7 @@ export function headlineReferenceError(
   const named = headlines.flatMap(propertiesUnder);
   const unknown = named.find((id) => !ids.includes(id));
   if (unknown !== undefined)
-    return `a headline names the property '${unknown}', which does not exist; there are ${ids.join(', ')}`;
+    return `a headline names the property '${unknown}', which does not exist; available: ${ids.join(', ')}`;
   const title = headlines.map((each) => each.title).find((each, at, all) => all.indexOf(each) !== at);
   if (title !== undefined) return `headlines have the title '${title}' twice`;
   const repeated = named.find((id, at) => named.indexOf(id) !== at);
@@ -42,7 +42,7 @@ function formError(headline: unknown): string | null {
   const unknown = Object.keys(headline)
     .sort()
     .find((key) => !KEYS.includes(key));
-  if (unknown !== undefined) return `has no key '${unknown}'; there are ${KEYS.join(', ')}`;
+  if (unknown !== undefined) return `has no key '${unknown}'; available: ${KEYS.join(', ')}`;
   const { figure = '', measure = '', related = [] } = headline as Partial<Record<keyof Headline, unknown>>;
   if (typeof figure !== 'string' || typeof measure !== 'string')
     return 'must have strings as figure and measure';

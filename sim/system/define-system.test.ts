@@ -173,7 +173,7 @@ it('refuses a monitor with a hook that there is not', () => {
   const monitor = (): object => ({ onStep: () => undefined, onWakeUp: () => undefined });
   const system = defineSystem({ nodes: { a: echo }, properties: [{ ...fine, monitor }] });
   expect(() => run(system.build(system.generate(1)))).toThrow(
-    "properties: the monitor of 'all-is-well' has a hook onWakeUp, which nothing calls; there are onStep, onSaving,",
+    "properties: the monitor of 'all-is-well' has a hook onWakeUp, which is never called; available: onStep, onSaving,",
   );
 });
 
@@ -183,9 +183,9 @@ describe('a definition that makes no sense is refused', () => {
     [
       'an unknown part',
       { duration: 3 },
-      "there is no part 'duration' of a system; there are nodes, properties",
+      "there is no part 'duration' of a system; available: nodes, properties",
     ],
-    ['an unknown fault', { faults: ['crashes'] }, "there is no kind of fault 'crashes'; there are crash,"],
+    ['an unknown fault', { faults: ['crashes'] }, "there is no kind of fault 'crashes'; available: crash,"],
     ['no nodes', { nodes: {} }, 'nodes must name at least one node'],
     ['no process', { nodes: { a: {} } }, "the process of 'a' has no function start"],
     [
@@ -193,7 +193,7 @@ describe('a definition that makes no sense is refused', () => {
       { nodes: { a: { ...echo, step: async () => Promise.resolve({}) } } },
       "step of 'a' returns a Promise",
     ],
-    ['no properties', { properties: [] }, 'properties must hold at least one property'],
+    ['no properties', { properties: [] }, 'properties must contain at least one property'],
     ['a family without properties', { properties: [{ ...fine, properties: [] }] }, 'states no property'],
     ['an id twice', { properties: [fine, fine] }, "two properties have the id 'all-is-well'"],
     [
@@ -259,7 +259,7 @@ describe('a process that changes a value in place', () => {
     ],
   ])('ends the run: %s', (_, step) => {
     expect(changing(step)).toThrow(
-      /^a changes a value in place when it is asked for message \(Cannot .*\): states, messages and what is saved are never changed/,
+      /^a changes a value in place when it receives request message \(Cannot .*\): states, messages and saved data are immutable/,
     );
   });
 

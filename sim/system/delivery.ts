@@ -10,7 +10,7 @@ export const deliveryOfRequests: PropertyFamily<ProcessTypes> = {
   properties: [
     {
       id: REQUESTS_DELIVERED,
-      sentence: 'A request of the plan reaches the node that it names.',
+      sentence: 'A workload request reaches the node that it names.',
       requirements: [],
       kind: 'sometimes',
     },

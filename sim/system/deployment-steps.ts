@@ -13,7 +13,7 @@ export function complaintAboutDeployment(steps: unknown, nodes: readonly string[
     return "deployment must be a list of steps, each a node or a list of nodes: ['migration', ['a', 'b']]";
   const unknown = names.find((name) => !nodes.includes(name));
   if (unknown !== undefined)
-    return `deployment names '${unknown}', and there is no such node; there are: ${nodes.join(', ')}`;
+    return `deployment names '${unknown}', and there is no such node; available: ${nodes.join(', ')}`;
   const again = names.find((name, at) => names.indexOf(name) < at);
   return again === undefined ? null : `deployment names '${again}' twice: a node belongs to one step`;
 }

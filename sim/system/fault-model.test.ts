@@ -84,7 +84,7 @@ describe('atMost', () => {
     [{ isRecovering: () => true }, 'isRecovering has no effect'],
     [{ faults: { except: ['carsh'] } }, "there is no kind of fault 'carsh'"],
     [{ faults: { without: ['crash'] } }, '{ except, also }'],
-    [{ explore: { timers: { wrok: 1 } } }, "explore: there is no timer 'wrok'; there are work"],
+    [{ explore: { timers: { wrok: 1 } } }, "explore: there is no timer 'wrok'; available: work"],
     [{ explore: { crashes: 'many' } }, "explore: crashes must be a whole number from 0, or 'any'"],
   ])('refuses %j', (parts, message) => {
     expect(() => defineSystem({ nodes, properties: fine, ...parts } as never)).toThrow(message);

@@ -37,8 +37,8 @@ export function withKnownHooks(family: PropertyFamily<ProcessTypes>): PropertyFa
         .sort()
         .find((name) => /^on[A-Z]/.test(name) && !(name in HOOKS));
       if (unknown === undefined) return monitor;
-      const found = `the monitor of '${family.name}' has a hook ${unknown}, which nothing calls`;
-      throw new SpecError('properties', `${found}; there are ${Object.keys(HOOKS).join(', ')}`);
+      const found = `the monitor of '${family.name}' has a hook ${unknown}, which is never called`;
+      throw new SpecError('properties', `${found}; available: ${Object.keys(HOOKS).join(', ')}`);
     },
   };
 }

@@ -70,12 +70,12 @@ describe('a generator of the system’s own', () => {
   it.each<[string, () => unknown, string]>([
     ['no parts', () => [], 'generate must return parts of the input, such as { faults: [] }'],
     ['a Promise', async () => Promise.resolve({}), 'generate must return parts of the input'],
-    ['an unknown part', () => ({ request: [] }), "generate returns 'request', which is no part of an input"],
+    ['an unknown part', () => ({ request: [] }), "generate returns 'request', which is not part of an input"],
     ['another length', () => ({ chaos: 1 }), 'generate cannot change chaos: it is an option of defineSystem'],
     [
       'a date',
       () => ({ requests: [{ ...request(0, 1), body: { on: [new Date(0)] } }] }),
-      'generate must return plain JSON, for traces hold it: requests[0].body.on[0] is a Date',
+      'generate must return plain JSON, because traces store it: requests[0].body.on[0] is a Date',
     ],
     [
       'kinds of fault',
@@ -87,7 +87,7 @@ describe('a generator of the system’s own', () => {
     [
       'an unknown node',
       () => ({ requests: [{ ...request(0, 1), node: 'c' }] }),
-      'generate returns requests[0].node: there is no node "c"; there are: a, b',
+      'generate returns requests[0].node: there is no node "c"; available: a, b',
     ],
     [
       'a symbol that nothing resolves',
@@ -102,7 +102,7 @@ describe('a generator of the system’s own', () => {
     [
       'another input each time',
       () => ({ requests: [request(0, (count += 1))] }),
-      'generate returns two inputs for the same seed: requests[0].body.amount is 1, then 2; draw everything from',
+      'generate returns two inputs for the same seed: requests[0].body.amount is 1, then 2; use only the random source',
     ],
   ])('is refused if it returns %s', (_, generate, sentence) => {
     const own = generate as NonNullable<SystemDefinition['generate']>;

@@ -38,7 +38,7 @@ export class OwnInputs {
     const difference = differenceOf(returned, once());
     if (difference === null) return changed;
     const found = `generate returns two inputs for the same seed: ${difference}`;
-    throw new TypeError(`defineSystem: ${found}; draw everything from the random source that it is given`);
+    throw new TypeError(`defineSystem: ${found}; use only the random source that it receives`);
   }
 
   /**
@@ -84,10 +84,10 @@ function complaintAboutParts(returned: unknown, { span, settings }: SystemInput)
     }
     if (name === 'settings' && settings !== undefined) continue;
     if (!PARTS.some((known) => known === name))
-      return `returns '${name}', which is no part of an input: there are ${PARTS.join(', ')}`;
+      return `returns '${name}', which is not part of an input: there are ${PARTS.join(', ')}`;
     const strange = findNoJson(part, name);
     if (strange !== null)
-      return `must return plain JSON, for traces hold it: ${strange.path} is ${strange.found}`;
+      return `must return plain JSON, because traces store it: ${strange.path} is ${strange.found}`;
     if (name === 'faults' && !isListOf(part, (item) => isRecord(item) && isRecord(item['fault'])))
       return 'must return faults as a list of { at, fault }';
     if (name === 'requests' && !isListOf(part, isRecord))
@@ -110,14 +110,13 @@ function checkNodes({ plan }: SystemInput, { nodes }: System<ProcessTypes>): voi
   const names = nodes.map(({ name }) => name);
   const check = (path: string, node: string): void => {
     if (!names.includes(node))
-      throw new SpecError(path, `there is no node "${node}"; there are: ${names.join(', ')}`);
+      throw new SpecError(path, `there is no node "${node}"; available: ${names.join(', ')}`);
   };
   for (const [at, { fault }] of plan.faults.entries())
     for (const node of nodesOfFault(fault)) check(`faults[${at}].fault`, node);
   for (const [at, { node, body }] of plan.requests.entries()) {
     check(`requests[${at}].node`, node);
-    if (body === undefined)
-      throw new SpecError(`requests[${at}].body`, 'must say what the node is asked for');
+    if (body === undefined) throw new SpecError(`requests[${at}].body`, 'must have the body of the request');
   }
 }
 

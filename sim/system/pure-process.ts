@@ -33,5 +33,5 @@ function checked<S>(node: string, name: 'start' | 'step', state: S): S {
 }
 
 function promised(node: string, name: 'start' | 'step'): string {
-  return `${name} of '${node}' returns a Promise instead of a state: a process is a pure state machine, so write it without async, and tell 'out' what is to be done`;
+  return `${name} of '${node}' returns a Promise instead of a state: a process is a pure state machine, so write it without async, and perform effects through 'out'`;
 }

@@ -132,7 +132,8 @@ export function complaintAboutSettings(settings: unknown, taken: readonly string
     const { kind, summary } = setting;
     if (kind === undefined || !KINDS.includes(kind))
       return `settings.${name} must have a kind: ${KINDS.join(', ')}`;
-    if (typeof summary !== 'string') return `settings.${name} must have a summary, for who writes a file`;
+    if (typeof summary !== 'string')
+      return `settings.${name} must have a summary, for authors of scenario files`;
     if (setting.default === undefined) return `settings.${name} must have a default`;
   }
   return null;

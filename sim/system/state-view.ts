@@ -37,7 +37,7 @@ export function stateViewOf<T extends ProcessTypes>(view: WorldView<T>): StateVi
   const indexOf = (name: string): number => {
     if (nodes.length < view.nodeCount) nodes = names();
     const index = nodes.indexOf(name);
-    if (index < 0) throw new Error(`there is no node '${name}'; there are: ${nodes.join(', ')}`);
+    if (index < 0) throw new Error(`there is no node '${name}'; available: ${nodes.join(', ')}`);
     return index;
   };
   return {

@@ -92,12 +92,12 @@ function strictProcess<T extends ProcessTypes>(
 }
 
 function changeInPlace(node: string, event: string, error: TypeError): ImpureProcessError {
-  const message = `${node} changes a value in place when it ${event} (${error.message}): states, messages and what is saved are never changed in place; make a new value, such as { ...state, count: state.count + 1 }`;
+  const message = `${node} changes a value in place when it ${event} (${error.message}): states, messages and saved data are immutable; create a new value, such as { ...state, count: state.count + 1 }`;
   return new ImpureProcessError('change', message, error);
 }
 
 function impureCall(node: string, event: string, { name, remedy, at }: ImpureCall): ImpureProcessError {
-  const message = `${node} calls ${name} when it ${event}: only the seed may decide what a run does. ${remedy}`;
+  const message = `${node} calls ${name} when it ${event}: only the seed may determine what a run does. ${remedy}`;
   return new ImpureProcessError('call', message, at);
 }
 
@@ -113,7 +113,7 @@ function eventOf<T extends ProcessTypes>(
     case 'timer':
       return `handles its timer ${timers[input.timer]}`;
     case 'request':
-      return `is asked for ${kindOfPayload(input.body)}`;
+      return `receives request ${kindOfPayload(input.body)}`;
   }
 }
 

@@ -13,6 +13,8 @@
 export interface SystemWords {
   /** Formats a message, request or response: `append (term 7, 3 entries)`. Undefined shows the raw data. */
   message?(message: unknown): string | undefined;
+  /** What a node does with a workload request. It follows the node's name: `sends GET /orders`. Default: `receives request …`. */
+  request?(body: unknown): string | undefined;
   /** Whether a message or note is routine, such as an acknowledgement. The causal chain omits it. Default: false. */
   isRoutine?(message: unknown): boolean;
   /**

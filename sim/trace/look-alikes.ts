@@ -5,7 +5,7 @@ const LOOK_ALIKES: readonly (readonly [characters: string, name: string, plain: 
   ['\u200b\u200c\u200d\u2060\ufeff', 'an invisible character', 'nothing'],
   ['\u201c\u201d\u201e\u201f\u00ab\u00bb\uff02', 'a typographic quotation mark', '"'],
   ['\u2018\u2019\u201a\u201b\uff07', 'a typographic quotation mark', "'"],
-  ['\u2010\u2011\u2012\u2013\u2014\u2212', 'a dash that is no hyphen', '-'],
+  ['\u2010\u2011\u2012\u2013\u2014\u2212', 'a dash that is not a hyphen', '-'],
   ['\ufffd', 'a byte that is not UTF-8', 'the file in UTF-8'],
   ['\uff1a', 'a wide colon', ':'],
   ['\uff0c', 'a wide comma', ','],

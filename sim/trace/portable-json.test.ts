@@ -60,7 +60,7 @@ describe('portable JSON', () => {
     const loop: { self?: unknown } = {};
     loop.self = loop;
     expect(() => toPortable(loop)).toThrow('refers to itself');
-    expect(() => fromPortable({ $: 'Date' })).toThrow('"$": "Date" stands for nothing known');
+    expect(() => fromPortable({ $: 'Date' })).toThrow('"$": "Date" is not a known marker');
     expect(() => fromPortable({ $: 'Map', of: 5 })).toThrow('a list was expected');
   });
 

@@ -108,7 +108,7 @@ function decodeMarked(json: { readonly [key: string]: Json }, depth: number): un
     );
   }
   const array = TYPED_ARRAYS.find(({ name }) => name === mark);
-  if (array === undefined) throw new Error(`"$": ${JSON.stringify(mark)} stands for nothing known`);
+  if (array === undefined) throw new Error(`"$": ${JSON.stringify(mark)} is not a known marker`);
   return array.type.from(listOf(of).map((item) => Number(decode(item, depth))));
 }
 
@@ -117,7 +117,7 @@ function isList(json: Json): json is readonly Json[] {
 }
 
 function listOf(json: Json): readonly Json[] {
-  if (!isList(json)) throw new Error('a list was expected beside "$"');
+  if (!isList(json)) throw new Error('a list was expected next to "$"');
   return json;
 }
 

@@ -14,12 +14,12 @@ const MEASURE_FIELDS = [
 
 /** Reads the first line of a trace. */
 export function readHeader(line: LineReader): TraceHeader {
-  if (!line.has('lockstep')) line.fail('lockstep', 'there: the first line of a trace says what wrote it');
+  if (!line.has('lockstep')) line.fail('lockstep', 'present: the first line of a trace says what wrote it');
   if (line.fields['schema'] !== TRACE_SCHEMA)
     line.fail('schema', `${TRACE_SCHEMA}, the version that can be read`);
   const seed = line.fields['seed'];
   if (typeof seed !== 'string' && !(typeof seed === 'number' && Number.isSafeInteger(seed) && seed >= 0)) {
-    line.fail('seed', 'a non-negative integer or a text');
+    line.fail('seed', 'a non-negative integer or a string');
   }
   const plan = line.fields['plan'];
   if (!isPlan(plan)) line.fail('plan', 'an object with the lists "faults" and "requests"');

@@ -37,7 +37,7 @@ export function* parseInSlices(source: string | TraceText): Sliced<Trace> {
     const reader = readerOf(
       text.line(at),
       at + 1,
-      last ? 'a whole line (was the file cut off?)' : 'a JSON object',
+      last ? 'a whole line (was the file truncated?)' : 'a JSON object',
     );
     if (reader.has('verdict')) {
       if (!last) throw new TraceError(at + 2, 1, 'the end of the file after the footer', 'another line');
@@ -49,7 +49,7 @@ export function* parseInSlices(source: string | TraceText): Sliced<Trace> {
     readEvent(reader);
   }
   const expected = 'another event, or the footer with the verdict';
-  throw new TraceError(lineCount + 1, 1, expected, 'the end of the file (was it cut off?)');
+  throw new TraceError(lineCount + 1, 1, expected, 'the end of the file (was it truncated?)');
 }
 
 function linesOf(text: string): TraceText {

@@ -214,7 +214,7 @@ describe('what is not a trace is refused with line, column and what was expected
     const fault = faultIn(half);
     expect(fault.line).toBe(line);
     expect(fault.column).toBeLessThanOrEqual((half.split('\n').at(-1) ?? '').length + 1);
-    expect(fault.message).toContain('was the file cut off?');
+    expect(fault.message).toContain('was the file truncated?');
   });
 
   it('when it breaks off between two lines', () => {
@@ -236,7 +236,7 @@ describe('what is not a trace is refused with line, column and what was expected
   it.each<[string, string, number, number, string]>([
     ['an empty file', '', 1, 1, 'the header of a trace'],
     ['a text of some kind', 'Dear all,\nhello', 1, 1, 'the header of a trace'],
-    ['some other JSON', '{"name":"lockstep"}', 1, 1, '"lockstep" to be there'],
+    ['some other JSON', '{"name":"lockstep"}', 1, 1, '"lockstep" to be present'],
     ['a list', '[1,2]', 1, 1, 'the header of a trace'],
     ['a trace of another version', '{"lockstep":"9.0.0","schema":2}', 1, 21, '"schema" to be 1'],
     [
@@ -244,7 +244,7 @@ describe('what is not a trace is refused with line, column and what was expected
       '{"lockstep":"1","schema":1}',
       1,
       1,
-      '"seed" to be a non-negative integer or a text',
+      '"seed" to be a non-negative integer or a string',
     ],
     ['a header with a wrong seed', '{"lockstep":"1","schema":1,"seed":-1}', 1, 28, '"seed"'],
     [
@@ -269,7 +269,7 @@ describe('what is not a trace is refused with line, column and what was expected
       '"n" to be a non-negative integer, found "one"',
     ],
     ['an event without a kind', '{"n":1,"t":1}', '"e" to be a string, found no such field'],
-    ['an unknown mark', '{"n":1,"t":1,"e":"timer","x":{"$":"Date"}}', 'stands for nothing known'],
+    ['an unknown mark', '{"n":1,"t":1,"e":"timer","x":{"$":"Date"}}', 'is not a known marker'],
     ['a wrong footer', '{"verdict":"maybe"}', '"verdict" to be "passed" or "violated", found "maybe"'],
   ])('when a line is %s', (_name, text, expected) => {
     const lines = [

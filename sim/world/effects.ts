@@ -127,7 +127,7 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
     // A node is its position in the system, and its name is easily taken for that.
     if (!(to >= 0 && to < this.nodes.length)) {
       const known = this.nodes.map((name, position) => `${position} (${name})`).join(', ');
-      throw new Error(`send: there is no node ${to}; there are: ${known}`);
+      throw new Error(`send: there is no node ${to}; available: ${known}`);
     }
     this.list.add(SEND, to, message);
   }
@@ -180,7 +180,7 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   private timerAt(timer: number | string, asked: string): number {
     const at = typeof timer === 'string' ? this.timers.indexOf(timer) : timer;
     if (at >= 0 && at < this.timers.length) return at;
-    const timers = this.timers.length === 0 ? 'the process has none' : `there are: ${this.timers.join(', ')}`;
+    const timers = this.timers.length === 0 ? 'the process has none' : `available: ${this.timers.join(', ')}`;
     throw new Error(`${asked}: there is no timer ${timer}; ${timers}`);
   }
 

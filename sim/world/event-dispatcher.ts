@@ -70,7 +70,7 @@ export class EventDispatcher<T extends ProcessTypes> {
 
   /** The step that went on is over: its effects are performed. */
   settle(): void {
-    if (this.unsettled === null) throw new Error('there is no step that goes on');
+    if (this.unsettled === null) throw new Error('there is no pending step');
     const { machine, input } = this.unsettled;
     this.unsettled = null;
     let after = machine.state;

@@ -41,7 +41,7 @@ export function checkSpec<T extends ProcessTypes>(spec: RunSpec<T>): void {
   if (network.bandwidth !== undefined && system.sizeOf === undefined) {
     throw new SpecError(
       'profile.network.bandwidth',
-      'needs a system that tells the size of its messages (sizeOf)',
+      'needs a system that reports the size of its messages (sizeOf)',
     );
   }
   range('profile.disk.latency', profile.disk.latency);
@@ -53,7 +53,7 @@ export function checkSpec<T extends ProcessTypes>(spec: RunSpec<T>): void {
   if (span.stall !== undefined) {
     duration('span.stall', span.stall, 1);
     if (system.progress === undefined)
-      throw new SpecError('span.stall', 'needs a system that tells its progress');
+      throw new SpecError('span.stall', 'needs a system that reports its progress');
   }
   if (span.eventsPerSecond !== undefined) duration('span.eventsPerSecond', span.eventsPerSecond, 1);
   if (spec.order !== undefined && system.nodes.some(({ process }) => isSettling(process)))
@@ -182,7 +182,7 @@ function node(path: string, ref: NodeRef, known: Known): void {
 }
 
 function unknown(what: string, found: string, known: readonly string[]): string {
-  return `there is no ${what} "${found}"; there are: ${known.join(', ')}`;
+  return `there is no ${what} "${found}"; available: ${known.join(', ')}`;
 }
 
 function range(path: string, value: MicrosRange): void {
@@ -190,7 +190,7 @@ function range(path: string, value: MicrosRange): void {
   const [min, max] = value;
   duration(path, min, 0);
   duration(path, max, 0);
-  if (min > max) throw new SpecError(path, `[${min}, ${max}] is the wrong way round`);
+  if (min > max) throw new SpecError(path, `[${min}, ${max}] has min above max`);
 }
 
 function duration(path: string, value: number, least: number): void {

@@ -38,6 +38,6 @@ describe('a run whose system makes no progress', () => {
   });
 
   it('cannot be asked for of a system that does not tell its progress', () => {
-    expect(() => runScripted(talking)).toThrow('span.stall: needs a system that tells its progress');
+    expect(() => runScripted(talking)).toThrow('span.stall: needs a system that reports its progress');
   });
 });

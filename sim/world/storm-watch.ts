@@ -71,7 +71,7 @@ export class StormWatch<T extends ProcessTypes> {
     return {
       node: first?.nodes[0] ?? null,
       others: first?.nodes.slice(1) ?? [],
-      message: `A storm: ${limit} events within ${world.now - this.blockStart} µs.${most}`,
+      message: `Event storm: ${limit} events within ${world.now - this.blockStart} µs.${most}`,
       expected: `at most ${limit} events in a second of virtual time`,
       seen: `${last}: ${doings.length === 0 ? 'no activity of any node' : doings.join(', ')}`,
     };

@@ -67,7 +67,7 @@ describe('symbolic targets', () => {
     [
       'an unknown node',
       { kind: 'isolate', node: 'ctrl9' },
-      'plan.faults[0].fault.node: there is no node "ctrl9"; there are: a, b, c, d',
+      'plan.faults[0].fault.node: there is no node "ctrl9"; available: a, b, c, d',
     ],
     [
       'an unknown node in a group',
@@ -82,7 +82,7 @@ describe('symbolic targets', () => {
     [
       'an unknown kind of message',
       { kind: 'crash', node: 'a', when: { on: 'send', n: 1, message: 'pang' } },
-      'there is no kind of message "pang"; there are: ping, pong, word',
+      'there is no kind of message "pang"; available: ping, pong, word',
     ],
     [
       'a rate above 1',
@@ -92,7 +92,7 @@ describe('symbolic targets', () => {
     [
       'a range the wrong way round',
       { kind: 'slow', target: 'a', latency: [2, 1] },
-      '[2, 1] is the wrong way round',
+      '[2, 1] has min above max',
     ],
     [
       'a time of half a microsecond',

@@ -61,13 +61,13 @@ export async function addUp(
       continue;
     }
     for (const refusal of (await insist(() => shared.refusals())) ?? [])
-      say(`a worker does not take part: ${refusal}`);
+      say(`a worker cannot join: ${refusal}`);
     if (elapsed() - countedAt > COUNT_EVERY_MS) {
       countedAt = elapsed();
       const before = workers;
       workers = await insist(() => shared.workers());
       if (workers === 0 && before !== 0)
-        say(`no worker is there: start ${COMMAND} worker with the same --queue, on any machine`);
+        say(`no worker is connected: start ${COMMAND} worker with the same --queue, on any machine`);
     }
     const ahead = await insist(() => shared.runsAhead());
     const done = tally.runs + (ahead ?? 0);

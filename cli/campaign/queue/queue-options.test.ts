@@ -24,12 +24,12 @@ it.each([
 
 it.each([
   [['worker'], 'worker needs --queue'],
-  [['worker', '--queue', QUEUE, '--seeds', '1..9'], '--seeds does not go with worker'],
+  [['worker', '--queue', QUEUE, '--seeds', '1..9'], '--seeds cannot be used with worker'],
   [['--queue', QUEUE], '--queue needs --seeds'],
-  [['--queue', QUEUE, '--seeds', '1..9', '--for', '1m'], '--queue does not go with --for'],
-  [['--queue', QUEUE, '--seeds', '1..9', '--until-covered'], '--queue does not go with --until-covered'],
-  [['--queue', QUEUE, '--seeds', '1..9', '--shard', '1/2'], '--queue does not go with --shard'],
-  [['--queue', QUEUE, '--seeds', '1..9', '--jobs', '2'], 'give it to the workers'],
+  [['--queue', QUEUE, '--seeds', '1..9', '--for', '1m'], '--queue cannot be used with --for'],
+  [['--queue', QUEUE, '--seeds', '1..9', '--until-covered'], '--queue cannot be used with --until-covered'],
+  [['--queue', QUEUE, '--seeds', '1..9', '--shard', '1/2'], '--queue cannot be used with --shard'],
+  [['--queue', QUEUE, '--seeds', '1..9', '--jobs', '2'], 'pass it to the workers'],
   [['--queue', `amqp://:${SECRET}@host`, '--seeds', '1..9'], 'such as redis://localhost:6379'],
   [['--queue', `redis:${SECRET}`, '--seeds', '1..9'], 'such as redis://localhost:6379'],
   [[`--queu=${QUEUE}`, '--seeds', '1..9'], 'unknown option'],

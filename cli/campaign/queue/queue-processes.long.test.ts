@@ -61,7 +61,7 @@ it('gives the result of a single machine', async () => {
   expect(existsSync(join(directory, failures[0]?.files.trace ?? ''))).toBe(true);
   worker.signal('SIGINT');
   expect(await worker.ended).toBe(0);
-  expect(worker.stdout).toContain('60 runs made for lock, seeds 5..64, 1 failure shrunk');
+  expect(worker.stdout).toContain('60 runs completed for lock, seeds 5..64, 1 failure shrunk');
 });
 
 /** Six processes start, and locks have to expire, on a machine that may be busy. */
@@ -85,16 +85,16 @@ it('counts every seed once, whatever happens to workers and server', { timeout: 
   third.signal('SIGSTOP');
   const whole = launch(...campaign, '--out', 'whole', '--jobs', '1');
   await redis.stop();
-  await fourth.says('trying again');
+  await fourth.says('retrying');
   await redis.resume();
-  await fourth.says('answers again');
+  await fourth.says('responds again');
   await until(async () => (await redis.locks()) <= 2);
   third.signal('SIGCONT');
   expect(await queued.ended, queued.stderr).toBe(0);
   expect(await whole.ended, whole.stderr).toBe(0);
   expect(comparable(queued.stdout)).toEqual(comparable(whole.stdout));
-  expect(queued.stderr).toContain('answers again');
-  await Promise.all([third, fourth].map((each) => each.says('runs made for lock, seeds 1..60')));
+  expect(queued.stderr).toContain('responds again');
+  await Promise.all([third, fourth].map((each) => each.says('runs completed for lock, seeds 1..60')));
 });
 
 async function until(condition: () => Promise<boolean>): Promise<void> {

@@ -138,13 +138,13 @@ export class QueueServer {
     if (this.isLost || this.isClosed) return;
     this.isLost = true;
     const reason = withoutPasswords(reasonOf(error));
-    this.say(`no answer from ${this.address.shown} (${reason}): trying again until there is one`);
+    this.say(`no response from ${this.address.shown} (${reason}): retrying`);
   }
 
   private found(): void {
     if (!this.isLost || this.isClosed) return;
     this.isLost = false;
-    this.say(`${this.address.shown} answers again`);
+    this.say(`${this.address.shown} responds again`);
   }
 
   private connection(): [

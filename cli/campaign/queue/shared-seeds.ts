@@ -167,6 +167,6 @@ function idOf(from: number): string {
 }
 
 function givenUp({ from, to }: SeedRange, reason = ''): CommandError {
-  const why = /stalled/.test(reason) ? 'every worker that tried has gone away' : reason;
-  return new CommandError('internal', `no worker has come to a result for seeds ${from}..${to}: ${why}`);
+  const why = /stalled/.test(reason) ? 'every worker that tried has disconnected' : reason;
+  return new CommandError('internal', `no worker returned a result for seeds ${from}..${to}: ${why}`);
 }

@@ -64,7 +64,7 @@ export async function takePart(campaign: QueuedCampaign, workplace: Workplace): 
     await job.moveToWait(token).catch(() => undefined);
     throw new server.WaitingError();
   };
-  say(`taking part in ${campaign.title}`);
+  say(`joined ${campaign.title}`);
   // With a job more than there are threads, none of them waits for the next.
   const worker = server.worker(queueOf(campaign), threads + 1, process);
   const goesOn = (): Promise<boolean> =>
@@ -75,7 +75,7 @@ export async function takePart(campaign: QueuedCampaign, workplace: Workplace): 
   await briefly(() => worker.close());
   await Promise.all([server.release(worker), server.release(queue), pool.close()]);
   const shrunk = made.shrunk === 0 ? '' : `, ${counted(made.shrunk, 'failure')} shrunk`;
-  say(`${counted(made.runs, 'run')} made for ${campaign.title}${shrunk}`);
+  say(`${counted(made.runs, 'run')} completed for ${campaign.title}${shrunk}`);
   if (state.error !== null) throw asCommandError(state.error);
 }
 

@@ -76,7 +76,7 @@ export function work(
       } catch (error) {
         if (!(error instanceof CommandError)) throw error;
         refused.add(next.id);
-        for (const line of [`not taking part in ${next.title}: ${error.line()}`, ...error.notes]) say(line);
+        for (const line of [`not joining ${next.title}: ${error.line()}`, ...error.notes]) say(line);
         await patiently(() =>
           server.insist(() => campaigns.addJobLog(next.id, `${hostname()}: ${error.line()}`, MAX_REFUSALS)),
         );
@@ -112,7 +112,7 @@ async function expectSame(
   if (code !== host.programDigest)
     throw new CommandError(
       'usage',
-      `it was started with other code of Lockstep (${code}) than this worker has (${host.programDigest})`,
+      `it was started with a different build of Lockstep (${code}) than this worker has (${host.programDigest})`,
       { notes: ['Install the same version on both machines.'] },
     );
   const { scenario: path, changes, digest, mutant, upgradeFrom } = setup;
@@ -121,20 +121,24 @@ async function expectSame(
   if (scenario.digest !== digest)
     throw new CommandError(
       'scenario',
-      `${path}, or a file that it needs, is not the same here (${scenario.digest}) as there (${digest})`,
+      `${path}, or a file that it needs, differs between this machine (${scenario.digest}) and the campaign (${digest})`,
       { notes },
     );
   const input = differingInput(inputs, scenario.inputs?.() ?? {});
   if (input !== null)
-    throw new CommandError('scenario', `${input}, which ${path} reads, is not the same here as there`, {
-      notes: [`Give it the same value on this machine, and start ${COMMAND} worker again.`],
-    });
+    throw new CommandError(
+      'scenario',
+      `${input}, which ${path} reads, differs between this machine and the campaign`,
+      {
+        notes: [`Give it the same value on this machine, and start ${COMMAND} worker again.`],
+      },
+    );
 }
 
 /** The command `worker`. */
 export const WORKER: Subcommand<WorkerRequest> = {
   name: 'worker',
-  about: 'make runs of the campaigns that others have started with --queue',
+  about: 'execute runs for campaigns started with --queue',
   accepts: ['queue', 'jobs', 'mutant', 'quiet'],
   help: asCalled(`Also accepted: --queue (required), --jobs (default: all processors), --mutant, --quiet.
 
@@ -142,8 +146,8 @@ Example:
   npm run sim -- --seeds 1..1000000 --queue redis://server:6379     on one machine
   npm run sim -- worker --queue redis://server:6379                 on any number of others
 
-Workers can join and leave at any time: what one has not finished, another one does. Each needs the
-same version of Lockstep, and the files that the campaign names, below the folder where it starts.
+Workers can join and leave at any time: unfinished work is reassigned. Each needs the
+same version of Lockstep, and the files that the campaign names, in its working directory.
 `),
   read({ raw }) {
     if (raw.queue === undefined)

@@ -96,12 +96,12 @@ describe('a campaign that was stopped', () => {
     pressAtRun(10);
     await run('--seeds', '1..20');
     const [record = ''] = records();
-    expect(sandbox.stdout).toContain(`\nThe same command with --resume goes on from here (${record}).\n`);
+    expect(sandbox.stdout).toContain(`\nThe same command with --resume resumes from here (${record}).\n`);
     sandbox.onYield = () => undefined;
     await run('--seeds', '1..20', '--resume');
-    expect(sandbox.stdout).toMatch(/^going on after \d+ runs with seed \d+ \(reports\/out\/chaos-campaign-/);
+    expect(sandbox.stdout).toMatch(/^resuming after \d+ runs with seed \d+ \(reports\/out\/chaos-campaign-/);
     await run('--seeds', '1..20', '--resume');
-    expect(sandbox.stdout).toMatch(/^nothing to resume at reports\/out\/.*: beginning with seed 1\n/);
+    expect(sandbox.stdout).toMatch(/^nothing to resume at reports\/out\/.*: starting at seed 1\n/);
   });
 
   it('is kept aside where the same campaign begins anew, and can still be gone on with', async () => {
@@ -116,7 +116,7 @@ describe('a campaign that was stopped', () => {
     };
     expect(await seeds()).toBe(1);
     expect(sandbox.stderr).toBe(
-      `beginning anew: how far the same campaign had come is kept in ${record}.old\n`,
+      `starting over: the progress of an earlier run of this campaign is kept in ${record}.old\n`,
     );
     renameSync(join(sandbox.directory, `${record}.old`), join(sandbox.directory, record));
     expect(await seeds('--resume')).toBeGreaterThan(5);
@@ -182,7 +182,7 @@ describe('--resume is refused, with exit code 2,', () => {
 
   it('if options differ, and says which', async () => {
     expect(await problem('--seeds', '1..30', '--nodes', '5')).toMatch(
-      /^--resume: reports\/out\/chaos-campaign-\w+\.record is of another campaign: --seeds was 1\.\.20, and is 1\.\.30; --nodes was 3, and is 5\n/,
+      /^--resume: reports\/out\/chaos-campaign-\w+\.record belongs to another campaign: --seeds was 1\.\.20, and is 1\.\.30; --nodes was 3, and is 5\n/,
     );
     expect(await problem('--seeds', '1..20')).toContain(': --nodes was 3, and is not given');
   });
@@ -197,7 +197,7 @@ describe('--resume is refused, with exit code 2,', () => {
   it('if the scenario has changed', async () => {
     bench.scenarioDigest = 'another';
     expect(await problem('--seeds', '1..20', '--nodes', '3')).toContain(
-      '--resume: what the scenario or the configuration says has changed since ',
+      '--resume: the content of the scenario or the configuration has changed since ',
     );
   });
 
@@ -206,7 +206,9 @@ describe('--resume is refused, with exit code 2,', () => {
     const text = readFileSync(path, 'utf8');
     for (const damaged of [text.replace('"done":', '"done":1'), text.slice(0, -9), '', '{}\n{}\n']) {
       writeFileSync(path, damaged);
-      expect(await problem('--seeds', '1..20', '--nodes', '3')).toMatch(/is no record .* or was damaged/);
+      expect(await problem('--seeds', '1..20', '--nodes', '3')).toMatch(
+        /is not a progress file .* or is corrupt/,
+      );
     }
   });
 

@@ -47,7 +47,7 @@ export class CampaignRecord {
     this.out = request.out;
     this.named = isSystemPath(request.scenario)
       ? `the code of ${request.scenario}`
-      : 'what the scenario or the configuration says';
+      : 'the content of the scenario or the configuration';
     this.directory = resolve(host.directory, request.out);
     this.prefix = `${runDirectory(scenario.name, 'campaign')}-`;
     const digest = createHash('sha256').update(JSON.stringify(options)).digest('hex').slice(0, 8);
@@ -102,7 +102,7 @@ export class CampaignRecord {
             : null;
     if (changed !== null)
       throw new CommandError('usage', `--resume: ${changed} since ${this.shown} was written`, {
-        notes: ['Its runs would not fit those to come: leave --resume out to begin anew.'],
+        notes: ['Earlier and new runs would not be comparable: omit --resume to start over.'],
       });
     this.writtenAt = content.elapsedMs;
     return content;
@@ -149,8 +149,8 @@ export class CampaignRecord {
   }
 
   private refusal(shown: string, differ: readonly string[]): CommandError {
-    return new CommandError('usage', `--resume: ${shown} is of another campaign: ${differ.join('; ')}`, {
-      notes: ['Give the same options as then, or leave --resume out to begin anew.'],
+    return new CommandError('usage', `--resume: ${shown} belongs to another campaign: ${differ.join('; ')}`, {
+      notes: ['Use the same options as before, or omit --resume to start over.'],
     });
   }
 }
@@ -217,6 +217,6 @@ function readRecord(path: string, shown: string): CampaignProgressFile | null {
   if (content !== null) return content;
   throw new CommandError(
     'usage',
-    `--resume: ${shown} is no record that this version has written, or was damaged: remove it, or leave --resume out`,
+    `--resume: ${shown} is not a progress file of this version, or is corrupt: remove it, or omit --resume`,
   );
 }

@@ -52,14 +52,14 @@ function inOrder(parts: readonly [NamedPart, ...NamedPart[]], opening: string): 
     if (difference !== null)
       throw new CommandError(
         'usage',
-        `${part.file} and ${first.file} are not of the same campaign: ${difference}`,
+        `${part.file} and ${first.file} belong to different campaigns: ${difference}`,
       );
     const { number } = part.content.shard;
     const other = found.get(number);
     if (other !== undefined)
       throw new CommandError(
         'usage',
-        `part ${number} of ${of} is there twice: ${other.file} and ${part.file}`,
+        `shard ${number} of ${of} is given twice: ${other.file} and ${part.file}`,
       );
     found.set(number, part);
   }
@@ -67,7 +67,7 @@ function inOrder(parts: readonly [NamedPart, ...NamedPart[]], opening: string): 
   const missing = numbers.filter((number) => !found.has(number));
   if (missing.length > 0) {
     const named = missing.slice(0, 10).join(', ') + (missing.length > 10 ? ', …' : '');
-    throw new CommandError('usage', `${opening}${missing.length} of ${of} parts are missing: ${named}`);
+    throw new CommandError('usage', `${opening}${missing.length} of ${of} shards are missing: ${named}`);
   }
   const sorted = [...parts].sort((a, b) => a.content.shard.number - b.content.shard.number);
   return sorted.map(({ content }) => content) as [ShardContent, ...ShardContent[]];
@@ -76,12 +76,12 @@ function inOrder(parts: readonly [NamedPart, ...NamedPart[]], opening: string): 
 /** Why two parts do not fit together; null if they do. */
 function differenceOf(one: ShardContent, other: ShardContent): string | null {
   if (one.shard.of !== other.shard.of)
-    return `one is of ${other.shard.of} parts, the other of ${one.shard.of}`;
-  if (one.code !== other.code) return 'they were made with different code of Lockstep';
+    return `one campaign has ${other.shard.of} shards, the other ${one.shard.of}`;
+  if (one.code !== other.code) return 'they were written by different builds of Lockstep';
   const option = Object.keys(one.options).find((name) => one.options[name] !== other.options[name]);
   if (option !== undefined)
     return `${option} was ${other.options[option] ?? 'not given'} for one, and ${one.options[option] ?? 'not given'} for the other`;
   if (one.scenario !== other.scenario) return 'the scenario or the system has changed between them';
   const input = differingInput(one.inputs ?? {}, other.inputs ?? {});
-  return input === null ? null : `${input}, which the system reads, was not the same for both`;
+  return input === null ? null : `${input}, which the system reads, differed between them`;
 }

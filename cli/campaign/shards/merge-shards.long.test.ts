@@ -67,18 +67,18 @@ describe('merge', () => {
       expect(await sandbox.run(bench, 'merge', ...files)).toBe(2);
       return sandbox.stderr;
     };
-    expect(await refusal(first, third)).toContain('1 of 3 parts are missing: 2');
-    expect(await refusal(first, second, second, third)).toContain('part 2 of 3 is there twice');
+    expect(await refusal(first, third)).toContain('1 of 3 shards are missing: 2');
+    expect(await refusal(first, second, second, third)).toContain('shard 2 of 3 is given twice');
     await campaign('--shard', '2/3', '--out', 'other', '--nodes', '5');
     expect(await refusal(first, ...partsBelow('other'), third)).toContain(
       '--nodes was 5 for one, and not given for the other',
     );
     sandbox.codeDigest = '0ther00000000000';
     await campaign('--shard', '2/3', '--out', 'parts');
-    expect(await refusal(...parts)).toContain('different code of Lockstep');
+    expect(await refusal(...parts)).toContain('different builds of Lockstep');
     const path = join(sandbox.directory, second);
     writeFileSync(path, readFileSync(path, 'utf8').replace('"done":3', '"done":4'));
-    expect(await refusal(...parts)).toContain('is no part of a campaign');
+    expect(await refusal(...parts)).toContain('is not a shard file');
   });
 
   it('writes a page and JUnit XML of the whole campaign', async () => {
@@ -114,15 +114,15 @@ describe('merge', () => {
     expect(await sandbox.run(bench, '--seeds', '1..5', '--out', 'parts')).toBe(130);
     bench.outcome = (seed) => resultOf(Number(seed), false);
     expect(await campaign('--shard', '1/2', '--out', 'parts', '--resume')).toBe(2);
-    expect(sandbox.stderr).toContain('is of another campaign: --shard was not given, and is 1/2');
+    expect(sandbox.stderr).toContain('belongs to another campaign: --shard was not given, and is 1/2');
   });
 
   it.each([
     [['--shard', '1/2'], '--shard needs --seeds'],
-    [['--shard', '1/2', '--seeds', '1..9', '--for', '1m'], '--shard does not go with --for'],
-    [['--shard', '1/2', '--seeds', '1..9', '--until-covered'], '--shard does not go with --until-covered'],
+    [['--shard', '1/2', '--seeds', '1..9', '--for', '1m'], '--shard cannot be used with --for'],
+    [['--shard', '1/2', '--seeds', '1..9', '--until-covered'], '--shard cannot be used with --until-covered'],
     [['--shard', '3/2', '--seeds', '1..9'], "such as 3/16, from 1/1 to 1000/1000, not '3/2'"],
-    [['--shard', '1/16', '--seeds', '1..9'], 'more parts than there are seeds: 9'],
+    [['--shard', '1/16', '--seeds', '1..9'], 'more shards than there are seeds: 9'],
   ])('is explained where options make no sense: %s', async (argv, message) => {
     expect(await sandbox.run(bench, ...argv)).toBe(2);
     expect(sandbox.stderr).toContain(message);

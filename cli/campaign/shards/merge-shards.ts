@@ -117,15 +117,15 @@ function mergedCampaign(
 /** The command `merge`. */
 export const MERGE: Subcommand<MergeRequest> = {
   name: 'merge',
-  about: 'add up the parts of a campaign that --shard has divided',
-  words: [['<file...>', 'the files that its parts have written, or a folder with them']],
+  about: 'combine the results of a campaign split with --shard',
+  words: [['<file...>', 'the shard files, or a folder that contains them']],
   takes: 'the files that --shard has written: merge reports/out/*-of-16.json',
   accepts: [...SHOWING, 'junit', 'report', 'out'],
-  help: asCalled(`Also accepted: --report (a page of the whole campaign), --out, --junit, --json, --quiet, --verbose.
+  help: asCalled(`Also accepted: --report (HTML report of the whole campaign), --out, --junit, --json, --quiet, --verbose.
 
 Example:
   npm run sim -- --seeds 1..1600 --shard 3/16      on the third of sixteen machines
-  npm run sim -- merge reports/out/*-of-16.json    what one machine would have said
+  npm run sim -- merge reports/out/*-of-16.json    the same result as on one machine
 `),
   read: ({ words, raw }) => ({
     files: words.map((file) => pathValue('merge', file)),

@@ -24,7 +24,7 @@ export function partValue(name: string, text: string): Pick<Shard, 'number' | 'o
   if (number >= 1 && number <= of && of <= MAX_SHARDS) return { number, of };
   throw new CommandError(
     'usage',
-    `${name} takes a part and the number of parts, such as 3/16, from 1/1 to ${MAX_SHARDS}/${MAX_SHARDS}, not '${text}'`,
+    `${name} takes a shard and the number of shards, such as 3/16, from 1/1 to ${MAX_SHARDS}/${MAX_SHARDS}, not '${text}'`,
   );
 }
 
@@ -33,7 +33,7 @@ export function shardValue(text: string, from: number, to: number): Shard {
   const { number, of } = partValue('--shard', text);
   const seeds = to - from + 1;
   if (seeds < of)
-    throw new CommandError('usage', `--shard ${text} asks for more parts than there are seeds: ${seeds}`);
+    throw new CommandError('usage', `--shard ${text} asks for more shards than there are seeds: ${seeds}`);
   return { number, of, from, to };
 }
 

@@ -64,7 +64,7 @@ export function partFilesOf(paths: readonly string[], { directory }: Host): read
     const files = readdirSync(resolve(directory, path), { recursive: true, encoding: 'utf8' });
     const parts = files.filter((file) => /-\d+-of-\d+\.json$/.test(file)).sort();
     if (parts.length === 0)
-      throw new CommandError('usage', `there is no part of a campaign below ${path}: --shard writes them`);
+      throw new CommandError('usage', `there is no shard file in ${path}: --shard writes them`);
     return parts.map((file) => join(path, file));
   });
 }
@@ -79,8 +79,5 @@ export function readShard(path: string, { directory }: Host): ShardContent {
   }
   const content = progressIn(text, 'shard');
   if (content !== null) return content as ShardContent;
-  throw new CommandError(
-    'usage',
-    `${path} is no part of a campaign that this version has written with --shard, or was damaged`,
-  );
+  throw new CommandError('usage', `${path} is not a shard file of this version, or is corrupt`);
 }

@@ -47,7 +47,7 @@ export async function threadPool(
         ? new CommandError('interrupted', `interrupted during ${what}`)
         : new CommandError(
             'internal',
-            `a fault in Lockstep itself: a thread has ended during ${what}: ${messageOf(error)}`,
+            `internal error in Lockstep: a thread exited during ${what}: ${messageOf(error)}`,
             { cause: error },
           );
       throw fault;

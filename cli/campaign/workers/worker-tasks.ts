@@ -32,7 +32,7 @@ export class WorkerTasks {
     this.yieldNow = yieldNow;
     this.scenario = backend.open(setup.scenario, setup.changes);
     if (this.scenario.digest !== setup.digest) {
-      const changed = `${setup.scenario} was changed while the campaign began: start it again`;
+      const changed = `${setup.scenario} changed while the campaign was starting: start it again`;
       throw new CommandError('scenario', changed);
     }
     const files = inputsOfRun({ scenario: setup.scenario, config: setup.changes.config });
@@ -105,5 +105,5 @@ export class WorkerTasks {
 /** Whatever was thrown, as the error that the command ends with. */
 export function asCommandError(error: unknown): CommandError {
   if (error instanceof CommandError) return error;
-  return new CommandError('internal', `a fault in Lockstep itself: ${messageOf(error)}`, { cause: error });
+  return new CommandError('internal', `internal error in Lockstep: ${messageOf(error)}`, { cause: error });
 }

@@ -135,7 +135,7 @@ it.each([new Map(), { deep: [new Set()] }, NaN, Buffer.from('a'), new Date(0), 1
   async (item) => {
     const copy = await StateCopy.create<List>({ ...machine, snapshot: () => [item as never] }, newFolder());
     copy.apply(numbersBelow(20));
-    await expect(saved(copy)).rejects.toThrow('is no plain data');
+    await expect(saved(copy)).rejects.toThrow('is not plain data');
     await copy.close();
   },
 );
@@ -143,7 +143,7 @@ it.each([new Map(), { deep: [new Set()] }, NaN, Buffer.from('a'), new Date(0), 1
 it('tells a command whose apply is async that its result is no plain data', async () => {
   const copy = await StateCopy.create({ ...machine, apply: () => Promise.resolve(1) as never }, newFolder());
   expect(copy.apply(['a'])).toEqual([
-    { error: expect.stringMatching(/^apply\(\) .* Promise is no plain data/) as string },
+    { error: expect.stringMatching(/^apply\(\) .* Promise is not plain data/) as string },
   ]);
 });
 

@@ -33,7 +33,7 @@ export function formatPackets(bytes: Buffer): string | null {
   if (first === undefined || rest.length > 0 || first.sequence > 3) return null;
   const { sequence, body } = first;
   if (body.includes('mysql_native_password\0') && body[0] !== COMMAND.query)
-    return sequence === 0 ? 'a greeting' : 'a request for a session';
+    return sequence === 0 ? 'a handshake' : 'a login request';
   if (sequence > 0) {
     const response = body.length === 0 ? null : answerIn(packets);
     return response === null ? null : formatResult(response);
@@ -44,5 +44,5 @@ export function formatPackets(bytes: Buffer): string | null {
   if (body[0] === COMMAND.prepare && statement !== null) return `to prepare: ${statement}`;
   if (body[0] === COMMAND.execute && body.length >= 10 && body.readUInt32LE(6) === 1)
     return 'a prepared statement';
-  return body.length === 1 && body[0] === COMMAND.quit ? 'the end of a session' : null;
+  return body.length === 1 && body[0] === COMMAND.quit ? 'a disconnect' : null;
 }

@@ -30,7 +30,7 @@ export function installedServer(
     if (systemTables !== undefined) return { server, systemTables };
   }
   throw new ProgramError(
-    'mariadb() needs a MariaDB server on this machine, and none is installed. Debian, Ubuntu and their containers, also in CI: apt-get update && apt-get install -y mariadb-server-core. Lockstep starts it itself: it need not run',
+    'mariadb() needs a MariaDB server on this machine, and none is installed. Debian, Ubuntu and their containers, also in CI: apt-get update && apt-get install -y mariadb-server-core. Lockstep starts the server itself: it need not be running',
     null,
   );
 }

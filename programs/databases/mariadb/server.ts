@@ -112,7 +112,7 @@ export class MariaServer {
   /** Lets time pass until the server has something to do. */
   async wait(): Promise<void> {
     const { due } = this.threads;
-    if (due === null) throw new Error('the server waits for ever');
+    if (due === null) throw new Error('the server hangs');
     this.set({ ...this.moment, now: due });
     await this.threads.run();
   }
@@ -121,7 +121,7 @@ export class MariaServer {
   explained(error: unknown): unknown {
     if (!this.threads.hasEnded) return error;
     const said = readFileSync(`${this.folder}.log`, 'utf8').trim().split('\n').slice(-20).join('\n');
-    return new Error(`the MariaDB server ${this.supervisor.kind.programs} has ended: ${said}`);
+    return new Error(`the MariaDB server ${this.supervisor.kind.programs} has exited: ${said}`);
   }
 
   /** Ends it in good order, so that its data can be copied. */

@@ -42,5 +42,5 @@ async function selected(session: AdminSession, statement: string): Promise<reado
   if (response?.kind === 'error' && UNSEEN.has(response.code)) return null;
   const wrong =
     response === null ? 'it waits' : response.kind === 'error' ? response.message : 'it selects nothing';
-  throw new ProgramError(`what is asked of a database, '${statement}': ${wrong}`, null);
+  throw new ProgramError(`database query, '${statement}': ${wrong}`, null);
 }

@@ -94,7 +94,7 @@ export class Backend {
     const said = this.take();
     const error = said.find(({ kind }) => kind === 'E');
     if (error !== undefined) throw new Error(fieldOf(error.body, 'M'));
-    if (this.isClosed) throw new Error('the database server has ended');
+    if (this.isClosed) throw new Error('the database server has exited');
     const row = said.find(({ kind }) => kind === 'D')?.body;
     if (row === undefined) return null;
     const length = row.readInt32BE(2);

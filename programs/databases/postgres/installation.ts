@@ -31,7 +31,7 @@ export function installedServer(
   // Links to its programs may stand alone, without `psql`.
   if (found !== undefined) return dirname(realpathSync(join(found, 'postgres')));
   throw new ProgramError(
-    'postgres() needs a PostgreSQL server on this machine, and none is installed. Debian, Ubuntu and their containers, also in CI: apt-get update && apt-get install -y postgresql. Fedora: dnf install postgresql-server. Without such rights: install postgresql from conda-forge, and have its programs in PATH. Lockstep starts the server itself: it need not run',
+    'postgres() needs a PostgreSQL server on this machine, and none is installed. Debian, Ubuntu and their containers, also in CI: apt-get update && apt-get install -y postgresql. Fedora: dnf install postgresql-server. Without root: install postgresql from conda-forge, and put its programs in PATH. Lockstep starts the server itself: it need not be running',
     null,
   );
 }

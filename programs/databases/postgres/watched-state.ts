@@ -53,7 +53,7 @@ export class WatchedState {
       // Only mistakes in the text have a place there. An error of its execution can be of any statement.
       const at = Number(fieldOf(error, 'P')) || Infinity;
       const statement = this.statements[endsAt.findIndex((end) => at <= end)] ?? this.statements.join('; ');
-      throw new ProgramError(`what is asked of a database, '${statement}': ${fieldOf(error, 'M')}`, null);
+      throw new ProgramError(`database query, '${statement}': ${fieldOf(error, 'M')}`, null);
     }
     const row = answers.find(({ kind }) => kind === 'D')?.body;
     const found =

@@ -23,7 +23,7 @@ export function installedServer(
   const found = SERVERS.flatMap((name) => folders.map((folder) => join(folder, name))).find(existsSync);
   if (found !== undefined) return found;
   throw new ProgramError(
-    'redis() needs a Redis or Valkey server on this machine, and none is installed. Debian, Ubuntu and their containers, also in CI: apt-get update && apt-get install -y redis-server. Fedora: dnf install valkey. Lockstep starts it itself: it need not run',
+    'redis() needs a Redis or Valkey server on this machine, and none is installed. Debian, Ubuntu and their containers, also in CI: apt-get update && apt-get install -y redis-server. Fedora: dnf install valkey. Lockstep starts the server itself: it need not be running',
     null,
   );
 }

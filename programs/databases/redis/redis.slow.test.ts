@@ -50,7 +50,7 @@ it('says the same of itself in each run, and nothing of the real machine', async
 });
 
 it('names what it does not simulate', async () => {
-  await expect(result('save')).rejects.toThrow('cache is asked for BGSAVE, which redis() does not simulate');
+  await expect(result('save')).rejects.toThrow('cache receives BGSAVE, which redis() does not simulate');
 });
 
 it('gives up a transaction when another client has changed what it watches', async () => {

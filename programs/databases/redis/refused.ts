@@ -1,6 +1,6 @@
 import { ImpureProcessError } from '../../../sim/index.ts';
 
-const COPY = 'A copy of the server would write the file at a time of its own.';
+const COPY = 'A forked server would write the file at a nondeterministic time.';
 const REPLICA = 'Each node has a server of its own, without replicas.';
 
 /** What the server is not asked for, by the first words of a command, and what to do instead. */
@@ -11,9 +11,9 @@ const REFUSED: Readonly<Record<string, string>> = {
   'CONFIG SET SAVE': "To keep data after a crash, use redis({ appendOnly: 'everysec' }).",
   'CONFIG SET APPENDONLY': "Use redis({ appendOnly: 'everysec' }).",
   'CONFIG SET APPENDFSYNC': "Use redis({ appendOnly: 'always' }).",
-  SHUTDOWN: 'Have a fault end it: crash.',
-  'CLIENT PAUSE': 'Have a fault stop the server for a while: pause.',
-  DEBUG: 'It tells of the real machine, or stops it.',
+  SHUTDOWN: 'Use a crash fault instead.',
+  'CLIENT PAUSE': 'Use a pause fault instead.',
+  DEBUG: 'It exposes or stops the real machine.',
   'MEMORY STATS': 'The memory of the real machine differs in each run.',
   'MEMORY DOCTOR': 'The memory of the real machine differs in each run.',
   'MEMORY MALLOC-STATS': 'The memory of the real machine differs in each run.',
@@ -38,7 +38,7 @@ export function refuseCommand(node: string, words: readonly string[]): void {
     const hint = REFUSED[name];
     // This switches off what is off already.
     if (hint === undefined || (name === 'CONFIG SET SAVE' && words[3] === '')) continue;
-    const message = `${node} is asked for ${name}, which redis() does not simulate. ${hint}`;
+    const message = `${node} receives ${name}, which redis() does not simulate. ${hint}`;
     throw new ImpureProcessError('call', message, new Error(name));
   }
 }

@@ -32,12 +32,12 @@ it('puts what clients and servers say into words', () => {
   expect(said(['d', '1\n'], ['c', ''])).toBe('rows to copy');
   expect(said(['A', '\0\0\0\x07news\0first\0'])).toBe("the notification on news: 'first'");
   expect(formatConversation(startMessage({ user: 'ann', database: 'shop' }))).toBe(
-    'a request for a session of ann in shop',
+    'a login request of ann for shop',
   );
   const whole = bytesOf({ kind: 'P', body: Buffer.from('\0select stock from items\0\0\0') });
-  expect(formatConversation(whole.subarray(0, 18))).toBe('the beginning of select stock');
+  expect(formatConversation(whole.subarray(0, 18))).toBe('the start of select stock');
   const encrypt = Buffer.from('0000000804d2162f', 'hex');
-  expect(formatConversation(encrypt)).toBe('a request for an encrypted connection');
+  expect(formatConversation(encrypt)).toBe('a TLS request');
 });
 
 it('leaves other data alone', () => {

@@ -88,7 +88,7 @@ export function formatConversation(bytes: Buffer): string | null {
   const messages = wholeMessages(bytes);
   if (messages === null) return formatStart(bytes) ?? formatCut(bytes);
   const kinds = messages.map(({ kind }) => kind).join('');
-  if (kinds === 'X') return 'the end of a session';
+  if (kinds === 'X') return 'a disconnect';
   // Both sides have messages of the kinds C, D, E, H and S: a client's end with one of these, a server's never do.
   if (FRONTEND_MESSAGES.test(kinds) && /[QSHF]$/.test(kinds)) {
     const statements = statementsIn(messages);
@@ -98,7 +98,7 @@ export function formatConversation(bytes: Buffer): string | null {
   if (!ANSWERED.test(kinds)) return null;
   const results = [...notificationsIn(messages), ...resultsIn(messages)];
   if (results.length > 0) return results.join('; ');
-  return kinds.startsWith('R') ? 'a session' : 'the rest of an answer';
+  return kinds.startsWith('R') ? 'a login confirmation' : 'the rest of a response';
 }
 
 function wholeMessages(bytes: Buffer): readonly Message[] | null {
@@ -114,14 +114,14 @@ function formatCut(bytes: Buffer): string | null {
   // The name of a prepared statement goes before it.
   const statement = kind === 'Q' ? text : text.slice(text.indexOf('\0') + 1);
   const isText = /^\s*[a-z(-][^\0]*$/i.test(statement);
-  return isText ? `the beginning of ${short(Buffer.from(statement, 'latin1').toString())}` : null;
+  return isText ? `the start of ${short(Buffer.from(statement, 'latin1').toString())}` : null;
 }
 
 function formatStart(bytes: Buffer): string | null {
   const found = openingOf(bytes);
   if (found === null || found.rest.length > 0) return null;
-  if (found.opening.kind === 'tls') return 'a request for an encrypted connection';
+  if (found.opening.kind === 'tls') return 'a TLS request';
   if (found.opening.kind !== 'start') return null;
   const { user, database = user } = found.opening.settings;
-  return user === undefined ? null : `a request for a session of ${user} in ${database}`;
+  return user === undefined ? null : `a login request of ${user} for ${database}`;
 }

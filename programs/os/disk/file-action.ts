@@ -68,9 +68,9 @@ const WORDS: Readonly<Record<Exclude<FileAction['kind'], 'fail'>, string>> = {
   empty: 'empties',
   read: 'reads',
   write: 'writes',
-  resize: 'changes the size of',
+  resize: 'resizes',
   touch: 'touches',
-  look: 'looks at',
+  look: 'stats',
   folder: 'creates the folder',
   remove: 'removes',
   rename: 'renames',
@@ -78,7 +78,7 @@ const WORDS: Readonly<Record<Exclude<FileAction['kind'], 'fail'>, string>> = {
 };
 
 const FAILURES: Readonly<Record<string, string>> = {
-  EEXIST: 'finds that there is a',
+  EEXIST: 'finds an existing',
   ENOENT: 'finds no',
 };
 

@@ -19,7 +19,7 @@ export function checkedMounts(mounts: Mounts): Mounts {
     if (path === '/' || typeof node !== 'string')
       throw new TypeError("program: mounts has a node's name for each folder, such as { '/shared': 'nas' }");
     const outer = entries.find(([other]) => path.startsWith(`${other}/`));
-    if (outer !== undefined) throw new TypeError(`program: ${path} cannot be mounted inside of ${outer[0]}`);
+    if (outer !== undefined) throw new TypeError(`program: ${path} cannot be mounted inside ${outer[0]}`);
   }
   return Object.fromEntries(entries);
 }

@@ -66,7 +66,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
     properties: [
       {
         id: ID,
-        sentence: 'Each call returns, and what was served once is served again in the end.',
+        sentence: 'Each call returns, and a request that succeeded once succeeds again after recovery.',
         requirements: [],
         kind: 'eventually',
       },
@@ -137,7 +137,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
           if (hanging !== undefined) {
             report.exercise(ID);
             const waited = Math.floor((view.now - hanging.askedAt) / SECOND);
-            violate('A request is never answered.', `an answer, for which it has had ${waited} s`, hanging);
+            violate('A request never gets a response.', `a response within ${waited} s`, hanging);
           }
           for (const tries of last.values()) {
             const failed = tries.at(-1);
@@ -146,7 +146,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
             report.exercise(ID);
             if (tries.some((each) => hasSucceeded(each) || isServed(each.answer) === null)) continue;
             const expected = `${formatRequests(failed)} is served as before, after ${quiet.words} without faults and requests`;
-            violate('What was served before is not served any more.', expected, failed, earlier);
+            violate('A request that succeeded before no longer succeeds.', expected, failed, earlier);
           }
         },
       };

@@ -62,7 +62,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
     properties: [
       {
         id: ID,
-        sentence: 'A write that was confirmed is still there in the end, unless a later one has replaced it.',
+        sentence: 'An acknowledged write is still there at the end, unless a later one has replaced it.',
         requirements: [],
         kind: 'eventually',
       },
@@ -100,8 +100,8 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         report.violate(ID, {
           node: reading.node,
           others: lost.operation.node === reading.node ? [] : [lost.operation.node],
-          message: isRead ? 'A confirmed write is lost.' : 'A confirmed write cannot be read.',
-          expected: `${lost.value.replace(/-+$/, '')}, since ${formatRequests(lost.operation)} was confirmed`,
+          message: isRead ? 'An acknowledged write is lost.' : 'An acknowledged write cannot be read.',
+          expected: `${lost.value.replace(/-+$/, '')}, since ${formatRequests(lost.operation)} was acknowledged`,
           seen: inWords(reading),
           evidence: [
             ...eventsOf(...found.slice(0, 1).map(({ operation }) => operation), lost.operation, reading),
@@ -109,7 +109,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           ],
           ...(hasLostPower && {
             remedy:
-              "If the program promises nothing about a loss of power, end only its process: faults: ['kill'].",
+              "If the program promises nothing about power loss, kill only its process: faults: ['kill'].",
           }),
         });
       };

@@ -55,8 +55,8 @@ export function converges(options: ConvergesOptions = {}): PropertyWithWorkload 
   const quiet = new Quiet('converges', options.quiet);
   const sentence =
     read === null
-      ? "All nodes have the same state in the end, which programs show by their option 'state'."
-      : 'All nodes give the same answer in the end.';
+      ? "All nodes have the same state in the end, as exposed by the 'state' option of programs."
+      : 'All nodes return the same response in the end.';
   return {
     name: ID,
     properties: [{ id: ID, sentence, requirements: [], kind: 'eventually' }],
@@ -128,7 +128,7 @@ function sameStates(
   const time = new QuietTime(view, report, quiet);
   const all = Array.from({ length: view.nodeCount }, (_, node) => node);
   const unknown = at?.find((name) => !all.some((node) => view.name(node) === name));
-  if (unknown !== undefined) throw new TypeError(`converges: at names '${unknown}', which is no node`);
+  if (unknown !== undefined) throw new TypeError(`converges: at names '${unknown}', which is not a node`);
   return {
     onRequest(_node, _id, _body, origin) {
       if (origin < 0 && !time.isOver) time.disturb();

@@ -86,7 +86,7 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
           report.violate(id, {
             node: operation.node,
             message: 'A job that was accepted is not done.',
-            expected: `${job} is done, since ${formatRequests(operation)} was confirmed`,
+            expected: `${job} is done, since ${formatRequests(operation)} was acknowledged`,
             seen: `not done after ${quiet.words} without faults and new jobs`,
             evidence: [...eventsOf(operation), ...interruptions.since(operation)],
             remedy: `${unreported}${quiet.remedy}`,
@@ -119,7 +119,7 @@ export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithW
     properties: [
       {
         id,
-        sentence: 'No job is done twice, as programs tell by done() of lockstep/assert.',
+        sentence: 'No job is done twice, as programs report with done() of lockstep/assert.',
         requirements: [],
         kind: 'always',
       },

@@ -35,14 +35,14 @@ export function oneOwner(options: OneOwnerOptions = {}): PropertyWithWorkload {
   expectKnown('oneOwner', options, ['ask', 'at', 'atMost']);
   const { ask, at, atMost = 1 } = options;
   if (!Number.isInteger(atMost) || atMost < 1)
-    throw new TypeError('oneOwner: atMost must be a whole number from 1 on');
+    throw new TypeError('oneOwner: atMost must be a whole number of at least 1');
   const allowed = atMost === 1 ? 'one owner' : `${atMost} owners`;
   return {
     name: ID,
     properties: [
       {
         id: ID,
-        sentence: `Nothing has more than ${allowed} at a time, as programs tell by owning() of lockstep/assert.`,
+        sentence: `Nothing has more than ${allowed} at a time, as programs report with owning() of lockstep/assert.`,
         requirements: [],
         kind: 'always',
       },

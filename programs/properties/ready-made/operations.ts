@@ -92,7 +92,7 @@ export function contentOf(operation: Operation): string {
 export function inWords(operation: Operation): string {
   const { status, error } = outcomeOf(operation);
   const asked = formatRequests(operation);
-  if (!isAnswered(operation)) return `${asked} gets no answer`;
+  if (!isAnswered(operation)) return `${asked} gets no response`;
   if (error !== undefined) return `${asked} fails: ${short(error.split('\n', 1)[0] ?? '')}`;
   return `${asked} ${status === undefined ? 'returns' : `gets ${status}`} ${short(contentOf(operation))}`;
 }

@@ -39,10 +39,10 @@ describe('confirmedIsKept', () => {
 
   it.each([
     ['synced', 'crash', 'passes'],
-    ['answers-first', 'kill', 'A confirmed write is lost.'],
+    ['answers-first', 'kill', 'An acknowledged write is lost.'],
     ['unsynced', 'kill', 'passes'],
     ['unsynced-name', 'kill', 'passes'],
-    ['unsynced-name', 'crash', 'A confirmed write is lost.'],
+    ['unsynced-name', 'crash', 'An acknowledged write is lost.'],
     ['reorders', 'kill', 'passes'],
   ] as const)('a store that is %s, with %s: %s', async (way, fault, verdict) => {
     const properties = [confirmedIsKept(calls)];
@@ -58,7 +58,7 @@ describe('confirmedIsKept', () => {
 
   it.each([
     ['synced', 'passes'],
-    ['reorders', 'A confirmed write is lost.'],
+    ['reorders', 'An acknowledged write is lost.'],
   ])('holds a store that is %s to the order of its calls, if it is told to', async (way, verdict) => {
     const properties = [confirmedIsKept({ ...calls, inOrder: true })];
     expect(await verdictOf({ nodes: { app: store(way) }, faults: [], properties })).toBe(verdict);
@@ -66,7 +66,7 @@ describe('confirmedIsKept', () => {
 
   it.each([
     ['synced', 'passes'],
-    ['answers-first', 'A confirmed write is lost.'],
+    ['answers-first', 'An acknowledged write is lost.'],
   ])('has clients ask a store that is %s over HTTP', async (way, verdict) => {
     const url = 'http://app/{key}';
     const properties = [confirmedIsKept({ write: { url, method: 'PUT', body: '{value}' }, read: { url } })];
@@ -121,9 +121,9 @@ describe('a lock', () => {
 
   it.each([
     ['none', 'kill', 'passes'],
-    ['lost-wakeup', 'pause', 'A request is never answered.'],
-    ['stale', 'kill', 'What was served before is not served any more.'],
-    ['stale-and-polite', 'kill', 'What was served before is not served any more.'],
+    ['lost-wakeup', 'pause', 'A request never gets a response.'],
+    ['stale', 'kill', 'A request that succeeded before no longer succeeds.'],
+    ['stale-and-polite', 'kill', 'A request that succeeded before no longer succeeds.'],
   ] as const)('with the bug %s answers in the end after a %s: %s', async (bug, fault, verdict) => {
     const properties = [answersInTheEnd({ ask: 'work' })];
     expect(await verdictOf({ nodes: lock(bug), faults: [fault], properties })).toBe(verdict);
@@ -195,14 +195,17 @@ describe('options', () => {
   const app = program('./testing/lock.ts');
 
   it.each([
-    [() => confirmedIsKept({ write: { call: 'set' }, read: 'get' }), "write must have a place for '{value}'"],
+    [
+      () => confirmedIsKept({ write: { call: 'set' }, read: 'get' }),
+      "write must have a placeholder '{value}'",
+    ],
     [() => confirmedIsKept({ write: 'set' } as never), 'read must be the name of an exported function'],
     [() => doneAtLeastOnce({ submit: 'add', quiet: '2m' as never }), "quiet must be a time such as '30s'"],
-    [() => oneOwner({ work: 'work' } as never), "there is no option 'work'; there are ask, at, atMost"],
+    [() => oneOwner({ work: 'work' } as never), "there is no option 'work'; available: ask, at, atMost"],
     [() => converges({ write: 'set' }), 'write needs a read'],
     [
       () => defineSystem({ nodes: { app }, properties: [oneOwner({ ask: 'work', at: ['ann'] })] }),
-      "'ann', which is no node",
+      "'ann', which is not a node",
     ],
   ])('are refused where they make no sense, %#', (make, message) => {
     expect(make).toThrow(message);

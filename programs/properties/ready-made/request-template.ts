@@ -48,7 +48,7 @@ export class RequestTemplate {
 
   /** @throws {TypeError} unless the field has a place in it */
   expect(field: Field): this {
-    if (!this.has(field)) throw new TypeError(`${this.option} must have a place for '{${field}}'`);
+    if (!this.has(field)) throw new TypeError(`${this.option} must have a placeholder '{${field}}'`);
     return this;
   }
 
@@ -77,7 +77,7 @@ export class RequestTemplate {
     const unknown = at?.find((name) => !names.includes(name));
     if (unknown !== undefined)
       throw new TypeError(
-        `${this.option} is to be asked at '${unknown}', which is no node; there are: ${names.join(', ')}`,
+        `${this.option} targets '${unknown}', which is not a node; available: ${names.join(', ')}`,
       );
     const those = (mark: 'isClient' | 'takesCalls'): readonly string[] =>
       nodes
@@ -85,7 +85,8 @@ export class RequestTemplate {
         .map(({ name }) => name);
     const clients = 'url' in this.request && !this.request.url.startsWith('/') ? those('isClient') : [];
     const asked = at ?? (clients.length > 0 ? clients : those('takesCalls'));
-    if (asked.length === 0) throw new TypeError(`${this.option} needs a program() or an httpClient() to ask`);
+    if (asked.length === 0)
+      throw new TypeError(`${this.option} needs a program() or an httpClient() to send it`);
     if (!('call' in this.request)) return asked;
     const { call } = this.request;
     const exporting = asked.filter((name) => habits.functions?.get(name)?.includes(call) ?? true);

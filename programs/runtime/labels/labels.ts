@@ -18,7 +18,7 @@ import type { AssertionNote } from '../../properties/notes.ts';
 import { readableLine } from './log-lines.ts';
 import type { LogNote } from '../../node/process/console.ts';
 import { formatFrames } from '../../node/http2/protocol/format-frames.ts';
-import { formatResponse, formatRequest } from '../requests/requests.ts';
+import { formatResponse, formatRequest, isFetch } from '../requests/requests.ts';
 import { isServiceFault } from '../../services/service-faults.ts';
 import type { ServiceNote } from '../../services/service-faults.ts';
 import { short, shortContent } from './short-text.ts';
@@ -31,9 +31,9 @@ import { afterHandshake, isHandshake } from '../../node/tls/handshake.ts';
 
 const SEGMENTS: Readonly<Record<Exclude<Segment['kind'], 'data' | 'datagram'>, string>> = {
   syn: 'a connection request',
-  'syn-ack': 'a connection',
+  'syn-ack': 'a connection accept',
   ack: 'an acknowledgement',
-  fin: 'the end of a connection',
+  fin: 'a connection close',
   rst: 'a connection reset',
 };
 
@@ -49,6 +49,10 @@ export const programLabels: SystemWords = {
     const { data, request, to } = payload;
     return data === '' ? 'a part of a message' : formatData(data, to, request);
   },
+  request(body: unknown) {
+    const request = formatRequest(body);
+    return request === undefined ? undefined : `${isFetch(body) ? 'sends' : 'calls'} ${short(request)}`;
+  },
   isRoutine(payload: unknown) {
     if (isSegment(payload)) return payload.kind !== 'rst' && (payload.kind !== 'data' || payload.data === '');
     return isHeld(payload) || (payload as Partial<SyncNote> | null)?.isRoutine === true;
@@ -63,7 +67,7 @@ export const programLabels: SystemWords = {
       : formatFileAction(action as FileAction),
   hasFailed: (action) => isRejected(action as FileAction | StatementAction),
   // The machine has one timer for all that a program waits for.
-  timer: (name) => (isSignal(name) ? `receives ${name}` : 'goes on after a wait'),
+  timer: (name) => (isSignal(name) ? `receives ${name}` : 'resumes after a wait'),
   note(note: unknown) {
     const told = note as
       | LogNote
@@ -78,15 +82,15 @@ export const programLabels: SystemWords = {
       | null;
     switch (told?.kind) {
       case 'start':
-        if (told.version === undefined) return 'starts again';
-        return told.version === 'migration' ? 'begins to migrate' : `starts the ${told.version} version`;
+        if (told.version === undefined) return 'restarts';
+        return told.version === 'migration' ? 'starts the migration' : `starts the ${told.version} version`;
       case 'end':
-        if (told.signal !== null) return `ends by ${told.signal}`;
+        if (told.signal !== null) return `is killed by ${told.signal}`;
         return told.error === null
-          ? `ends with exit code ${told.exitCode}`
-          : `ends with ${quoted(told.error.message)}`;
+          ? `exits with code ${told.exitCode}`
+          : `exits with ${quoted(told.error.message)}`;
       case 'unreached':
-        return `reaches no server: ${short(told.message)}`;
+        return `cannot connect: ${short(told.message)}`;
       case 'mishap':
       case 'service':
         return told.text;
@@ -95,10 +99,10 @@ export const programLabels: SystemWords = {
       case 'fsync':
         return `syncs ${told.file}`;
       case 'fsync-done':
-        return `has ${told.file} on its disk`;
+        return `finishes syncing ${told.file}`;
       case 'lost': {
         const more = told.more === 0 ? [] : [`${told.more} more`];
-        return `has lost changes to ${[...told.files, ...more].join(', ')}`;
+        return `loses unsynced changes to ${[...told.files, ...more].join(', ')}`;
       }
       case 'always':
       case 'sometimes':
@@ -108,17 +112,17 @@ export const programLabels: SystemWords = {
           ? `finds that ${quoted(told.sentence)}`
           : `now has ${formatRows(told.broken)}`;
       case 'operation':
-        return `begins ${shortContent(JSON.stringify(told.input))}`;
+        return `invokes ${shortContent(JSON.stringify(told.input))}`;
       case 'operation-ok':
-        return `has the result ${shortContent(JSON.stringify(told.output ?? null))}`;
+        return `completes with ${shortContent(JSON.stringify(told.output ?? null))}`;
       case 'operation-failed':
-        return 'has an operation that had no effect';
+        return 'fails an operation, with no effect';
       case 'done':
-        return `has done ${short(told.job)}`;
+        return `completes ${short(told.job)}`;
       case 'owns':
-        return `owns ${short(told.name)}`;
+        return `acquires ${short(told.name)}`;
       case 'owns-no-more':
-        return `gives up ${short(told.name)}`;
+        return `releases ${short(told.name)}`;
       case undefined:
       default:
         return undefined;

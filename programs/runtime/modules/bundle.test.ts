@@ -129,7 +129,7 @@ describe('what is reported of a program', () => {
     const text = 'const named = "missing";\nawait import(named);';
     const { record, remark } = await outcomeOf('ends.mjs', text, { restart });
     expect(record).toMatchObject({ node: 'app', starts: 4, ends: 4, lastError: { place: 'ends.mjs:2:7' } });
-    expect(remark).toMatch(/^app ended 4 times, at last with: Error: Cannot find package 'missing'/);
+    expect(remark).toMatch(/^app exited 4 times, last with: Error: Cannot find package 'missing'/);
   });
 
   it('is what it has logged last if it ends itself', async () => {

@@ -91,7 +91,7 @@ describe('a request that needs a field of an earlier answer', () => {
     });
     expect(properties).toContainEqual({
       id: 'an-answer-has-order-idd',
-      sentence: "An answer has the field 'order.idd', which other requests need.",
+      sentence: "A response has the field 'order.idd', which other requests need.",
       requirements: [],
       kind: 'sometimes',
     });

@@ -113,7 +113,7 @@ async function outcomeOf(request: unknown): Promise<Outcome> {
     return { error: reasonOf(error) };
   }
   throw new TypeError(
-    `a program is asked for { call: … } or { url: … }, and not for ${JSON.stringify(request)}`,
+    `a request to a program must be { call: … } or { url: … }, not ${JSON.stringify(request)}`,
   );
 }
 

@@ -44,7 +44,7 @@ function sourceOf(file: string, from?: Part): Source {
   // What cannot be seen is often the mistake.
   const line = (text.split('\n')[data.line - 1] ?? '').slice(Math.max(0, data.column - 20), data.column + 40);
   const shown = JSON.stringify(line).replaceAll('\u00a0', '\\u00a0');
-  throw new ProgramError(`this is no YAML or JSON, at ${shown}: ${data.mistake}`, {
+  throw new ProgramError(`invalid YAML or JSON, at ${shown}: ${data.mistake}`, {
     file,
     line: data.line,
     column: data.column,
@@ -109,7 +109,7 @@ export class Part {
   }
 
   text(): string {
-    if (typeof this.value !== 'string') throw this.expected('a text');
+    if (typeof this.value !== 'string') throw this.expected('a string');
     return this.value;
   }
 
@@ -118,9 +118,9 @@ export class Part {
     const reference = this.at('$ref');
     if (reference.isAbsent) return this;
     const text = reference.text();
-    if (passed.includes(this.value)) throw reference.mistake(`${text} leads back to itself`);
+    if (passed.includes(this.value)) throw reference.mistake(`${text} is a circular reference`);
     if (/^[a-z]+:\/\//i.test(text))
-      throw reference.mistake(`${text} is not fetched: save it beside this file, and refer to that`);
+      throw reference.mistake(`${text} is not fetched: save it next to this file, and refer to that`);
     const [file = '', pointer = ''] = text.split('#').map((part) => unescape(part));
     const own = this.source.file;
     let target = this.description.open(file === '' ? own : resolve(dirname(own), file), reference);

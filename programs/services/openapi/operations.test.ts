@@ -73,8 +73,8 @@ it.each([
   ['minimum: 100', 'minimum: n/a', 46, 'minimum must be a number, and is "n/a"'],
   ['    delete:', '    remove:', 31, "a path has no 'remove'"],
   ["'204'", 'gone', 33, "a response is named by its status, and not 'gone'"],
-  ['  /parcels:', '  parcels:', 7, 'a path begins with a slash'],
-  ['      operationId', '\toperationId', 9, 'this is no YAML or JSON'],
+  ['  /parcels:', '  parcels:', 7, 'a path starts with a slash'],
+  ['      operationId', '\toperationId', 9, 'invalid YAML or JSON'],
   ['openapi: 3.0.3', "swagger: '2.0'", 1, 'this is Swagger 2'],
   ['{ default: v2 }', '{}', 4, 'the variable version has no default'],
 ])('names the line where %s has become %s', (right, wrong, line, message) => {

@@ -94,19 +94,19 @@ function expectVersion(root: Part): void {
   if (!root.at('swagger').isAbsent)
     throw root.at('swagger').mistake('this is Swagger 2: convert it to OpenAPI 3');
   const version = root.at('openapi');
-  if (version.isAbsent) throw root.mistake("this is no OpenAPI file: it has no field 'openapi'");
+  if (version.isAbsent) throw root.mistake("this is not an OpenAPI file: it has no field 'openapi'");
   if (!/^3(\.|$)/.test(String(version.value))) throw version.expected('a version from 3.0 on, and before 4');
 }
 
 function* operationsIn(root: Part): Iterable<{ method: string; path: string; item: Part; operation: Part }> {
   for (const [path, given] of root.at('paths').fields()) {
     if (path.startsWith('x-')) continue;
-    if (!path.startsWith('/')) throw given.mistake(`a path begins with a slash, and '${path}' does not`);
+    if (!path.startsWith('/')) throw given.mistake(`a path starts with a slash, and '${path}' does not`);
     const item = given.followed();
     for (const [method, operation] of item.fields()) {
       if (METHODS.includes(method)) yield { method, path, item, operation: operation.followed() };
       else if (!OF_PATHS.includes(method) && !method.startsWith('x-'))
-        throw operation.mistake(`a path has no '${method}'; there are ${OF_PATHS.join(', ')}`);
+        throw operation.mistake(`a path has no '${method}'; available: ${OF_PATHS.join(', ')}`);
     }
   }
 }

@@ -21,7 +21,7 @@ export class ByteReader {
       scale *= 128;
       byte = this.bytes[this.other++];
     }
-    if (byte === undefined) throw new Error('the data of the page is cut off');
+    if (byte === undefined) throw new Error('the data of the HTML report is truncated');
     return value + byte * scale;
   }
 }

@@ -71,7 +71,7 @@ export function App({
     [run, selection, story, inspected, field, select],
   );
 
-  if (run === undefined || timelineRun === undefined) return <p>There is no run in this page.</p>;
+  if (run === undefined || timelineRun === undefined) return <p>This report contains no run.</p>;
   const found = runs.get('found') ?? run;
   const details = <EventDetails run={run} event={selection.event} select={select} />;
   return (

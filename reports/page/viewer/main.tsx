@@ -14,7 +14,7 @@ async function start(): Promise<void> {
     const [runs, waits] = await Promise.all([loadRuns(), loadWaits()]);
     render(<App runs={runs} waits={waits} />, place);
   } catch (error) {
-    place.textContent = `This page cannot be shown: ${String(error)}`;
+    place.textContent = `This report cannot be shown: ${String(error)}`;
   }
 }
 

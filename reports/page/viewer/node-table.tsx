@@ -99,7 +99,7 @@ function Messages({ run, event }: { readonly run: DecodedRun; readonly event: nu
                 <b>
                   {run.nodes[from]?.name} → {run.nodes[node]?.name}
                 </b>{' '}
-                {text.replace(/^(receives|is asked by [^:]*:) /, '').replace(/ from \S+$/, '')}
+                {text.replace(/^receives (request )?/, '').replace(/ from \S+$/, '')}
               </a>
             </li>
           );

@@ -88,7 +88,7 @@ export function Sequence({
 function Instead({ nearest: { instead } }: { readonly nearest: NearestPass }): JSX.Element {
   return (
     <small class="instead">
-      Passes with this instead: <time>{moment(instead.at)}</time> <b>{instead.node}</b>{' '}
+      A similar run that passes has this step instead: <time>{moment(instead.at)}</time> <b>{instead.node}</b>{' '}
       {instead.words.replace(/^FAULT /, 'fault: ').replace(/; .*$/s, '')}
     </small>
   );

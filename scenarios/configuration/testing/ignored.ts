@@ -58,13 +58,13 @@ export const IGNORED: readonly {
     what: 'the older name beside the newer one',
     text: 'raft: { electionTimeout: 9s }\ncluster: { electionTimeout: 5s }',
     at: [1, 1],
-    message: 'raft is ignored beside cluster, which is its newer name',
+    message: 'raft is ignored in favour of cluster, which is its newer name',
   },
   {
     what: 'the older name, whatever it has',
     text: 'raft: { electionTimeout: 1000, bootstrapMembers: [a] }\ncluster: {}',
     at: [1, 1],
-    message: 'raft is ignored beside cluster, which is its newer name',
+    message: 'raft is ignored in favour of cluster, which is its newer name',
   },
   {
     what: 'a second document',
@@ -77,19 +77,19 @@ export const IGNORED: readonly {
     text: 'cluster:\n  electionTimeout: 5s\n  electionTimeout: 6s',
     at: [2, 3],
     message:
-      'cluster: the key electionTimeout is ignored: it stands there again in line 3, and the last one counts',
+      'cluster: the key electionTimeout is ignored: it appears again on line 3, and the last one counts',
   },
   {
     what: 'a section twice',
     text: 'raft: { electionTimeout: 1 }\nraft: {}',
     at: [1, 1],
-    message: 'the key raft is ignored: it stands there again in line 2, and the last one counts',
+    message: 'the key raft is ignored: it appears again on line 2, and the last one counts',
   },
   {
     what: 'a key twice in a section that is not looked into',
     text: 'events: { options: { a: 1, a: 2 } }',
     at: [1, 22],
-    message: 'events.options: the key a is ignored: it stands there again in line 1, and the last one counts',
+    message: 'events.options: the key a is ignored: it appears again on line 1, and the last one counts',
   },
   {
     what: 'the older name beside db, with what is no longer valid',

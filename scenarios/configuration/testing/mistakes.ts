@@ -280,7 +280,7 @@ export const SETTING_MISTAKES: readonly ConfigurationMistake[] = [
     text: 'controller: { join: { stepTimeout: 30s } }',
     at: [1, 36],
     found: '30s',
-    expected: 'less than timeout, 30s by default: else a join is given up before its first check is',
+    expected: 'less than timeout, 30s by default: otherwise a join times out before its first check does',
   },
   {
     what: 'a join that is over before its first step',
@@ -385,8 +385,13 @@ export const DOCUMENT_MISTAKES: readonly ConfigurationMistake[] = [
     expected: 'the configuration of a controller',
   },
   { what: 'a list', text: '- raft: {}\n', at: [1, 1], found: 'a list' },
-  { what: 'tabs for indentation', text: 'raft:\n\telectionTimeout: 5s\n', at: [2, 1], found: 'no YAML' },
-  { what: 'brackets that never close', text: 'raft: { electionTimeout: 5s\n', at: [2, 1], found: 'no YAML' },
+  { what: 'tabs for indentation', text: 'raft:\n\telectionTimeout: 5s\n', at: [2, 1], found: 'invalid YAML' },
+  {
+    what: 'brackets that never close',
+    text: 'raft: { electionTimeout: 5s\n',
+    at: [2, 1],
+    found: 'invalid YAML',
+  },
   { what: 'brackets without end', text: '['.repeat(100_000), at: [1, 41], found: 'nested too deeply' },
   {
     what: 'sections within sections',

@@ -1,6 +1,6 @@
 import type { Mistake } from './mistake.ts';
 
-/** Wrong faults, names and combinations, and what is no YAML. */
+/** Wrong faults, names and combinations, and invalid YAML. */
 export const CONTENT_MISTAKES: readonly Mistake[] = [
   // Faults.
   {
@@ -110,7 +110,7 @@ export const CONTENT_MISTAKES: readonly Mistake[] = [
     what: 'two faults in one item',
     lines: ['faults: [{ at: 1s, crash: ctrl1, isolate: ctrl2 }]'],
     at: [3, 34],
-    found: 'isolate beside crash',
+    found: 'isolate together with crash',
   },
   {
     what: 'a fault with a misspelt setting',
@@ -214,7 +214,7 @@ export const CONTENT_MISTAKES: readonly Mistake[] = [
     what: 'a crash armed twice',
     lines: ['faults: [{ at: 1s, crash: ctrl1, onSave: 1, afterSave: 1 }]'],
     at: [3, 10],
-    found: 'several moments to strike at',
+    found: 'several triggers',
   },
   {
     what: 'a crash after a message that there is not',
@@ -385,7 +385,7 @@ export const CONTENT_MISTAKES: readonly Mistake[] = [
     what: 'more idle spells than a plan can hold',
     lines: ['workload: { idle: 1us }'],
     at: [3, 19],
-    found: 'idle spells in 5m',
+    found: 'idle periods in 5m',
   },
   {
     what: 'heartbeats rarer than their timeout',
@@ -413,13 +413,13 @@ export const CONTENT_MISTAKES: readonly Mistake[] = [
     what: 'a tag of its own',
     lines: ['duration: !long 5m'],
     at: [3, 11],
-    found: 'what is no YAML (Unresolved tag: !long)',
+    found: 'invalid YAML (Unresolved tag: !long)',
   },
   {
     what: 'a bracket that is never closed',
     lines: ['properties: [log-matching', 'duration: 5m'],
     at: [4, 1],
-    found: 'what is no YAML',
+    found: 'invalid YAML',
   },
   {
     what: 'a colon in a text without quotation marks',
@@ -427,12 +427,12 @@ export const CONTENT_MISTAKES: readonly Mistake[] = [
     at: [3, 10],
     found: 'a second colon in a line',
   },
-  { what: 'indentation with tabs', lines: ['network:', '\tloss: 1%'], at: [4, 1], found: 'what is no YAML' },
+  { what: 'indentation with tabs', lines: ['network:', '\tloss: 1%'], at: [4, 1], found: 'invalid YAML' },
   {
     what: 'a quotation that is never closed',
     lines: ['recovery: "open'],
     at: [4, 1],
-    found: 'what is no YAML',
+    found: 'invalid YAML',
   },
   { what: 'two documents', lines: ['---', 'name: second'], at: [3, 1], found: 'a second document' },
   {

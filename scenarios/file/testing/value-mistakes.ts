@@ -99,13 +99,13 @@ export const VALUE_MISTAKES: readonly Mistake[] = [
     what: 'a list of members for one node',
     lines: ['cluster: { perNode: { ctrl1: { raft: { initialMembers: [] } } } }'],
     at: [3, 40],
-    found: 'initialMembers, which there no longer is',
+    found: 'initialMembers, which no longer exists',
   },
   {
     what: 'the list of members of old',
     lines: ['cluster: { config: { raft: { initialMembers: [] } } }'],
     at: [3, 30],
-    found: 'initialMembers, which there no longer is',
+    found: 'initialMembers, which no longer exists',
   },
   {
     what: 'a misspelt setting of chaos',

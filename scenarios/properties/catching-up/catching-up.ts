@@ -107,7 +107,7 @@ class CatchingUp implements ClusterMonitor {
     if (member.commit > commit) return;
     this.report.violate('catches-up', {
       node,
-      message: `${view.name(node)} works both ways with ${view.name(leader)}, the leader of term ${term}, and has got no further for ${view.now - this.lookedAt} µs.`,
+      message: `${view.name(node)} can exchange messages with ${view.name(leader)}, the leader of term ${term}, and has made no progress for ${view.now - this.lookedAt} µs.`,
       expected: `a commit index above ${commit}: the leader had committed up to ${ahead}`,
       seen: `commit index ${member.commit}, a log up to ${lastIndexOf(member.durable.log)}`,
       others: [leader],

@@ -124,7 +124,7 @@ export class Answers {
     this.report.violate('answered', {
       node: open.node,
       message: `${view.name(open.node)} has left a request (${open.kind}) unanswered for ${this.bound} µs, although it runs and nothing has changed.`,
-      expected: 'an answer or a refusal',
+      expected: 'a response or a refusal',
       seen:
         state === undefined
           ? 'nothing'

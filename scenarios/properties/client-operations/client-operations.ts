@@ -13,7 +13,7 @@ const CLIENT_OPERATIONS: readonly PropertyInfo[] = [
   {
     id: 'answered',
     sentence:
-      'While nothing changes, a running member answers every request, at least with a refusal, within the bound after it has applied what came before the request.',
+      'While nothing changes, a running member responds to every request, at least with a refusal, within the bound after it has applied what came before the request.',
     requirements: ['S3.3'],
     kind: 'eventually',
   },

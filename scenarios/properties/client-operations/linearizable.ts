@@ -96,7 +96,7 @@ export class Linearizable {
     this.report.violate('linearizable', {
       node: client,
       message: `No order of the clients' operations on key ${key} explains the response to ${culprit.process} (${told(culprit)}).${leaseHint(this.trust, this.byLease)}`,
-      expected: 'an order in which each operation lies between its question and its answer',
+      expected: 'an order in which each operation lies between its request and its response',
       seen: operations.map((each) => `${each.process} ${told(each)}`).join('; '),
     });
   }

@@ -205,7 +205,7 @@ class ClusterEvents implements ClusterMonitor {
         this.wrong(
           'events-are-changes',
           node,
-          'reports of a peer what it is already',
+          'reports a peer state that has not changed',
           'a change',
           `${event.eventType} ${name}`,
         );
@@ -258,7 +258,8 @@ class ClusterEvents implements ClusterMonitor {
       );
     }
     if (isRight && inside === members.length) return;
-    const word = (id: number, votes: boolean): string => `${this.view.name(id)}${votes ? '' : ' (no voter)'}`;
+    const word = (id: number, votes: boolean): string =>
+      `${this.view.name(id)}${votes ? '' : ' (non-voter)'}`;
     const expected = members
       .toSorted((a, b) => a.id - b.id)
       .map(({ id, suffrage }) => word(id, suffrage === 'voter'));

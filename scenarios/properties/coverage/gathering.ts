@@ -4,7 +4,7 @@ import { sometimes } from './coverage.ts';
 
 const CONTESTED = sometimes(
   'founding-contested',
-  'Two nodes propose to found a cluster before one is founded.',
+  'Two nodes propose to bootstrap a cluster before one exists.',
   ['S0.5'],
 );
 const RIVAL = sometimes('rival-cluster-met', 'A member meets a node of another cluster.', ['S0.5']);

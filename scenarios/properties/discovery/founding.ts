@@ -12,7 +12,7 @@ const AGREES: readonly PropertyInfo[] = [
   {
     id: 'founding-agrees',
     sentence:
-      'A founding follows Paxos. Promises and acceptances are durable before they are sent, and never fall behind. A proposal has the promises of bootstrapExpect disks, and proposes what they report in the highest ballot. A charter is decided when bootstrapExpect disks hold it in one ballot, or when an operator has asked its only founder to found it; no other charter is accepted in a later ballot, unless as many disks have promised that ballot and none of them holds the decided charter.',
+      'Bootstrap follows Paxos. Promises and acceptances are durable before they are sent, and never fall behind. A proposal has the promises of bootstrapExpect disks, and proposes what they report in the highest ballot. An initial configuration (charter) is decided when bootstrapExpect disks hold it in one ballot, or when an operator has asked its only member to bootstrap it; no other charter is accepted in a later ballot, unless as many disks have promised that ballot and none of them holds the decided charter.',
     requirements: ['S0.5', 'S2.8'],
     kind: 'always',
   },
@@ -125,8 +125,8 @@ class Agreeing implements ClusterMonitor {
       node,
       'It considers a charter chosen that no quorum has accepted and no operator has requested.',
       this.expect === 0
-        ? 'an init that founds it'
-        : `${this.expect} disks that hold ${words(charter)} in one ballot, or an init that founds it`,
+        ? 'an init that bootstraps it'
+        : `${this.expect} disks that hold ${words(charter)} in one ballot, or an init that bootstraps it`,
       `neither, for ${words(charter)}`,
     );
   }

@@ -10,7 +10,7 @@ const DECIDES: readonly PropertyInfo[] = [
   {
     id: 'gossip-decides-nothing',
     sentence:
-      "An election and a commit need a majority of the configuration's voters, and a founding needs bootstrapExpect nodes, however many controllers gossip and discovery know.",
+      "An election and a commit need a majority of the configuration's voters, and a bootstrap needs bootstrapExpect nodes, however many controllers gossip and discovery know.",
     requirements: ['S0.7'],
     kind: 'always',
   },

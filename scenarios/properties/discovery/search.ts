@@ -10,7 +10,7 @@ const SEARCHES: readonly PropertyInfo[] = [
   {
     id: 'searches-in-order',
     sentence:
-      'A controller that starts asks its seeds first, then also the discovery services; while it is blank, it keeps asking all of them, at the intervals that its settings allow.',
+      'A controller that starts queries its seeds first, then also the discovery services; while it is blank, it keeps querying all of them, at the intervals that its settings allow.',
     requirements: ['S0.1', 'S0.2'],
     kind: 'always',
   },
@@ -140,7 +140,7 @@ class Searching implements ClusterMonitor {
       // A member asks while it knows no leader; when it begins to once more is no matter of waiting.
       const late = after.cluster === 0 && waited > max + SLACK;
       if (waited < min || late) {
-        this.violate(node, `It asks again after ${waited} µs.`, `from ${min} to ${max} µs`, `${waited} µs`);
+        this.violate(node, `It retries after ${waited} µs.`, `from ${min} to ${max} µs`, `${waited} µs`);
       }
     }
     this.isAsking(node, after);
@@ -190,7 +190,7 @@ class Searching implements ClusterMonitor {
     if (forgotten !== undefined) {
       this.violate(
         node,
-        'It does not ask one of its seeds.',
+        'It does not query one of its seeds.',
         `a hello to ${this.view.name(forgotten)}`,
         'none',
       );
@@ -199,7 +199,7 @@ class Searching implements ClusterMonitor {
       if (asked.size > 0) {
         this.violate(
           node,
-          'It asks a service before its seeds had time to answer.',
+          'It queries a service before its seeds had time to respond.',
           'seeds first',
           'a lookup',
         );
@@ -210,7 +210,7 @@ class Searching implements ClusterMonitor {
     if (silent !== undefined) {
       this.violate(
         node,
-        'It does not ask one of its services.',
+        'It does not query one of its services.',
         `a lookup at ${this.view.name(silent)}`,
         'none',
       );

@@ -82,7 +82,7 @@ export class Replacement {
       node: null,
       message:
         'While all members were replaced, one after the other, there was no leader with a lease for too long.',
-      expected: `a lease for ${String(100 * SHARE)} % of the time at the least`,
+      expected: `a lease for ${String(100 * SHARE)} % of the time or more`,
       seen: `${String(right)} of ${String(n)} ms`,
     });
   }

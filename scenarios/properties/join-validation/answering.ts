@@ -76,7 +76,7 @@ export class Answering {
       node,
       others: [question.target],
       message: `${this.view.name(node)} refuses the join of ${this.view.name(question.target)} with ${code}, and no node has logged the reason.`,
-      expected: 'a log line for the refusal, and an answer that states the finding and the remedy',
+      expected: 'a log line for the refusal, and a response that states the finding and the hint',
       seen: `found '${found}', remedy '${remedy}'${logged < question.askedAt ? ', no log line' : ''}`,
     });
   }
@@ -120,8 +120,8 @@ export class Answering {
     for (const [id, { node, target, deadline }] of this.questions) {
       if (!this.deadlines.isMissed(node, deadline)) continue;
       this.questions.delete(id);
-      this.violate(node, target, `has not answered the request to join ${this.view.name(target)}`, {
-        expected: `an answer within ${this.timeout} µs`,
+      this.violate(node, target, `has not responded to the request to join ${this.view.name(target)}`, {
+        expected: `a response within ${this.timeout} µs`,
         seen: 'none',
       });
     }

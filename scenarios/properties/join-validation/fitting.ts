@@ -76,7 +76,7 @@ export class Fitting {
       const { deployment } = own.discovery;
       if (deployment !== settings.discovery.deployment) return `its deployment is ${deployment}`;
     }
-    if (!this.free.has(`${join}/${target}`)) return 'it is about to found a cluster';
+    if (!this.free.has(`${join}/${target}`)) return 'it is about to bootstrap a cluster';
     // What a node has in view it alone knows.
     const elsewhere = clusterInView !== 0 && clusterInView !== leader.cluster;
     return elsewhere ? `it sees cluster ${clusterInView}` : null;

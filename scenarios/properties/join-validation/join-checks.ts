@@ -93,7 +93,7 @@ export class JoinChecks {
     this.report.exercise('join-refusals-explained');
     if (found !== '' && remedy.endsWith('.')) return;
     this.violate('join-refusals-explained', leader, node, `refuses ${this.name(node)} without a reason`, {
-      expected: 'the finding, and a remedy in a full sentence',
+      expected: 'the finding, and a hint in a full sentence',
       seen: `found '${found}', remedy '${remedy}'`,
     });
   }
@@ -108,9 +108,9 @@ export class JoinChecks {
         'join-rejects-unreachable',
         leader,
         node,
-        `passes ${layer} of ${who}, which has not answered`,
+        `passes ${layer} of ${who}, which has not responded`,
         {
-          expected: 'an answer that has arrived during this join',
+          expected: 'a response that has arrived during this join',
           seen: 'none',
         },
       );
@@ -201,7 +201,7 @@ export class JoinChecks {
     }
     const suffrage = memberOf(committedConfiguration(state.raft), node)?.suffrage;
     if ((suffrage === 'staging' ? 'voter' : suffrage) === asked) return;
-    const wrong = { expected: `a ${asked} already, as requested`, seen: suffrage ?? 'no member' };
+    const wrong = { expected: `a ${asked} already, as requested`, seen: suffrage ?? 'not a member' };
     this.violate('join-rejects-initialised', leader, node, what, wrong);
   }
 
@@ -232,9 +232,9 @@ export class JoinChecks {
         'join-rejects-unreachable',
         leader,
         id,
-        `proposes ${who} as a member, which has not answered`,
+        `proposes ${who} as a member, which has not responded`,
         {
-          expected: 'answers to all checks, during this join',
+          expected: 'responses to all checks, during this join',
           seen: `none for ${progress.unheard}`,
         },
       );

@@ -35,21 +35,21 @@ const JOIN_VALIDATION: readonly PropertyInfo[] = [
   {
     id: 'join-rejects-initialised',
     sentence:
-      'A node that is initialised whenever it is asked for its state fails this check and does not enter by that join, unless it already is this very member, with the requested suffrage and address.',
+      'A node that is initialised whenever its state is requested fails this check and does not enter by that join, unless it already is this very member, with the requested suffrage and address.',
     requirements: ['C4', 'S2.2', 'S2.8'],
     kind: 'always',
   },
   {
     id: 'join-rejects-unreachable',
     sentence:
-      'A check passes only with an answer from the node that has arrived during the same join, and a node enters a configuration only if its answers to all checks have arrived.',
+      'A check passes only with a response from the node that has arrived during the same join, and a node enters a configuration only if its responses to all checks have arrived.',
     requirements: ['S2.1', 'S2.8'],
     kind: 'always',
   },
   {
     id: 'join-rejects-misfits',
     sentence:
-      "A node fails the consistency check if it is requested under an address that is not its own or is a member's, if its id is a member's, if its version or deployment is not the leader's, if it is about to found a cluster, or if it sees another cluster than the leader's.",
+      "A node fails the consistency check if it is requested under an address that is not its own or is a member's, if its id is a member's, if its version or deployment is not the leader's, if it is about to bootstrap a cluster, or if it sees another cluster than the leader's.",
     requirements: ['S2.3', 'S2.8'],
     kind: 'always',
   },
@@ -70,7 +70,7 @@ const JOIN_VALIDATION: readonly PropertyInfo[] = [
   {
     id: 'join-bounded',
     sentence:
-      'A running controller that is asked for a join answers within the timeout, with or without a leader; and no step of a join before the binding takes longer than its own timeout.',
+      'A running controller responds to a join request within the timeout, with or without a leader; and no step of a join before the binding takes longer than its own timeout.',
     requirements: ['S2.7'],
     kind: 'eventually',
   },
@@ -90,7 +90,7 @@ const JOIN_VALIDATION: readonly PropertyInfo[] = [
   {
     id: 'join-refusals-explained',
     sentence:
-      'Every refusal of a join is logged before it is answered, with the check, the finding and the remedy.',
+      'Every refusal of a join is logged before the response, with the check, the finding and the hint.',
     requirements: ['S2.6'],
     kind: 'always',
   },

@@ -161,7 +161,7 @@ export class Promises {
         ? slice?.reservation?.cluster === cluster && slice.reservation.ticket === ticket
         : disk?.raft.incarnation === ticket;
     if (keeps) return;
-    this.violate(node, `says ${message.kind} before that is durable`, {
+    this.violate(node, `sends ${message.kind} before that is durable`, {
       expected: `ticket ${ticket} of cluster ${cluster} on its disk`,
       seen: 'no such ticket',
     });

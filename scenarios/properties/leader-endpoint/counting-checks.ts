@@ -110,7 +110,7 @@ export class CountingChecks {
     this.report.violate('balancer-counts', {
       node: balancer,
       others: [node],
-      message: `${view.name(balancer)} waits too long for ${view.name(node)} to answer a check.`,
+      message: `${view.name(balancer)} waits too long for ${view.name(node)} to respond to a check.`,
       expected: `failed after ${longest} µs`,
       seen: `open after ${waited} µs`,
     });

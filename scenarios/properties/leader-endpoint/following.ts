@@ -102,7 +102,7 @@ export class Following {
     const bound = this.within(downWithin(this.settings, answered ? ANSWERING : Infinity));
     if (unable <= bound) return;
     const seen = `a request to a node that was not for ${unable} µs`;
-    this.wrong(node, 'still sends requests to', `only to nodes able to answer 200 ${bound} µs ago`, seen);
+    this.wrong(node, 'still sends requests to', `only to nodes able to return 200 ${bound} µs ago`, seen);
   }
 
   /** A node may have been able for as long as the bound. */
@@ -144,7 +144,7 @@ export class Following {
       node,
       'does not reach',
       expected,
-      `down, although it has been able to answer 200 for ${able} µs`,
+      `down, although it has been able to return 200 for ${able} µs`,
     );
   }
 

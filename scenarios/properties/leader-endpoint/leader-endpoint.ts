@@ -33,7 +33,7 @@ const LEADER_ENDPOINT: readonly PropertyInfo[] = [
   {
     id: 'balancer-follows',
     sentence:
-      'A load balancer chooses no node that would not have answered 200 for longer than fall intervals and fall failed checks take, and uses a node that has become able to, and stays reachable, within the time of one failed check, rise intervals and rise passed checks.',
+      'A load balancer chooses no node that would not have returned 200 for longer than fall intervals and fall failed checks take, and uses a node that has become able to, and stays reachable, within the time of one failed check, rise intervals and rise passed checks.',
     requirements: ['S3.3', 'S3.4'],
     kind: 'eventually',
   },
@@ -197,7 +197,7 @@ class LeaderEndpoint implements ClusterMonitor {
     if (seen === expected) return;
     this.report.violate('endpoint-exact', {
       node,
-      message: `${view.name(node)} does not answer ${request.method} ${request.target} as it ought to.`,
+      message: `${view.name(node)} responds incorrectly to ${request.method} ${request.target}.`,
       expected,
       seen,
     });

@@ -15,14 +15,14 @@ const ONE_CLUSTER: readonly PropertyInfo[] = [
   {
     id: 'one-cluster-id',
     sentence:
-      'However nodes start, and whatever they learn of each other, all nodes that ever belong to a cluster belong to the same one. The exception: bootstrapExpect disks that took no part in founding the first cluster may found another, if as many disks, or an operator, founded the first.',
+      'However nodes start, and whatever they learn of each other, all nodes that ever belong to a cluster belong to the same one. The exception: bootstrapExpect disks that took no part in bootstrapping the first cluster may bootstrap another, if as many disks, or an operator, bootstrapped the first.',
     requirements: ['S0.5', 'S2.8'],
     kind: 'always',
   },
   {
     id: 'forms',
     sentence:
-      'A cluster is founded within the bound once bootstrapExpect controllers run, can exchange messages pairwise, and can find each other through truthful answers; among them must be every controller that ever accepted a charter, or that an accepted charter names. Once all controllers do so, each that was not removed belongs to the cluster, if the timeouts leave time for elections.',
+      'A cluster is bootstrapped within the bound once bootstrapExpect controllers run, can exchange messages pairwise, and can find each other through correct responses; among them must be every controller that ever accepted a charter, or that an accepted charter names. Once all controllers do so, each that was not removed belongs to the cluster, if the timeouts leave time for elections.',
     requirements: ['S0.2', 'S0.4', 'S0.5'],
     kind: 'eventually',
   },
@@ -146,7 +146,7 @@ class OneCluster implements ClusterMonitor {
         node,
         message: `${view.name(node)} belongs to no cluster, although all controllers can exchange messages and nothing has changed for ${String(this.bound)} µs.${this.tooFew()}`,
         expected: 'a member of the cluster',
-        seen: state.cluster === 0 ? 'a blank node' : 'bound, and no member',
+        seen: state.cluster === 0 ? 'a blank node' : 'bound, and not a member',
       });
       return;
     }
@@ -162,7 +162,7 @@ class OneCluster implements ClusterMonitor {
     this.report.violate('forms', {
       node,
       others: founders.slice(1),
-      message: `No cluster is founded, although ${String(founders.length)} nodes have found and reached each other for ${String(this.bound)} µs.`,
+      message: `No cluster is bootstrapped, although ${String(founders.length)} nodes have found and reached each other for ${String(this.bound)} µs.`,
       expected: 'a cluster',
       seen: 'blank nodes',
     });
@@ -173,7 +173,7 @@ class OneCluster implements ClusterMonitor {
     const { view, expect } = this;
     const members = memberNodes(view).length;
     return this.cluster === 0 && members < expect
-      ? ` A founding waits for bootstrapExpect: ${expect} controllers, and there are ${members}.`
+      ? ` Bootstrap waits for bootstrapExpect: ${expect} controllers, and there are ${members}.`
       : '';
   }
 

@@ -102,7 +102,7 @@ export class Acknowledged {
 
   private wrong(property: string, node: number, verb: OperatorVerb, expected: string, seen: string): void {
     const name = this.view.name(node);
-    const message = `${name} confirms a request that was not carried out: ${wordOf(verb, this.view)}.`;
+    const message = `${name} confirms a request that was not executed: ${wordOf(verb, this.view)}.`;
     this.report.violate(property, { node, message, expected, seen });
   }
 }

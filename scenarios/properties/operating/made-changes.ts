@@ -99,7 +99,7 @@ export class MadeChanges {
       node: leader,
       others: target === leader ? [] : [target],
       message: `${name} is ${change} by an operator's request that was definitely refused.`,
-      expected: 'an unchanged configuration, or an answer that leaves the outcome open',
+      expected: 'an unchanged configuration, or a response that leaves the outcome open',
       seen: `${name} ${change} by the configuration at ${configuration.index}, which is committed`,
     });
   }

@@ -57,7 +57,7 @@ const OPERATING: readonly PropertyInfo[] = [
   {
     id: 'wish-answered',
     sentence:
-      "A running controller answers an operator's request within the timeout, with or without a leader.",
+      "A running controller responds to an operator's request within the timeout, with or without a leader.",
     requirements: ['S0.3'],
     kind: 'eventually',
   },
@@ -157,8 +157,8 @@ class Operating implements ClusterMonitor {
       question.deadline = Infinity;
       this.report.violate('wish-answered', {
         node,
-        message: `${view.name(node)} has not answered an operator's request: ${wordOf(verb, view)}.`,
-        expected: `an answer within ${this.timeout} µs`,
+        message: `${view.name(node)} has not responded to an operator's request: ${wordOf(verb, view)}.`,
+        expected: `a response within ${this.timeout} µs`,
         seen: 'none',
       });
     }

@@ -11,7 +11,7 @@ const OPERATORS_VIEW: readonly PropertyInfo[] = [
   {
     id: 'peer-events',
     sentence:
-      'After every step, the peers that a controller has reported as connected are exactly those that it is connected with; a node that connects with the leader and is no member a minute later is reported once as peer.not_member, and no other node is.',
+      'After every step, the peers that a controller has reported as connected are exactly those that it is connected with; a node that connects with the leader and is not a member a minute later is reported once as peer.not_member, and no other node is.',
     requirements: ['S0.6'],
     kind: 'always',
   },
@@ -207,7 +207,7 @@ class OperatorsView implements ClusterMonitor {
     }
   }
 
-  private wrong(property: string, node: number, expected: string, seen: string, verb = 'has told'): void {
+  private wrong(property: string, node: number, expected: string, seen: string, verb = 'has reported'): void {
     const message = `${this.view.name(node)} ${verb} something other than the actual state.`;
     this.report.violate(property, { node, message, expected, seen });
   }

@@ -21,7 +21,7 @@ faults:
     seen: '{ctrl4}, set at 1',
   });
   expect(violation?.message).toMatch(
-    /^ctrl4 founded a second cluster beside that of ctrl1, ctrl2 and ctrl3\. The /,
+    /^ctrl4 bootstrapped a second cluster alongside that of ctrl1, ctrl2 and ctrl3\. The /,
   );
 });
 
@@ -40,6 +40,6 @@ faults:
   - { at: 30s, diskWipe: { node: ctrl2, for: 10s } }
 `;
   expect(watchedScenario(scenario, 1).result.violation?.message).toMatch(
-    /^ctrl1 and ctrl2 founded a second cluster beside that of ctrl3\. /,
+    /^ctrl1 and ctrl2 bootstrapped a second cluster alongside that of ctrl3\. /,
   );
 });

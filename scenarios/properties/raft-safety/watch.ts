@@ -59,7 +59,7 @@ export class Watch {
     const cause =
       second === null
         ? ''
-        : `${this.names(second.founders)} founded a second cluster beside that of ${this.names(second.first)}. `;
+        : `${this.names(second.founders)} bootstrapped a second cluster alongside that of ${this.names(second.first)}. `;
     this.report.violate(property, {
       node,
       others: other < 0 ? [] : [other],

@@ -154,7 +154,7 @@ export class ClientDebts {
       .map(({ what }) => what);
     for (const { node, op, at } of this.open.values()) {
       if (at + this.patience <= this.view.now && !isHeld(this.view, node))
-        owed.push(`${this.view.name(node)} was never answered its ${op}`);
+        owed.push(`${this.view.name(node)} never got a response to its ${op}`);
     }
     return owed;
   }

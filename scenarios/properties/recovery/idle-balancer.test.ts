@@ -15,6 +15,6 @@ duration: 30s
   const { violation } = watchedScenario(scenario, 1).result;
   expect(violation?.property).toBe('recovers');
   expect(violation?.seen).toMatch(
-    /^\S+ takes all servers for down: their health checks fail, or take longer than 20 ms; /,
+    /^\S+ considers all servers down: their health checks fail, or take longer than 20 ms; /,
   );
 });

@@ -179,7 +179,7 @@ describe('recovers', () => {
       }),
     ).toContain('ctrl1 has committed 2 of 3');
     const transfer = { target: 1, request: 1, tag: 1, announced: false };
-    expect(says((b) => step(b, 0, inOffice(stateOf(b, 0), { transfer })))).toContain('handed over');
+    expect(says((b) => step(b, 0, inOffice(stateOf(b, 0), { transfer })))).toContain('leadership transfer');
     expect(
       says((b) => step(b, 0, inOffice(stateOf(b, 0), { progress: [undefined, peer(2, 1), peer(3, 2)] }))),
     ).toContain('does not know that ctrl2 is up to date');
@@ -253,7 +253,7 @@ describe('recovers', () => {
     expect(served(unknown).violations[0]?.detail.seen).toContain(
       'a fresh put of client1 ended unknown (TIMEOUT)',
     );
-    expect(served(null).violations[0]?.detail.seen).toContain('client1 was never answered its put');
+    expect(served(null).violations[0]?.detail.seen).toContain('client1 never got a response to its put');
   });
 
   it('takes a client for served that was served once, with a write and with a read', () => {

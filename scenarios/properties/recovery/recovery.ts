@@ -25,7 +25,7 @@ const RECOVERY: readonly PropertyInfo[] = [
   {
     id: 'recovers',
     sentence:
-      'Within the bounds after the last fault, all members know the same leader, no change is in flight, logs and states are equal, every client is answered, a new write and a linearizable read are served to every client that asks, the term no longer grows, and no backlog remains.',
+      'Within the bounds after the last fault, all members know the same leader, no change is in flight, logs and states are equal, every client has its response, a new write and a linearizable read are served to every client that requests them, the term no longer grows, and no backlog remains.',
     requirements: ['C4', 'S0.7', 'S3.3'],
     kind: 'eventually',
   },
@@ -220,7 +220,7 @@ function idleBalancer(view: View): string | null {
   const { settings } = balancer.fixed;
   const { inter, timeout = inter } = settings;
   if (balancer.backends.some(({ health }) => isUp(health, settings))) return null;
-  return `${BALANCER} takes all servers for down: their health checks fail, or take longer than ${durationOfMicros(timeout)}`;
+  return `${BALANCER} considers all servers down: their health checks fail, or take longer than ${durationOfMicros(timeout)}`;
 }
 
 /**

@@ -68,7 +68,7 @@ describe('a cluster whose clients are served nothing', () => {
     const b = ask(cluster(), timedOut);
     b.request(CLIENT, { kind: 'operation', op: 'get', key: 0 });
     expect(verdict(b)).toEqual(FAILS);
-    expect(b.violations[0]?.detail.seen).toBe('7 operations in vain: 6 × TIMEOUT, 1 × no answer yet');
+    expect(b.violations[0]?.detail.seen).toBe('7 failed operations: 6 × TIMEOUT, 1 × no response yet');
   });
 
   it('has more time where the network loses messages', () => {

@@ -25,7 +25,7 @@ const SERVING: readonly PropertyInfo[] = [
   {
     id: 'serves',
     sentence:
-      'While no fault acts, a cluster with a majority keeps serving operations with any settings, if clients ask for longer than an election and one request to each member may take, and serves at least a quarter of the reads and of the writes that clients begin; a cluster that has served clients can still elect a leader when the run is over.',
+      'While no fault is active, a cluster with a majority keeps serving operations with any settings, if clients keep trying for longer than an election and one request to each member may take, and serves at least a quarter of the reads and of the writes that clients start; a cluster that has served clients can still elect a leader when the run is over.',
     requirements: ['C4', 'S0.7', 'S3.3'],
     kind: 'eventually',
   },
@@ -170,12 +170,12 @@ class Serving implements ClusterMonitor {
       return;
     }
     const reasons = [...this.reasons].sort((a, b) => b[1] - a[1]).map(([why, times]) => `${times} × ${why}`);
-    if (this.open.size > 0) reasons.push(`${this.open.size} × no answer yet`);
+    if (this.open.size > 0) reasons.push(`${this.open.size} × no response yet`);
     this.report.violate('serves', {
       node: null,
-      message: `No client has been served for ${this.waited} µs of waiting, though no fault acts and a majority runs.${this.obstacles()}`,
+      message: `No client has been served for ${this.waited} µs of waiting, though no fault is active and a majority runs.${this.obstacles()}`,
       expected: `an operation served within ${this.bound} µs of waiting`,
-      seen: `${inVain} operations in vain: ${reasons.join(', ')}`,
+      seen: `${inVain} failed operations: ${reasons.join(', ')}`,
     });
   }
 
@@ -187,7 +187,7 @@ class Serving implements ClusterMonitor {
     if (!this.served) this.report.exercise('serves');
     this.report.violate('serves', {
       node: null,
-      message: `Only ${served} of ${asked} ${what} were served while no fault acted and a majority ran.${this.obstacles()}`,
+      message: `Only ${served} of ${asked} ${what} were served while no fault was active and a majority ran.${this.obstacles()}`,
       expected: 'at least one of four served',
       seen: `not served: ${reasons.map(([why, times]) => `${times} × ${why}`).join(', ')}${what === 'writes' ? '; a write whose outcome is unknown may have taken effect' : ''}`,
     });
@@ -206,9 +206,9 @@ class Serving implements ClusterMonitor {
     this.report.violate('serves', {
       node: null,
       message:
-        'The cluster can never serve again: the nodes that are left are no majority of the voters in their configuration, so none of them can become leader.',
+        'The cluster can never serve again: the nodes that are left are not a majority of the voters in their configuration, so none of them can become leader.',
       expected: 'a majority of the voters, with their disks',
-      seen: `${this.failedSince + this.open.size} operations in vain since everything was repaired`,
+      seen: `${this.failedSince + this.open.size} failed operations since everything was repaired`,
       cause: this.votersLost.cause(),
     });
     return true;

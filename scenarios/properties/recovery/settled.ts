@@ -25,7 +25,7 @@ export function missingFrom(view: View, connectivity: Connectivity, growth: LogG
   if (view.localClock(leader) >= leaseUntil(state)) return `${view.name(leader)} leads without a lease`;
   const due = growth.look(view.now, state.durable.term, lastIndexOf(state.durable.log));
   if (state.configuration.index > state.commit) return 'a change of membership is still in flight';
-  if (state.role.transfer !== null) return 'leadership is still being handed over';
+  if (state.role.transfer !== null) return 'a leadership transfer is still in progress';
   if (state.commit < due) return `${view.name(leader)} has committed ${state.commit} of ${due}`;
   if (state.replica.applied < due)
     return `${view.name(leader)} has applied ${state.replica.applied} of ${due}`;

@@ -97,9 +97,9 @@ export class LeaderBook {
       node,
       others: [other],
       message: answered
-        ? `${this.view.name(node)} answers 200 while ${this.view.name(other)} holds a lease.`
+        ? `${this.view.name(node)} returns 200 while ${this.view.name(other)} holds a lease.`
         : running
-          ? `${names} would both answer 200 now.`
+          ? `${names} would both return 200 now.`
           : `${names} both hold a lease by their own clocks.`,
       expected: 'at most one valid lease at any instant',
       seen: `${this.describe(node)}; ${this.describe(other)}`,

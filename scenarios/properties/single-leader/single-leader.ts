@@ -40,7 +40,7 @@ const SINGLE_LEADER: readonly PropertyInfo[] = [
   {
     id: 'one-answer-200',
     sentence:
-      'At most one running node would answer 200 on the leader endpoint, and at most one lease is valid by its owner’s clock, paused owners included.',
+      'At most one running node would return 200 on the leader endpoint, and at most one lease is valid by its owner’s clock, paused owners included.',
     requirements: ['C4', 'S0.7', 'S3.5'],
     kind: 'always',
   },

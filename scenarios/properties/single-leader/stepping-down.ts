@@ -68,9 +68,9 @@ export class SteppingDown {
     }
     this.report.violate('leader-steps-down', {
       node,
-      message: `${view.name(node)} still leads term ${state.durable.term}, although no quorum has answered it for longer than check-quorum allows.`,
+      message: `${view.name(node)} still leads term ${state.durable.term}, although no quorum has responded to it for longer than check-quorum allows.`,
       expected: `no leader without quorum contact for more than ${this.patience} µs at a heartbeat, of which there is one every ${this.interval} µs`,
-      seen: `${silentFor} µs on its own clock since it sent what a quorum answered, or was elected`,
+      seen: `${silentFor} µs on its own clock since it sent what a quorum acknowledged, or was elected`,
     });
   }
 }

@@ -144,10 +144,10 @@ export class TransferDeadline {
     this.report.violate('transfer-ends', {
       node,
       message: lasts
-        ? `${view.name(node)} has still not ended the transfer to ${view.name(transfer.target)} that it began in term ${each.term}.`
-        : `${view.name(node)} has not answered the request for the transfer that it began in term ${each.term}.`,
+        ? `${view.name(node)} has still not ended the transfer to ${view.name(transfer.target)} that it started in term ${each.term}.`
+        : `${view.name(node)} has not responded to the request for the transfer that it started in term ${each.term}.`,
       expected: `an end within the election timeout of ${this.timeout} µs`,
-      seen: `${lasts ? `the transfer, ${transfer.announced ? 'announced' : 'not announced'}` : 'no answer'}, as ${state.role.kind} in term ${state.durable.term}`,
+      seen: `${lasts ? `the transfer, ${transfer.announced ? 'announced' : 'not announced'}` : 'no response'}, as ${state.role.kind} in term ${state.durable.term}`,
     });
   }
 }

@@ -60,7 +60,7 @@ export class NewestWord {
 }
 
 function wordsOf(view: LeaderView | null): string {
-  if (view === null) return 'no word';
+  if (view === null) return 'no update';
   const online = view.online.map((each) => (each === undefined ? '?' : each ? 'on' : 'off'));
   return `of term ${view.term}: ${online.join(' ')}`;
 }

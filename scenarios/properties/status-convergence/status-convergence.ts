@@ -380,7 +380,7 @@ export class WithinReach {
       this.report.violate('heard-leader-counts', {
         node,
         others: id === node || id === told.from ? [told.from] : [told.from, id],
-        message: `${view.name(node)} goes by the word of ${view.name(told.from)}, which does not hear it.`,
+        message: `${view.name(node)} uses the view of ${view.name(told.from)}, which does not hear it.`,
         expected: `${view.name(id)} ${word(sees)}, as it sees it`,
         seen: word(lists),
       });

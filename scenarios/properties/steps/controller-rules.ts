@@ -17,18 +17,18 @@ const ANSWERS = {
 export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'blank-ignores-raft',
-    sentence: 'A controller that belongs to no cluster neither answers nor acts on a message of Raft.',
+    sentence: 'A controller that belongs to no cluster neither responds to nor acts on a message of Raft.',
     requirements: ['S2.8'],
     on: RAFT_MESSAGES,
     when: ({ was }) => was.cluster === 0,
     wrong: ({ before, after, sent }) =>
       after === before && sent.length === 0 ? null : 'takes part in Raft before it belongs to a cluster',
-    expected: 'no change and no answer',
+    expected: 'no change and no response',
   }),
   controllerRule({
     id: 'beats-reach-every-peer',
     sentence:
-      "At each beat a controller sends every peer a heartbeat that echoes the newest of the peer's own, and adds its view exactly if it holds a lease.",
+      "At each heartbeat a controller sends every peer a heartbeat that echoes the newest of the peer's own, and adds its view exactly if it holds a lease.",
     requirements: ['S1.3', 'S1.6'],
     on: ['beat timer'],
     wrong(step) {
@@ -43,7 +43,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
         if (beat.sentAt !== now || beat.echo !== peer.heardSentAt)
           return `sends ${step.name(id)} a heartbeat with a wrong time`;
         if ((beat.view !== null) !== leads)
-          return leads ? 'keeps its view to itself' : 'sends its view without a lease';
+          return leads ? 'does not send its view' : 'sends its view without a lease';
       }
       return null;
     },
@@ -86,7 +86,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       const other = after.configuration.members.find(
         ({ id, incarnation }) => id !== node && is.status.peers[id]?.incarnation !== incarnation,
       );
-      return other === undefined ? null : `does not watch the present incarnation of ${step.name(other.id)}`;
+      return other === undefined ? null : `does not watch the current incarnation of ${step.name(other.id)}`;
     },
     expected: 'a peer for each member',
   }),
@@ -131,7 +131,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'questions-are-answered',
     sentence:
-      'A controller answers a greeting, a charter and each request of a join in the same step, and a request for a comparison if it has a view as leader.',
+      'A controller responds to a hello, a charter and each request of a join in the same step, and a request for a comparison if it has a view as leader.',
     requirements: ['S0.2', 'S0.5', 'S1.2', 'S2.7'],
     on: Object.keys(ANSWERS) as (keyof typeof ANSWERS)[],
     when({ node, from, message, was }) {
@@ -144,10 +144,10 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     wrong: (step) =>
       ANSWERS[step.cause].some((kind) => sentTo(step, step.from, kind) !== undefined)
         ? null
-        : `does not answer the ${step.cause} of ${step.name(step.from)}`,
+        : `does not respond to the ${step.cause} of ${step.name(step.from)}`,
     protects: ({ cause }) =>
       cause === 'sync-request' ? 'active-sync' : cause.startsWith('join-') ? 'join-bounded' : undefined,
-    expected: 'an answer',
+    expected: 'a response',
   }),
   controllerRule({
     id: 'asks-are-redirected',
@@ -170,7 +170,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'late-answers-change-nothing',
     sentence:
-      'An answer to another ballot of a founding, or to another join or step of a join, advances nothing; a refusal by an earlier leader than the last one asked ends no request.',
+      'A response to another ballot of a bootstrap, or to another join or step of a join, advances nothing; a refusal by an earlier leader than the last one asked ends no request.',
     requirements: ['S0.3', 'S0.5', 'S2.8'],
     on: [
       ...(['founding-promise', 'founding-accepted', 'founding-outbid'] as const),
@@ -212,7 +212,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'founders-are-blank',
     sentence:
-      'A controller promises or accepts in a founding only while it knows no charter, belongs to no cluster and is reserved for none, and only for its present disk.',
+      'A controller promises or accepts in a bootstrap only while it knows no charter, belongs to no cluster and is reserved for none, and only for its current disk.',
     requirements: ['S0.5', 'S2.8'],
     on: ['founding-prepare', 'founding-accept'],
     wrong(step) {
@@ -221,17 +221,17 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
         return null;
       const { joining, founding } = was.membership;
       const { incarnation, reservation } = joining.target.slice;
-      if (message.to !== incarnation) return 'takes part in a founding in place of an earlier disk';
+      if (message.to !== incarnation) return 'takes part in a bootstrap in place of an earlier disk';
       const isTaken =
         was.cluster !== 0 || founding.durable.decided !== null || now < (reservation?.expiresAt ?? 0);
-      return isTaken ? 'takes part in a founding, and already has a cluster' : null;
+      return isTaken ? 'takes part in a bootstrap, and already has a cluster' : null;
     },
     expected: 'neither a promise nor an acceptance',
   }),
   controllerRule({
     id: 'proposer-reports-to-itself',
     sentence:
-      'An attempt to found a cluster begins with the charter that its proposer has accepted last, if there is one.',
+      'An attempt to bootstrap a cluster starts with the charter that its proposer has accepted last, if there is one.',
     requirements: ['S0.5'],
     on: ['founding timer'],
     when: ({ was, is }) =>
@@ -241,7 +241,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     wrong: ({ was, is }) =>
       is.membership.founding.attempt?.reported === was.membership.founding.durable.accepted
         ? null
-        : 'begins an attempt without the charter that it has accepted',
+        : 'starts an attempt without the charter that it has accepted',
     expected: 'its own acceptance among the reports',
   }),
   controllerRule({
@@ -258,21 +258,23 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'proposed-joins-are-known',
     sentence:
-      'A leader whose log has the entry of its present join knows that it has proposed it, and so does not refuse the join for certain.',
+      'A leader whose log has the entry of its current join knows that it has proposed it, and so does not refuse the join for certain.',
     requirements: ['S2.5', 'S2.8'],
     only: 'new log',
     when: ({ is }) => is.membership.joining.leading.job?.step === 'entry',
     wrong({ after, is }) {
       const { job } = is.membership.joining.leading;
       const isInLog = after.configuration.members.some(({ incarnation }) => incarnation === job?.ticket);
-      return isInLog && job?.proposed === false ? 'takes a join for not proposed whose entry it has' : null;
+      return isInLog && job?.proposed === false
+        ? 'treats a join as not proposed although it has its entry'
+        : null;
     },
     expected: 'a join that counts as proposed',
   }),
   controllerRule({
     id: 'unfinished-joins-come-first',
     sentence:
-      'A leader begins no join of a node that an earlier join has added, until that node is recorded as bound or is removed again.',
+      'A leader starts no join of a node that an earlier join has added, until that node is recorded as bound or is removed again.',
     requirements: ['S2.5', 'S2.8'],
     on: ['join-ask', 'request', 'joining timer'],
     when: ({ was, is }) =>
@@ -285,14 +287,14 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       if (member === undefined || isFounders(member.incarnation)) return null;
       return replica.machine.bound[member.id]?.incarnation === member.incarnation
         ? null
-        : `checks ${step.name(member.id)} anew, whose join is not over`;
+        : `checks ${step.name(member.id)} again, whose join is not over`;
     },
-    expected: 'no answer until the earlier join has ended',
+    expected: 'no response until the earlier join has ended',
   }),
   controllerRule({
     id: 'changes-are-not-forgotten',
     sentence:
-      "A leader that has changed the configuration for an operator's request remembers that until it answers, and so does not refuse the request for certain.",
+      "A leader that has changed the configuration for an operator's request remembers that until it responds, and so does not refuse the request for certain.",
     requirements: ['S0.3'],
     when: ({ was, is }) =>
       was.membership.operating !== is.membership.operating &&
@@ -304,7 +306,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       )
         ? 'forgets that a request has changed the configuration'
         : null,
-    expected: 'a request that still counts as begun',
+    expected: 'a request that still counts as started',
   }),
   controllerRule({
     id: 'evictions-count-voters',
@@ -351,7 +353,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
       );
       return forgotten === undefined
         ? null
-        : `warns that it has no leader, and does not turn to ${step.name(forgotten.id)}`;
+        : `warns that it has no leader, and does not contact ${step.name(forgotten.id)}`;
     },
     expected: 'a hello to every other member at once',
   }),

@@ -20,7 +20,7 @@ export const ELECTION_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'votes-are-answered',
     sentence:
-      "Once its guard has passed, a member answers every request for a vote or pre-vote, and grants it exactly if the term, its earlier vote and the candidate's log allow it.",
+      "Once its guard has passed, a member responds to every request for a vote or pre-vote, and grants it exactly if the term, its earlier vote and the candidate's log allow it.",
     on: ['vote'],
     when: (step) => isAddressed(step) && !isGuarded(step),
     wrong(step) {
@@ -33,14 +33,14 @@ export const ELECTION_RULES: readonly Rule<Step>[] = [
       if (answer.granted !== isDeserved(step))
         return answer.granted ? `grants ${what} that it has to refuse` : `refuses ${what} without a reason`;
       const term = answer.granted ? message.term : after.durable.term;
-      return answer.term === term ? null : `answers with term ${answer.term} instead of ${term}`;
+      return answer.term === term ? null : `responds with term ${answer.term} instead of ${term}`;
     },
-    expected: 'the answer that term, vote and log call for',
+    expected: 'the response that term, vote and log call for',
   }),
   raftRule({
     id: 'stands-when-leader-is-silent',
     sentence:
-      'When its election timer fires, a member that has heard a leader within a heartbeat timeout changes nothing; any other forgets its leader and, if it is a voter, asks for pre-votes.',
+      'When its election timer fires, a member that has heard a leader within a heartbeat timeout changes nothing; any other forgets its leader and, if it is a voter, requests pre-votes.',
     on: ['election timer'],
     when: ({ before }) => before.role.kind !== 'leader' && !before.durable.removed,
     wrong(step) {
@@ -53,7 +53,7 @@ export const ELECTION_RULES: readonly Rule<Step>[] = [
       const isVoter = votes(before.configuration, node, before.durable.incarnation);
       return !isVoter || step.sent.some(isVoteRequest)
         ? null
-        : `asks for no pre-vote after ${silence} µs of silence`;
+        : `requests no pre-vote after ${silence} µs of silence`;
     },
     expected: 'an election after a heartbeat timeout without a leader, and not before',
   }),
@@ -67,14 +67,14 @@ export const ELECTION_RULES: readonly Rule<Step>[] = [
       if (durable.removed) return `becomes a ${role.kind} and knows that it was removed`;
       return votes(configuration, node, durable.incarnation)
         ? null
-        : `becomes a ${role.kind} and is no voter in its own configuration`;
+        : `becomes a ${role.kind} and is not a voter in its own configuration`;
     },
     expected: 'only voters start elections',
   }),
   raftRule({
     id: 'candidacy-starts-alone',
     sentence:
-      'A candidacy or pre-candidacy begins with its own vote alone, asks exactly the other voters, and claims a transfer only after TimeoutNow.',
+      'A candidacy or pre-candidacy starts with its own vote alone, asks exactly the other voters, and claims a transfer only after TimeoutNow.',
     on: ['election timer', 'vote-response', 'timeout-now'],
     when: startsCandidacy,
     wrong(step) {
@@ -82,7 +82,7 @@ export const ELECTION_RULES: readonly Rule<Step>[] = [
       const { role, configuration, durable } = after;
       if (role.kind !== 'candidate' && role.kind !== 'pre-candidate') return null;
       if (role.granted.length !== 1 || role.granted[0] !== node)
-        return `begins as a ${role.kind} with other votes than its own`;
+        return `starts as a ${role.kind} with other votes than its own`;
       const preVote = role.kind === 'pre-candidate';
       for (const { id, incarnation, suffrage } of configuration.members) {
         const asked = sentTo(step, id, 'vote');
@@ -95,7 +95,7 @@ export const ELECTION_RULES: readonly Rule<Step>[] = [
         if (asked.transfer !== (cause === 'timeout-now'))
           return asked.transfer
             ? 'claims a transfer without TimeoutNow'
-            : 'does not say that its leader told it to stand';
+            : 'does not say that its leader told it to campaign';
       }
       return null;
     },
@@ -137,7 +137,7 @@ export const ELECTION_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'leadership-starts-afresh',
     sentence:
-      'A new leader appends an entry of its term, turns to every member at once, and assumes neither matching logs nor contact.',
+      'A new leader appends an entry of its term, contacts every member at once, and assumes neither matching logs nor contact.',
     only: 'new role',
     when: ({ before, after }) => after.role.kind === 'leader' && before.role.kind !== 'leader',
     wrong(step) {
@@ -146,17 +146,17 @@ export const ELECTION_RULES: readonly Rule<Step>[] = [
       if (role.kind !== 'leader') return null;
       const first = lastIndexOf(before.durable.log) + 1;
       if (role.firstIndex !== first || entryOf(durable.log, first)?.term !== durable.term)
-        return 'begins to lead without an entry of its term';
+        return 'becomes leader without an entry of its term';
       const { members } = before.configuration;
       if (role.electedAt !== now || (role.quorumSentAt >= 0 && majorityOf(members) > 1))
-        return 'begins to lead with contact that it has not had';
+        return 'becomes leader with contact that it has not had';
       for (const { id } of members) {
         if (id === node) continue;
         const peer = role.progress[id];
         if (peer === undefined || sentTo(step, id, 'append') === undefined)
-          return `begins to lead without a word to ${step.name(id)}`;
+          return `becomes leader without a message to ${step.name(id)}`;
         if (peer.match > 0 || peer.ackedSentAt >= 0 || peer.ackedRound >= 0)
-          return `begins to lead with an answer that ${step.name(id)} has not given`;
+          return `becomes leader with a response that ${step.name(id)} has not given`;
       }
       return null;
     },
@@ -198,7 +198,7 @@ export const ELECTION_RULES: readonly Rule<Step>[] = [
         message.term >= durable.term &&
         (role.kind === 'follower' || role.kind === 'pre-candidate') &&
         votes(configuration, node, durable.incarnation);
-      if (obeys) return after.durable.term > message.term ? null : 'does not stand after TimeoutNow';
+      if (obeys) return after.durable.term > message.term ? null : 'does not campaign after TimeoutNow';
       return after === before ? null : `acts on a TimeoutNow of term ${message.term} that it has to ignore`;
     },
     expected: 'an election exactly if the leader of its term hands over to it',

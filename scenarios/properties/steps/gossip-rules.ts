@@ -48,7 +48,7 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'suspects-only-the-silent',
     sentence:
-      'A controller suspects a node exactly when a probe has had no answer, neither directly nor through the others that it has asked; only the answer to that very probe counts.',
+      'A controller suspects a node exactly when a probe has had no response, neither directly nor through the others that it has asked; only the response to that very probe counts.',
     requirements,
     on: ['gossip-ack', 'gossip timer'],
     when: ({ was }) => was.membership.gossip.probe !== null,
@@ -60,8 +60,8 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
         const isAnswered = probe.answered || (message.relay === null && message.sequence === probe.sequence);
         if (is.membership.gossip.probe?.answered === isAnswered) return null;
         return isAnswered
-          ? 'overlooks the answer to its probe'
-          : 'takes another answer for that to its probe';
+          ? 'overlooks the response to its probe'
+          : 'mistakes another response for that to its probe';
       }
       let others = 0;
       for (const {
@@ -89,7 +89,7 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'the-dead-are-probed',
     sentence:
-      'While a controller holds a node for dead, every fifth probe goes to a node that is dead or unknown to it.',
+      'While a controller considers a node dead, every fifth probe goes to a node that is dead or unknown to it.',
     requirements,
     on: ['gossip timer'],
     when({ was, is }) {
@@ -135,7 +135,7 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'probes-are-passed-on',
     sentence:
-      "A controller answers a probe, probes a node on another's request, and passes the answer back, each under the number of the original probe.",
+      "A controller responds to a probe, probes a node on another's request, and passes the response back, each under the number of the original probe.",
     requirements,
     on: MESSAGES,
     when: ({ message }) => message.kind !== 'gossip-ack' || message.relay !== null,
@@ -152,12 +152,12 @@ export const GOSSIP_RULES: readonly Rule<ControllerStep>[] = [
         const answer = sentTo(step, from, 'gossip-ack');
         return answer?.sequence === sequence && answer.relay?.node === relay?.node
           ? null
-          : `does not answer the probe of ${step.name(from)}`;
+          : `does not respond to the probe of ${step.name(from)}`;
       }
       const passed = sentTo(step, relay?.node ?? -1, 'gossip-ack');
       return passed?.relay === null && passed.sequence === relay?.sequence
         ? null
-        : `does not pass the answer of ${step.name(from)} back`;
+        : `does not pass the response of ${step.name(from)} back`;
     },
     expected: 'the next message of the probe',
   }),

@@ -10,16 +10,16 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'appends-are-answered',
     sentence:
-      "A member answers every append of its leader, echoes its round and time, and accepts it exactly if its log agrees with the leader's before the entries; a refusal says where the logs may agree.",
+      "A member responds to every append of its leader, echoes its round and time, and accepts it exactly if its log agrees with the leader's before the entries; a refusal says where the logs may agree.",
     on: ['append'],
     when: isFromLeader,
     wrong(step) {
       const { from, message, before } = step;
       const { prevIndex } = message;
       const answer = sentTo(step, from, 'append-response');
-      if (answer === undefined) return `does not answer an append of ${step.name(from)}`;
+      if (answer === undefined) return `does not respond to an append of ${step.name(from)}`;
       if (answer.round !== message.round || answer.sentAt !== message.sentAt)
-        return 'answers with another round or time than that of the append';
+        return 'responds with another round or time than that of the append';
       if (answer.success !== holds(before.durable, prevIndex, message.prevTerm))
         return answer.success
           ? 'accepts an append that does not fit its log'
@@ -65,7 +65,7 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'snapshots-take-effect',
     sentence:
-      'A member installs a snapshot of its leader exactly if it reaches beyond its commit index, keeps the entries behind it if they agree with it, and acknowledges what it has committed.',
+      'A member installs a snapshot of its leader exactly if it reaches beyond its commit index, keeps the entries after it if they agree with it, and acknowledges what it has committed.',
     on: ['snapshot'],
     when: isFromLeader,
     wrong(step) {
@@ -120,7 +120,7 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'appends-tell-the-truth',
     sentence:
-      "An append carries the leader's present round, clock and commit index, and no more entries than its settings allow.",
+      "An append carries the leader's current round, clock and commit index, and no more entries than its settings allow.",
     only: 'leader',
     when: ({ sent }) => sent.length > 0,
     wrong({ now, before, after, sent }) {
@@ -166,7 +166,7 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'lost-messages-are-sent-again',
     sentence:
-      'A leader sends unacknowledged entries or a snapshot again when the peer answers something that was sent two heartbeat intervals later, and a snapshot also after a heartbeat timeout without an answer.',
+      'A leader sends unacknowledged entries or a snapshot again when the peer responds to something that was sent two heartbeat intervals later, and a snapshot also after a heartbeat timeout without a response.',
     on: ['append-response', 'heartbeat timer'],
     only: 'leader',
     when: (step) => lostAt(step) >= 0,
@@ -175,14 +175,14 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
       const isSent =
         sentTo(step, peer, 'snapshot') !== undefined ||
         (step.from >= 0 && sentTo(step, peer, 'append') !== undefined);
-      return isSent ? null : `goes on waiting for ${step.name(peer)} to acknowledge what was lost`;
+      return isSent ? null : `keeps waiting for ${step.name(peer)} to acknowledge what was lost`;
     },
     expected: 'the entries or the snapshot once more',
   }),
   raftRule({
     id: 'refusals-move-back',
     sentence:
-      'A leader answers the refusal of its present guess or pipeline with an earlier guess or a snapshot, and sends nothing on a late refusal.',
+      'A leader responds to the refusal of its current guess or pipeline with an earlier guess or a snapshot, and sends nothing on a late refusal.',
     on: ['append-response'],
     when: ({ from, message, before }) =>
       !message.success &&
@@ -210,13 +210,13 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'heartbeats-reach-every-member',
     sentence:
-      'When its heartbeat timer fires, a leader that goes on begins a new round and sends to every member.',
+      'When its heartbeat timer fires, a leader that stays in office starts a new round and sends to every member.',
     on: ['heartbeat timer'],
     only: 'leader',
     wrong(step) {
       const { node, before, after } = step;
       if (before.role.kind !== 'leader' || after.role.kind !== 'leader') return null;
-      if (after.role.round <= before.role.round) return 'begins no new round';
+      if (after.role.round <= before.role.round) return 'starts no new round';
       for (const { id } of before.configuration.members) {
         if (
           id !== node &&
@@ -232,7 +232,7 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'compacts-as-configured',
     sentence:
-      'A member that appends takes a snapshot exactly if it has applied snapshotThreshold entries since the last one, and keeps trailingLogs entries behind it.',
+      'A member that appends takes a snapshot exactly if it has applied snapshotThreshold entries since the last one, and keeps trailingLogs entries before it.',
     only: 'new log',
     when: ({ cause }) => cause !== 'snapshot',
     wrong({ before, after }) {
@@ -252,7 +252,7 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
   }),
   raftRule({
     id: 'reads-wait-for-a-new-round',
-    sentence: 'A read that no lease covers waits for a round of heartbeats that begins after its arrival.',
+    sentence: 'A read that no lease covers waits for a round of heartbeats that starts after its arrival.',
     requirements: ['S3.3'],
     on: ['request'],
     only: 'leader',
@@ -261,14 +261,14 @@ export const REPLICATION_RULES: readonly Rule<Step>[] = [
       if (was.kind !== 'leader' || is.kind !== 'leader' || is.reads.length <= was.reads.length) return null;
       // Round 0 stands for the lease, and -1 for a round that has not begun.
       const round = is.reads.at(-1)?.round ?? 0;
-      return round <= 0 || round > was.round ? null : 'lets a round that began earlier confirm a read';
+      return round <= 0 || round > was.round ? null : 'lets a round that started earlier confirm a read';
     },
-    expected: 'a later round than the present one',
+    expected: 'a later round than the current one',
   }),
   raftRule({
     id: 'changes-leave-a-quorum',
     sentence:
-      'A leader removes or demotes a voter only if a majority of the remaining voters has answered within its lease timeout.',
+      'A leader removes or demotes a voter only if a majority of the remaining voters has responded within its lease timeout.',
     requirements: ['S0.3'],
     only: 'new log',
     when: ({ before, after }) =>

@@ -68,7 +68,7 @@ export const TERM_RULES: readonly Rule<Step>[] = [
       after.durable.term === before.durable.term || isFromMember(before, from, message.incarnation)
         ? null
         : `steps down in term ${before.durable.term} on a response from a node that is not a member`,
-    expected: 'no change on the word of a node outside its configuration',
+    expected: 'no change on a message from a node outside its configuration',
   }),
   raftRule({
     id: 'tells-stale-leaders',
@@ -88,7 +88,7 @@ export const TERM_RULES: readonly Rule<Step>[] = [
   raftRule({
     id: 'ignores-other-incarnations',
     sentence:
-      'A member neither answers nor acts on a message for another incarnation of its node, or on an append response from another incarnation of a peer.',
+      'A member neither responds to nor acts on a message for another incarnation of its node, or on an append response from another incarnation of a peer.',
     on: RAFT_MESSAGES,
     when({ from, message, before }) {
       if (message.kind !== 'append-response') return message.to !== before.durable.incarnation;
@@ -103,7 +103,7 @@ export const TERM_RULES: readonly Rule<Step>[] = [
       after === before && sent.length === 0
         ? null
         : `acts on a message (${cause}) that concerns another incarnation`,
-    expected: 'no change and no answer',
+    expected: 'no change and no response',
   }),
   raftRule({
     id: 'removed-members-are-silent',
@@ -150,7 +150,7 @@ export const TERM_RULES: readonly Rule<Step>[] = [
         ? null
         : `steps down ${silence} µs after its last quorum contact`;
     },
-    expected: 'it goes on leading',
+    expected: 'it remains leader',
   }),
 ];
 

@@ -28,10 +28,10 @@ export const RAFT_TIMER_RULES: readonly Rule<Step>[] = [
           cause === 'start' ||
           cause === 'election timer' ||
           sentTo(step, from, 'vote-response')?.granted === true;
-        if (!hasReason) return 'puts off its election without a reason';
+        if (!hasReason) return 'postpones its election without a reason';
       }
       if ((set & BIT.transfer) !== 0 && cause !== 'transfer timer' && hasTransfer(before))
-        return 'puts off the end of a transfer';
+        return 'postpones the end of a transfer';
       const wait = startsCandidacy(step) ? electionTimeout : heartbeatTimeout;
       return (
         otherRange(step, BIT.election, wait, 2 * wait) ??
@@ -78,7 +78,7 @@ export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
   controllerRule({
     id: 'deadlines-as-configured',
     sentence:
-      "A reservation, a step of a join, the wait for a binding and an operator's request each end after the time in the settings, counted from when they began.",
+      "A reservation, a step of a join, the wait for a binding and an operator's request each end after the time in the settings, counted from when they started.",
     requirements: ['S0.3', 'S2.5', 'S2.7'],
     when: ({ was: { membership: was }, is: { membership: is } }) =>
       was.joining !== is.joining || was.operating !== is.operating,

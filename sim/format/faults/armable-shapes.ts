@@ -19,22 +19,22 @@ const momentsOf = (message: Shape<string>) =>
     optional(
       'onSave',
       count(1, 1_000_000),
-      'Strikes not at once, but as the n-th save from here begins, which a crash loses.',
+      'Injected not immediately, but when the n-th save from now starts; a crash loses that save.',
     ),
     optional(
       'afterSave',
       count(1, 1_000_000),
-      'Strikes when the n-th save from here has become durable, and nothing that follows it has left.',
+      'Injected when the n-th save from now is durable, before any later effect leaves the node.',
     ),
     optional(
       'afterChange',
       count(1, 1_000_000),
-      'Strikes right after a program has made its n-th change to a file from here.',
+      "Injected right after a program's n-th file change from now.",
     ),
     optional(
       'afterSend',
       afterSendOf(message),
-      'Strikes right after the n-th message from here of a kind, which an isolation loses, for it is in flight.',
+      'Injected right after the n-th message of a kind from now; an isolation drops that message in flight.',
     ),
   ] as const;
 
@@ -138,7 +138,7 @@ function onePoint<R extends InjectionPoint>(shape: Shape<R>): Shape<R> {
       );
       if (points.length <= 1) return value;
       place.complain(found, {
-        found: 'several moments to strike at',
+        found: 'several triggers',
         expected: 'one of onSave, afterSave, afterChange, afterSend',
       });
       return UNREADABLE;

@@ -10,7 +10,7 @@ import { record, required } from '../yaml/record.ts';
 /** Every fault that a scenario can list, by the key that identifies it. */
 export function faultVariants(names: FaultNames): readonly Variant<TimedFault>[] {
   const { member } = names;
-  const node = required('node', member, 'The member that it hits.');
+  const node = required('node', member, 'The target member.');
   return [
     ...linkFaultVariants(names),
     ...armableVariants(names),
@@ -36,7 +36,7 @@ export function faultVariants(names: FaultNames): readonly Variant<TimedFault>[]
         required(
           'pause',
           record('pause: { node: NODE, for: DURATION }', [node, limited]),
-          'Stalls a member: its clock runs on, nothing is processed, what arrives waits.',
+          'Stalls a member: its clock runs on, nothing is processed, incoming messages are queued.',
         ),
       ]),
       ({ pause }) => ({ kind: 'pause', node: pause.node, for: pause.for }),
@@ -49,7 +49,7 @@ export function faultVariants(names: FaultNames): readonly Variant<TimedFault>[]
         required(
           'suspend',
           record('suspend: { node: NODE, for: DURATION }', [node, limited]),
-          "Suspends a member's machine, as a virtual machine can be: its clock stands still, nothing is processed, what arrives waits.",
+          "Suspends a member's machine, as a virtual machine can be: its clock stops, nothing is processed, incoming messages are queued.",
         ),
       ]),
       ({ suspend }) => ({ kind: 'pause', node: suspend.node, for: suspend.for, clock: 'stopped' }),

@@ -56,7 +56,7 @@ export function variant<K extends FaultWord, R extends { readonly at: Micros }>(
       shape,
       (record): TimedFault => ({ at: record.at, fault: to(record) }),
       (action) => {
-        if (!isOf(action.fault, word)) throw new Error(`this is no ${word}`);
+        if (!isOf(action.fault, word)) throw new Error(`this is not a ${word}`);
         return { at: action.at, ...from(action.fault) } as R;
       },
     ),

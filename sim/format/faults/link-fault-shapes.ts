@@ -14,11 +14,11 @@ export function linkFaultVariants({ anyNode, groups }: FaultNames): readonly Var
   const link = linkOf(anyNode);
   /** What can be slowed, made lossy or made to flap: one directed link, or every link of a node. */
   const linkOrNode = [
-    optional('link', link, 'The directed link that it hits; or else `node`.'),
+    optional('link', link, 'The target link (directed); alternatively `node`.'),
     optional(
       'node',
       anyNode,
-      'The node whose links it hits, those of its clients included, both ways; or else `link`.',
+      'The node whose links are affected in both directions, client links included; alternatively `link`.',
     ),
   ] as const;
   const everything = everythingOf(anyNode, link);
@@ -97,7 +97,7 @@ export function linkFaultVariants({ anyNode, groups }: FaultNames): readonly Var
         required(
           'heal',
           everything,
-          '`all`: every fault ends, paused nodes go on, and crashed ones restart. Otherwise the network faults of a node or of a link end.',
+          '`all`: every fault ends, paused nodes resume, and crashed ones restart. Otherwise the network faults of a node or of a link end.',
         ),
       ]),
       (r) => ({ kind: 'heal', target: r.heal }),
@@ -185,7 +185,7 @@ export function linkFaultVariants({ anyNode, groups }: FaultNames): readonly Var
             required('link', link, 'The directed link.'),
             limited,
           ]),
-          'Holds back what is sent on a link meanwhile, not what is in flight, and then delivers all of it at once, in order.',
+          'Buffers new messages on a link, not those in flight, and then delivers all of them at once, in order.',
         ),
       ]),
       ({ clog }) => ({ kind: 'clog', link: clog.link, for: clog.for }),

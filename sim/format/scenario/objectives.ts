@@ -33,13 +33,13 @@ const wait = single(durations, [1, LONGEST_DURATION]);
 export const OBJECTIVES = optional(
   'objectives',
   record('the objectives: { served, outage, p50, p95, p99 }', [
-    optional('served', anyShare, 'In which share of their requests clients get what they ask for.'),
-    optional('outage', wait, 'For how long no client may be served, while one asks.'),
-    optional('p50', wait, 'How long half of the requests may wait for an answer.'),
-    optional('p95', wait, 'How long 95 of a hundred requests may wait for an answer.'),
-    optional('p99', wait, 'How long 99 of a hundred requests may wait for an answer.'),
+    optional('served', anyShare, 'Min share of client requests that succeed.'),
+    optional('outage', wait, 'Max time in which no client is served while one is waiting.'),
+    optional('p50', wait, 'Max median request latency.'),
+    optional('p95', wait, 'Max 95th percentile of request latency.'),
+    optional('p99', wait, 'Max 99th percentile of request latency.'),
   ]),
-  'What clients are promised: a run that misses it fails. It is checked whatever `properties` names.',
+  'Service-level objectives: a run that misses one fails. They are checked regardless of `properties`.',
 );
 
 /** What a scenario says of the properties that are checked. */

@@ -30,7 +30,7 @@ export const SUMMARY = required(
 export const SEED = optional(
   'seed',
   seedShape,
-  'The seed of a run that is given no other: `--seed`, `--seeds` and the `seed` of a gate come before it. Shrinking writes it, because the smallest run may pass with other seeds. Default: one is drawn.',
+  'The default seed: `--seed`, `--seeds` and the `seed` of a gate override it. Shrinking writes it, because the smallest run may pass with other seeds. Default: random.',
 );
 
 /** The keys of `network:` */
@@ -38,7 +38,7 @@ export const NETWORK_FIELDS = [
   optional(
     'latency',
     anyTime,
-    'One-way delay between members, drawn evenly for each message. Default 1ms..10ms.',
+    'One-way delay between members, drawn uniformly for each message. Default 1ms..10ms.',
   ),
   optional('clientLatency', anyTime, 'One-way delay between clients and members. Default: as `latency`.'),
   optional('loss', range(percentages), 'Share of the messages that are lost. Default 0%.'),
@@ -51,16 +51,16 @@ export const NETWORK_FIELDS = [
 ] as const;
 
 /** What `network:` is for. */
-export const NETWORK_DOC = 'The network where no fault says otherwise.';
+export const NETWORK_DOC = 'The network in the absence of faults.';
 
 /** `disk:` and `clocks:` */
 export const MACHINE_FIELDS = [
   optional(
     'disk',
     record('the disks: { latency }', [
-      optional('latency', anyTime, 'How long a save takes, drawn evenly for each. Default 0s..10ms.'),
+      optional('latency', anyTime, 'How long a save takes, drawn uniformly for each. Default 0s..10ms.'),
     ]),
-    'The disks where no fault says otherwise.',
+    'The disks in the absence of faults.',
   ),
   optional(
     'clocks',
@@ -71,7 +71,7 @@ export const MACHINE_FIELDS = [
         "Each clock's rate error is drawn from ± this. Default 0ppm.",
       ),
     ]),
-    'The clocks where no fault says otherwise.',
+    'The clocks in the absence of faults.',
   ),
 ] as const;
 

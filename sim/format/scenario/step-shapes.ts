@@ -12,7 +12,7 @@ const name = text('one line of text', '.*', 300);
 const crashAtSave = optional(
   'crashAtSave',
   count(1, 100),
-  'The node crashes as it begins this save of the step.',
+  'The node crashes as it starts this save of the step.',
 );
 
 type StepOf<K> = Extract<OrderedStep, { readonly kind: K }>;
@@ -60,7 +60,7 @@ export function stepShape(anyNode: Shape<string>, body: Shape<Plain>): Shape<Ord
     variant(
       'request',
       record('a request: { request: BODY, node: NODE }', [
-        required('request', body, 'What is asked for.'),
+        required('request', body, 'The body of the request.'),
         node,
         crashAtSave,
       ]),

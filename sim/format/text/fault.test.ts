@@ -41,7 +41,7 @@ describe('a fault in words', () => {
     [{ kind: 'crash', node: '@leader' }, 'crash @leader', ['@leader']],
     [{ kind: 'crash', node: 'a', for: 8_000_000 }, 'crash a, back after 8 s', ['a']],
     [{ kind: 'crash', node: 'a', signal: 'SIGTERM' }, 'send SIGTERM to a', ['a']],
-    [{ kind: 'crash', node: 'a', when: { on: 'save', n: 1 } }, 'crash a as it begins its next save', ['a']],
+    [{ kind: 'crash', node: 'a', when: { on: 'save', n: 1 } }, 'crash a as it starts its next save', ['a']],
     [
       { kind: 'crash', node: 'a', when: { on: 'saved', n: 3 } },
       'crash a as its 3rd save from then on becomes durable',
@@ -49,12 +49,12 @@ describe('a fault in words', () => {
     ],
     [
       { kind: 'crash', node: 'a', when: { on: 'save', n: 12 } },
-      'crash a as it begins its 12th save from then on',
+      'crash a as it starts its 12th save from then on',
       ['a'],
     ],
     [
       { kind: 'crash', node: 'a', when: { on: 'save', n: 21 } },
-      'crash a as it begins its 21st save from then on',
+      'crash a as it starts its 21st save from then on',
       ['a'],
     ],
     [{ kind: 'crash', node: 'a', when: { on: 'send', n: 1 } }, 'crash a right after its next send', ['a']],

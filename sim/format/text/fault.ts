@@ -68,7 +68,7 @@ function formatWhen(when: StrikePoint | undefined): string {
       return '';
     case 'save':
       if (when.of === 'change') return ` right after its ${nth(when.n, 'change to a file')}`;
-      return ` as it begins its ${nth(when.n, 'save')}`;
+      return ` as it starts its ${nth(when.n, 'save')}`;
     case 'saved':
       return ` as its ${nth(when.n, 'save')} becomes durable`;
     case 'send':

@@ -2,5 +2,5 @@
 export function outcomeOf(code: string): string {
   // It never left its client, so nobody has refused it.
   if (code === 'CLIENT_QUEUE_FULL') return 'not sent';
-  return code === 'TIMEOUT' || code === 'NO_ANSWER' ? 'without an answer' : 'refused';
+  return code === 'TIMEOUT' || code === 'NO_ANSWER' ? 'without a response' : 'refused';
 }

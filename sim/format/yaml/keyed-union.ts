@@ -51,8 +51,8 @@ export function keyedUnion<T>(union: Union<T>): Shape<T> {
       }
       const other = meant.find((key) => key.value !== first.value);
       if (other !== undefined) {
-        const found = `${String(other.value)} beside ${String(first.value)}`;
-        place.complain(other, { found, expected: `one ${union.noun} in each item of the list` });
+        const found = `${String(other.value)} together with ${String(first.value)}`;
+        place.complain(other, { found, expected: `one ${union.noun} per list item` });
         return UNREADABLE;
       }
       const variant = union.variants.find(({ word }) => word === first.value);

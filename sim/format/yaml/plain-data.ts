@@ -21,7 +21,7 @@ export function readPlainData(text: string): PlainData {
   const { document, placeAt } = parsed(text);
   const [error] = document.errors;
   if (error !== undefined) {
-    const mistake = error.code === 'MULTIPLE_DOCS' ? 'a second document begins here' : error.message;
+    const mistake = error.code === 'MULTIPLE_DOCS' ? 'a second document starts here' : error.message;
     return { mistake, ...placeAt(error.pos[0]) };
   }
   const wrong: PlainData[] = [];

@@ -125,7 +125,7 @@ export function single(quantity: Quantity, bounds: Range = [-Infinity, Infinity]
 /** A range of a quantity, `a..b`, or a single value for both ends. */
 export function range(quantity: Quantity, bounds: Range = [-Infinity, Infinity]): Shape<Range> {
   const example = `${quantity.print(1)}..${quantity.print(1)}`;
-  const expected = `${quantity.expected}${formatBounds(quantity, bounds)}, or a range a..b of such`;
+  const expected = `${quantity.expected}${formatBounds(quantity, bounds)}, or a range a..b of these`;
   return {
     expected,
     read(node, place) {
@@ -133,7 +133,7 @@ export function range(quantity: Quantity, bounds: Range = [-Infinity, Infinity])
       const ends = text === null ? null : parseRange(quantity, text);
       if (ends !== null && ends[0] > ends[1]) {
         const nearest = `${quantity.print(ends[1])}..${quantity.print(ends[0])}`;
-        place.complain(node, { expected: 'a range that does not run backwards', nearest });
+        place.complain(node, { expected: 'a range with min at most max', nearest });
         return UNREADABLE;
       }
       if (ends !== null && ends[0] >= bounds[0] && ends[1] <= bounds[1]) return ends;

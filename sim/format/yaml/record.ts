@@ -140,7 +140,7 @@ function readKeys(node: Found, what: string, fields: readonly AnyField[], place:
       const { line } = place.source.lines.linePos(first.key.range?.[0] ?? 0);
       place.complain(key, {
         found: `the key ${name} a second time`,
-        expected: `it once (it stands in line ${line})`,
+        expected: `it once (first on line ${line})`,
       });
       sound = false;
     } else if (known.includes(name)) {

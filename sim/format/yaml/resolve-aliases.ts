@@ -78,7 +78,7 @@ class AliasResolver {
     for (const { key, value } of merges) {
       for (const source of isSeq(value) ? value.items : [value]) {
         if (!isMap(source)) {
-          this.report(key as Node, 'a merge of something else', 'a mapping behind <<, or a list of mappings');
+          this.report(key as Node, 'a merge of something else', 'a mapping after <<, or a list of mappings');
           continue;
         }
         for (const pair of source.items) {

@@ -73,7 +73,7 @@ export function count(min: number, max: number): Shape<number> {
 
 /** A whole number, or a range `3..7` of which one is drawn. */
 export function countRange(min: number, max: number): Shape<Range> {
-  const expected = `a whole number from ${min} to ${max}, or a range of such, as in ${min}..${max}`;
+  const expected = `a whole number from ${min} to ${max}, or a range such as ${min}..${max}`;
   return {
     expected,
     read(node, place) {
@@ -82,7 +82,7 @@ export function countRange(min: number, max: number): Shape<Range> {
       const from = wholeNumber(cut < 0 ? written : (written?.slice(0, cut) ?? null));
       const to = cut < 0 ? from : wholeNumber(written?.slice(cut + 2) ?? null);
       if (from !== null && to !== null && from > to) {
-        place.complain(node, { expected: 'a range that does not run backwards', nearest: `${to}..${from}` });
+        place.complain(node, { expected: 'a range with min at most max', nearest: `${to}..${from}` });
         return UNREADABLE;
       }
       if (from !== null && to !== null && from >= min && to <= max) return [from, to];

@@ -122,7 +122,7 @@ function syntaxProblem(
   }
   return {
     ...position,
-    found: `what is no YAML (${sentence(error.message)})`,
+    found: `invalid YAML (${sentence(error.message)})`,
     expected: `valid YAML 1.2${lookAlikeNear(text, error.pos[0], lines)}`,
     nearest: null,
   };

@@ -35,7 +35,7 @@ export class ArmedFaultTracker {
     if (missed === null) return null;
     const expected = `it at ${on} ${missed.n}`;
     return {
-      message: `An armed ${nameOf(missed.fault)} did not strike.`,
+      message: `An armed ${nameOf(missed.fault)} was not injected.`,
       expected,
       seen: `${on} ${missed.seen}`,
     };
@@ -57,7 +57,7 @@ export class ArmedFaultTracker {
     const seen = entry.seen + (entry.on === 'save' ? 1 : 0);
     if (seen === entry.n) return null;
     const expected = `${entry.on} ${entry.n}`;
-    const message = `An armed ${nameOf(fault)} struck at the wrong moment.`;
+    const message = `An armed ${nameOf(fault)} was injected at the wrong moment.`;
     return { message, expected, seen: `${entry.on} ${seen}` };
   }
 

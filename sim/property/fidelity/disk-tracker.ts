@@ -16,7 +16,7 @@ export class DiskTracker<T extends ProcessTypes> {
   /** The node begins a save. */
   begins(): Mismatch | null {
     if (!this.full) return null;
-    return { message: 'A save began on a full disk.', expected: 'a crash of the node', seen: 'a save' };
+    return { message: 'A save started on a full disk.', expected: 'a crash of the node', seen: 'a save' };
   }
 
   /** An image has taken the place of another. */
@@ -34,7 +34,11 @@ export class DiskTracker<T extends ProcessTypes> {
     this.kind = kind;
     this.image = undefined;
     if (!up) return null;
-    return { message: 'A node runs on whose disk was destroyed.', expected: 'a crash', seen: 'it is up' };
+    return {
+      message: 'A node keeps running although its disk was destroyed.',
+      expected: 'a crash',
+      seen: 'it is up',
+    };
   }
 
   /** The node starts, and finds this. */

@@ -49,7 +49,7 @@ export class DuplicateTracker {
     const off = this.doubled - this.expected;
     if (off * off <= 36 * this.variance + 50) return null;
     const expected = `about ${Math.round(this.expected)} of ${this.followed} messages twice`;
-    return { message: 'The rate of duplication is absurd.', expected, seen: `${this.doubled}` };
+    return { message: 'The duplication rate is implausible.', expected, seen: `${this.doubled}` };
   }
 
   /** Nothing more can come of the message that was followed. */

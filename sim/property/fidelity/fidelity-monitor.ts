@@ -105,7 +105,7 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
     this.acts(node, 'saved');
     const mismatch = record.endSave(this.view.now);
     if (mismatch !== null) {
-      const expected = 'the save under way, in its time';
+      const expected = 'the save in progress, in its time';
       this.fail(node, 'A save became durable that should not have.', expected, mismatch);
     }
   }
@@ -179,7 +179,12 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
     }
     const overdue = this.faultTracker.overdue(now);
     if (overdue !== null) {
-      this.fail(null, 'A fault outlived its time.', 'its end after its time', JSON.stringify(overdue));
+      this.fail(
+        null,
+        'A fault lasted longer than its duration.',
+        'its end after its time',
+        JSON.stringify(overdue),
+      );
     }
   }
 

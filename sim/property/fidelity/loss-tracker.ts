@@ -27,6 +27,6 @@ export class LossTracker {
     const off = this.losses - this.expected;
     if (off * off <= 64 * this.variance + 100) return null;
     const expected = `about ${Math.round(this.expected)} of ${this.sends} messages lost`;
-    return { message: 'The rate of loss is absurd.', expected, seen: `${this.losses}` };
+    return { message: 'The loss rate is implausible.', expected, seen: `${this.losses}` };
   }
 }

@@ -103,7 +103,7 @@ export class NodeRecord<T extends ProcessTypes> {
   /** The save under way is durable. Returns what is wrong with that, or null. */
   endSave(now: Micros): string | null {
     if (!this.up) return 'the node is down';
-    if (!this.saving) return 'no save is under way';
+    if (!this.saving) return 'no save is in progress';
     this.saving = false;
     this.freedAt = now;
     const took = now - this.saveBegan;

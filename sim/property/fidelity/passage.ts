@@ -23,7 +23,7 @@ function wrongDelay(link: LinkRecord, { sentAt, now, waited, queued, keepsOrder 
   const asSent = sentAt > link.changedAt;
   if (took < (asSent ? link.min : link.everMin)) {
     return {
-      message: 'A message came too early.',
+      message: 'A message arrived too early.',
       expected: `a delay of at least ${link.min} µs`,
       seen: `${took} µs`,
     };
@@ -32,7 +32,7 @@ function wrongDelay(link: LinkRecord, { sentAt, now, waited, queued, keepsOrder 
   const latest = keepsOrder ? link.latestInOrder(sentAt) : sentAt + (asSent ? link.max : link.everMax);
   if (mayBeLate || now <= latest) return null;
   return {
-    message: 'A message came too late.',
+    message: 'A message arrived too late.',
     expected: `a delay of at most ${link.max} µs`,
     seen: `${took} µs`,
   };

@@ -105,7 +105,7 @@ describe('world-fidelity keeps books', () => {
         },
       );
       const full = { kind: 'diskFull', node: 'a', for: 50_000 } as const;
-      expect(saidOf({ script: busy, faults: once(full) })).toBe('A save began on a full disk.');
+      expect(saidOf({ script: busy, faults: once(full) })).toBe('A save started on a full disk.');
     });
 
     it('a disk that stays full when there is room again', () => {
@@ -165,7 +165,9 @@ describe('world-fidelity keeps books', () => {
     it('a wiped disk under a node that runs on', () => {
       sabotage(NodePower.prototype, 'crash', () => undefined);
       const wipe = { kind: 'diskWipe', node: 'a', for: 1_000 } as const;
-      expect(saidOf({ script: busy, faults: once(wipe) })).toBe('A node runs on whose disk was destroyed.');
+      expect(saidOf({ script: busy, faults: once(wipe) })).toBe(
+        'A node keeps running although its disk was destroyed.',
+      );
     });
   });
 
@@ -289,12 +291,12 @@ describe('world-fidelity keeps books', () => {
 
     it('every message doubled on a link that duplicates some', () => {
       rated((own) => (own > 0 ? 1 : 0));
-      expect(saidOf(long)).toBe('The rate of duplication is absurd.');
+      expect(saidOf(long)).toBe('The duplication rate is implausible.');
     });
 
     it('no message doubled on a link that duplicates some', () => {
       rated(() => 0);
-      expect(saidOf(long)).toBe('The rate of duplication is absurd.');
+      expect(saidOf(long)).toBe('The duplication rate is implausible.');
     });
 
     it('a message doubled where nothing duplicates', () => {
@@ -327,10 +329,10 @@ describe('world-fidelity keeps books', () => {
         );
       };
       armedAt(1);
-      expect(saidOf({ script: busy, faults })).toBe(`An armed ${what} did not strike.`);
+      expect(saidOf({ script: busy, faults })).toBe(`An armed ${what} was not injected.`);
       repair();
       armedAt(-1);
-      expect(saidOf({ script: busy, faults })).toBe(`An armed ${what} struck at the wrong moment.`);
+      expect(saidOf({ script: busy, faults })).toBe(`An armed ${what} was injected at the wrong moment.`);
     });
   });
 });

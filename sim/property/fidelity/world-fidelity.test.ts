@@ -64,7 +64,7 @@ describe('world-fidelity', () => {
 
   it('catches a fault that does not end', () => {
     sabotage(LinkFaults.prototype, 'end', () => null);
-    expect(caught()).toBe('A fault outlived its time.');
+    expect(caught()).toBe('A fault lasted longer than its duration.');
   });
 
   it('catches a heal that heals nothing', () => {
@@ -151,8 +151,8 @@ describe('world-fidelity', () => {
   });
 
   it.each([
-    ['below', -10_000, 'A message came too early.'],
-    ['above', 300_000, 'A message came too late.'],
+    ['below', -10_000, 'A message arrived too early.'],
+    ['above', 300_000, 'A message arrived too late.'],
   ])('catches delays %s the profile', (_name, off, message) => {
     sabotage<object, [number, number], number>(Stream.prototype, 'int', (_self, int, min, max) => {
       const drawn = int(min, max);
@@ -180,7 +180,7 @@ describe('world-fidelity', () => {
       span: { chaos: 2_000_000_000, recovery: 0 },
     };
     const { violation } = run({ ...calm, properties: [WORLD_FIDELITY] });
-    expect(violation?.message).toBe('The rate of loss is absurd.');
+    expect(violation?.message).toBe('The loss rate is implausible.');
   });
 
   it('catches a loss where there should be none', () => {
@@ -195,7 +195,7 @@ describe('world-fidelity', () => {
       profile: { ...spec.profile, network },
       properties: [WORLD_FIDELITY],
     });
-    expect(violation?.message).toMatch(/absurd|loses none/);
+    expect(violation?.message).toMatch(/implausible|loses none/);
   });
 
   it('catches a clock that drifts more than the profile says', () => {

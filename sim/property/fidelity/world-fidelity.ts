@@ -19,7 +19,7 @@ export function worldFidelity<T extends ProcessTypes>(profile: WorldProfile): Pr
       {
         id: WORLD_FIDELITY,
         sentence:
-          'Links, disks, clocks and nodes do what their profile and the faults in force say, and nothing else.',
+          'Links, disks, clocks and nodes behave exactly as their profile and the active faults specify.',
         requirements: ['C2', 'C3'],
         kind: 'always',
       },

@@ -42,7 +42,7 @@ export function queueTests(start: () => Promise<TestedServer>): () => Machine {
     };
     first.begin();
     expect(await starter.start(...CAMPAIGN)).toBe(130);
-    await first.says('runs made for chaos');
+    await first.says('runs completed for chaos');
     await first.leave();
     const second = machine().begin();
     expect(await starter.start(...CAMPAIGN)).toBe(1);
@@ -63,12 +63,14 @@ export function queueTests(start: () => Promise<TestedServer>): () => Machine {
     other.begin();
     const ended = starter.start(...CAMPAIGN);
     await old.says(
-      'not taking part in chaos, seeds 1..200: it was started with other code of Lockstep (c0de00000000c0de) than this worker has (0ld0000000000000)',
+      'not joining chaos, seeds 1..200: it was started with a different build of Lockstep (c0de00000000c0de) than this worker has (0ld0000000000000)',
     );
-    await edited.says('chaos, or a file that it needs, is not the same here (ed17ed) as there (5ce7a310)');
-    await other.says('the variable LIMIT, which chaos reads, is not the same here as there');
+    await edited.says(
+      'chaos, or a file that it needs, differs between this machine (ed17ed) and the campaign (5ce7a310)',
+    );
+    await other.says('the variable LIMIT, which chaos reads, differs between this machine and the campaign');
     // Which of the workers comes first is open.
-    for (const reason of [/does not take part: .*other code/, /does not take part: .*not the same here/])
+    for (const reason of [/cannot join: .*a different build/, /cannot join: .*differs between this machine/])
       await expect.poll(() => starter.stderr, { timeout: 20_000 }).toMatch(reason);
     right.begin();
     expect(await ended).toBe(1);

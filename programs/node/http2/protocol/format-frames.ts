@@ -13,7 +13,7 @@ const ALL_FLAGS = 0x2f;
 const ROUTINE: Readonly<Record<number, string>> = {
   [FRAME.settings]: 'settings',
   [FRAME.ping]: 'a ping',
-  [FRAME.windowUpdate]: 'room for more data',
+  [FRAME.windowUpdate]: 'a window update',
 };
 
 /** What HTTP/2 frames say: requests by method and path, responses by status, and data as far as it is text. Null: they are none. */
@@ -34,8 +34,8 @@ function isFrame(frame: Frame): boolean {
 function formatContent({ type, payload }: Frame): readonly string[] {
   if (type === FRAME.headers) return formatHeaders(payload);
   if (type === FRAME.data && payload.length > 0) return [formatData(payload)];
-  if (type === FRAME.reset) return ['the reset of a request'];
-  return type === FRAME.goaway ? ['the end of a session'] : [];
+  if (type === FRAME.reset) return ['a stream reset'];
+  return type === FRAME.goaway ? ['a disconnect'] : [];
 }
 
 function formatHeaders(block: Buffer): readonly string[] {

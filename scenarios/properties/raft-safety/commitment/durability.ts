@@ -176,7 +176,7 @@ export class Durability {
     this.watch.violate(
       'durable-before-send',
       node,
-      `${this.watch.name(node)} asks for votes in term ${term} before its vote for itself is durable.`,
+      `${this.watch.name(node)} requests votes in term ${term} before its vote for itself is durable.`,
       `term ${term} and its own vote on disk`,
       image === undefined ? 'a blank disk' : `term ${image.term} and vote ${image.vote} on disk`,
     );

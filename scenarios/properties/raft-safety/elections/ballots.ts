@@ -116,7 +116,7 @@ export class Ballots {
     this.watch.violate(
       'counts-only-members',
       node,
-      `${this.watch.name(node)} counts ${this.watch.name(voter)}, which is no voter in its configuration.`,
+      `${this.watch.name(node)} counts ${this.watch.name(voter)}, which is not a voter in its configuration.`,
       'only voters of its own active configuration are counted',
       `${this.watch.name(voter)} among those counted`,
       voter,

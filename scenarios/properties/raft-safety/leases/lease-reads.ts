@@ -62,7 +62,7 @@ export class LeaseReads {
         'reads-by-lease',
         node,
         `${name} serves a read by its lease, though reads are set to read-index.`,
-        'a round that a quorum has answered since',
+        'a round that a quorum has acknowledged since',
         'none',
       );
       return;
@@ -71,7 +71,7 @@ export class LeaseReads {
       'reads-by-lease',
       node,
       `${name} serves a read without a round of messages and without a valid lease.`,
-      'a lease valid on its own clock, or a round that a quorum has answered since',
+      'a lease valid on its own clock, or a round that a quorum has acknowledged since',
       until < 0 ? 'no lease' : `a lease that ended ${now - until} µs ago`,
     );
   }

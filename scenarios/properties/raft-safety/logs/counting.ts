@@ -65,7 +65,7 @@ export class Counting {
       'counts-only-members',
       node,
       `${this.watch.name(node)} assumes quorum contact, but a majority of the voters in its configuration has not responded.`,
-      `answers of a majority of {${describeMembers(members, this.watch)}} to what it sent at ${quorumSentAt} or later, by its own clock`,
+      `responses of a majority of {${describeMembers(members, this.watch)}} to what it sent at ${quorumSentAt} or later, by its own clock`,
       describeProgress(state.configuration, progress, node, 'ackedSentAt', quorumSentAt),
     );
   }
@@ -85,7 +85,7 @@ export class Counting {
         'counts-only-members',
         node,
         `${this.watch.name(node)} serves a read for which a majority of the voters of its configuration has not confirmed that it still leads.`,
-        `answers of a majority of {${describeMembers(after.configuration.members, this.watch)}} to round ${read.round} or later`,
+        `responses of a majority of {${describeMembers(after.configuration.members, this.watch)}} to round ${read.round} or later`,
         describeProgress(after.configuration, progress, node, 'ackedRound', after.role.round),
       );
     }

@@ -80,7 +80,7 @@ export class Replication {
       'bounded-windows',
       node,
       `${this.watch.name(node)} keeps more than its settings allow.`,
-      `at most ${maxPending} proposals, ${maxPending} reads, ${maxInflight} appends on their way to a peer`,
+      `at most ${maxPending} proposals, ${maxPending} reads, ${maxInflight} appends in flight to a peer`,
       `${role.proposals.length} proposals, ${role.reads.length} reads, ${longest} appends`,
     );
   }

@@ -221,7 +221,7 @@ export class ClientPromises {
     this.watch.violate(
       'reads-return-the-state',
       node,
-      `${this.watch.name(node)} answers a read of key ${body.query.key} with a value that the key does not have at ${index}.`,
+      `${this.watch.name(node)} serves a read of key ${body.query.key} with a value that the key does not have at ${index}.`,
       `${expected}`,
       `${answer}`,
     );

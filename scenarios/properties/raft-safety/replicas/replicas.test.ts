@@ -103,8 +103,8 @@ describe('exactly-once', () => {
     const b = retried();
     apply(b, 1, 5, [null, 9], [session(2, 2, 4, 8)]);
     expect(b.violations[0]?.detail).toMatchObject({
-      expected: 'sessions {2: number 2 at 4, answered {"kind":"put","previous":7}}',
-      seen: 'sessions {2: number 2 at 4, answered {"kind":"put","previous":8}}',
+      expected: 'sessions {2: number 2 at 4, returned {"kind":"put","previous":7}}',
+      seen: 'sessions {2: number 2 at 4, returned {"kind":"put","previous":8}}',
     });
   });
 });

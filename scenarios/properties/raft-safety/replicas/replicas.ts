@@ -41,7 +41,7 @@ export class Replicas {
       this.watch.violate(
         'exactly-once',
         node,
-        `The client sessions of ${this.watch.name(node)} at ${applied} are not those that the committed log makes: a retry would be taken for new, or a new command for a retry.`,
+        `The client sessions of ${this.watch.name(node)} at ${applied} are not those that the committed log produces: a retry would be treated as new, or a new command as a retry.`,
         this.headIs(applied)
           ? `sessions ${describeSessions(this.fold.sessions, sessions)}`
           : 'those of the committed log, folded up to there',
@@ -76,7 +76,7 @@ export class Replicas {
       this.watch.violate(
         'snapshot-fold',
         node,
-        `The snapshot of ${this.watch.name(node)} at ${after.index} is not what the committed log makes.`,
+        `The snapshot of ${this.watch.name(node)} at ${after.index} is not what the committed log produces.`,
         `the fold of the committed log up to ${after.index}${entry === undefined ? '' : `, in term ${entry.term}`}`,
         `term ${after.term}, ${describeMachine(after.machine)}`,
       );
@@ -121,7 +121,7 @@ export class Replicas {
       node,
       property === 'exactly-once'
         ? `A retry has taken effect on ${this.watch.name(node)}, which has applied up to ${applied}.`
-        : `The replicated state of ${this.watch.name(node)} at ${applied} is not what the committed log makes.`,
+        : `The replicated state of ${this.watch.name(node)} at ${applied} is not what the committed log produces.`,
       this.headIs(applied) ? this.described() : 'the fold of the committed log',
       describeMachine(machine),
     );
@@ -166,7 +166,7 @@ function describeSessions(sessions: readonly SessionLike[], others: readonly Ses
 }
 
 function describeSession({ id, sequence, result, usedAt }: SessionLike): string {
-  const answer = result === undefined ? '' : `, answered ${JSON.stringify(result)}`;
+  const answer = result === undefined ? '' : `, returned ${JSON.stringify(result)}`;
   return `${id}: number ${sequence} at ${usedAt}${answer}`;
 }
 
