@@ -104,7 +104,7 @@ describe('a release that cannot be had', () => {
     project.write({ 'package.json': { scripts: { build: 'echo the compiler is missing && exit 1' } } });
     project.release('v1');
     expect(await refusal('v1')).toMatch(
-      /v1 cannot be built: npm run build says[^]*\nthe compiler is missing/,
+      /v1 cannot be built: npm run build reports[^]*\nthe compiler is missing/,
     );
     expect(readdirSync(join(project.cache, 'lockstep/releases'))).toEqual([]);
   });

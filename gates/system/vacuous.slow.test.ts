@@ -170,7 +170,7 @@ it('names the cause everywhere', async () => {
   await campaignOf(nodes, ANN, '--junit', 'results.xml');
   const junit = readFileSync(join(sandbox.directory, 'results.xml'), 'utf8');
   expect(junit).toMatch(/<error type="vacuous" message="none of \d+ requests succeeded: /);
-  expect(junit).toContain('at last with: Error: no settings (ended.ts:1:7)');
+  expect(junit).toContain('last with: Error: no settings (ended.ts:1:7)');
 
   const backend = createBackend(sandbox.host());
   const run = ['--system', './system.ts', '--seed', '1', '--duration', '30s'];

@@ -240,7 +240,7 @@ describe('what a system looks at', () => {
         return this.#count;
       }
     }
-    expect(() => searchHere(single(new Hidden(), {}))).toThrow('holds a Hidden');
+    expect(() => searchHere(single(new Hidden(), {}))).toThrow('contains a Hidden');
     const closure = single(() => 0, { step: (last) => () => last() + 1 });
     expect(() => searchHere(closure)).toThrow('contains a closure');
     let calls = 0;

@@ -39,7 +39,7 @@ describe('no-storm', () => {
       property: 'no-storm',
       node: 'a',
       others: ['b'],
-      message: 'A storm: 1000 events within 10000 µs. Most frequent: a sends b ping.',
+      message: 'Event storm: 1000 events within 10000 µs. Most frequent: a sends b ping.',
       expected: 'at most 1000 events in a second of virtual time',
     });
     expect(result.violation?.seen).toMatch(
@@ -90,7 +90,7 @@ describe('no-storm', () => {
     expect(violation).toMatchObject({
       property: 'no-storm',
       atMicros: 0,
-      message: 'A storm: 5000 events within 0 µs. Most frequent: timer now of a fires.',
+      message: 'Event storm: 5000 events within 0 µs. Most frequent: timer now of a fires.',
     });
   });
 

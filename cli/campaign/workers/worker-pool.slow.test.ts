@@ -157,7 +157,7 @@ it('a thread that finds another scenario than the campaign began with makes no r
   const setup = { scenario: './mine.yaml', changes, digest: bench.scenarioDigest, out: 'out', rerun: [] };
   expect(new WorkerTasks(setup, sandbox.host(), bench, yieldNow)).toBeDefined();
   bench.scenarioDigest = 'changed';
-  expect(() => new WorkerTasks(setup, sandbox.host(), bench, yieldNow)).toThrow('./mine.yaml was changed');
+  expect(() => new WorkerTasks(setup, sandbox.host(), bench, yieldNow)).toThrow('./mine.yaml changed while');
   const { runs } = await new WorkerTasks(
     { ...setup, digest: 'changed' },
     sandbox.host(),
