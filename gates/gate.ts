@@ -39,7 +39,7 @@ export interface GateSummary {
 }
 
 /**
- * Declares a vitest test that runs a system with many seeds, like `lockstep --system FILE --seeds 1..200`. In place of
+ * Declares a vitest test that runs a system with many seeds, as the command does with `--seeds 1..200`. In place of
  * a system, it takes the name or path of a scenario, such as a shrunk failure.
  *
  * ```ts

@@ -57,6 +57,13 @@ const RUN_BY: Readonly<Record<string, readonly [file: string, text: string]>> = 
   ],
   'npm install --save-dev bullmq ioredis': ['.ci/package.mjs', 'npm install --save-dev bullmq ioredis'],
   'npm install --save-dev vitest fast-check@4': ['.ci/package.mjs', "'fast-check', "],
+  ...Object.fromEntries(
+    ['npm install pg', 'cp reports/out/tickets-43/scenario.yaml lockstep/tickets-43.yaml'].map((command) => [
+      command,
+      ['cli/documents/tutorials.long.test.ts', "if (language === 'sh') output = runCommands(text)"],
+    ]),
+  ),
+  'npx vitest run dev/reference --update': ['dev/reference/api.test.ts', 'toMatchFileSnapshot'],
   'npm ci': ['.ci/gate.mjs', "'npm ci'"],
   'npm pack': ['.ci/package.mjs', "['pack', "],
   'npm test': ['.ci/jobs.mjs', 'npm test'],
@@ -182,7 +189,9 @@ describe('the README and the manual', () => {
   it('name files and folders that exist', () => {
     const paths = [...PAGES.values()].flatMap((page) =>
       [
-        ...page.matchAll(/`((?:core|sim|format|scenarios|reports|cli|gates|rules|docs|\.ci)\/[\w./-]*)`/g),
+        ...page.matchAll(
+          /`((?:core|sim|scenarios|reports|programs|live|cli|gates|dev|docs|examples|\.ci)\/[\w./-]*)`/g,
+        ),
       ].map(([, path = '']) => path),
     );
     const missing = paths.filter((path) => !existsSync(join(ROOT, path)));

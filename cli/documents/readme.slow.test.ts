@@ -15,7 +15,7 @@ import { Sandbox } from '../testing/sandbox.ts';
 function complaints(files: readonly string[]): string[] {
   const { options } = ts.parseJsonConfigFileContent(
     {
-      extends: './tsconfig.base.json',
+      extends: './dev/tsconfig/base.json',
       compilerOptions: {
         ...{ composite: false, declaration: false, emitDeclarationOnly: false, noEmit: true },
         types: ['node'],
@@ -25,7 +25,8 @@ function complaints(files: readonly string[]): string[] {
     ts.sys,
     ROOT,
   );
-  const texts = new Map(files.map((file) => [join(ROOT, file), block(file)]));
+  // A checkout has no folder `lockstep`, and the compiler resolves no import in one that is missing.
+  const texts = new Map(files.map((file) => [join(ROOT, file.replace(/^lockstep\//, '')), block(file)]));
   const host = ts.createCompilerHost(options);
   const fromDisk = host.getSourceFile.bind(host);
   host.fileExists = (path) => texts.has(path) || ts.sys.fileExists(path);
@@ -44,7 +45,7 @@ function complaints(files: readonly string[]): string[] {
 }
 
 const debugging = manual.get('docs/debugging.md') ?? '';
-const gettingStarted = manual.get('docs/getting-started.md') ?? '';
+const protocolTutorial = manual.get('docs/test-a-protocol.md') ?? '';
 
 /** The property that the failure violates which is to be debugged, and the seed that it is shown for. */
 const [, violated = '', shownSeed = ''] = /^VIOLATED {2}(\S+) {2}\S+, seed (\d+)$/m.exec(debugging) ?? [];
@@ -70,7 +71,7 @@ describe('the README and the manual', () => {
   it('have examples that compile where they belong', () => {
     const files = [
       ...['ring.ts', 'ring-seeds.ts', 'ring.test.ts', 'history.ts'],
-      ...['tickets.ts', 'tickets.test.ts', 'unique-tickets.ts'],
+      ...['lockstep/tickets.ts', 'lockstep/tickets.test.ts', 'unique-tickets.ts'],
       'scenarios/properties/log-size.ts',
     ];
     expect(complaints(files)).toEqual([]);
@@ -182,18 +183,22 @@ describe('the README and the manual', () => {
     const write = (path: string, text: string): void => {
       writeFileSync(join(sandbox.directory, path), text);
     };
-    const system = block('tickets.ts');
+    const system = block('lockstep/tickets.ts');
     const campaign = ['--system', 'lockstep/tickets.ts', '--seeds', '1..100', '--jobs', '1'];
     expect(await sandbox.run(bench, 'init')).toBe(0);
     expect(await sandbox.run(bench, ...campaign)).toBe(1);
     const shown = transcript('npx lockstep --system lockstep/tickets.ts --seeds 1..100');
     expect(timeless(sandbox.stdout).join('\n')).toContain(shown.join('\n'));
     const shrunk = readFileSync(join(sandbox.directory, 'reports/out/tickets-43/scenario.yaml'), 'utf8');
-    const documented = block('tickets-43.yaml').replace(/(?<=simulator: )\w+/, sandbox.codeDigest);
+    const documented = block('reports/out/tickets-43/scenario.yaml').replace(
+      /(?<=simulator: )\w+/,
+      sandbox.codeDigest,
+    );
     expect(parse(documented)).toEqual(parse(shrunk));
 
     const [, before = '', save = '', after = ''] =
-      /<!-- change: tickets.ts -->\n\n```diff\n-(.*)\n (.*)\n\+(.*)\n```/.exec(gettingStarted) ?? [];
+      /<!-- change: lockstep\/tickets.ts -->\n\n```diff\n-(.*)\n (.*)\n\+(.*)\n```/.exec(protocolTutorial) ??
+      [];
     expect(system.split(`${before}\n${save}\n`)).toHaveLength(2);
     write('lockstep/tickets.ts', system.replace(`${before}\n${save}`, `${save}\n${after}`));
     expect(await sandbox.run(bench, 'replay', 'reports/out/tickets-43/shrunk/trace.jsonl')).toBe(0);
@@ -203,7 +208,7 @@ describe('the README and the manual', () => {
 
   it('have a monitor that finds the same bug', async () => {
     const sandbox = new Sandbox();
-    const system = block('tickets.ts')
+    const system = block('lockstep/tickets.ts')
       .replace("from 'lockstep';", "from 'lockstep';\nimport { uniqueTickets } from './unique-tickets.ts';")
       .replace('properties: [', 'properties: [uniqueTickets,');
     writeFileSync(join(sandbox.directory, 'tickets.ts'), system);

@@ -89,7 +89,7 @@ export const WORKFLOW_FILE: StarterFile = {
   purpose: 'runs the test on GitHub',
 };
 
-/** The system is the one of the README. */
+/** The system is the one of docs/test-a-protocol.md. */
 export const STARTER_FILES: readonly StarterFile[] = [
   { path: 'lockstep/tickets.ts', text: SYSTEM, purpose: 'a small system, with a bug' },
   { path: 'lockstep/tickets.test.ts', text: TEST, purpose: 'a test that finds the bug' },

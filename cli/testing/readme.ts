@@ -9,12 +9,14 @@ export const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 /** The README as it is. */
 export const readme = readFileSync(join(ROOT, 'README.md'), 'utf8');
 
-/** The pages of the manual by their path. The page about tests comes first, because another one also has a file `ring.ts`. */
+/**
+ * The pages of the manual by their path, with the guide for contributors. The page about tests comes first, because another one
+ * also has a file `ring.ts`.
+ */
 export const manual: ReadonlyMap<string, string> = new Map(
-  ['testing.md', ...readdirSync(join(ROOT, 'docs')).filter((file) => file.endsWith('.md'))].map((file) => {
-    const path = `docs/${file}`;
-    return [path, readFileSync(join(ROOT, path), 'utf8')];
-  }),
+  ['docs/testing.md', ...readdirSync(join(ROOT, 'docs')).map((file) => `docs/${file}`), 'CONTRIBUTING.md']
+    .filter((path) => path.endsWith('.md'))
+    .map((path) => [path, readFileSync(join(ROOT, path), 'utf8')]),
 );
 
 /** The README and all pages in one. */

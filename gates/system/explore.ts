@@ -8,7 +8,7 @@ import { directoryOf } from '../run/counterexample-files.ts';
 import { thisTest } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
 
-/** Options of {@link explore}, as those of `lockstep explore`. */
+/** Options of {@link explore}, the same as those of the command `explore`. */
 export interface ExploreOptions extends SearchBounds {
   /** Real-time limit, such as `30s`. Default: 1 minute. */
   readonly for?: string;

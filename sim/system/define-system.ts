@@ -240,7 +240,7 @@ export type SystemParts<S extends Settings = Settings> = Omit<SystemTemplate<S>,
 
 /**
  * Defines a system: nodes, workload, faults and properties. Export it by default to run it with
- * `lockstep --system FILE`, or pass it to `gate` in a test.
+ * `--system FILE`, or pass it to `gate` in a test.
  *
  * ```ts
  * export default defineSystem({

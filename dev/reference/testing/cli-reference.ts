@@ -1,0 +1,33 @@
+import { readRequest } from '../../../cli/options/read-request.ts';
+import { SUBCOMMANDS } from '../../../cli/subcommands.ts';
+import { GENERATED } from './generated.ts';
+
+/** `docs/cli.md`: the help of the command and of each subcommand, as Markdown. */
+export function cliReference(): string {
+  const blocks = [
+    GENERATED,
+    '# Command-line reference',
+    'This page has the `--help` of every command. In a checkout of Lockstep, write `npm run sim --` instead of `npx lockstep`. See also the [exit codes](ci.md#exit-codes) and the [environment variables of tests](testing.md#set-seeds-and-runs-from-the-environment).',
+    [
+      '- [no command](#runs-and-campaigns): one run, or a campaign',
+      ...SUBCOMMANDS.map(({ name, about }) => `- [${name}](#${name}): ${about}`),
+    ].join('\n'),
+    '## Runs and campaigns',
+    helpOf([]),
+    ...SUBCOMMANDS.flatMap(({ name }) => [`## ${name}`, helpOf([name])]),
+  ];
+  return `${blocks.join('\n\n')}\n`;
+}
+
+function helpOf(command: readonly string[]): string {
+  const reading = readRequest([...command, '--help'], { version: '', colours: false });
+  if (reading.kind !== 'help') throw new Error(`${command.join(' ')} has no help`);
+  return `\`\`\`text\n${asInstalled(reading.text).trimEnd()}\n\`\`\``;
+}
+
+/** Replaces a checkout's command by the installed one, and keeps the column of a remark beside it. */
+function asInstalled(help: string): string {
+  return help.replace(/npm run (?:-s )?sim --(.*?)($| {2,})/gm, (shown: string, words: string, gap: string) =>
+    `npx lockstep${words}`.padEnd(gap === '' ? 0 : shown.length),
+  );
+}
