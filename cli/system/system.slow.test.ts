@@ -41,7 +41,7 @@ describe('a system of the user’s own', () => {
     expect(sandbox.stdout).toMatch(new RegExp(`^VIOLATED {2}${PROPERTY}`));
     expect(text(`reports/out/lock-${FAILING}/report.txt`)).toContain(`--seed ${FAILING} --system ./lock.ts`);
     expect(sandbox.stdout.replace(/^ +[\d:.]+ +/gm, '')).toMatch(
-      /fault +crash keeper.*\nkeeper +starts, disk blank\nkeeper +receives request [^;\n]*from (client\d)[^;]*\n\1 +heldUntil becomes \d+; receives granted/,
+      /fault +crash keeper.*\nkeeper +starts, disk blank\nkeeper +receives request [^;]*?from\s+(client\d)[^;]*\n\1 +heldUntil becomes \d+; receives granted/,
     );
   });
 
@@ -55,7 +55,7 @@ describe('a system of the user’s own', () => {
     expect(await lock('--seed', String(FAILING), '--no-shrink', '--verbose')).toBe(1);
     expect(sandbox.stdout).toContain('receives the lock is yours from keeper');
     expect(sandbox.stdout).toMatch(/sends ask \(client client\d, askedAt \d+\) to\s+keeper/);
-    expect(sandbox.stdout).toMatch(/Node {4}Is {7}Lent to\n {2}keeper {2}running {2}client\d\n\n/);
+    expect(sandbox.stdout).toMatch(/Node {4}Status {3}Lent to\n {2}keeper {2}running {2}client\d\n\n/);
   });
 
   it('is reported with the labels of its states, and when they change', async () => {
@@ -67,7 +67,7 @@ describe('a system of the user’s own', () => {
     expect(sandbox.stdout).toMatch(
       /keeper +starts, disk blank\n.* keeper +receives request [^]*from\s+client\d[^]*is now\s+lent\n/,
     );
-    expect(sandbox.stdout).toMatch(/Node +Is +State +Lease.*\n +keeper +running +lent +\{/);
+    expect(sandbox.stdout).toMatch(/Node +Status +State +Lease.*\n +keeper +running +lent +\{/);
     // The trace has what happened, and no words.
     expect(text(`reports/out/lock-${FAILING}/trace.jsonl`)).not.toContain('becomes');
   });
