@@ -1,4 +1,4 @@
-import { basename } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { codeOf, withNext } from '../runtime/modules/code.ts';
 import type { Code } from '../runtime/modules/code.ts';
 import { program as current } from '../runtime/current.ts';
@@ -33,8 +33,10 @@ export function migration(path: string, options: MigrationOptions = {}): Program
   const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
     const real = pathOf(path, folderOf(calledHere));
     const code =
-      database === null ? await codeOf(real) : sqlMigrator(await newFiles(real, earlier), database);
-    return withNext(IDLE, { code: once(code), file, isMigration: true });
+      database === null
+        ? codeOf(real, { namedIn: dirname(real) })
+        : sqlMigrator(await newFiles(real, earlier), database);
+    return withNext(IDLE, { code: once(code), isMigration: true });
   };
   const invocation = { file, args, env, envFiles: [envFile].flat(), files, restart: '1s' } as const;
   const process = processOf(load, invocation, null);

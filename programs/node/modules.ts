@@ -7,7 +7,7 @@ import readline from 'node:readline';
 import stream from 'node:stream';
 import decoder from 'node:string_decoder';
 import { program } from '../runtime/current.ts';
-import { NATIVE_LOADERS, REPLACED } from '../runtime/modules/bundle.ts';
+import { watchModule } from '../runtime/isolation/builtin-changes.ts';
 import { betterSqlite3 } from '../databases/sqlite/better-sqlite3.ts';
 import { nodeSqlite } from '../databases/sqlite/node-sqlite.ts';
 import { unsupportedModule } from './unsupported/modules.ts';
@@ -47,6 +47,12 @@ import { zlibModule } from './zlib/zlib.ts';
 
 type Require = (name: string) => unknown;
 
+/** Packages that look for native modules, which are no JavaScript. */
+const NATIVE_LOADERS: readonly string[] = ['bindings', 'node-gyp-build', 'node-gyp-build-optional-packages'];
+
+/** Packages in whose place Lockstep has something: they need a thread. */
+const REPLACED: readonly string[] = ['thread-stream'];
+
 const NATIVE =
   'Use a package in plain JavaScript, such as bcryptjs for bcrypt, or run the service behind it as a node.';
 
@@ -58,6 +64,12 @@ function loadNative(sought: unknown): object {
   const made = NATIVE_MODULES[basename(String(sought))];
   if (made === undefined) throw unsupportedError('a native module', NATIVE, loadNative);
   return made();
+}
+
+/** The exports of a `.node` file. */
+export function nativeModule(path: string): object {
+  if (basename(path) in NATIVE_MODULES) return loadNative(path);
+  throw unsupportedError(`the native module ${path}`, NATIVE, nativeModule);
 }
 
 /** `node:timers`. */
@@ -162,27 +174,40 @@ function ownCopy(module: object): object {
   return Object.defineProperties({}, Object.getOwnPropertyDescriptors(module));
 }
 
-/** `require`, for the modules that are no part of the program's own bundle. */
+/** The modules of which all programs get the same object. */
+const SHARED =
+  /^(?:buffer|events|path|perf_hooks|querystring|readline|stream|string_decoder|timers\/promises|url|v8)(?:\/|$)/;
+
+const PACKAGES: ReadonlySet<string> = new Set([
+  ...NATIVE_LOADERS,
+  ...REPLACED,
+  'lockstep/assert',
+  'node:sqlite',
+]);
+
+/** Whether a specifier names a module of Node, or a package in whose place Lockstep has something. */
+export function isProvided(specifier: string): boolean {
+  return isBuiltin(specifier) || PACKAGES.has(specifier);
+}
+
+/** `require`, for the modules of Node and those that {@link isProvided} names. */
 export function requireFor(): Require {
   const made = new Map<string, unknown>();
   const require = (name: string): unknown => {
     const bare = name.replace(/^node:/, '');
     if (made.has(bare)) return made.get(bare);
-    if (name.endsWith('.node') && !(basename(name) in NATIVE_MODULES))
-      throw unsupportedError(`the native module ${name}`, NATIVE, require);
-    if (name.endsWith('.node')) return loadNative(name);
     const make = MODULES[bare] ?? INSIDE[bare];
     const module =
       make === undefined
         ? unsupportedModule(bare)
         : withDetailsOf(ownModule(bare), withDeprecations(bare, make(require)));
-    if (module === null && name !== bare)
+    if (module === null)
       throw coded(new Error(`No such built-in module: ${name}`), 'ERR_UNKNOWN_BUILTIN_MODULE');
-    if (module === null) throw notFound(name);
+    if (make !== undefined) watchModule(module as object, SHARED.test(bare));
     made.set(bare, module);
     return module;
   };
-  return Object.assign(require, { resolve: (name: string) => name, cache: {}, main: undefined });
+  return require;
 }
 
 /** `process.getBuiltinModule`: undefined for what is no module of Node. */
@@ -199,7 +224,7 @@ export function simulatedModules(): readonly string[] {
   return Object.keys(MODULES).filter((name) => !others.includes(name));
 }
 
-const BUNDLED = 'The program is bundled before it runs: transform its files beforehand.';
+const HOOKS = 'TypeScript needs no hooks here. Transform other files beforehand.';
 
 const WRAPPER = ['(function (exports, require, module, __filename, __dirname) { ', '\n});'];
 
@@ -223,28 +248,10 @@ function moduleOf(require: Require): object {
     },
     findSourceMap: () => undefined,
     isBuiltin,
-    register: refusing('module.register', BUNDLED),
-    registerHooks: refusing('module.registerHooks', BUNDLED),
+    register: refusing('module.register', HOOKS),
+    registerHooks: refusing('module.registerHooks', HOOKS),
     syncBuiltinESMExports() {},
     wrap: (text: string) => WRAPPER.join(text),
     wrapper: WRAPPER,
   });
-}
-
-/** What Node says, so that libraries which try out optional packages go on. */
-function notFound(name: string, kind = 'module', code = 'MODULE_NOT_FOUND'): Error {
-  const hint = 'install it, and import it by its name: one that is computed is not found';
-  return Object.assign(new Error(`Cannot find ${kind} '${name}' (${hint})`), { code });
-}
-
-/** `import()`, for what is no part of the program's own bundle. */
-export function importFor(require: Require): Require {
-  return (name) => {
-    try {
-      return require(String(name));
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'MODULE_NOT_FOUND') throw error;
-      throw notFound(String(name), 'package', 'ERR_MODULE_NOT_FOUND');
-    }
-  };
 }

@@ -1,3 +1,4 @@
+import { switchBuiltins } from './isolation/builtin-changes.ts';
 import { showConstructors } from './patches/constructor-property.ts';
 import { installStackTraces } from './patches/stack-traces.ts';
 import type { RunningProgram } from './running-program.ts';
@@ -45,6 +46,18 @@ export function setProgram(next: RunningProgram | null): void {
   current = next;
   installStackTraces(next);
   showConstructors(next !== null);
+  switchBuiltins(next);
+}
+
+/** Runs code of the simulator, such as a compiler, in the middle of a program's step. */
+export function outsideProgram<R>(action: () => R): R {
+  const interrupted = current;
+  setProgram(null);
+  try {
+    return action();
+  } finally {
+    setProgram(interrupted);
+  }
 }
 
 /** Programs that have been started since this was last asked. */

@@ -19,7 +19,7 @@ export interface ProgramProcess extends SettlingProcess<ProcessTypes> {
   readonly sharedFiles?: InitialFiles;
   /** There if it is a database, once it is loaded: the paths of the files that have made its tables. */
   schemaFiles?(): readonly string[];
-  /** Loads the code. Returns a digest of it. Called before any run. `earlier`: what it begins with. */
+  /** Loads the code, before any run. Returns a digest of it, with the modules that runs have loaded so far. `earlier`: what it begins with. */
   load(folderOf?: FolderOf, earlier?: EarlierRelease): Promise<string>;
   /** What the program with this state does, as far as it matters to faults. */
   habits(state: unknown): Habits;
@@ -61,8 +61,8 @@ function notDeployed(system: DefinedSystem): readonly Process<ProcessTypes>[] {
   );
 }
 
-/** The systems whose programs have been observed, or are being observed. */
-const observed = new WeakMap<DefinedSystem, Promise<void>>();
+/** The digest of each system whose programs have been observed, or are being observed. */
+const observed = new WeakMap<DefinedSystem, Promise<string>>();
 
 /**
  * Loads the programs of a system, observes them, so that faults fit them, and returns a digest of them all. `folderOf`: for
@@ -73,15 +73,16 @@ export async function loadPrograms(
   folderOf?: FolderOf,
   earlier?: EarlierRelease,
 ): Promise<string> {
-  const digest = await loadCode(system, folderOf, earlier);
+  await loadCode(system, folderOf, earlier);
   const known = observed.get(system) ?? observe(system);
   observed.set(system, known);
-  await known;
-  return digest;
+  return known;
 }
 
-async function observe(system: DefinedSystem): Promise<void> {
+/** The digest covers the modules that this one run loads. It is the same run in every process, whatever seeds follow. */
+async function observe(system: DefinedSystem): Promise<string> {
   if (system.learn !== undefined) system.learn(await baselineProfileOf(system));
+  return loadCode(system);
 }
 
 /** Whether a process runs a program. */

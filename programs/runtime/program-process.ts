@@ -1,9 +1,11 @@
+import { posix } from 'node:path';
 import { HiddenState, UnseenState } from '../../sim/index.ts';
 import type { NodeVersion } from '../../sim/index.ts';
 import type { Code } from './modules/code.ts';
 import { hasStarted, setProgram } from './current.ts';
 import type { Disk } from '../os/disk/disk.ts';
 import { Files } from '../os/disk/files.ts';
+import type { InitialFiles } from '../os/disk/initial-files.ts';
 import { Kernel } from './kernel.ts';
 import type { EarlierRelease, FolderOf, ProgramProcess } from './load-programs.ts';
 import { hostFor } from '../os/machines/host.ts';
@@ -92,10 +94,11 @@ export function processOf(
     const own = runBy(kernel);
     disk.project = own.project ?? null;
     const files = new Files(disk, mounted(mounts, kernel, statedAt));
+    files.directory = own.directory ?? '/';
     kernel.sharesFiles = machine !== undefined || files.mounts.size > 0;
     const program = new RunningProgram(kernel, files, {
       ...invocation,
-      ...(own === code?.next?.code && { file: code.next.file }),
+      file: own.file ?? invocation.file,
       pid: kernel.host.nextPid(kernel.self),
     });
     hasStarted(program);
@@ -123,6 +126,7 @@ export function processOf(
     requestProperties: responsesTo,
     async load(folderOf, earlier) {
       code ??= await load(folderOf, earlier);
+      code = { ...code, ...code.loaded?.() };
       return code.digest;
     },
     habits(state) {
@@ -141,7 +145,12 @@ export function processOf(
     },
     start(self, found, incarnation, now, out) {
       const kernel = new Kernel(hostFor(self, machine ?? null, out), self, incarnation, now, out);
-      const disk = kernel.host.start(kernel, found, Object.keys(mounts), invocation.files);
+      const disk = kernel.host.start(
+        kernel,
+        found,
+        Object.keys(mounts),
+        initialFiles(runBy(kernel), invocation.files),
+      );
       return stateFor(launched(kernel, disk), seen === null ? new HiddenState() : {});
     },
     step(state, input, now, out) {
@@ -192,6 +201,13 @@ export function processOf(
       }
     },
   };
+}
+
+/** The files of the option `files`, whose paths begin in the working directory. */
+function initialFiles({ directory = '/' }: Code, files: InitialFiles): InitialFiles {
+  return Object.fromEntries(
+    Object.entries(files).map(([path, content]) => [posix.resolve(directory, path), content]),
+  );
 }
 
 /** Whether a program that shows properties nothing runs, as it did when they last saw it. */

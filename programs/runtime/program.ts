@@ -1,10 +1,11 @@
-import { basename, dirname, resolve } from 'node:path';
+import { basename, dirname, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { codeOf, withNext } from './modules/code.ts';
 import type { Code } from './modules/code.ts';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
 import type { EarlierRelease, FolderOf, ProgramProcess } from './load-programs.ts';
 import { checkedMounts } from '../os/machines/mounts.ts';
+import { packageRootOf } from './modules/project-layout.ts';
 import { processOf } from './program-process.ts';
 import { restartDelay } from './restart.ts';
 import type { Duration } from './duration.ts';
@@ -16,6 +17,11 @@ export interface ProgramOptions {
   readonly next?: string;
   /** Command-line arguments after the file name. Default: none. */
   readonly args?: readonly string[];
+  /**
+   * The folder in which it starts, from the folder of the module that calls `program`: `'.'`. The project then lies at `/app` on its
+   * machine, with its folders as they are. Absent: it starts in `/`, which holds the files of its own folder and of the project's.
+   */
+  readonly cwd?: string;
   /** Environment variables. Nothing is inherited from the real environment. */
   readonly env?: Readonly<Record<string, string>>;
   /**
@@ -54,6 +60,7 @@ export interface ProgramOptions {
 export function program(file: string, options: ProgramOptions = {}): ProgramProcess {
   expectKnown('program', options, [
     'args',
+    'cwd',
     'env',
     'envFile',
     'state',
@@ -64,7 +71,9 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     'next',
   ]);
   const calledHere = new Error('called here');
-  const { next } = options;
+  const { next, cwd } = options;
+  if (cwd !== undefined && typeof cwd !== 'string')
+    throw new TypeError("program: cwd must be a folder of the project, such as '.'");
   if (next !== undefined && typeof next !== 'string')
     throw new TypeError("program: next must be the file of the next version, such as './next/server.ts'");
   const { args = [], env = {}, envFile = [], files = {}, restart, state, machine, mounts = {} } = options;
@@ -96,11 +105,16 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
   };
   const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
     const folder = folderOf(calledHere);
-    const released = (await earlier?.program(pathOf(file, folder))) ?? null;
-    const old = await codeOf(released ?? pathOf(file, folder));
+    const path = pathOf(file, folder);
+    const released = (await earlier?.program(path)) ?? null;
+    const versionAt = (entry: string): Code =>
+      codeOf(entry, {
+        ...(folder !== undefined && { namedIn: folder }),
+        ...(cwd !== undefined && { cwd: counterpartOf(pathOf(cwd, folder), path, entry) }),
+      });
+    const old = versionAt(released ?? path);
     if (next === undefined && released === null) return old;
-    const present = next ?? file;
-    return withNext(old, { code: await codeOf(pathOf(present, folder)), file: `/${basename(present)}` });
+    return withNext(old, { code: versionAt(pathOf(next ?? file, folder)) });
   };
   return { ...processOf(load, invocation, state === undefined ? null : seen), takesCalls: true };
 }
@@ -128,6 +142,11 @@ export function httpClient(options: Pick<ProgramOptions, 'env' | 'files'> = {}):
 }
 
 const NOTHING = {};
+
+/** What a folder is to the package of one entry file, for the entry file of another version. */
+function counterpartOf(folder: string, entry: string, otherEntry: string): string {
+  return resolve(packageRootOf(dirname(otherEntry)), relative(packageRootOf(dirname(entry)), folder));
+}
 
 /**
  * A misspelt option would be ignored, and the program tested otherwise than its caller thinks.

@@ -1,5 +1,4 @@
 import { inspect } from 'node:util';
-import type { Code } from './modules/code.ts';
 import { ChildProcesses } from '../os/processes/child-processes.ts';
 import type { Ending } from '../os/processes/child-processes.ts';
 import type { Files } from '../os/disk/files.ts';
@@ -24,6 +23,7 @@ import { answered } from './requests/requests.ts';
 import type { Answered } from './requests/requests.ts';
 import { isSignal } from './signals.ts';
 import type { TimerOwner } from './timer-queue.ts';
+import type { StackSettings } from './patches/stack-traces.ts';
 import { Termination } from './termination.ts';
 
 /** One start of a program: what its code can reach of the machine. */
@@ -49,10 +49,11 @@ export class RunningProgram {
   hasLoaded = false;
   /** Resolves then. */
   loading: Promise<void> | null = null;
-  /** What free names in its code mean, by name. */
-  scope: Readonly<Record<string, unknown>> = {};
+  /** Its `globalThis`. Clients have none. */
+  global: object = {};
+  stackSettings: StackSettings | null = null;
   places: SourceLocations | null = null;
-  /** Finds modules that are no part of its bundle. */
+  /** Null: it runs no code of the user. */
   loader: Loader | null = null;
   /** Whether its timers remember the context in which they were set: it takes time, and few programs need it. */
   keepsContext = false;
@@ -82,9 +83,6 @@ export class RunningProgram {
   readonly childProcesses: ChildProcesses;
   /** What it knows of itself as a thread; null: it is none. */
   thread: Thread | null = null;
-  /** The code at a place on the machine, or this text, as a program. */
-  codeAt: (place: string, text?: string) => Promise<Code> = () =>
-    Promise.reject(new Error('there is no other code'));
 
   /** `parent`: there if another program has started it, and not the machine. */
   constructor(

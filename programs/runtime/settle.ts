@@ -1,4 +1,5 @@
 import type { RunningProgram } from './running-program.ts';
+import { restoreBuiltins } from './isolation/builtin-changes.ts';
 import { running, takeStarted, uncaught } from './current.ts';
 import { useVirtualReadlineClock } from './patches/readline-clock.ts';
 import { keepTicksFast } from './patches/fast-ticks.ts';
@@ -83,6 +84,7 @@ export class Settling {
   /** The run is over, or is given up. */
   end(): void {
     for (const program of [...this.programs, ...takeStarted()]) program.dispose();
+    restoreBuiltins();
     this.errors?.end();
     this.errors = null;
     for (const each of this.restore) each();

@@ -1,57 +1,45 @@
-import { defineConstructor } from '../../runtime/patches/constructor-property.ts';
+import { compileFunction } from 'node:vm';
 import { program } from '../../runtime/current.ts';
-import { unsupported } from '../unsupported/unsupported.ts';
-
-const RealFunction = Function;
+import { allGlobalNames, globalsMentioned } from '../../runtime/modules/compile/global-names.ts';
+import { CONTEXT } from '../../runtime/modules/compile/transformed-module.ts';
+import { rewrittenCode } from '../../runtime/modules/module-context.ts';
+import { defineConstructor } from '../../runtime/patches/constructor-property.ts';
 
 /** What code made from text is wrapped in: `function`, `async function` … */
 type Kind = string;
 
-const SLOPPY = 'Write the code without `with`, or without `this`.';
+type Compiled = (...values: unknown[]) => unknown;
 
-/**
- * A function made from text, as `new Function` does. Its free names are the program's globals, and not those of the process that
- * simulates it.
- */
-function made(kind: Kind, given: readonly string[], callee: () => unknown): unknown {
-  const { scope } = program();
-  const parameters = given.slice(0, -1).map(String).join(',');
-  const body = String(given.at(-1) ?? '');
-  const text = `return ${kind} anonymous(${parameters}\n) {\n${body}\n}`;
-  const usesThis = /\bthis\b/.test(text);
-  const compiled = (strict: string): unknown =>
-    Reflect.apply(
-      // Not strict outside, where a parameter may be called eval.
-      new RealFunction(...Object.keys(scope), `return (() => { ${strict} ${text} })()`),
-      undefined,
-      Object.values(scope),
-    );
-  let result;
-  try {
-    result = compiled("'use strict';");
-  } catch (error) {
-    // Templates use `with`. But code that is not strict gets the real global object as `this`.
-    if (!(error instanceof SyntaxError)) throw error;
-    result = compiled('');
-    if (usesThis) return unsupported('code that is not strict', SLOPPY, callee);
+/** Libraries such as ajv generate the same code at each start. */
+const MAX_COMPILED = 5000;
+const compiled = new Map<string, { readonly globals: readonly string[]; readonly run: Compiled }>();
+
+/** Runs a function body whose free names are the program's globals, and not those of the process that simulates it. */
+function runWithGlobals(body: string, ...args: unknown[]): unknown {
+  let known = compiled.get(body);
+  if (known === undefined) {
+    if (compiled.size >= MAX_COMPILED) compiled.clear();
+    const globals = /\beval\b/.test(body) ? allGlobalNames() : globalsMentioned(body);
+    known = { globals, run: compileFunction(rewrittenCode(body), [CONTEXT, ...globals]) as Compiled };
+    compiled.set(body, known);
   }
-  return usesThis && kind === 'function'
-    ? withGlobalThis(result as () => unknown, scope['globalThis'])
-    : result;
+  const { loader, global } = program();
+  const values = loader?.valuesOf(known.globals) ?? known.globals.map(() => undefined);
+  return known.run.call(global, loader?.generatedContext(), ...values, ...args);
 }
 
-/** `Function('return this')()` is an old way to the global object. */
-function withGlobalThis(inner: () => unknown, global: unknown): unknown {
-  return new Proxy(inner, {
-    apply: (target, self, values) => Reflect.apply(target, self ?? global, values) as unknown,
-  });
+/** A function made from text, as `new Function` does. */
+function made(kind: Kind, given: readonly unknown[]): unknown {
+  const parameters = given.slice(0, -1).map(String).join(',');
+  const [body = ''] = given.slice(-1).map(String);
+  return runWithGlobals(`return ${kind} anonymous(${parameters}\n) {\n${body}\n}`);
 }
 
 function constructorFor(real: FunctionConstructor, kind: Kind): FunctionConstructor {
   const simulated: FunctionConstructor = new Proxy(real, {
-    apply: (_real, _self, given: string[]) => made(kind, given, simulated),
-    construct(_real, given: string[], target) {
-      const result = made(kind, given, simulated) as object;
+    apply: (_real, _self, given: unknown[]) => made(kind, given),
+    construct(_real, given: unknown[], target) {
+      const result = made(kind, given) as object;
       return target === simulated
         ? result
         : (Object.setPrototypeOf(result, target.prototype as object) as object);
@@ -61,38 +49,11 @@ function constructorFor(real: FunctionConstructor, kind: Kind): FunctionConstruc
 }
 
 /** `Function`. */
-export const SimulatedFunction = constructorFor(RealFunction, 'function');
+export const SimulatedFunction = constructorFor(Function, 'function');
 
-function called(text: string): unknown {
-  return Reflect.apply(SimulatedFunction(text), undefined, []) as unknown;
-}
-
-/** `eval`, as if it were called indirectly: the code sees the globals, and no local variables. */
-export function simulatedEval(text: unknown): unknown {
-  if (typeof text !== 'string') return text;
-  try {
-    return called(`return (${text}\n);`);
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    return valueOf(text);
-  }
-}
-
-const realEval = eval;
-
-/** What the last of some statements gives. Only Node's own `eval` says it: the code finds that of the program in its place. */
-function valueOf(text: string): unknown {
-  const { scope } = program();
-  const run = new RealFunction(
-    ...Object.keys(scope),
-    'lockstep_text',
-    'lockstep_eval',
-    `const lockstep_begin = () => { eval = lockstep_eval; };
-    return (() => { 'use strict'; return eval(lockstep_text); })();`,
-  );
-  const given = { ...scope, eval: realEval };
-  const whole = `lockstep_begin(); undefined;\n${text}`;
-  return Reflect.apply(run, scope['globalThis'], [...Object.values(given), whole, simulatedEval]) as unknown;
+/** An indirect `eval`: the code sees the globals, and no local variables. What it declares does not become global. */
+export function simulatedEval(code: unknown): unknown {
+  return runWithGlobals('return eval(arguments[arguments.length - 1])', code);
 }
 
 const CONSTRUCTORS = [

@@ -7,7 +7,8 @@ import { SimulatedDate, SimulatedMath, performance } from '../timers/date.ts';
 import { SimulatedFile } from '../timers/dated-objects.ts';
 import { SimulatedAbortSignal, fetch } from '../http/fetch.ts';
 import { SimulatedFunction, simulatedEval } from './generated-code.ts';
-import { withFreeNames } from './free-names.ts';
+import { watchInEveryRun } from '../../runtime/isolation/builtin-changes.ts';
+import { withFreeNames } from '../../runtime/isolation/free-names.ts';
 import { likeOwn } from '../internal/function-details.ts';
 import { SimulatedFinalizationRegistry, SimulatedWeakRef } from './weak-references.ts';
 import { simulatedClone } from '../children/message-copies.ts';
@@ -114,7 +115,7 @@ const STAND_INS = {
 };
 
 /** The globals that stand in for Node's. Packages look whether a version has them. */
-export const GLOBALS: Readonly<Record<string, unknown>> = Object.fromEntries(
+const GLOBALS: Readonly<Record<string, unknown>> = Object.fromEntries(
   Object.entries(STAND_INS).filter(([name]) => name in globalThis),
 );
 
@@ -159,21 +160,22 @@ function formsOfGlobals(own: readonly string[]): readonly GlobalForm[] {
 }
 
 /** `globalThis`, for one start of a program. `changed`: told when the program gives one of them another value. */
-export function globalObject(
-  process: unknown,
-  console: object,
-  changed: (name: string, value: unknown) => void,
-): object {
+export function globalObject(process: unknown, console: object, changed: (name: string) => void): object {
   const global = {};
-  // A program may replace `Math.random`.
+  // Programs replace `Math.random`, and `reflect-metadata` adds to `Reflect`.
   const own: Record<string, unknown> = {
     process,
     console,
     globalThis: global,
     global,
     Math: Object.create(Math, Object.getOwnPropertyDescriptors(SimulatedMath)),
+    JSON: Object.create(Object.prototype, Object.getOwnPropertyDescriptors(JSON)),
+    Reflect: Object.create(Object.prototype, Object.getOwnPropertyDescriptors(Reflect)),
   };
-  forms ??= formsOfGlobals(Object.keys(own));
+  if (forms === undefined) {
+    forms = formsOfGlobals(Object.keys(own));
+    watchInEveryRun(forms.flatMap(({ name, value }) => (name in own ? [] : [value])));
+  }
   for (const { name, value, form } of forms)
     Object.defineProperty(
       global,

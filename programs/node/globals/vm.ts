@@ -31,7 +31,7 @@ function createContext(given?: unknown, options?: object): Context {
     given === undefined ? {} : given,
     options,
   );
-  const scope = program().scope['globalThis'] as object;
+  const scope = program().global;
   const global = real.runInContext('globalThis', context) as object;
   for (const name of OF_PROGRAM)
     if (name in scope && !Object.hasOwn(context, name))

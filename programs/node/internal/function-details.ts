@@ -1,3 +1,6 @@
+/** Unwrapped: these are no changes of a program, for `isolation/` to undo. */
+const { defineProperty } = Reflect;
+
 /** What has them already: most functions are the same ones for all programs. */
 const detailed = new WeakSet<object>();
 
@@ -11,8 +14,7 @@ export function withDetailsOf<M>(own: unknown, simulated: M): M {
   for (const key of Reflect.ownKeys(simulated)) {
     const [real, made] = [own, simulated].map((module) => valueOf(module, key));
     const isFree = Reflect.getOwnPropertyDescriptor(simulated, key)?.configurable === true;
-    if (made !== undefined && isFree && key in own)
-      Reflect.defineProperty(simulated, key, likeOwn(own, key, made));
+    if (made !== undefined && isFree && key in own) defineProperty(simulated, key, likeOwn(own, key, made));
     if (typeof real !== 'function' || typeof made !== 'function') continue;
     if (real === made || detailed.has(made)) continue;
     detailed.add(made);
@@ -58,7 +60,7 @@ function describe(made: object, real: object): void {
   for (const key of ['name', 'length']) {
     const value = valueOf(real, key);
     // Stacks name functions by it: those of Node without a name have one there from where they stand.
-    if (value !== '') Reflect.defineProperty(made, key, { value, configurable: true });
+    if (value !== '') defineProperty(made, key, { value, configurable: true });
   }
 }
 
@@ -68,7 +70,7 @@ function describeMethods(made: object, real: object): void {
     if (property === undefined || key === 'constructor') continue;
     const [method, own] = [valueOf(made, key), property.value as unknown];
     if (method === own) continue;
-    Reflect.defineProperty(made, key, { enumerable: property.enumerable === true });
+    defineProperty(made, key, { enumerable: property.enumerable === true });
     if (typeof method === 'function' && typeof own === 'function') describe(method, own);
   }
 }

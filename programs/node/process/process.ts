@@ -13,6 +13,9 @@ import type { LogNote } from './console.ts';
 import { processReport } from './process-report.ts';
 import { emptyInput, itself, processCalls } from './process-calls.ts';
 
+/** The loader compiles TypeScript in every version of Node. */
+const FEATURES = { ...process.features, typescript: 'transform' };
+
 /** What a program is started with. */
 export interface Invocation {
   readonly file: string;
@@ -208,7 +211,7 @@ export function processOf(
       version: process.version,
       versions: process.versions,
       release: process.release,
-      features: process.features,
+      features: FEATURES,
       config: CONFIG,
       allowedNodeEnvironmentFlags: process.allowedNodeEnvironmentFlags,
       report: processReport(),

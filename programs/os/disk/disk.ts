@@ -102,7 +102,9 @@ export class Disk extends FileStore {
       const creates = { kind, mode: kind === 'folder' ? 0o755 : 0o644 } as const;
       each.sought.add(whole);
       each.apply({ kind: 'link', folder: folder.id, name, node, creates }, created);
-      if (found !== 'folder') each.apply({ kind: 'write', node, position: 0, data: found }, created);
+      if (found === 'folder') continue;
+      each.apply({ kind: 'write', node, position: 0, data: found }, created);
+      Object.assign(each.nodes.get(node) ?? {}, { projectPath: whole });
     }
     return volume.nodes.get(node);
   }

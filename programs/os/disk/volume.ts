@@ -17,6 +17,8 @@ export interface FileNode extends Attributes {
   /** Has room for more than the file's `size`. */
   data: Buffer;
   size: number;
+  /** The path of the project's file that it is a copy of; absent once it has been written to. */
+  projectPath?: string | undefined;
 }
 
 /** A folder, with the numbers of the nodes in it by their names. */
@@ -221,6 +223,7 @@ function writeTo(file: FileNode, position: number, data: Buffer, now: number): v
   const end = position + data.length;
   if (end > file.size) resize(file, end, now);
   data.copy(file.data, position);
+  file.projectPath = undefined;
   file.modified = now;
 }
 
@@ -234,5 +237,6 @@ function resize(file: FileNode, size: number, now: number): void {
     file.data.fill(0, Math.min(size, file.size), Math.max(size, file.size));
   }
   file.size = size;
+  file.projectPath = undefined;
   file.modified = now;
 }

@@ -1,8 +1,7 @@
-import { compileFunction } from 'node:vm';
 import { hasStarted, program } from '../../runtime/current.ts';
 import { Timeline } from '../disk/timeline.ts';
 import type { Invocation } from '../../node/process/process.ts';
-import { waitedFor } from '../../runtime/real-work.ts';
+import { startProgram } from '../../runtime/modules/start-program.ts';
 import { RunningProgram } from '../../runtime/running-program.ts';
 import type { Ending } from './child-processes.ts';
 import { notify } from './notify.ts';
@@ -28,22 +27,6 @@ export interface ChildStart {
   readonly left: (started: RunningProgram) => void;
 }
 
-/** What Node says of a program that it cannot start. */
-function failureOf(error: unknown, { place, text }: Source): unknown {
-  if ((error as NodeJS.ErrnoException).code === 'ENOENT')
-    return Object.assign(new Error(`Cannot find module '${place}'`), {
-      code: 'MODULE_NOT_FOUND',
-      requireStack: [],
-    });
-  if (text === undefined) return error;
-  try {
-    compileFunction(text);
-  } catch (own) {
-    return own;
-  }
-  return error;
-}
-
 /** Starts another program on the machine. */
 export function startChild(start: ChildStart): RunningProgram {
   const parent = program();
@@ -58,24 +41,13 @@ export function startChild(start: ChildStart): RunningProgram {
   });
   hasStarted(started);
   childProcesses.all.push({ program: started, left: () => start.left(started) });
-  let run = (): unknown => {
-    throw new Error('this code is not loaded');
-  };
+  const { loader, places } = parent;
   const { place, text } = start.source;
-  // Its code is there before this step is over, however long that takes.
-  void waitedFor(async () => {
-    try {
-      const code = await parent.codeAt(place, text);
-      run = code.start;
-    } catch (error) {
-      run = () => {
-        throw failureOf(error, start.source);
-      };
-    }
-  });
   started.kernel.after(start.startMicros, () => {
     start.prepare(started);
-    started.exports = run();
+    if (loader === null || places === null) throw new Error('only a program can start another');
+    const entry = text === undefined ? { path: place } : { path: own.resolved(`.${place}`), text };
+    startProgram({ modules: loader.project, places }, entry);
   });
   return started;
 }

@@ -1,157 +1,133 @@
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
-import { compileFunction } from 'node:vm';
-import { bundleOf, inFunction } from './bundle.ts';
-import { program } from '../current.ts';
-import { guardEvents } from '../../node/timers/dated-objects.ts';
+import { realpathSync, statSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, posix } from 'node:path';
 import { guardConstructors } from '../../node/globals/generated-code.ts';
-import { GLOBALS, globalObject } from '../../node/globals/globals.ts';
-import { builtinOf, importFor, requireFor } from '../../node/modules.ts';
-import { sync } from '../../node/fs/sync.ts';
-import { loadEnvFile } from '../../node/process/process-calls.ts';
-import { Loader } from './loader.ts';
-import type { LaterModule } from './loader.ts';
-import { moduleCompiler } from './module-compiler.ts';
-import { modulesIn, ownModules, withPlaces } from './module-places.ts';
-import { SourceLocations } from './source-locations.ts';
-import { ProjectFiles } from './project-files.ts';
+import { isProvided } from '../../node/modules.ts';
+import { guardEvents } from '../../node/timers/dated-objects.ts';
 import { guardLocale } from '../../os/locale/locale-functions.ts';
-
-/** What else the code is given. The names with `lockstep` in them are written into it when it is bundled. */
-const PARAMETERS = [
-  'lockstep_commonjs',
-  'lockstep_exports',
-  'lockstep_module',
-  'lockstep_later',
-  'lockstep_free',
-  'lockstep_failed',
-  'require',
-  '__dynamic',
-  '__given',
-  'process',
-  'console',
-  'globalThis',
-  'global',
-];
+import { ProgramError } from '../program-error.ts';
+import type { ProjectFiles } from './project-files.ts';
+import { ProjectLayout, isWithin } from './project-layout.ts';
+import { ProjectModules } from './project-modules.ts';
+import { SourceLocations } from './source-locations.ts';
+import { startProgram } from './start-program.ts';
+import type { Preload } from './start-program.ts';
+import { scanProject } from './static-scan.ts';
 
 /** The code of a program, ready to be started any number of times. */
 export interface Code {
+  /** Of what is known before any run. */
   readonly digest: string;
   /** Whether it imports `lockstep/assert`. */
   readonly hasAssertions: boolean;
-  /** The program's own modules, without packages. Absent: it has none. */
+  /** The texts of the program's own modules, without packages. Absent: it has none. */
   readonly sources?: readonly string[];
+  /** The same with all modules that runs have loaded so far. Absent: runs load none. */
+  readonly loaded?: () => Pick<Code, 'digest' | 'hasAssertions' | 'sources'>;
   /** Runs the module. Returns what it exports. */
   readonly start: () => unknown;
+  /** The machine path of its entry file. Absent: that of the invocation. */
+  readonly file?: string;
+  /** Its working directory on the machine. Absent: `/`. */
+  readonly directory?: string;
   /** What its machine has besides. Absent: nothing. */
   readonly project?: ProjectFiles;
-  /** What an upgrade puts in its place, and where that lies on the machine. Absent: it has one version. */
-  readonly next?: { readonly code: Code; readonly file: string; readonly isMigration?: true };
+  /** What an upgrade puts in its place. Absent: it has one version. */
+  readonly next?: { readonly code: Code; readonly isMigration?: true };
+}
+
+/** How a program's code is loaded. */
+export interface CodeOptions {
+  /** The real folder in which it starts. The project then lies at `/app` on the machine. Absent: the file's folder is `/`. */
+  readonly cwd?: string;
+  /** The real folder of the module that names the program. */
+  readonly namedIn?: string;
+  /** Resolved from the working directory. */
+  readonly preloads?: readonly Preload[];
+  /** The real file that is loaded for a specifier, for every importer but that file. */
+  readonly replacements?: Readonly<Record<string, string>>;
+}
+
+type Summary = ReturnType<NonNullable<Code['loaded']>>;
+
+function joined(old: Summary, next: Summary): Summary {
+  return {
+    digest: `${old.digest} ${next.digest}`,
+    hasAssertions: old.hasAssertions || next.hasAssertions,
+    sources: [...(old.sources ?? []), ...(next.sources ?? [])],
+  };
 }
 
 /** The old code of a program with its next version. */
 export function withNext(old: Code, next: NonNullable<Code['next']>): Code {
-  return {
-    ...old,
-    digest: `${old.digest} ${next.code.digest}`,
-    hasAssertions: old.hasAssertions || next.code.hasAssertions,
-    sources: [...(old.sources ?? []), ...(next.code.sources ?? [])],
-    next,
-  };
+  const loaded = (): Summary => joined(old.loaded?.() ?? old, next.code.loaded?.() ?? next.code);
+  return { ...old, ...joined(old, next.code), loaded, next };
 }
 
-/** Whether a debugger can attach to this process. Node may be built without that. */
-function isDebugged(): boolean {
-  return process.features.inspector && process.getBuiltinModule('node:inspector').url() !== undefined;
+/** The file of a program that is named as for `node`: also without its extension, or by a folder. */
+function entryFile(named: string): string {
+  if (statSync(named, { throwIfNoEntry: false })?.isFile() === true) return named;
+  try {
+    return createRequire(named).resolve(named);
+  } catch {
+    throw new ProgramError('there is no such program', { file: named });
+  }
 }
 
-/** Bundles a program with all that it imports, and compiles it. `written`: its text, if that is none of the file. */
-export async function codeOf(file: string, written?: string): Promise<Code> {
-  const { transformSync } = await import('esbuild');
-  const project = new ProjectFiles(file);
-  const placeOf = (each: string): string => project.placeOf(each);
-  const { text, declarations } = withPlaces(await bundleOf(file, placeOf, written), file, placeOf);
-  const places = new SourceLocations(file, text, placeOf);
-  const names = [...PARAMETERS, ...Object.keys(GLOBALS)];
-  const free = [...Object.keys(GLOBALS), 'process', 'console'];
-  const body = inFunction(text, declarations, free) + (isDebugged() ? places.forDebugger() : '');
-  const run = compileFunction(body, names, { filename: places.script });
+/** An installed application belongs to the project that has installed it, unless the system itself is a part of that package. */
+function layoutFor(file: string, { cwd, namedIn = '' }: CodeOptions): ProjectLayout {
+  if (cwd !== undefined) {
+    if (statSync(cwd, { throwIfNoEntry: false })?.isDirectory() !== true)
+      throw new ProgramError("there is no such folder: cwd names a folder of the project, such as '.'", {
+        file: cwd,
+      });
+    return new ProjectLayout(cwd, true);
+  }
+  const installedAt = [...file.matchAll(/[/\\]node_modules(?=[/\\])/g)].find(
+    ({ 0: name, index }) => !isWithin(namedIn, file.slice(0, index + name.length)),
+  );
+  return new ProjectLayout(
+    installedAt ? file.slice(0, installedAt.index + 1) : dirname(realpathSync(file)),
+    false,
+  );
+}
+
+/** Finds a program and compiles its own modules. @throws {ProgramError} */
+export function codeOf(named: string, options: CodeOptions = {}): Code {
+  const { preloads = [], replacements = {} } = options;
+  const real = entryFile(named);
+  const layout = layoutFor(real, options);
+  const replaced = new Map(
+    Object.entries(replacements).map(([name, file]) => [name, realpathSync(entryFile(file))]),
+  );
+  const modules = new ProjectModules(layout, replaced);
+  const file = modules.add(realpathSync(real));
+  const preloaded = preloads.flatMap(({ kind, specifier }) => {
+    const found = modules.resolve(specifier, posix.join(layout.directory, '[preload]'), kind);
+    return typeof found === 'string' ? [found] : [];
+  });
+  const others = [...replaced.values()].map((each) => modules.add(each));
+  const covered = scanProject(modules, [file, ...preloaded, ...others], isProvided);
   guardConstructors();
   guardEvents();
   guardLocale();
-  project.modules = () => modulesIn(text, file, placeOf);
-  const compile = moduleCompiler(transformSync);
-  const others = new Map<string, Promise<Code>>();
-  /** What the program starts besides, on its own machine. */
-  const codeAt = (place: string, given?: string): Promise<Code> => {
-    const found = given ?? String(sync.readFileSync(place));
-    // The program may have changed the file.
-    const real = [project.moduleAt(place), project.fileAt(place)].find(
-      (each) => given === undefined && each !== null && readFileSync(each, 'utf8') === found,
-    );
-    const name = real ?? `${place}\n${found}`;
-    const known =
-      others.get(name) ?? (real ? codeOf(real) : codeOf(join(dirname(file), basename(place)), found));
-    others.set(name, known);
-    return known;
+  const loaded = (): Summary => {
+    const files = [...new Map([...modules.hashes, ...covered])].map((entry) => entry.join(' ')).sort();
+    const text = JSON.stringify([file, layout.directory, preloads, [...replaced.keys()], files]);
+    return {
+      digest: createHash('sha256').update(text).digest('hex').slice(0, 16),
+      hasAssertions: modules.hasAssertions,
+      sources: [...modules.ownTexts.values()],
+    };
   };
+  const project = { modules, places: new SourceLocations(modules, dirname(realpathSync(real))) };
   return {
-    digest: createHash('sha256').update(text).digest('hex').slice(0, 16),
-    hasAssertions: text.includes('lockstep/assert'),
-    sources: ownModules(text),
-    project,
-    start() {
-      let exported: unknown = {};
-      const started = program();
-      let setters: Readonly<Record<string, (value: unknown) => void>> = {};
-      const global = globalObject(started.process, started.console, (name, value) => {
-        if (!Object.hasOwn(setters, name)) return;
-        setters[name]?.(value);
-        Reflect.set(values, name, value);
-      });
-      const require = requireFor();
-      const loader = new Loader(placeOf(file), require, project, compile);
-      started.loader = loader;
-      Object.assign(started.process, { getBuiltinModule: builtinOf(require) });
-      const values = {
-        lockstep_commonjs(module: object) {
-          const [path = ''] = Object.keys(module);
-          return path.startsWith('provided:')
-            ? { exports: {} }
-            : loader.newModule(placeOf(resolve(dirname(file), path)));
-        },
-        lockstep_exports(exports: unknown) {
-          exported = exports;
-        },
-        lockstep_module: (place: string) => loader.placeOf(place),
-        lockstep_later: (modules: Readonly<Record<string, LaterModule>>) => loader.add(modules),
-        lockstep_free(given: typeof setters) {
-          setters = given;
-        },
-        // To Node, that is an error which nothing has caught, and no promise that is rejected.
-        lockstep_failed: (error: unknown) => started.fail(error),
-        require,
-        __dynamic: importFor(require),
-        // In the place of what makes a namespace: `import()` has done that.
-        __given: (namespace: unknown) => namespace,
-        process: started.process,
-        console: started.console,
-        globalThis: global,
-        global,
-        ...GLOBALS,
-        Math: Reflect.get(global, 'Math') as unknown,
-      };
-      started.codeAt = codeAt;
-      started.scope = values;
-      started.places = places;
-      for (const path of started.invocation.envFiles ?? []) loadEnvFile(path);
-      const whole = Reflect.apply(run, undefined, Object.values(values)) as Promise<void>;
-      started.loading = whole;
-      void whole.then(() => {
-        started.hasLoaded = true;
-      });
-      return exported;
-    },
+    ...loaded(),
+    loaded,
+    file,
+    directory: layout.directory,
+    project: modules.files,
+    start: () => startProgram(project, { path: file }, preloads),
   };
 }

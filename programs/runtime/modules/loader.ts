@@ -1,275 +1,297 @@
-import { readFileSync } from 'node:fs';
-import { isBuiltin } from 'node:module';
 import { posix } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
-import { program } from '../current.ts';
-import { invalidType } from '../../node/internal/argument-errors.ts';
-import { calls } from '../../node/fs/calls.ts';
-import { exists } from '../../node/fs/exists.ts';
-import type { ProjectFiles } from './project-files.ts';
-import { moduleClass } from './module-class.ts';
-import type { Module, ModuleClass, ModuleSource } from './module-class.ts';
-import type { Compile } from './module-compiler.ts';
-import { isNoModule } from './module-ending.ts';
+import { fileURLToPath } from 'node:url';
+import { compileFunction } from 'node:vm';
+import { coded } from '../../node/internal/argument-errors.ts';
+import { systemError } from '../../os/disk/system-error.ts';
+import { expectBuiltinChanges } from '../isolation/builtin-changes.ts';
+import type { RunningProgram } from '../running-program.ts';
+import { loadAddon } from './addons.ts';
+import type { CompiledModule, GlobalsSetter } from './compile/compile-module.ts';
+import { withoutHashbang } from './compile/transform.ts';
+import type { ImportEntry } from './compile/transformed-module.ts';
+import { CompileError } from './compile/transpile.ts';
+import { decoratorHelpers } from './decorator-helpers.ts';
+import { DiskModules } from './disk-modules.ts';
+import { EsModules } from './es-modules.ts';
+import type { Evaluation, Linkage, ModuleLocation } from './es-modules.ts';
+import {
+  defineTranspiledExports,
+  observableExports,
+  requiredNamespace,
+  transpiledImport,
+} from './interop.ts';
+import { moduleClass, requireOf } from './module-class.ts';
+import type { Module, ModuleClass } from './module-class.ts';
+import { moduleContext } from './module-context.ts';
+import type { ModuleContext } from './module-context.ts';
+import { ModuleFinder, urlOf } from './module-finder.ts';
+import type { ProjectModules } from './project-modules.ts';
+import { TYPESCRIPT_FILE } from './resolver.ts';
 
-type Require = (name: string) => unknown;
-
-/** A module that is in the bundle, and runs when it is asked for. */
-export interface LaterModule {
-  readonly load: () => Promise<unknown>;
-  /** Absent: `require` cannot load it. */
-  readonly require?: () => unknown;
+/** What a process or thread begins with. */
+export interface Entry {
+  /** On the machine. */
+  readonly path: string;
+  /** Its code, where no file has it. */
+  readonly text?: string;
 }
 
-const ENDINGS = ['', '.js', '.json', '.ts', '/index.js', '/index.ts'];
-
-// Loading takes no time, as for the modules of the bundle. Packages look for optional ones in some versions of Node and not in others,
-// and the runs of these would differ otherwise.
-const isFile = (path: string): boolean => exists(path)() && calls.stat(path)()?.isFile() === true;
-const textAt = (path: string): string => String(calls.readFile(path)());
-
-/** What a module is told about itself. */
-export interface ModulePlace {
-  readonly meta: object;
-  readonly filename: string;
-  readonly dirname: string;
-  readonly require: unknown;
-  /** `import()`. */
-  readonly load: unknown;
+/** An entry whose evaluation has begun. */
+export interface StartedEntry {
+  readonly exports: unknown;
+  /** Null: it has finished. */
+  readonly pending: Promise<void> | null;
 }
 
-/** Loads what one start of a program asks for by names that are computed: no part of its bundle, or one that waits there. */
+const DATA_URL = /^data:(?:text|application)\/(javascript|json)[^,]*?(;base64)?,([^]*)$/;
+
+/** Loads the modules of one start of a program, file by file, as Node does. */
 export class Loader {
-  private readonly own: Require;
-  private readonly project: ProjectFiles;
-  private readonly compile: Compile;
-  private later: Readonly<Record<string, LaterModule>> = {};
-  private readonly places = new Map<string, ModulePlace>();
   /** `node:module`. */
   readonly Module: ModuleClass;
-  /** Those that have a place on the machine, by that. */
-  private readonly modules = new Map<string, Module>();
-  /** Where the program itself lies. */
-  private readonly entry: string;
-  /** `require.main`: there if the program itself is a module of CommonJS. */
-  private main: Module | undefined;
+  readonly project: ProjectModules;
+  private readonly program: RunningProgram;
+  private readonly disk: DiskModules;
+  private readonly finder: ModuleFinder;
+  private readonly esModules: EsModules;
+  private readonly helpers = decoratorHelpers(() => Reflect.get(this.program.global, 'Reflect') as object);
+  /** Every module has variables of its own for the globals that it mentions. */
+  private readonly instances: { readonly globals: readonly string[]; readonly set: GlobalsSetter }[] = [];
+  /** The paths of the modules whose top level is running, innermost last. */
+  private readonly evaluating: string[] = [];
+  private entry = '';
 
-  /** `own`: `require` for modules of Node. */
-  constructor(entry: string, own: Require, project: ProjectFiles, compile: Compile) {
-    this.entry = entry;
-    this.own = own;
+  /** `builtin`: `require` for the modules of Node. */
+  constructor(program: RunningProgram, project: ProjectModules, builtin: (name: string) => unknown) {
+    this.program = program;
     this.project = project;
-    this.compile = compile;
-    const source: ModuleSource = {
-      builtin: (name) => this.ownOrNull(name),
-      find: (request, parent, paths) => this.found(request, parent, paths),
-      runBundled: (module, filename) => this.runBundled(module, filename),
-      read(filename) {
-        const real = project.packageFile(filename);
-        return real === null ? textAt(filename) : readFileSync(real, 'utf8');
-      },
-      run: (module, content, filename) => this.run(module, content, filename),
-    };
-    this.Module = moduleClass(source);
-  }
-
-  /** Says what waits in the bundle. */
-  add(modules: Readonly<Record<string, LaterModule>>): void {
-    this.later = modules;
-  }
-
-  /** What the module at a place on the machine is told. */
-  placeOf(filename: string): ModulePlace {
-    const known = this.places.get(filename) ?? this.newPlace(filename);
-    this.places.set(filename, known);
-    return known;
-  }
-
-  private newPlace(filename: string): ModulePlace {
-    const dirname = posix.dirname(filename);
-    const { Module } = this;
-    const expectText = (name: string, value: unknown): void => {
-      if (typeof value !== 'string') throw invalidType(name, 'of type string', value);
-    };
-    const resolve = (request: string, options?: { readonly paths?: readonly string[] }): string => {
-      expectText('request', request);
-      return Module._resolveFilename(request, this.moduleAt(filename), false, options);
-    };
-    const paths = (request: string): readonly string[] | null => {
-      expectText('request', request);
-      return Module._resolveLookupPaths(request, this.moduleAt(filename));
-    };
-    const require = Object.assign((id: unknown): unknown => this.moduleAt(filename).require(id), {
-      resolve: Object.assign(resolve, { paths }),
-      main: undefined,
-      extensions: Module._extensions,
-      cache: Module._cache,
+    this.disk = new DiskModules(program.files);
+    this.finder = new ModuleFinder(project, this.disk, () => Object.keys(this.Module._extensions));
+    this.Module = moduleClass({
+      builtin,
+      isBuiltin: (request, parent) => this.finder.isBuiltin(request, parent?.filename ?? ''),
+      find: (request, parent, paths) => this.find(request, parent, paths),
+      read: (path) => this.textAt(path),
+      run: (module, path, text) => this.runCommonJs(module, path, this.compiled(path, text)),
+      addon: (path) =>
+        loadAddon({ path, realPath: project.realPath(path), importers: this.finder.importersOf(path) }),
+      setMain: (module) => void Object.assign(program.process, { mainModule: module }),
     });
-    Object.defineProperty(require, 'main', { get: () => this.main, enumerable: true });
-    const meta = {
-      ...('main' in import.meta && { main: filename === this.entry }),
-      dirname,
-      filename,
-      resolve: (name: string) =>
-        isBuiltin(name) ? name : pathToFileURL(this.resolved(name, filename, 'package')).href,
-      url: pathToFileURL(filename).href,
-    };
-    return { meta, filename, dirname, require, load: (name: unknown) => this.loaded(String(name), filename) };
+    this.esModules = new EsModules({
+      locate: (specifier, importer) => this.finder.imported(specifier, importer),
+      esModuleAt: (path) => this.esModuleAt(path),
+      require: (path) => (path.startsWith('/') ? this.Module._load(path) : builtin(path)),
+      instantiate: (location, code, linkage) => this.instantiateEsModule(location, code, linkage),
+      usesInterop: (importer) => this.usesInterop(importer),
+      evaluate: (path, code, run) => this.evaluate(path, code, run),
+    });
   }
 
-  /** `module`, for the one at a place. Programs tell by it whether they were started or asked for. */
-  newModule(filename: string): Module {
-    const known = this.modules.get(filename);
-    if (known !== undefined && !known.loaded) return known;
-    const isMain = this.main === undefined && filename === this.entry;
-    const made = this.moduleAt(filename, isMain ? null : this.main);
-    if (isMain) {
-      this.main = made;
-      made.id = '.';
-      Object.assign(program().process, { mainModule: made });
+  /** Runs the first module. */
+  start({ path: named, text }: Entry): StartedEntry {
+    const path = text === undefined ? this.finder.required(named, null, [named], () => []) : named;
+    this.entry = path;
+    const code = text === undefined ? this.esModuleAt(path) : this.compiled(path, text);
+    if (code?.format === 'module') {
+      const location = { url: urlOf(path), path };
+      const exports = observableExports(this.esModules.link(location, code));
+      // Properties may look at them even if the module throws.
+      this.program.exports = exports;
+      return { exports, pending: this.esModules.import(location).pending };
     }
-    this.Module._cache[filename] ??= made;
-    // It runs now, and to its end.
-    queueMicrotask(() => {
-      made.loaded = true;
-    });
-    return made;
+    if (code === null) return { exports: this.Module._load(path, null, true), pending: null };
+    const module = this.moduleAt(path);
+    this.runCommonJs(module, path, code);
+    return { exports: module.exports, pending: null };
   }
 
-  /** The module at a place, or one that stands for it. */
-  private moduleAt(filename: string, parent?: Module | null): Module {
-    const known = this.modules.get(filename);
-    if (known !== undefined) return known;
-    const made = new this.Module(filename, parent);
-    made.filename = filename;
-    made.paths = this.Module._nodeModulePaths(posix.dirname(filename));
-    this.modules.set(filename, made);
-    return made;
+  /** As `import` in the module at a path. */
+  import(specifier: string, importer: string): Evaluation {
+    return this.esModules.import(this.finder.imported(specifier, importer), this.usesInterop(importer));
   }
 
   /** `createRequire`. */
-  requireAt(from: unknown): unknown {
-    const isUrl = from instanceof URL || String(from).startsWith('file:');
-    const place = isUrl ? fileURLToPath(String(from)) : String(from);
-    return this.placeOf(place.endsWith('/') ? `${place}noop.js` : place).require;
+  requireAt(from: unknown): NodeJS.Require {
+    const path =
+      from instanceof URL || String(from).startsWith('file:') ? fileURLToPath(String(from)) : String(from);
+    return requireOf(this.Module, this.moduleAt(path.endsWith('/') ? `${path}noop.js` : path));
   }
 
-  private runBundled(module: Module, filename: string): boolean {
-    const later = this.later[filename];
-    if (later?.require === undefined) return false;
-    this.modules.set(filename, module);
-    module.exports = later.require();
-    return true;
+  /** The module whose top level is running, and those through which it was reached. Empty if none is running. */
+  importers(): readonly string[] {
+    const path = this.evaluating.at(-1);
+    return path === undefined ? [] : [path, ...this.finder.importersOf(path)];
   }
 
-  /** Where a module lies. What fails names the modules that have asked. */
-  private found(request: string, parent: Module | null, paths?: readonly string[]): string {
-    const from = parent?.filename ?? this.entry;
-    const places = paths === undefined ? [from] : paths.map((path) => posix.resolve(path, 'index.js'));
-    for (const place of places) {
-      const found = this.lookedUp(request, place) ?? this.onDisk(request, place);
-      if (found !== null) return found;
-    }
-    const requireStack: string[] = [];
-    for (let each = parent; each; each = each.parent ?? null) requireStack.push(each.filename ?? each.id);
-    const stack = requireStack.length === 0 ? '' : `\nRequire stack:\n- ${requireStack.join('\n- ')}`;
-    const error = new Error(`Cannot find module '${request}'${stack}`);
-    throw Object.assign(error, { code: 'MODULE_NOT_FOUND', requireStack });
+  /** The real file or folder behind a machine path; null if there is none. */
+  realPath(path: string): string | null {
+    return this.project.realPath(path) ?? this.project.files.fileAt(path);
   }
 
-  /** A package or a folder among the files that the program has written itself; null: there is none. */
-  private onDisk(request: string, from: string): string | null {
-    const folder = posix.dirname(from);
-    const folders = isPath(request) ? [folder] : this.Module._nodeModulePaths(folder);
-    const endings = ['', ...Object.keys(this.Module._extensions)];
-    const at = (path: string): string | undefined => endings.map((ending) => path + ending).find(isFile);
-    for (const path of folders.map((each) => pathFrom(each, request))) {
-      const about = posix.join(path, 'package.json');
-      const { main = 'index' } = isFile(about)
-        ? (JSON.parse(textAt(about)) as { readonly main?: string })
-        : {};
-      const found =
-        at(path) ??
-        at(posix.join(path, main)) ??
-        at(posix.join(path, main, 'index')) ??
-        at(posix.join(path, 'index'));
-      if (found !== undefined) return found;
-    }
-    return null;
+  /** The context of code that `eval` or `new Function` makes now. */
+  generatedContext(): ModuleContext {
+    return moduleContext({ import: this.dynamicImport(this.evaluating.at(-1) ?? this.entry) });
   }
 
-  private async loaded(name: string, from: string): Promise<unknown> {
-    const own = isPath(name) ? null : this.ownOrNull(name);
-    if (own !== null) return namespaceOf(own.value);
-    const place = this.resolved(name, from, 'package');
-    const found = await this.later[place]?.load();
-    if (found === undefined && !isBuiltin(place)) expectModule(place);
-    return found ?? namespaceOf(this.moduleAt(from).require(place));
+  /** The program has given a global another value. */
+  globalChanged(name: string): void {
+    for (const { globals, set } of this.instances) if (globals.includes(name)) set(this.valuesOf(globals));
   }
 
-  /** A module of Node, or what else Lockstep has for programs; null: there is none of this name. */
-  private ownOrNull(name: string): { readonly value: unknown } | null {
+  valuesOf(globals: readonly string[]): readonly unknown[] {
+    return globals.map((name) => Reflect.get(this.program.global, name) as unknown);
+  }
+
+  private find(request: string, parent: Module | null, paths?: readonly string[]): string {
+    const { files, process } = this.program;
+    const importers = paths?.map((path) => posix.join(files.resolved(path), 'noop.js')) ?? [
+      parent?.filename ?? files.resolved('noop.js'),
+    ];
+    const global = (): string[] =>
+      (process.env['NODE_PATH']?.split(':') ?? []).filter(Boolean).map((each) => files.resolved(each));
+    return this.finder.required(request, parent, importers, () => [
+      ...((!paths && parent?.paths) || []),
+      ...global(),
+    ]);
+  }
+
+  /** A `Module` that stands for a file, and is not in `require.cache`. */
+  private moduleAt(path: string): Module {
+    return Object.assign(new this.Module(path), {
+      filename: path,
+      paths: this.Module._nodeModulePaths(posix.dirname(path)),
+    });
+  }
+
+  private textAt(path: string): string {
+    const written = this.disk.text(path);
+    if (written !== null) return written;
+    if (this.project.realPath(path) !== null) return this.project.text(path);
+    const file = this.project.files.at(path);
+    if (file instanceof Buffer) return String(file);
+    throw systemError('ENOENT', 'open', path);
+  }
+
+  /** `given`: a text in the place of the file's. */
+  private compiled(path: string, given?: string): CompiledModule {
+    const isInProject = this.project.realPath(path) !== null;
+    const text = given ?? (isInProject ? this.disk.text(path) : this.textAt(path));
     try {
-      return { value: this.own(name) };
+      if (text === null) return this.project.compileFile(path);
+      return this.project.compileText(
+        path,
+        text,
+        isInProject ? undefined : this.disk.isModuleFolder(posix.dirname(path)),
+      );
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'MODULE_NOT_FOUND') throw error;
-      return null;
+      throw error instanceof CompileError ? syntaxError(error, path, text ?? this.textAt(path)) : error;
     }
   }
 
-  /** Where a module lies on the machine. */
-  private resolved(name: string, from: string, kind: 'module' | 'package' = 'module'): string {
-    const found = isBuiltin(name) ? name : this.lookedUp(name, from);
-    if (found !== null) return found;
-    const message = `Cannot find ${isPath(name) ? 'module' : kind} '${name}' imported from ${from}`;
-    throw Object.assign(new Error(message), { code: 'ERR_MODULE_NOT_FOUND' });
+  private esModuleAt(path: string): CompiledModule | null {
+    const [, type, base64, data = ''] = (path.startsWith('data:') && DATA_URL.exec(path)) || [];
+    if (type !== undefined) {
+      const text = base64 === undefined ? decodeURIComponent(data) : Buffer.from(data, 'base64').toString();
+      return this.compiled('/[data].mjs', type === 'json' ? `export default ${text}` : text);
+    }
+    if (!path.startsWith('/') || /\.(?:json|node)$/.test(path)) return null;
+    const code = this.compiled(path);
+    return code.format === 'module' ? code : null;
   }
 
-  /** The same in the bundle, among the files beside the program, and in the packages of its project; null: it is not there. */
-  private lookedUp(name: string, from: string): string | null {
-    const path = isPath(name) ? pathFrom(posix.dirname(from), name) : '';
-    const isInstalled = path.startsWith('/node_modules/');
-    if (path === '' || isInstalled || this.project.packageFile(from) !== null)
-      return this.project.packageAt(from, isInstalled && !name.startsWith('.') ? path : name);
-    const isThere = (each: string): boolean => each in this.later || isFile(each);
-    return ENDINGS.map((ending) => path + ending).find(isThere) ?? null;
+  private usesInterop(importer: string): boolean {
+    return TYPESCRIPT_FILE.test(importer) && this.project.compiledAt(importer)?.type === 'detect';
   }
 
-  private run(module: Module, text: string, place: string): unknown {
-    this.modules.set(place, module);
-    const own = this.placeOf(place);
-    const values = { ...program().scope, exports: module.exports, module, require: own.require };
-    const all = { ...values, __filename: place, __dirname: own.dirname, lockstep_meta: own.meta };
-    const body = this.compile(place, text, Object.keys(all));
-    return Reflect.apply(body, module.exports, Object.values(all));
+  private dynamicImport(importer: string): ModuleContext['import'] {
+    return async (specifier) => {
+      const name = String(specifier);
+      // The importer runs to its end first.
+      await Promise.resolve();
+      const { namespace, pending } = this.import(name, importer);
+      if (pending !== null) await pending;
+      return namespace;
+    };
+  }
+
+  private evaluate<R>(path: string, code: CompiledModule, run: () => R): R {
+    if (code.mayChangeBuiltins) expectBuiltinChanges();
+    this.evaluating.push(path);
+    try {
+      return run();
+    } finally {
+      this.evaluating.pop();
+    }
+  }
+
+  private bodyOf(
+    code: CompiledModule,
+    context: ModuleContext,
+    variables: readonly unknown[],
+  ): (...args: unknown[]) => unknown {
+    const { globals } = code;
+    const [set, body] = code.instantiate(context, this.helpers, ...this.valuesOf(globals), ...variables);
+    if (globals.length > 0) this.instances.push({ globals, set });
+    return body;
+  }
+
+  private runCommonJs(module: Module, path: string, code: CompiledModule): unknown {
+    if (code.format === 'module') {
+      module.exports = this.requireEsModule({ url: urlOf(path), path }, code);
+      return undefined;
+    }
+    const exports = module.exports as object;
+    const variables = [exports, requireOf(this.Module, module), module, path, posix.dirname(path)];
+    const declared = code.interface;
+    const context = moduleContext({
+      import: this.dynamicImport(path),
+      ...(declared !== null && {
+        define: (getters) => defineTranspiledExports(exports, declared.exports, getters),
+        require(index) {
+          const entry = declared.imports[index] as ImportEntry;
+          return transpiledImport(entry, module.require(entry.specifier), exports);
+        },
+      }),
+    });
+    const body = this.bodyOf(code, context, variables);
+    return this.evaluate(path, code, () => Reflect.apply(body, exports, variables));
+  }
+
+  private requireEsModule(location: ModuleLocation, code: CompiledModule): unknown {
+    this.esModules.link(location, code);
+    if (this.esModules.isAsync(location)) {
+      const message = 'require() cannot be used on an ESM graph with top-level await. Use import() instead.';
+      throw coded(new Error(`${message}\n  Requiring ${location.path}`), 'ERR_REQUIRE_ASYNC_MODULE');
+    }
+    return requiredNamespace(this.esModules.import(location).namespace);
+  }
+
+  private instantiateEsModule(
+    { url, path }: ModuleLocation,
+    code: CompiledModule,
+    linkage: Linkage,
+  ): unknown {
+    const dirname = posix.dirname(path);
+    const meta = {
+      dirname,
+      filename: path,
+      ...('main' in import.meta && { main: path === this.entry }),
+      resolve: (specifier: unknown) => this.finder.importUrl(String(specifier), path),
+      url,
+    };
+    const context = moduleContext({ import: this.dynamicImport(path), meta, ...linkage });
+    const variables = code.isOwn ? [undefined, this.requireAt(path), undefined, path, dirname] : [];
+    return this.bodyOf(code, context, variables)();
   }
 }
 
-/** `require` runs whatever it is given, and `import()` does not. */
-function expectModule(place: string): void {
-  if (!isNoModule(place)) return;
-  const error = new TypeError(`Unknown file extension "${posix.extname(place)}" for ${place}`);
-  throw Object.assign(error, { code: 'ERR_UNKNOWN_FILE_EXTENSION' });
-}
-
-/** What `import()` makes of a module of CommonJS. */
-function namespaceOf(exports: unknown): unknown {
-  const isObject = (typeof exports === 'object' && exports !== null) || typeof exports === 'function';
-  if (isObject && '__esModule' in exports) return exports;
-  const namespace = Object.defineProperty({}, 'default', { value: exports, enumerable: true });
-  for (const name of isObject ? Object.getOwnPropertyNames(exports) : [])
-    if (name !== 'default')
-      Object.defineProperty(namespace, name, {
-        get: () => Reflect.get(exports as object, name) as unknown,
-        enumerable: true,
-      });
-  return namespace;
-}
-
-function pathFrom(folder: string, name: string): string {
-  return name.startsWith('file:') ? fileURLToPath(name) : posix.resolve(folder, name);
-}
-
-function isPath(name: string): boolean {
-  return /^(?:\.{0,2}\/|\.{1,2}$|file:)/.test(name);
+/** For CommonJS, it is the error that V8 gives Node. */
+function syntaxError({ message, line, column }: CompileError, path: string, text: string): unknown {
+  if (!/\.[cm]?tsx?$|\.mjs$/.test(path) && !/^\s*(?:import|export)\b/m.test(text))
+    try {
+      compileFunction(withoutHashbang(text));
+    } catch (error) {
+      return error;
+    }
+  return new SyntaxError(`${message} (${path}:${line}:${column})`);
 }

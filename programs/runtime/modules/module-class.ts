@@ -3,15 +3,20 @@ import { invalidType, invalidValue } from '../../node/internal/argument-errors.t
 
 /** How the modules of a program are found, read and run. */
 export interface ModuleSource {
-  /** A module that has no file of its own, such as those of Node; null: there is none of this name. */
-  builtin(name: string): { readonly value: unknown } | null;
+  /** A module that has no file of its own, such as those of Node. */
+  builtin(name: string): unknown;
+  isBuiltin(request: string, parent?: Module | null): boolean;
   /** Where a module lies on the machine. `paths`: the folders to look in. */
   find(request: string, parent: Module | null, paths?: readonly string[]): string;
-  /** Runs one that waits in the bundle of the program. Returns false if there is none. */
-  runBundled(module: Module, filename: string): boolean;
   read(filename: string): string;
-  run(module: Module, content: string, filename: string): unknown;
+  /** Without `content`, it runs the file itself. */
+  run(module: Module, filename: string, content?: string): unknown;
+  addon(filename: string): unknown;
+  /** The program's first module is CommonJS, and about to run. */
+  setMain(module: Module): void;
 }
+
+const MAIN = Symbol('main');
 
 type Extension = (module: Module, filename: string) => void;
 
@@ -36,6 +41,8 @@ export interface ModuleClass {
   new (id?: string, parent?: Module | null): Module;
   readonly _cache: Record<string, Module>;
   readonly _extensions: Record<string, Extension>;
+  /** `require.main`. */
+  [MAIN]: Module | undefined;
   _load(request: string, parent?: Module | null, isMain?: boolean): unknown;
   _resolveFilename(
     request: string,
@@ -50,7 +57,7 @@ export interface ModuleClass {
 const FOLDER = 'node_modules';
 
 /** The folders in which packages are looked for. */
-function packageFolders(from: string): string[] {
+export function packageFolders(from: string): string[] {
   const folders: string[] = [];
   for (let folder = posix.resolve('/', from); ; folder = posix.dirname(folder)) {
     if (posix.basename(folder) !== FOLDER) folders.push(posix.join(folder, FOLDER));
@@ -67,7 +74,9 @@ export function moduleClass(source: ModuleSource): ModuleClass {
     static readonly _pathCache: object = Object.create(null) as object;
     static readonly _extensions = Object.assign(Object.create(null) as Record<string, Extension>, {
       '.js'(module: Module, filename: string) {
-        if (!source.runBundled(module, filename)) module._compile(source.read(filename), filename);
+        // Only a hook that has replaced `_compile` needs the text.
+        if (Reflect.get(module, '_compile') === compile) source.run(module, filename);
+        else module._compile(source.read(filename), filename);
       },
       '.json'(module: Module, filename: string) {
         try {
@@ -78,10 +87,11 @@ export function moduleClass(source: ModuleSource): ModuleClass {
         }
       },
       '.node'(module: Module, filename: string) {
-        module.exports = source.builtin(filename)?.value;
+        module.exports = source.addon(filename);
       },
     });
     static readonly globalPaths: string[] = [];
+    declare static [MAIN]: Module | undefined;
 
     id: string;
     path: string;
@@ -128,21 +138,24 @@ export function moduleClass(source: ModuleSource): ModuleClass {
     }
 
     _compile(content: string, filename: string): unknown {
-      return source.run(this, content, filename);
+      return source.run(this, filename, content);
     }
 
     static _load(request: string, parent?: Module | null, isMain?: boolean): unknown {
-      const own = request.startsWith('node:') ? source.builtin(request) : null;
-      if (own !== null) return own.value;
+      if (request.startsWith('node:')) return source.builtin(request);
       const filename = OwnModule._resolveFilename(request, parent, isMain);
       const cached = OwnModule._cache[filename];
       if (cached !== undefined) {
         if (parent && !parent.children.includes(cached)) parent.children.push(cached);
         return cached.exports;
       }
-      const found = posix.isAbsolute(filename) ? null : source.builtin(filename);
-      if (found !== null) return found.value;
+      if (source.isBuiltin(filename, parent)) return source.builtin(filename);
       const module = new OwnModule(filename, parent);
+      if (isMain === true) {
+        module.id = '.';
+        Object.defineProperty(OwnModule, MAIN, { value: module, configurable: true });
+        source.setMain(module);
+      }
       OwnModule._cache[filename] = module;
       try {
         module.load(filename);
@@ -160,10 +173,12 @@ export function moduleClass(source: ModuleSource): ModuleClass {
       _isMain?: boolean,
       options?: { readonly paths?: readonly string[] },
     ): string {
-      if (!isRelative(request) && !posix.isAbsolute(request) && source.builtin(request) !== null)
-        return request;
+      if (source.isBuiltin(request, parent)) return request;
       return source.find(request, parent ?? null, options?.paths);
     }
+
+    /** `NODE_PATH` is read at each lookup, so there is nothing to do. */
+    static _initPaths(): void {}
 
     static _nodeModulePaths(from: string): string[] {
       return packageFolders(from);
@@ -171,9 +186,32 @@ export function moduleClass(source: ModuleSource): ModuleClass {
 
     static _resolveLookupPaths(request: string, parent?: Module | null): readonly string[] | null {
       if (isRelative(request)) return parent?.filename ? [posix.dirname(parent.filename)] : ['.'];
-      if (!posix.isAbsolute(request) && source.builtin(request) !== null) return null;
+      if (source.isBuiltin(request, parent)) return null;
       return [...(parent?.paths ?? []), ...OwnModule.globalPaths];
     }
   }
+  const compile: unknown = Reflect.get(OwnModule.prototype, '_compile');
   return Object.defineProperty(OwnModule, 'name', { value: 'Module' });
+}
+
+function expectRequest(request: unknown): void {
+  if (typeof request !== 'string') throw invalidType('request', 'of type string', request);
+}
+
+/** The function `require` of a module. */
+export function requireOf(Module: ModuleClass, module: Module): NodeJS.Require {
+  const require = (id: unknown): unknown => module.require(id);
+  const resolve = (request: string, options?: { readonly paths?: readonly string[] }): string => {
+    expectRequest(request);
+    return Module._resolveFilename(request, module, false, options);
+  };
+  resolve.paths = (request: string): readonly string[] | null => {
+    expectRequest(request);
+    return Module._resolveLookupPaths(request, module);
+  };
+  require.resolve = resolve;
+  require.main = Module[MAIN];
+  require.extensions = Module._extensions;
+  require.cache = Module._cache;
+  return require as unknown as NodeJS.Require;
 }

@@ -1,19 +1,19 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { SourceMap } from 'node:module';
-import type { SourceMapPayload } from 'node:module';
-import { basename, dirname, relative, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import type { SourceMap } from 'node:module';
+import { join, relative } from 'node:path';
 import { ImpureProcessError, LocatedError } from '../../../sim/index.ts';
 import { hintFor } from '../hints.ts';
+import type { CompiledModule } from './compile/compile-module.ts';
+import { columnBefore } from './compile/text-edits.ts';
+import type { ProjectModules } from './project-modules.ts';
+import { originalPosition, parsedSourceMap } from './source-maps.ts';
+import type { SourcePosition } from './source-maps.ts';
 
-/** A function in a stack trace, with the place where it was. */
-const FRAME = /^(\s*at (?:.* )?\(?)(lockstep-program:|file:\/\/)(.*):(\d+):(\d+)(\)?)$/;
+/** A frame of a stack trace. A `file:` URL has the position in the source, and a bare path that in the compiled code. */
+const FRAME = /^(\s*at (?:.*? \(|async )?)(file:\/\/)?(\/.*):(\d+):(\d+)(\)?)$/;
 
 /** The same within a text, where details of the error may follow. */
 const LOGGED_FRAME = /\n\s+at [^\n]*:\d+:\d+\)?(?=\n| \{|$)/g;
-
-/** What precedes the source map in a bundle. */
-const MAP = /\n\/\/# sourceMappingURL=data:application\/json;base64,([\w+/=]+)\s*$/;
 
 /** So many functions are named. */
 const MAX_LOCATIONS = 4;
@@ -24,60 +24,43 @@ function sourceOf({ stack = '' }: Error): string | undefined {
   return file === undefined || !existsSync(file) ? undefined : readFileSync(file, 'utf8');
 }
 
-/** Finds the places of a program's bundle in the files that it was made from. */
+/** Maps the stack frames of a program's modules to the files that their author knows. */
 export class SourceLocations {
-  /** What stack traces call the bundle. */
-  readonly script: string;
+  private readonly modules: ProjectModules;
+  /** The real folder from which reports name files. */
   private readonly directory: string;
-  private readonly bundle: string;
-  private map: SourceMap | null = null;
-
-  private readonly placeOf: (file: string) => string;
-  /** The files of the program, by their places on its machine. */
+  private readonly maps = new WeakMap<CompiledModule, SourceMap | null>();
+  /** The real file behind each machine path that a stack has shown. */
   private readonly files = new Map<string, string>();
+  private readonly restored = new WeakSet<Error>();
 
-  /** `bundle`: its text, which ends with its source map. `placeOf`: where a file lies on the machine. */
-  constructor(file: string, bundle: string, placeOf = (each: string): string => `/${basename(each)}`) {
-    this.placeOf = placeOf;
-    this.script = `lockstep-program:${file}`;
-    this.directory = dirname(file);
-    this.bundle = bundle;
+  constructor(modules: ProjectModules, directory: string) {
+    this.modules = modules;
+    this.directory = directory;
   }
 
-  /**
-   * What has to follow the bundle for a debugger to stop in the files. It names them by whole addresses: the bundle lies in no folder.
-   */
-  forDebugger(): string {
-    const map = this.payload();
-    const sources = map.sources.map((each) => pathToFileURL(resolve(this.directory, each)).href);
-    const text = Buffer.from(JSON.stringify({ ...map, sources })).toString('base64');
-    return `\n//# sourceMappingURL=data:application/json;base64,${text}`;
-  }
-
-  private payload(): SourceMapPayload {
-    return JSON.parse(Buffer.from(MAP.exec(this.bundle)?.[1] ?? '', 'base64').toString()) as SourceMapPayload;
-  }
-
-  /** A place in the bundle as the program sees it: in a file of its machine. Null: it is in what surrounds the bundle. */
-  onMachine(line: number, column: number): string | null {
-    const [, file = '', position = ''] = /^(.*)(:\d+:\d+)$/.exec(this.original(line, column) ?? '') ?? [];
-    if (file === '') return null;
-    const place = this.placeOf(file);
-    this.files.set(place, file);
-    return `file://${place}${position}`;
+  /** A position in compiled code as the program sees it: in a source file of its machine. Null: it is in no module of the program. */
+  onMachine(script: string, line: number, column: number): string | null {
+    const position = this.original(script, line, column);
+    if (position === null) return null;
+    const isReal = this.modules.realPath(script) !== null;
+    const path = isReal ? this.modules.layout.machinePath(position.file) : script;
+    this.files.set(path, position.file);
+    return `file://${path}:${position.line}:${position.column}`;
   }
 
   /** Has the error's stack name the program's own functions, in the files that their author knows. */
   restore(error: unknown): void {
-    if (!(error instanceof Error)) return;
+    if (!(error instanceof Error) || this.restored.has(error)) return;
     const { stack = '' } = error;
-    if (!/ \(?(?:lockstep-program|file):/.test(stack)) return;
     const [first = ''] = stack.split(/\n\s+at /, 1);
     const frames = stack.slice(first.length).split('\n');
     const own = frames.flatMap((frame) => {
       const found = this.inFile(frame);
       return found === null ? [] : [`${found.before}${found.place}${found.after}`];
     });
+    if (own.length === 0) return;
+    this.restored.add(error);
     error.stack = [first, ...own].join('\n');
   }
 
@@ -123,29 +106,29 @@ export class SourceLocations {
     return found.length === 0 ? null : found.slice(0, MAX_LOCATIONS).join(', called by ');
   }
 
-  /** A line of a stack with the file that its author knows; null if it is none of the program. */
+  /** A frame with the file that its author knows; null if it is none of the program. */
   private inFile(frame: string): { before: string; place: string; after: string } | null {
-    const [, before = '', script = '', path = '', line = '', column = '', after = ''] =
-      FRAME.exec(frame) ?? [];
-    const file = this.files.get(path);
-    const place =
-      script === 'lockstep-program:'
-        ? this.original(Number(line), Number(column))
-        : file === undefined
-          ? null
-          : `${file}:${line}:${column}`;
-    return place === null ? null : { before, place, after };
+    const [, before = '', scheme, path = '', line = '', column = '', after = ''] = FRAME.exec(frame) ?? [];
+    const position =
+      scheme === undefined
+        ? this.original(path, Number(line), Number(column))
+        : { file: this.files.get(path), line, column };
+    if (position?.file === undefined) return null;
+    return { before, place: `${position.file}:${position.line}:${position.column}`, after };
   }
 
-  /** Null: the place is in what surrounds the bundle as it is called, and not in a file. */
-  private original(line: number, column: number): string | null {
-    this.map ??= new SourceMap(this.payload());
-    const found = this.map.findEntry(line - 1, column - 1);
-    // What follows the last line of the files would be taken for a part of it.
-    const last = this.map.findEntry(Number.MAX_SAFE_INTEGER, 0);
-    if (!('originalSource' in found) || !('generatedLine' in last) || line - 1 > last.generatedLine)
-      return null;
-    const { originalSource, originalLine, originalColumn } = found;
-    return `${resolve(this.directory, originalSource)}:${originalLine + 1}:${originalColumn + 1}`;
+  /** Null: the position is in no module, or in the function that surrounds one. */
+  private original(script: string, line: number, rewrittenColumn: number): SourcePosition | null {
+    const module = this.modules.compiledAt(script);
+    if (module === null || line < 1) return null;
+    // A module that the program has written counts as a neighbor of its entry file.
+    const file = this.modules.realPath(script) ?? join(this.directory, script);
+    const column = columnBefore(module.shifts, line - 1, rewrittenColumn - 1) + 1;
+    let map = this.maps.get(module);
+    if (map === undefined) {
+      map = parsedSourceMap(file, this.modules.ownTexts.get(script) ?? '', module.sourceMap);
+      this.maps.set(module, map);
+    }
+    return (map && originalPosition(map, line, column)) ?? { file, line, column };
   }
 }

@@ -4,7 +4,10 @@ import { createInterface } from 'node:readline';
 import type { Duplex } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure, Plugin } from 'esbuild';
-import { metadataCompiler } from '../../../runtime/modules/decorator-metadata.ts';
+import { stripTypes } from '../../../runtime/modules/compile/transpile.ts';
+import { decoratorHelpers } from '../../../runtime/modules/decorator-helpers.ts';
+import { Resolver, TYPESCRIPT_FILE } from '../../../runtime/modules/resolver.ts';
+import { sourceMapOf } from '../../../runtime/modules/source-maps.ts';
 import { ProgramError } from '../../../runtime/program-error.ts';
 import type { Launch } from './sandbox.ts';
 
@@ -19,9 +22,21 @@ const DEFINED = {
 const REQUIRE =
   "import { createRequire as lockstep_r } from 'node:module'; const require = lockstep_r(import.meta.url);";
 
+/** esbuild emits no decorator metadata, so the loader's compiler goes first. Null: the file needs none. */
+function withMetadata(path: string, text: string, resolver: Resolver): string | null {
+  const options = TYPESCRIPT_FILE.test(path) && text.includes('@') ? resolver.compilerOptions(path) : {};
+  if (options.emitDecoratorMetadata !== true) return null;
+  const stripped = stripTypes(text, path.endsWith('x') ? 'tsx' : 'ts', options);
+  if (stripped === null) return null;
+  const map = JSON.stringify(sourceMapOf(path, text, stripped.sourceMap));
+  return `const babelHelpers = lockstep_helpers(); ${stripped.code}
+function lockstep_helpers() { return (${decoratorHelpers.toString()})(() => Reflect); }
+//# sourceMappingURL=data:application/json;base64,${Buffer.from(map).toString('base64')}`;
+}
+
 /** Adds decorator metadata and the location variables to each file. */
-function sources(entry: string): Plugin {
-  const withMetadata = metadataCompiler(entry);
+function sources(): Plugin {
+  const resolver = new Resolver();
   return {
     name: 'sources',
     setup(build) {
@@ -33,7 +48,7 @@ function sources(entry: string): Plugin {
         const text = readFileSync(path, 'utf8').replace(/^\uFEFF?#!/, '//');
         // On the first line, so that the others keep their numbers.
         return {
-          contents: `${variables.join(' ')} ${withMetadata?.(path, text) ?? text}`,
+          contents: `${variables.join(' ')} ${withMetadata(path, text, resolver) ?? text}`,
           loader: 'default',
         };
       });
@@ -72,7 +87,7 @@ async function compile(file: string, format: 'esm' | 'cjs', plugins: readonly Pl
     banner: { js: format === 'esm' ? REQUIRE : '' },
     // The source map names files relative to this one.
     outfile: join(dirname(file), 'migration.mjs'),
-    plugins: [sources(file), ...plugins],
+    plugins: [sources(), ...plugins],
     logLevel: 'silent',
   }).catch((failure: Partial<BuildFailure>) => {
     const [first] = failure.errors ?? [];

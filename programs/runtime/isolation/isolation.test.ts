@@ -10,11 +10,11 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { describe, expect, it, vi } from 'vitest';
-import { always, createWorld, defineSystem } from '../../sim/index.ts';
-import { loadCode } from './load-programs.ts';
-import { program } from './program.ts';
-import { globalObject } from '../node/globals/globals.ts';
-import { runToEnd } from './settle.ts';
+import { always, createWorld, defineSystem } from '../../../sim/index.ts';
+import { loadCode } from '../load-programs.ts';
+import { program } from '../program.ts';
+import { globalObject } from '../../node/globals/globals.ts';
+import { runToEnd } from '../settle.ts';
 
 /** Functions of these modules that work at once, so that Node makes nothing that a hook would see. */
 const WITH_SYNCHRONOUS_CALLS = [fs, childProcess] as object[] as Record<string, () => unknown>[];
@@ -77,7 +77,7 @@ const without = (kinds: ReadonlySet<string>, ...allowed: string[]): string[] =>
 describe('a program', async () => {
   const state = ({ leaks, found }: { leaks: string[]; found: unknown[] }): object => ({ leaks, found });
   const system = defineSystem({
-    nodes: { server: program('../testing/reach-out.mjs', { state }) },
+    nodes: { server: program('../../testing/reach-out.mjs', { state }) },
     properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
   });
   // Without a run before this one: what that had left under way would end this one.
@@ -105,7 +105,7 @@ describe('a program', async () => {
 
   it('is given each global name of Node, so that none leads to the machine', () => {
     // In a process of its own: here, the test runner has names besides, such as __vitest_worker__.
-    const list = join(import.meta.dirname, '../testing/global-names.mjs');
+    const list = join(import.meta.dirname, '../../testing/global-names.mjs');
     const names = JSON.parse(String(childProcess.execFileSync(process.execPath, [list]))) as string[];
     expect(names).toContain('process');
     expect(names.filter((name) => !(name in globalObject(null, console, () => undefined)))).toEqual([]);
@@ -134,7 +134,7 @@ describe('a program', async () => {
 it('a program keeps to itself what it makes of Date.now and Math.random', async () => {
   const { now } = Date;
   const state = ({ seen }: { seen: unknown }): unknown => seen;
-  const node = program('../testing/replaces-clock.mjs', { state });
+  const node = program('../../testing/replaces-clock.mjs', { state });
   const system = defineSystem({
     nodes: { a: node, b: node },
     properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],

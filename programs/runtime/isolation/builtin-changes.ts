@@ -1,0 +1,151 @@
+import { SharedObjects } from './shared-objects.ts';
+import type { PropertyChange } from './shared-objects.ts';
+import { adoptImplicitGlobals, removeFreeNames } from './free-names.ts';
+
+/** A start of a program, as far as isolation is concerned. */
+export interface Isolated {
+  readonly global: object;
+}
+
+/**
+ * Programs share the built-in objects of the simulator's realm: a context for each start takes eight times as long in hot code, and Node's
+ * errors, arrays and buffers would fail `instanceof` in it. Instead, what a program changes is found by comparison with snapshots, undone
+ * when another program runs, and applied again when it runs itself.
+ *
+ * A comparison is too slow for every step. It follows the steps in which a change is likely, and the run as a whole. A change whose
+ * author is not certain stays for all programs until the run ends.
+ */
+class RunIsolation {
+  readonly objects = new SharedObjects();
+  /** What each program has changed. Clients and servers, which run no code of the user, have no entry. */
+  readonly changes = new Map<Isolated, PropertyChange[]>();
+  private readonly unowned: PropertyChange[] = [];
+  /** The program whose changes are in place. */
+  private active: Isolated | null = null;
+  /** Whether only `active` has run since the last comparison. */
+  private isCertain = true;
+  /** Whether a comparison is due before another program runs. */
+  private isDue = false;
+
+  enter(program: Isolated): void {
+    const own = this.changes.get(program);
+    if (own === undefined || program === this.active) return;
+    const wasCompared = this.isDue || this.active === null;
+    this.leave();
+    this.isCertain = wasCompared;
+    this.active = program;
+    this.objects.apply(own);
+  }
+
+  /** The active program is about to change something. */
+  expect(): void {
+    if (!this.isCertain) this.compare();
+    this.isDue = true;
+  }
+
+  end(): void {
+    this.isDue = true;
+    this.leave();
+    this.objects.undo(this.unowned);
+  }
+
+  private leave(): void {
+    if (this.active === null) return;
+    adoptImplicitGlobals(this.active.global);
+    if (this.isDue) this.compare();
+    this.objects.undo(this.changes.get(this.active) ?? []);
+  }
+
+  private compare(): void {
+    const owner = this.isCertain && this.active !== null ? this.changes.get(this.active) : undefined;
+    (owner ?? this.unowned).push(...this.objects.changes());
+    this.isCertain = true;
+    this.isDue = false;
+  }
+}
+
+/** Null: no program with code has started in this run. */
+let run: RunIsolation | null = null;
+let isInStep = false;
+
+/** The objects that every program can reach without `require`. */
+let watchedGlobals: readonly unknown[] = [];
+
+export function watchInEveryRun(values: readonly unknown[]): void {
+  watchedGlobals = values;
+  if (run !== null) for (const value of values) run.objects.watch(value);
+}
+
+/** The program whose step it is begins to run code. */
+export function isolate(program: Isolated): void {
+  guardDefinitions();
+  if (run === null) {
+    run = new RunIsolation();
+    watchInEveryRun(watchedGlobals);
+  }
+  run.changes.set(program, []);
+  run.enter(program);
+}
+
+/** A step of this program begins; null: it is over. Changes stay in place until another program with code runs. */
+export function switchBuiltins(program: Isolated | null): void {
+  isInStep = program !== null;
+  if (program !== null) run?.enter(program);
+}
+
+/** The running program is about to execute code that may change built-in objects. */
+export function expectBuiltinChanges(): void {
+  run?.expect();
+}
+
+/** A program has loaded a module of Node. `isShared`: whether all get this very object, and not only its classes. */
+export function watchModule(module: object, isShared: boolean): void {
+  if (isShared) run?.objects.watch(module);
+  for (const name of Object.keys(module))
+    if (/^[A-Z][a-z]|^URL/.test(name))
+      run?.objects.watch(Reflect.getOwnPropertyDescriptor(module, name)?.value);
+}
+
+/** The run is over: the built-in objects and the real global object are as they were before it. */
+export function restoreBuiltins(): void {
+  run?.end();
+  if (run !== null) removeFreeNames();
+  run = null;
+}
+
+let areDefinitionsGuarded = false;
+
+/** A new property of a built-in object could not be removed unless it is configurable. */
+function removable(target: unknown, key: PropertyKey, property: unknown): unknown {
+  if (!isInStep || run?.objects.suspect(target as object) !== true) return property;
+  run.expect();
+  run.objects.suspect(target as object);
+  const isFixed = Reflect.getOwnPropertyDescriptor(target as object, key)?.configurable === false;
+  return isFixed || typeof property !== 'object' || property === null
+    ? property
+    : { ...property, configurable: true };
+}
+
+/** Has the functions that define properties report what a program does to a built-in object. */
+function guardDefinitions(): void {
+  if (areDefinitionsGuarded) return;
+  areDefinitionsGuarded = true;
+  type Define = (...args: unknown[]) => unknown;
+  const wrap = (owner: object, name: string, wrapper: (real: Define) => Define): void => {
+    // Libraries check that these are native, and a bound function passes for that.
+    const value = wrapper(Reflect.get(owner, name) as Define).bind(undefined);
+    Reflect.set(owner, name, Object.defineProperty(value, 'name', { value: name }));
+  };
+  for (const owner of [Object, Reflect])
+    wrap(
+      owner,
+      'defineProperty',
+      (real) => (target, key, property) => real(target, key, removable(target, key as PropertyKey, property)),
+    );
+  wrap(Object, 'defineProperties', (real) => (target, properties) => {
+    if (!isInStep || run?.objects.suspect(target as object) !== true) return real(target, properties);
+    const all = { ...(properties as Record<PropertyKey, unknown>) };
+    for (const key of Reflect.ownKeys(all)) all[key] = removable(target, key, all[key]);
+    return real(target, all);
+  });
+}

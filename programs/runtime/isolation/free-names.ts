@@ -1,0 +1,64 @@
+import { running } from '../current.ts';
+
+/** The names that the real global object looks up in the running program, for this run. */
+const freeNames = new Set<string>();
+
+/** The enumerable properties of the real global object when the run's first program started; null: none has. */
+let realNames: ReadonlySet<string> | null = null;
+
+/**
+ * What a program puts into its global object can be read by name alone, as in Node, and other programs do not see it. `changed` is
+ * called when it gives a name another value.
+ */
+export function withFreeNames(global: object, changed: (name: string) => void): object {
+  realNames ??= new Set(Object.keys(globalThis));
+  const notify = (name: string | symbol, isDone: boolean): boolean => {
+    if (typeof name === 'string') changed(name);
+    return isDone;
+  };
+  const adopt = (name: string | symbol): void => {
+    if (!(name in global) && Object.hasOwn(globalThis, name)) adoptImplicitGlobals(proxy);
+  };
+  const proxy: object = new Proxy(global, {
+    get: (target, name, receiver) => (adopt(name), Reflect.get(target, name, receiver) as unknown),
+    has: (target, name) => (adopt(name), Reflect.has(target, name)),
+    defineProperty(target, name, descriptor) {
+      if (typeof name === 'string' && (!(name in globalThis) || isImplicit(name))) makeFree(name);
+      return notify(name, Reflect.defineProperty(target, name, descriptor));
+    },
+    // A setter may take it.
+    set: (target, name, value, receiver) => notify(name, Reflect.set(target, name, value, receiver)),
+    deleteProperty: (target, name) => notify(name, Reflect.deleteProperty(target, name)),
+  });
+  for (const name of ['globalThis', 'global']) Reflect.set(global, name, proxy);
+  return proxy;
+}
+
+function isImplicit(name: string): boolean {
+  return realNames?.has(name) === false && Object.prototype.propertyIsEnumerable.call(globalThis, name);
+}
+
+/** Code that is not strict creates a real global by assigning to an undeclared name. This moves such names to the program's `global`. */
+export function adoptImplicitGlobals(global: object): void {
+  if (realNames === null) return;
+  for (const name of Object.keys(globalThis))
+    if (!realNames.has(name)) Reflect.set(global, name, Reflect.get(globalThis, name));
+}
+
+function makeFree(name: string): void {
+  const own = (): object => running()?.global ?? {};
+  freeNames.add(name);
+  Object.defineProperty(globalThis, name, {
+    configurable: true,
+    enumerable: false,
+    get: () => Reflect.get(own(), name) as unknown,
+    set: (value: unknown) => Reflect.set(own(), name, value),
+  });
+}
+
+/** The run is over. */
+export function removeFreeNames(): void {
+  for (const name of freeNames) Reflect.deleteProperty(globalThis, name);
+  freeNames.clear();
+  realNames = null;
+}

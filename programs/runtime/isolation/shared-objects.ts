@@ -1,0 +1,118 @@
+import { EventEmitter } from 'node:events';
+
+/** A property that differs from its snapshot. An undefined descriptor stands for a missing property. */
+export interface PropertyChange {
+  readonly target: object;
+  readonly key: PropertyKey;
+  readonly before: PropertyDescriptor | undefined;
+  readonly after: PropertyDescriptor | undefined;
+}
+
+/** Properties that Lockstep itself sets while programs run, in `patches/` and in `node:domain`. */
+function isManaged(target: object, key: PropertyKey): boolean {
+  if (target === Error) return key === 'prepareStackTrace' || key === 'stackTraceLimit';
+  if (target === EventEmitter) return key === 'init';
+  return key === 'constructor' || (key === 'stream' && target === Blob.prototype);
+}
+
+/** The own properties of an object, as they were last seen. */
+class Snapshot {
+  /** Set if an accessor may have changed, which the quick comparison does not notice. */
+  isSuspect = false;
+  private readonly target: object;
+  private count = 0;
+  private readonly properties = new Map<PropertyKey, PropertyDescriptor>();
+
+  constructor(target: object) {
+    this.target = target;
+    this.read();
+  }
+
+  /** Returns what has changed, and takes that as the new state. */
+  update(): readonly PropertyChange[] {
+    if (!this.isSuspect && this.looksUnchanged()) return [];
+    const { target } = this;
+    const old = new Map(this.properties);
+    this.read();
+    return [...new Set([...old.keys(), ...this.properties.keys()])]
+      .map((key) => ({ target, key, before: old.get(key), after: this.properties.get(key) }))
+      .filter(({ before, after }) => !isSame(before, after));
+  }
+
+  /** Changes the property and its snapshot. */
+  set(key: PropertyKey, property: PropertyDescriptor | undefined): void {
+    const { target, properties } = this;
+    const isDone = property ? defineProperty(target, key, property) : Reflect.deleteProperty(target, key);
+    if (!isDone) return;
+    this.count += Number(property !== undefined) - Number(properties.has(key));
+    if (property) properties.set(key, property);
+    else properties.delete(key);
+  }
+
+  private read(): void {
+    const { target } = this;
+    const keys = Reflect.ownKeys(target);
+    this.count = keys.length;
+    this.isSuspect = false;
+    this.properties.clear();
+    for (const key of keys)
+      if (!isManaged(target, key))
+        this.properties.set(key, Reflect.getOwnPropertyDescriptor(target, key) ?? {});
+  }
+
+  private looksUnchanged(): boolean {
+    const target = this.target as Record<PropertyKey, unknown>;
+    if (Reflect.ownKeys(target).length !== this.count) return false;
+    for (const [key, { value, writable }] of this.properties)
+      if (writable === true && !Object.is(target[key], value)) return false;
+    return true;
+  }
+}
+
+/** As it was before `builtin-changes.ts` wrapped it. */
+const { defineProperty } = Reflect;
+
+function isSame(a: PropertyDescriptor | undefined, b: PropertyDescriptor | undefined): boolean {
+  if (a === undefined || b === undefined) return a === b;
+  return (['value', 'get', 'set'] as const).every((part) =>
+    Object.is(Reflect.get(a, part), Reflect.get(b, part)),
+  );
+}
+
+/** Objects that all programs of the process share, with snapshots by which changes to them are found and undone. */
+export class SharedObjects {
+  private readonly snapshots = new Map<object, Snapshot>();
+
+  /** Adds an object. For a class, it adds the prototypes of its instances, too. */
+  watch(value: unknown): void {
+    const isObject = typeof value === 'function' || (typeof value === 'object' && value !== null);
+    if (!isObject || this.snapshots.has(value)) return;
+    this.snapshots.set(value, new Snapshot(value));
+    if (typeof value !== 'function') return;
+    let prototype: unknown = Reflect.get(value, 'prototype');
+    for (; typeof prototype === 'object' && prototype !== null; prototype = Object.getPrototypeOf(prototype))
+      this.watch(prototype);
+  }
+
+  /** Has the next `changes` compare all of an object. Returns false if it is not watched. */
+  suspect(target: object): boolean {
+    const snapshot = this.snapshots.get(target);
+    if (snapshot !== undefined) snapshot.isSuspect = true;
+    return snapshot !== undefined;
+  }
+
+  /** What has changed since the last call. */
+  changes(): readonly PropertyChange[] {
+    const changes: PropertyChange[] = [];
+    for (const snapshot of this.snapshots.values()) changes.push(...snapshot.update());
+    return changes;
+  }
+
+  apply(changes: readonly PropertyChange[]): void {
+    for (const { target, key, after } of changes) this.snapshots.get(target)?.set(key, after);
+  }
+
+  undo(changes: readonly PropertyChange[]): void {
+    for (const { target, key, before } of changes.toReversed()) this.snapshots.get(target)?.set(key, before);
+  }
+}

@@ -1,0 +1,118 @@
+import { compileFunction } from 'node:vm';
+import { allGlobalNames } from './global-names.ts';
+import { sha1 } from './transform-cache.ts';
+import type { TransformCache } from './transform-cache.ts';
+import { EFFORTS, transform, withoutHashbang } from './transform.ts';
+import type { TransformSettings } from './transform.ts';
+import { CONTEXT } from './transformed-module.ts';
+import type { TransformedModule } from './transformed-module.ts';
+import { CompileError } from './transpile.ts';
+
+/** The variables of a CommonJS module, in the order of its wrapper. */
+export const COMMONJS_NAMES = ['exports', 'require', 'module', '__filename', '__dirname'] as const;
+
+/** Gives the module's variables for `globals` new values. */
+export type GlobalsSetter = (values: readonly unknown[]) => void;
+
+/** A module that V8 has compiled. Every start of a program evaluates it anew. */
+export interface CompiledModule
+  extends Omit<TransformedModule, 'code' | 'globals'>, Pick<TransformSettings, 'type' | 'isOwn'> {
+  /** Of its source text. */
+  readonly hash: string;
+  readonly globals: readonly string[];
+  /**
+   * Takes the module's context, the decorator helpers, the values of `globals`, and then those of {@link COMMONJS_NAMES}. The body of an
+   * ES module is a generator that pauses after it has defined its exports, or an async function.
+   */
+  readonly instantiate: (...values: unknown[]) => [GlobalsSetter, (...args: unknown[]) => unknown];
+}
+
+/** A file to compile. */
+export interface ModuleText {
+  /** On the simulated machine. Stack frames carry it. */
+  readonly path: string;
+  readonly text: string;
+  readonly settings: TransformSettings;
+  /** What follows the code for a debugger; absent: none is attached. */
+  readonly debugComment?: (module: TransformedModule, code: string) => string;
+}
+
+/** Programs with the same file share its code, and with that what V8 has optimized. */
+const compiled = new Map<string, CompiledModule>();
+
+/** @throws {CompileError} */
+export function compileModule(file: ModuleText, cache: TransformCache | null): CompiledModule {
+  const hash = sha1(file.text);
+  const key = sha1(hash + JSON.stringify(file.settings));
+  const id = `${key} ${file.path}`;
+  const known = file.debugComment === undefined ? compiled.get(id) : undefined;
+  if (known !== undefined) return known;
+  const cached = cache?.get(key) ?? null;
+  const module =
+    cached === null
+      ? transformAndCompile(file, hash, (made) => cache?.set(key, made))
+      : withV8(file, hash, cached);
+  compiled.set(id, module);
+  return module;
+}
+
+function transformAndCompile(
+  file: ModuleText,
+  hash: string,
+  store: (made: TransformedModule) => void,
+): CompiledModule {
+  let rejection = 'Unsupported syntax';
+  for (const effort of EFFORTS) {
+    const transformed = transform(file.text, file.settings, effort);
+    if (transformed === null) continue;
+    try {
+      const module = withV8(file, hash, transformed);
+      store(transformed);
+      return module;
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+      rejection = error.message;
+    }
+  }
+  throw new CompileError(rejection, 1, 1);
+}
+
+function withV8(
+  { path, text, settings, debugComment }: ModuleText,
+  hash: string,
+  module: TransformedModule,
+): CompiledModule {
+  const { code: changed, globals: mentioned, ...rest } = module;
+  const code = changed ?? withoutHashbang(text);
+  const globals = mentioned ?? allGlobalNames();
+  const helpers = settings.language === 'js' ? 'lockstep_unused' : 'babelHelpers';
+  const setter = `(lockstep_values) => { [${globals.join(', ')}] = lockstep_values; }`;
+  const body = `return [${setter}, (${functionHead(module)}\n${code}\n})];${debugComment?.(module, code) ?? ''}`;
+  const parameters = [CONTEXT, helpers, ...globals, ...outerNames(module, settings)];
+  const instantiate = compileFunction(body, parameters, { filename: path, lineOffset: -1 });
+  return {
+    ...rest,
+    type: settings.type,
+    isOwn: settings.isOwn,
+    hash,
+    globals,
+    instantiate: instantiate as CompiledModule['instantiate'],
+  };
+}
+
+/** Modules with `import` statements may declare these names themselves, so they are not parameters of the body. */
+function outerNames(module: TransformedModule, { isOwn }: TransformSettings): readonly string[] {
+  if (module.interface === null) return [];
+  if (module.format === 'commonjs') return COMMONJS_NAMES;
+  // The project's own ES modules have three of them, as under a bundler.
+  return isOwn ? ['lockstep_exports', 'require', 'lockstep_commonjs', '__filename', '__dirname'] : [];
+}
+
+function functionHead({ format, interface: declared }: TransformedModule): string {
+  if (declared === null) return `function (${COMMONJS_NAMES.join(', ')}) {`;
+  const start = `() { 'use strict'; ${declared.prelude}`;
+  if (format === 'commonjs') return `function ${start}`;
+  return declared.isAsync
+    ? `async function ${start} if (${CONTEXT}.gate) await ${CONTEXT}.gate;`
+    : `function* ${start} yield;`;
+}

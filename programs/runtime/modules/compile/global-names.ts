@@ -1,0 +1,28 @@
+/** The globals of Node 20 to 26 that do not begin with a capital letter, without `eval` and `undefined`. */
+const LOWER_CASE =
+  `atob btoa clearImmediate clearInterval clearTimeout console crypto decodeURI decodeURIComponent encodeURI
+  encodeURIComponent escape fetch global globalThis isFinite isNaN localStorage navigator parseFloat parseInt performance process
+  queueMicrotask sessionStorage setImmediate setInterval setTimeout structuredClone unescape`.split(/\s+/);
+
+const CANDIDATE = new RegExp(String.raw`\b(?:[A-Z]\w+|${LOWER_CASE.join('|')})\b`, 'g');
+
+/** The names that the real global object has before any program has run. */
+const GLOBAL_NAMES: ReadonlySet<string> = new Set(
+  Object.getOwnPropertyNames(globalThis).filter(
+    (name) => name.match(CANDIDATE)?.[0] === name && name !== 'Infinity' && name !== 'NaN',
+  ),
+);
+
+/** Whether programs have a variable of their own for this global. */
+export function isGlobalName(name: string): boolean {
+  return GLOBAL_NAMES.has(name);
+}
+
+export function allGlobalNames(): readonly string[] {
+  return [...GLOBAL_NAMES];
+}
+
+/** The globals that code may use. Words in comments and strings count, too, which does no harm. */
+export function globalsMentioned(code: string): readonly string[] {
+  return [...new Set(code.match(CANDIDATE))].filter(isGlobalName);
+}

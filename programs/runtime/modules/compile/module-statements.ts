@@ -1,0 +1,157 @@
+import type {
+  ExportAllDeclaration,
+  ExportDefaultDeclaration,
+  ExportNamedDeclaration,
+  Identifier,
+  ImportDeclaration,
+  Literal,
+  Program,
+} from 'acorn';
+import { namesDeclaredBy } from './scopes.ts';
+import type { TextEdits } from './text-edits.ts';
+import { CONTEXT } from './transformed-module.ts';
+import type { ImportEntry, ModuleInterface } from './transformed-module.ts';
+
+type Statement = ImportDeclaration | ExportAllDeclaration | ExportNamedDeclaration | ExportDefaultDeclaration;
+
+/** Holds a default export that has no name. */
+const DEFAULT = 'lockstep_default';
+
+/** The start of an anonymous function, up to where its name would be. */
+const FUNCTION_HEAD = /(?:\s|\/\*[^]*?\*\/|\/\/.*|async|function|\*)*/y;
+
+/** `export default`, with any comments in between. */
+const EXPORT_DEFAULT = /export(?:\s|\/\*[^]*?\*\/|\/\/.*)+default/y;
+
+const nameOf = (node: Identifier | Literal): string =>
+  node.type === 'Identifier' ? node.name : String(node.value);
+
+const member = (object: string, name: string): string =>
+  /^[a-z_$][\w$]*$/i.test(name) ? `${object}.${name}` : `${object}[${JSON.stringify(name)}]`;
+
+/**
+ * Removes the `import` and `export` statements of a module. An imported name becomes a property of an object that the loader provides,
+ * and an exported one becomes a getter.
+ */
+export class ModuleStatements {
+  /** The expression that replaces each imported name. */
+  readonly bindings = new Map<string, string>();
+  /** Each statement that names a module, for the dependency scan. */
+  readonly sources: Literal[] = [];
+  private readonly imports: (ImportEntry & { readonly variable: string })[] = [];
+  /** By exported name: a local variable, or an expression. */
+  private readonly exports = new Map<string, string>();
+  private readonly removed: { readonly node: Statement; readonly from: number; readonly to: number }[] = [];
+  private setup = '';
+  private readonly source: string;
+  private readonly edits: TextEdits;
+
+  constructor(program: Program, source: string, edits: TextEdits) {
+    this.source = source;
+    this.edits = edits;
+    for (const node of program.body) {
+      const from = this.imports.length;
+      if (node.type === 'ImportDeclaration') this.addImport(node);
+      else if (node.type === 'ExportAllDeclaration') this.addExportAll(node);
+      else if (node.type === 'ExportNamedDeclaration' && !node.declaration) this.addExportList(node);
+      else {
+        if (node.type === 'ExportDefaultDeclaration') this.addDefault(node);
+        if (node.type === 'ExportNamedDeclaration') this.addDeclaration(node);
+        continue;
+      }
+      if (node.source) this.sources.push(node.source);
+      this.removed.push({ node, from, to: this.imports.length });
+    }
+  }
+
+  /** Whether it neither imports nor exports anything. */
+  get isEmpty(): boolean {
+    return this.imports.length + this.exports.size === 0;
+  }
+
+  /** For `commonjs`, each import is a `require` at its place, as TypeScript emits it. */
+  finish(format: 'commonjs' | 'module', isAsync: boolean): ModuleInterface {
+    for (const { node, from, to } of this.removed) {
+      const required = this.imports
+        .slice(from, to)
+        .map(({ variable }, at) => `${variable} = ${CONTEXT}.require(${from + at})`);
+      const isRequired = format === 'commonjs' && required.length > 0;
+      this.edits.overwrite(node.start, node.end, isRequired ? `var ${required.join(', ')};` : ';');
+    }
+    const getters = [...this.exports.values()].map((local) => `() => ${this.bindings.get(local) ?? local}`);
+    const variables = this.imports.map(({ variable }) => variable).join(', ');
+    const linked = format === 'module' ? `const [${variables}] = ${CONTEXT}.imports; ` : '';
+    return {
+      imports: this.imports.map(({ specifier, kind, names }) => ({ specifier, kind, names })),
+      exports: [...this.exports.keys()],
+      isAsync,
+      prelude: `${linked}${this.setup}${CONTEXT}.define([${getters.join(', ')}]);`,
+    };
+  }
+
+  /** Returns the variable that holds the entry. Error messages show it, so it resembles the specifier. */
+  private addEntry(source: Literal, kind: ImportEntry['kind'], names: string[], local?: string): string {
+    const specifier = String(source.value);
+    const [, stem = ''] = /([a-z_]\w*)(?:\.[cm]?[jt]sx?)?\W*$/i.exec(specifier) ?? [];
+    const variable = local ?? `import_${stem}$${this.imports.length}`;
+    this.imports.push({ specifier, kind, names, variable });
+    return variable;
+  }
+
+  /** Returns an expression for each name. */
+  private addNames(source: Literal, names: readonly string[]): string[] {
+    const others = names.filter((name) => name !== 'default');
+    const ofDefault = others.length < names.length ? this.addEntry(source, 'names', ['default']) : '';
+    const ofOthers = others.length > 0 || names.length === 0 ? this.addEntry(source, 'names', others) : '';
+    return names.map((name) => member(name === 'default' ? ofDefault : ofOthers, name));
+  }
+
+  private addImport({ source, specifiers }: ImportDeclaration): void {
+    const namespace = specifiers.find(({ type }) => type === 'ImportNamespaceSpecifier');
+    if (namespace !== undefined) this.addEntry(source, 'namespace', [], namespace.local.name);
+    const named = specifiers.filter((each) => each !== namespace);
+    if (namespace !== undefined && named.length === 0) return;
+    const names = named.map((each) => (each.type === 'ImportSpecifier' ? nameOf(each.imported) : 'default'));
+    const expressions = this.addNames(source, names);
+    for (const [at, { local }] of named.entries()) this.bindings.set(local.name, expressions[at] ?? '');
+  }
+
+  private addExportAll({ source, exported }: ExportAllDeclaration): void {
+    if (exported) this.exports.set(nameOf(exported), this.addEntry(source, 'namespace', []));
+    else this.addEntry(source, 'star', []);
+  }
+
+  private addExportList({ source, specifiers }: ExportNamedDeclaration): void {
+    const locals = specifiers.map(({ local }) => nameOf(local));
+    const values = source ? this.addNames(source, locals) : locals;
+    for (const [at, { exported }] of specifiers.entries())
+      this.exports.set(nameOf(exported), values[at] ?? '');
+  }
+
+  private addDeclaration({ start, declaration }: ExportNamedDeclaration): void {
+    this.edits.overwrite(start, start + 'export'.length, ';');
+    for (const name of namesDeclaredBy(declaration)) this.exports.set(name, name);
+  }
+
+  private addDefault({ start, end, declaration }: ExportDefaultDeclaration): void {
+    const keywordsEnd = this.endOf(EXPORT_DEFAULT, start);
+    const [name] = namesDeclaredBy(declaration);
+    this.exports.set('default', name ?? DEFAULT);
+    if (name !== undefined) this.edits.overwrite(start, keywordsEnd, ';');
+    else if (declaration.type === 'FunctionDeclaration') {
+      // It stays a declaration, which is hoisted.
+      this.edits.overwrite(start, keywordsEnd, ';');
+      this.edits.insert(this.endOf(FUNCTION_HEAD, declaration.start), ` ${DEFAULT}`);
+      this.setup = `${CONTEXT}.nameDefault(${DEFAULT}); `;
+    } else {
+      // The property gives an anonymous function or class the name `default`.
+      this.edits.replace(start, keywordsEnd, `;const ${DEFAULT} = { default:`);
+      this.edits.insert(this.source[end - 1] === ';' ? end - 1 : end, ' }.default;');
+    }
+  }
+
+  private endOf(pattern: RegExp, start: number): number {
+    pattern.lastIndex = start;
+    return start + (pattern.exec(this.source)?.[0].length ?? 0);
+  }
+}

@@ -1,0 +1,205 @@
+import type { AnyNode, CallExpression, Identifier, Literal, Program, TemplateLiteral } from 'acorn';
+import { isGlobalName } from './global-names.ts';
+import { forEachChild, isFunction, namesScopedTo } from './scopes.ts';
+import type { TextEdits } from './text-edits.ts';
+import { CONTEXT } from './transformed-module.ts';
+import type { Dependency } from './transformed-module.ts';
+
+/** Each start of a program has its own of these. */
+const PER_PROGRAM =
+  /^(?:module|exports|process|Math|Reflect|JSON|Date|Error\.(?:stackTraceLimit|prepareStackTrace))\b(?!\.prototype)/;
+
+/** What holds at a node of the syntax tree. */
+interface Scope {
+  /** The replacement of each name that no inner declaration shadows. */
+  readonly bindings: ReadonlyMap<string, string>;
+  readonly isStrict: boolean;
+  /** Whether `this` can be the real global object: within a function that is not strict. */
+  readonly hasSloppyThis: boolean;
+  readonly isTopLevel: boolean;
+}
+
+/** A specifier at an offset in the code. */
+export interface FoundDependency extends Pick<Dependency, 'specifier' | 'kind'> {
+  readonly offset: number;
+}
+
+/**
+ * Rewrites the expressions that must go through the loader: imported names, `import()`, `import.meta`, `eval`, a `this` that could be
+ * the real global object, and writes to built-in objects. It notes what else the loader needs to know on the way.
+ */
+export class SyntaxRewriter {
+  readonly dependencies: FoundDependency[] = [];
+  hasComputedDependencies = false;
+  hasTopLevelAwait = false;
+  hasImportMeta = false;
+  hasDirectEval = false;
+  /** Whether it has `using`, which older versions of Node lack. */
+  hasUsing = false;
+  /** Whether its top level writes to a property of another module or of a global. */
+  writesAtTopLevel = false;
+  private readonly edits: TextEdits;
+  private readonly source: string;
+  /** Where statements begin that a leading `(` would join to the previous line. */
+  private readonly statementStarts = new Set<number>();
+  /** The variables whose properties are written, as `Array` in `Array.prototype.last = …`. */
+  private readonly written = new Set<AnyNode>();
+
+  constructor(source: string, edits: TextEdits) {
+    this.source = source;
+    this.edits = edits;
+  }
+
+  /** `imported`: the replacement of each imported name. */
+  rewrite(program: Program, imported: ReadonlyMap<string, string> = new Map()): void {
+    const bindings = new Map([...imported, ['eval', `${CONTEXT}.eval`]]);
+    const isStrict = program.sourceType === 'module' || hasUseStrict(program.body);
+    this.visit(program, null, '', { bindings, isStrict, hasSloppyThis: false, isTopLevel: true });
+  }
+
+  private visit(node: AnyNode, parent: AnyNode | null, field: string, outer: Scope): void {
+    if (node.type === 'Identifier') {
+      if (parent !== null && isVariable(parent, field)) this.variable(node, parent, field, outer);
+    } else if (node.type === 'ThisExpression') {
+      if (outer.hasSloppyThis && mayExposeGlobals(parent, field))
+        this.replaceWithGroup(node, `(${CONTEXT}.self(this))`);
+    } else if (!isOnlyModuleSyntax(node)) {
+      this.inspect(node, outer);
+      const scope = scopeWithin(node, parent, outer);
+      forEachChild(node, (child, name) => {
+        // A computed key of a class member is evaluated outside of the member.
+        const isInitializer = node.type === 'PropertyDefinition' && name === 'value';
+        this.visit(child, node, name, isInitializer ? { ...scope, hasSloppyThis: false } : scope);
+      });
+    }
+  }
+
+  private inspect(node: AnyNode, scope: Scope): void {
+    const { type, start, end } = node;
+    if (type === 'CallExpression') this.call(node, scope);
+    else if (type === 'AssignmentExpression') this.write(node.left, scope);
+    else if (type === 'ImportExpression') {
+      this.edits.replace(start, start + 'import'.length, `${CONTEXT}.import`);
+      this.dependency(node.source, 'dynamic-import');
+    } else if (type === 'MetaProperty' && node.meta.name === 'import') {
+      this.edits.replace(start, end, `${CONTEXT}.meta`);
+      this.hasImportMeta = true;
+    } else if (type === 'Property' && node.shorthand && node.key.type === 'Identifier') {
+      if (scope.bindings.has(node.key.name)) this.edits.insert(start, `${node.key.name}: `);
+    } else if (type === 'VariableDeclaration') this.hasUsing ||= node.kind.endsWith('using');
+    else if (type === 'AwaitExpression' || (type === 'ForOfStatement' && node.await))
+      this.hasTopLevelAwait ||= scope.isTopLevel;
+    for (const statement of statementsOf(node))
+      if (statement.type === 'ExpressionStatement') this.statementStarts.add(statement.start);
+  }
+
+  private call(node: CallExpression, scope: Scope): void {
+    const { callee, arguments: args } = node;
+    const [first] = args;
+    if (first === undefined) return;
+    const name = callee.end - callee.start < 16 ? this.source.slice(callee.start, callee.end) : '';
+    if (name === 'require') this.dependency(first, 'require');
+    else if (name === 'createRequire') this.hasComputedDependencies = true;
+    else if (name === 'Object.assign' || name === 'Reflect.set') this.write(first, scope, true);
+    else if (name === 'eval' && isDirectEval(node, scope)) {
+      this.hasDirectEval = true;
+      // Around all arguments, since the first may be in parentheses.
+      this.edits.insert(this.source.indexOf('(', callee.end) + 1, `${CONTEXT}.evalCode(`);
+      this.edits.insert(node.end - 1, ')');
+    }
+  }
+
+  private dependency(node: AnyNode, kind: Dependency['kind']): void {
+    const specifier = node.type === 'Literal' || node.type === 'TemplateLiteral' ? textOf(node) : null;
+    if (specifier === null) this.hasComputedDependencies = true;
+    else this.dependencies.push({ specifier, kind, offset: node.start });
+  }
+
+  /** `isObject`: `target` is the object that is written to, and not a property of it. */
+  private write(target: AnyNode, scope: Scope, isObject = false): void {
+    if (!isObject && target.type !== 'MemberExpression') return;
+    let root = target;
+    while (root.type === 'MemberExpression') root = root.object;
+    const name = root.type === 'Identifier' ? root.name : '';
+    if (PER_PROGRAM.test(this.source.slice(root.start, root.start + 24))) return;
+    this.writesAtTopLevel ||= scope.isTopLevel;
+    if (/^[A-Z]/.test(name) && isGlobalName(name)) this.written.add(root);
+  }
+
+  private variable(node: Identifier, parent: AnyNode, field: string, scope: Scope): void {
+    const binding = scope.bindings.get(node.name);
+    if (binding === undefined) {
+      if (this.written.has(node))
+        this.edits.replace(node.start, node.end, `${CONTEXT}.written(${node.name})`);
+      return;
+    }
+    const isCalled = field === 'tag' || (field === 'callee' && parent.type === 'CallExpression');
+    if (!isCalled) this.edits.replace(node.start, node.end, binding);
+    else if (parent.type !== 'CallExpression' || !isDirectEval(parent, scope)) {
+      // V8 reports such a call at its parenthesis. As a part of the edit, that maps back to the name.
+      const open = this.source[node.end] === '(' ? '(' : '';
+      this.replaceWithGroup({ start: node.start, end: node.end + open.length }, `(0, ${binding})${open}`);
+    }
+  }
+
+  private replaceWithGroup({ start, end }: { start: number; end: number }, text: string): void {
+    this.edits.replace(start, end, this.statementStarts.has(start) ? `;${text}` : text);
+  }
+}
+
+function scopeWithin(node: AnyNode, parent: AnyNode | null, outer: Scope): Scope {
+  let scope = outer;
+  const shadowed = namesScopedTo(node, parent).filter((name) => outer.bindings.has(name));
+  if (shadowed.length > 0) {
+    const bindings = new Map(outer.bindings);
+    for (const name of shadowed) bindings.delete(name);
+    scope = { ...scope, bindings };
+  }
+  if (isFunction(node)) {
+    const isStrict = scope.isStrict || (node.body.type === 'BlockStatement' && hasUseStrict(node.body.body));
+    const hasSloppyThis = node.type === 'ArrowFunctionExpression' ? scope.hasSloppyThis : !isStrict;
+    return { ...scope, isStrict, hasSloppyThis, isTopLevel: false };
+  }
+  if (node.type === 'StaticBlock') return { ...scope, hasSloppyThis: false };
+  return node.type === 'ClassBody' ? { ...scope, isStrict: true } : scope;
+}
+
+function statementsOf(node: AnyNode): readonly AnyNode[] {
+  if (node.type === 'SwitchCase') return node.consequent;
+  return node.type === 'Program' || node.type === 'BlockStatement' || node.type === 'StaticBlock'
+    ? node.body
+    : [];
+}
+
+function hasUseStrict(body: readonly AnyNode[]): boolean {
+  return body.some((node) => node.type === 'ExpressionStatement' && node.directive === 'use strict');
+}
+
+/** Statements that `ModuleStatements` removes entirely. */
+function isOnlyModuleSyntax(node: AnyNode): boolean {
+  if (node.type === 'ExportNamedDeclaration') return !node.declaration;
+  return node.type === 'ImportDeclaration' || node.type === 'ExportAllDeclaration';
+}
+
+/** Whether an identifier in this field names a variable, and not a property or a label. */
+function isVariable(parent: AnyNode, field: string): boolean {
+  if (field === 'key' || field === 'property') return 'computed' in parent && parent.computed;
+  return field !== 'label' && field !== 'meta';
+}
+
+function isDirectEval({ callee, optional }: CallExpression, { bindings }: Scope): boolean {
+  return callee.type === 'Identifier' && callee.name === 'eval' && !optional && bindings.has('eval');
+}
+
+/** `this.count` and `this instanceof Parser` are the same for either global object, and stay as they are. */
+function mayExposeGlobals(parent: AnyNode | null, field: string): boolean {
+  if (parent?.type === 'BinaryExpression') return parent.operator !== 'instanceof';
+  if (parent?.type !== 'MemberExpression' || field !== 'object' || parent.computed) return true;
+  const name = parent.property.type === 'Identifier' ? parent.property.name : '';
+  return name === 'eval' || isGlobalName(name);
+}
+
+function textOf(node: Literal | TemplateLiteral): string | null {
+  if (node.type === 'Literal') return typeof node.value === 'string' ? node.value : null;
+  return node.expressions.length === 0 ? (node.quasis[0]?.value.cooked ?? null) : null;
+}

@@ -1,0 +1,135 @@
+import type { Options, Program } from 'acorn';
+import { globalsMentioned } from './global-names.ts';
+import { library } from './libraries.ts';
+import { ModuleStatements } from './module-statements.ts';
+import { SyntaxRewriter } from './syntax-rewriter.ts';
+import { TextEdits } from './text-edits.ts';
+import type { TransformedModule } from './transformed-module.ts';
+import { lower, stripTypes } from './transpile.ts';
+import type { CompilerOptions, Language, Transpiled } from './transpile.ts';
+
+/** All that the transformation of a file depends on, besides its text. */
+export interface TransformSettings {
+  readonly language: Language;
+  /** `module` by its extension or `package.json`; otherwise its syntax decides. */
+  readonly type: 'module' | 'detect';
+  /** Whether `import` statements mean `require`, as in TypeScript that is compiled to CommonJS. */
+  readonly emitsCommonJs: boolean;
+  /** Whether it belongs to the project, and not to an installed package. */
+  readonly isOwn: boolean;
+  readonly compilerOptions: CompilerOptions;
+}
+
+/** Each is tried if V8 rejects the result of the one before. `quick` does not parse CommonJS that needs no rewriting. */
+export const EFFORTS = ['quick', 'parse', 'lower'] as const;
+export type Effort = (typeof EFFORTS)[number];
+
+const USE_STRICT = /^(?:\s|\/\/.*|\/\*(?:[^*]|\*(?!\/))*\*\/){0,400}(['"])use strict\1/;
+const IMPORT_OR_EVAL = /\bimport\s*(?:\(|\/\*)|\beval\b/;
+
+/** False if `SyntaxRewriter` would change nothing that matters. */
+function needsRewriting(code: string): boolean {
+  return IMPORT_OR_EVAL.test(code) || (/\bthis\b/.test(code) && !USE_STRICT.test(code.slice(0, 8192)));
+}
+
+/** The text without a byte order mark, and with a hashbang as a comment. */
+export function withoutHashbang(text: string): string {
+  return text.replace(/^\uFEFF/, '').replace(/^#!/, '//');
+}
+
+/** Null: it has a syntax error, or syntax that the parser does not know. */
+function parse(code: string, options: Partial<Options>): Program | null {
+  try {
+    return library('acorn').parse(code, { ecmaVersion: 'latest', ...options });
+  } catch (error) {
+    if (error instanceof SyntaxError) return null;
+    throw error;
+  }
+}
+
+/**
+ * Turns a source file into the body of a function. Null: it needs more effort.
+ *
+ * @throws {CompileError} with the last effort
+ */
+export function transform(
+  source: string,
+  settings: TransformSettings,
+  effort: Effort,
+): TransformedModule | null {
+  const { language, type, isOwn, compilerOptions } = settings;
+  const text = withoutHashbang(source);
+  const plain = { code: text, sourceMap: null };
+  if (effort === 'lower') {
+    const hasMetadata = language !== 'js' && compilerOptions.emitDecoratorMetadata === true;
+    const stripped = hasMetadata ? stripTypes(text, language, compilerOptions) : null;
+    const lowered = stripped ? lower(stripped, 'js', {}) : lower(plain, language, compilerOptions);
+    return rewritten(lowered, settings);
+  }
+  if (language !== 'js') {
+    const stripped = effort === 'quick' ? stripTypes(text, language, compilerOptions) : null;
+    return stripped && rewritten(stripped, settings);
+  }
+  if (effort === 'parse' || isOwn || type === 'module' || needsRewriting(text))
+    return rewritten(plain, settings);
+  return {
+    format: 'commonjs',
+    code: null,
+    interface: null,
+    globals: globalsMentioned(text),
+    dependencies: [],
+    hasComputedDependencies: false,
+    mayChangeBuiltins: true,
+    shifts: [],
+    sourceMap: null,
+  };
+}
+
+function rewritten({ code, sourceMap }: Transpiled, settings: TransformSettings): TransformedModule | null {
+  const script = settings.type === 'module' ? null : parse(code, { sourceType: 'commonjs' });
+  const program = script ?? parse(code, { sourceType: 'module' });
+  if (program === null) return null;
+  const edits = new TextEdits(code);
+  const statements = script === null ? new ModuleStatements(program, code, edits) : null;
+  const found = new SyntaxRewriter(code, edits);
+  found.rewrite(program, statements?.bindings);
+  if (found.hasUsing) return null;
+  // The compiler adds `export {}` to a file that has only imported types.
+  const isScript = settings.type === 'detect' && settings.language !== 'js' && statements?.isEmpty === true;
+  const canBeCommonJs =
+    (settings.emitsCommonJs || isScript) && !found.hasTopLevelAwait && !found.hasImportMeta;
+  const format = statements === null || canBeCommonJs ? 'commonjs' : 'module';
+  const declared = statements?.finish(format, found.hasTopLevelAwait) ?? null;
+  const imported = (statements?.sources ?? []).map(
+    ({ value, start }) => ({ specifier: String(value), kind: 'static-import', offset: start }) as const,
+  );
+  const edited = edits.apply();
+  return {
+    format,
+    code: edits.isEmpty && sourceMap === null ? null : edited.code,
+    interface: declared,
+    globals: found.hasDirectEval ? null : globalsMentioned(code),
+    dependencies: (settings.isOwn ? [...imported, ...found.dependencies] : []).map(({ offset, ...rest }) => {
+      const { line, column } = library('acorn').getLineInfo(code, offset);
+      return { ...rest, line, column: column + 1 };
+    }),
+    hasComputedDependencies: found.hasComputedDependencies,
+    mayChangeBuiltins: !settings.isOwn || found.writesAtTopLevel || /prototype|__proto__/i.test(code),
+    shifts: edited.shifts,
+    sourceMap,
+  };
+}
+
+/** Rewrites the code of `eval` or `new Function`. Code with a syntax error stays as it is, for V8 to reject. */
+export function transformGenerated(code: string): string {
+  const options = {
+    allowReturnOutsideFunction: true,
+    allowSuperOutsideMethod: true,
+    checkPrivateFields: false,
+  };
+  const program = needsRewriting(code) ? parse(code, options) : null;
+  if (program === null) return code;
+  const edits = new TextEdits(code);
+  new SyntaxRewriter(code, edits).rewrite(program);
+  return edits.apply().code;
+}

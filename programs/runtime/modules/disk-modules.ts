@@ -1,0 +1,83 @@
+import { posix } from 'node:path';
+import type { Files } from '../../os/disk/files.ts';
+import type { Node } from '../../os/disk/volume.ts';
+
+const MAX_LINKS = 40;
+
+/** What the simulated disk holds at a path, without the project's files that nobody has opened. */
+interface Found {
+  /** Without symbolic links. */
+  readonly path: string;
+  readonly node: Node | null;
+}
+
+/**
+ * Modules on the simulated disk: those that a program has written, or that its option `files` provides. Looking at them takes no time
+ * and leaves no event, since packages look for optional modules in some versions of Node and not in others.
+ */
+export class DiskModules {
+  private readonly files: Files;
+
+  constructor(files: Files) {
+    this.files = files;
+  }
+
+  /** Null: there is no file, or only the project's own, unchanged. */
+  text(path: string): string | null {
+    const found = this.peek(path);
+    const { node } = found;
+    return node?.kind === 'file' && node.projectPath !== found.path
+      ? node.data.toString('utf8', 0, node.size)
+      : null;
+  }
+
+  /** Whether a `package.json` on the disk makes a file an ES module; undefined: there is none above it. */
+  isModuleFolder(folder: string): boolean | undefined {
+    if (this.text(posix.join(folder, 'package.json')) !== null)
+      return this.manifest(folder)['type'] === 'module';
+    return folder === '/' ? undefined : this.isModuleFolder(posix.dirname(folder));
+  }
+
+  /**
+   * Finds a file as `require` does, but without the field `exports`. `isProjectFile` tells of the files that are not on the disk yet.
+   * Null: there is none.
+   */
+  resolve(
+    path: string,
+    extensions: readonly string[],
+    isProjectFile: (path: string) => boolean,
+  ): string | null {
+    const fileAt = (stem: string): string | undefined =>
+      ['', ...extensions]
+        .map((extension) => this.peek(stem + extension))
+        .find((found) => found.node?.kind === 'file' || (found.node === null && isProjectFile(found.path)))
+        ?.path;
+    const { main } = this.manifest(path);
+    const entry = posix.join(path, typeof main === 'string' ? main : 'index');
+    return fileAt(path) ?? fileAt(entry) ?? fileAt(`${entry}/index`) ?? fileAt(`${path}/index`) ?? null;
+  }
+
+  private manifest(folder: string): Readonly<Record<string, unknown>> {
+    return { ...(JSON.parse(this.text(posix.join(folder, 'package.json')) ?? '{}') as object) };
+  }
+
+  private peek(path: string, links = 0): Found {
+    const { disk, mounts } = this.files;
+    let { volume } = disk;
+    let node: Node | undefined = volume.root;
+    for (let start = 1; start < path.length;) {
+      const slash = path.indexOf('/', start);
+      const end = slash < 0 ? path.length : slash;
+      const mount = mounts.size === 0 ? undefined : mounts.get(path.slice(0, end));
+      if (mount !== undefined) ({ volume } = mount);
+      const id: number | undefined =
+        node.kind === 'folder' ? node.entries.get(path.slice(start, end)) : undefined;
+      node = mount?.volume.root ?? volume.nodes.get(id ?? 0);
+      if (node === undefined) return { path, node: null };
+      if (node.kind === 'link' && links < MAX_LINKS)
+        return this.peek(posix.resolve(path.slice(0, start), node.target, `.${path.slice(end)}`), links + 1);
+      start = end + 1;
+    }
+    return { path, node };
+  }
+}

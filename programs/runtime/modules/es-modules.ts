@@ -1,0 +1,285 @@
+import type { CompiledModule } from './compile/compile-module.ts';
+import type { ImportEntry, ModuleInterface } from './compile/transformed-module.ts';
+import { addLiveExports, fillImported, isObject, newNamespace } from './interop.ts';
+import type { Namespace } from './interop.ts';
+
+type Getter = () => unknown;
+
+/** What the code of an ES module is given when it is instantiated. */
+export interface Linkage {
+  /** One object for each of its import entries. */
+  readonly imports: readonly object[];
+  readonly define: (getters: readonly Getter[]) => void;
+  /** What an async module awaits before its first statement; null: it runs at once. */
+  readonly gate: Promise<void> | null;
+}
+
+/** A module as `import` finds it. */
+export interface ModuleLocation {
+  /** Its URL, which identifies the instance. */
+  readonly url: string;
+  /** Its machine path, or the name of a built-in module. */
+  readonly path: string;
+}
+
+/** What linking needs of the loader. */
+export interface ModuleHost {
+  locate(specifier: string, importer: string): ModuleLocation;
+  /** Null: it is not an ES module, and `require` loads it. */
+  esModuleAt(path: string): CompiledModule | null;
+  require(path: string): unknown;
+  /** Calls the module's function. Returns its generator, or its promise. */
+  instantiate(location: ModuleLocation, code: CompiledModule, linkage: Linkage): unknown;
+  /** Whether the default import of a CommonJS module honors `__esModule` in this importer, as TypeScript has it. */
+  usesInterop(importer: string): boolean;
+  /** Calls what runs the top level of a module. */
+  evaluate<R>(path: string, code: CompiledModule, run: () => R): R;
+}
+
+/** One instance of a module in the graph of `import`. */
+interface ModuleRecord extends ModuleLocation {
+  /** Null for CommonJS, JSON and built-in modules. */
+  readonly code: CompiledModule | null;
+  readonly namespace: Namespace;
+  /** For each import entry: the module, and the object through which the code reads it. */
+  readonly edges: {
+    readonly entry: ImportEntry;
+    readonly target: ModuleRecord;
+    readonly object: Namespace;
+  }[];
+  status: 'linked' | 'evaluating' | 'evaluated';
+  getters: readonly Getter[] | null;
+  /** Runs the statements of an instantiated module. */
+  run: (() => unknown) | null;
+  /** Set while it or a dependency awaits. */
+  pending: Promise<void> | null;
+  failure: { readonly error: unknown } | null;
+  /** Whether it re-exports all of a CommonJS module, whose names are known only once that has run. */
+  hasLateExports: boolean;
+  /** `module.exports`, if `code` is null. */
+  exports: unknown;
+}
+
+const NO_INTERFACE: ModuleInterface = { imports: [], exports: [], isAsync: false, prelude: '' };
+
+const interfaceOf = ({ code }: ModuleRecord): ModuleInterface => code?.interface ?? NO_INTERFACE;
+
+/** A module whose evaluation has begun. */
+export interface Evaluation {
+  readonly namespace: Namespace;
+  /** Null: it has finished. */
+  readonly pending: Promise<void> | null;
+}
+
+/** Links and evaluates the ES modules of one start of a program, in the order of the language specification. */
+export class EsModules {
+  private readonly host: ModuleHost;
+  private readonly records = new Map<string, ModuleRecord>();
+
+  constructor(host: ModuleHost) {
+    this.host = host;
+  }
+
+  /** Returns the namespace of an ES module without evaluating anything. */
+  link(location: ModuleLocation, code?: CompiledModule): Namespace {
+    return this.linked(location, code).namespace;
+  }
+
+  /** Whether a linked module or one of its dependencies has a top-level `await`. */
+  isAsync(location: ModuleLocation): boolean {
+    const graph = new Set([this.linked(location)]);
+    for (const record of graph) {
+      if (interfaceOf(record).isAsync) return true;
+      for (const { target } of record.edges) graph.add(target);
+    }
+    return false;
+  }
+
+  /** `usesInterop`: see {@link ModuleHost.usesInterop}. */
+  import(location: ModuleLocation, usesInterop = false): Evaluation {
+    const record = this.linked(location);
+    const pending = this.evaluate(record);
+    return {
+      namespace: record.code === null ? this.wrapped(record, usesInterop) : record.namespace,
+      pending,
+    };
+  }
+
+  private linked(location: ModuleLocation, code?: CompiledModule): ModuleRecord {
+    const added: ModuleRecord[] = [];
+    try {
+      const root = this.recordAt(location, added, code);
+      for (const record of added) this.addEdges(record, added);
+      for (const record of added)
+        if (record.code !== null && !interfaceOf(record).isAsync) this.instantiate(record, null);
+      for (const record of added) if (record.code !== null) this.defineExports(record);
+      for (const record of added) this.checkImports(record);
+      return root;
+    } catch (error) {
+      for (const { url } of added) this.records.delete(url);
+      throw error;
+    }
+  }
+
+  private recordAt(
+    { url, path }: ModuleLocation,
+    added: ModuleRecord[],
+    code?: CompiledModule,
+  ): ModuleRecord {
+    const known = this.records.get(url);
+    if (known !== undefined) return known;
+    const record: ModuleRecord = {
+      url,
+      path,
+      code: code ?? this.host.esModuleAt(path),
+      namespace: newNamespace(),
+      edges: [],
+      status: 'linked',
+      getters: null,
+      run: null,
+      pending: null,
+      failure: null,
+      hasLateExports: false,
+      exports: undefined,
+    };
+    this.records.set(url, record);
+    added.push(record);
+    return record;
+  }
+
+  private addEdges(record: ModuleRecord, added: ModuleRecord[]): void {
+    for (const entry of interfaceOf(record).imports) {
+      const target = this.recordAt(this.host.locate(entry.specifier, record.path), added);
+      const object = target.code !== null ? target.namespace : entry.kind === 'names' ? {} : newNamespace();
+      record.edges.push({ entry, target, object });
+    }
+  }
+
+  /** Creates the module's variables and hoisted functions. An async module without a gate also runs. */
+  private instantiate(record: ModuleRecord, gate: Promise<void> | null): unknown {
+    const { code, edges } = record;
+    const define = (getters: readonly Getter[]): void => void (record.getters = getters);
+    const body =
+      code &&
+      this.host.instantiate(record, code, { imports: edges.map(({ object }) => object), define, gate });
+    if (interfaceOf(record).isAsync) return body;
+    const generator = body as Generator;
+    generator.next();
+    record.run = () => void generator.next();
+    return undefined;
+  }
+
+  /** A cycle reads an export of an async module before its turn, so that has to wait at a gate. */
+  private instantiateEarly(record: ModuleRecord): void {
+    let open = (): void => undefined;
+    const finished = this.instantiate(record, new Promise((resolve) => (open = resolve)));
+    record.run = () => (open(), finished);
+  }
+
+  private getterOf(record: ModuleRecord, index: number): Getter {
+    return (
+      record.getters?.[index] ??
+      (() => {
+        if (record.getters === null) this.instantiateEarly(record);
+        return record.getters?.[index]?.();
+      })
+    );
+  }
+
+  private defineExports(record: ModuleRecord): void {
+    const getters = new Map<string, Getter>();
+    const sources = new Set([record]);
+    for (const source of sources) {
+      record.hasLateExports ||= source.code === null;
+      for (const [index, name] of interfaceOf(source).exports.entries())
+        if (!getters.has(name) && (source === record || name !== 'default'))
+          getters.set(name, this.getterOf(source, index));
+      for (const { entry, target } of source.edges) if (entry.kind === 'star') sources.add(target);
+    }
+    for (const name of [...getters.keys()].sort())
+      Object.defineProperty(record.namespace, name, { get: getters.get(name) as Getter, enumerable: true });
+    if (!record.hasLateExports) Object.preventExtensions(record.namespace);
+  }
+
+  private checkImports({ path, edges }: ModuleRecord): void {
+    // In TypeScript, the name may be a type.
+    if (/\.[cm]?tsx?$/.test(path)) return;
+    for (const { entry, target } of edges) {
+      if (target.code === null || target.hasLateExports) continue;
+      const missing = entry.names.find((name) => !(name in target.namespace));
+      if (missing !== undefined)
+        throw new SyntaxError(
+          `The requested module '${entry.specifier}' does not provide an export named '${missing}'`,
+        );
+    }
+  }
+
+  /** Returns a promise only if something awaits. */
+  private evaluate(record: ModuleRecord): Promise<void> | null {
+    if (record.failure !== null) throw record.failure.error;
+    if (record.status !== 'linked') return record.pending;
+    record.status = 'evaluating';
+    try {
+      const waits = this.evaluateImports(record);
+      const result =
+        waits.length === 0 ? this.execute(record) : Promise.all(waits).then(() => this.execute(record));
+      if (result instanceof Promise) this.track(record, result);
+      return record.pending;
+    } catch (error) {
+      record.failure = { error };
+      throw error;
+    } finally {
+      record.status = 'evaluated';
+    }
+  }
+
+  private evaluateImports(record: ModuleRecord): readonly Promise<void>[] {
+    const waits: Promise<void>[] = [];
+    for (const { entry, target, object } of record.edges) {
+      const pending = this.evaluate(target);
+      if (pending !== null) waits.push(pending);
+      if (target.code === null)
+        fillImported(
+          object,
+          target.exports,
+          entry.kind === 'names' ? entry.names : null,
+          this.host.usesInterop(record.path),
+        );
+    }
+    return waits;
+  }
+
+  private execute(record: ModuleRecord): unknown {
+    if (record.code === null) {
+      record.exports = this.host.require(record.path);
+      return undefined;
+    }
+    if (record.hasLateExports)
+      for (const { entry, object } of record.edges)
+        if (entry.kind === 'star') addLiveExports(record.namespace, object);
+    return this.host.evaluate(record.path, record.code, () =>
+      record.run === null ? this.instantiate(record, null) : record.run(),
+    );
+  }
+
+  private track(record: ModuleRecord, result: Promise<unknown>): void {
+    record.pending = result.then(
+      () => void (record.pending = null),
+      (error: unknown) => {
+        record.failure = { error };
+        throw error;
+      },
+    );
+    // An importer reports the error, unless another of its imports has failed first.
+    record.pending.catch(() => undefined);
+  }
+
+  /** The namespace of a module that is not an ES module. */
+  private wrapped(record: ModuleRecord, usesInterop: boolean): Namespace {
+    const { exports } = record;
+    const namespace =
+      usesInterop && isObject(exports) && '__esModule' in exports ? newNamespace() : record.namespace;
+    if (!('default' in namespace)) fillImported(namespace, exports, null, usesInterop);
+    return namespace;
+  }
+}

@@ -1,0 +1,117 @@
+import type { ImportEntry } from './compile/transformed-module.ts';
+
+/** The object through which `import` reads the exports of a module. */
+export type Namespace = Record<string, unknown>;
+
+/** The `exports` of TypeScript modules that were compiled to CommonJS. Every importer sees them as ES modules. */
+const transpiled = new WeakSet<object>();
+
+export function isObject(value: unknown): value is Namespace {
+  return (typeof value === 'object' && value !== null) || typeof value === 'function';
+}
+
+export function newNamespace(): Namespace {
+  return Object.create(null, { [Symbol.toStringTag]: { value: 'Module' } }) as Namespace;
+}
+
+function defineLive(target: object, name: string, source: Namespace): void {
+  Object.defineProperty(target, name, { get: () => source[name], enumerable: true, configurable: true });
+}
+
+/** `export *`, from a module whose names are known only after it has run. */
+export function addLiveExports(target: object, source: unknown): void {
+  if (!isObject(source)) return;
+  for (const name of Object.keys(source))
+    if (name !== 'default' && !Object.hasOwn(target, name)) defineLive(target, name, source);
+}
+
+/**
+ * Gives `target` what `import` sees of `module.exports`: these names, or all for null. As in Node, they keep the values that they have
+ * now. A getter is called only when it is used.
+ */
+export function fillImported(
+  target: Namespace,
+  exports: unknown,
+  names: readonly string[] | null,
+  usesInterop: boolean,
+): void {
+  const source = isObject(exports) ? exports : {};
+  const isEsModule = transpiled.has(source) || (usesInterop && Boolean(source['__esModule']));
+  for (const name of names ?? [...new Set(['default', ...exportedNames(source)])].sort()) {
+    const property = Object.getOwnPropertyDescriptor(source, name);
+    const isWhole = name === 'default' && !isEsModule;
+    if (isWhole || (property !== undefined && 'value' in property && !isEsModule)) {
+      const value: unknown = isWhole ? exports : property?.value;
+      Object.defineProperty(target, name, { value, enumerable: true, configurable: true });
+    } else defineLive(target, name, source);
+  }
+}
+
+/** Node finds the names in the source text. Here they are the properties, also the static methods of a class. */
+function exportedNames(exports: Namespace): readonly string[] {
+  const skipped = typeof exports === 'function' ? /^(?:length|name|prototype|arguments|caller)$/ : /^$/;
+  if (Array.isArray(exports)) return [];
+  return Object.getOwnPropertyNames(exports).filter((name) => !skipped.test(name));
+}
+
+/** What `require` returns for an ES module. */
+export function requiredNamespace(namespace: Namespace): unknown {
+  if ('module.exports' in namespace) return namespace['module.exports'];
+  if (!('default' in namespace) || '__esModule' in namespace) return namespace;
+  const marked = {
+    ...Object.getOwnPropertyDescriptors(namespace),
+    __esModule: { value: true, enumerable: true },
+  };
+  return Object.create(null, marked) as Namespace;
+}
+
+/** An export that is read before its declaration has run is undefined, as in CommonJS. */
+function initialized(get: () => unknown): unknown {
+  try {
+    return get();
+  } catch (error) {
+    if (error instanceof ReferenceError) return undefined;
+    throw error;
+  }
+}
+
+/** The exports of an ES module as properties see them, which look at any time. */
+export function observableExports(namespace: Namespace): object {
+  const view = {};
+  for (const name of Object.keys(namespace))
+    Object.defineProperty(view, name, { get: () => initialized(() => namespace[name]), enumerable: true });
+  return view;
+}
+
+/** Defines the exports of TypeScript that is compiled to CommonJS. Others may overwrite them, as they can after `tsc`. */
+export function defineTranspiledExports(
+  exports: object,
+  names: readonly string[],
+  getters: readonly (() => unknown)[],
+): void {
+  transpiled.add(exports);
+  Object.defineProperty(exports, '__esModule', { value: true });
+  for (const [index, name] of names.entries()) {
+    const get = getters[index] as () => unknown;
+    const set = (value: unknown): void =>
+      void Object.defineProperty(exports, name, { value, writable: true });
+    Object.defineProperty(exports, name, {
+      get: () => initialized(get),
+      set,
+      enumerable: true,
+      configurable: true,
+    });
+  }
+}
+
+/** The object through which TypeScript that is compiled to CommonJS reads an import. `exports` are its own. */
+export function transpiledImport({ kind, names }: ImportEntry, required: unknown, exports: object): unknown {
+  if (kind === 'star') addLiveExports(exports, required);
+  const isEsModule = isObject(required) && Boolean(required['__esModule']);
+  if (isEsModule || (kind !== 'namespace' && names[0] !== 'default')) return required;
+  if (kind !== 'namespace' || !isObject(required)) return { default: required };
+  // Without `esModuleInterop`, `import * as express` is the function itself. With it, that is its `default`.
+  return new Proxy(required, {
+    get: (target, key) => (key === 'default' ? target : (Reflect.get(target, key) as unknown)),
+  });
+}

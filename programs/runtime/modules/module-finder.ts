@@ -1,0 +1,134 @@
+import { posix } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { coded } from '../../node/internal/argument-errors.ts';
+import { isProvided } from '../../node/modules.ts';
+import type { DiskModules } from './disk-modules.ts';
+import type { ModuleLocation } from './es-modules.ts';
+import { packageFolders } from './module-class.ts';
+import type { Module } from './module-class.ts';
+import type { ProjectModules } from './project-modules.ts';
+import type { Condition } from './resolver.ts';
+
+/** What `import` accepts. A file without an extension is JavaScript. */
+const IMPORTABLE = /^(?:\.(?:[cm]?[jt]s|[jt]sx|json|node))?$/;
+
+const isPath = (specifier: string): boolean => /^(?:\.{0,2}\/|\.{1,2}$)/.test(specifier);
+
+/** The URL of each machine path. They are the same at every start, and slow to make. */
+const urls = new Map<string, string>();
+
+export function urlOf(path: string): string {
+  let url = urls.get(path);
+  if (url === undefined) urls.set(path, (url = pathToFileURL(path).href));
+  return url;
+}
+
+/** Finds modules for one start of a program: in its project first, and then on its simulated disk. Its errors are those of Node. */
+export class ModuleFinder {
+  private readonly project: ProjectModules;
+  private readonly disk: DiskModules;
+  /** The keys of `require.extensions`. */
+  private readonly extensions: () => readonly string[];
+  /** The module that first asked for each one. */
+  private readonly firstImporters = new Map<string, string>();
+
+  constructor(project: ProjectModules, disk: DiskModules, extensions: () => readonly string[]) {
+    this.project = project;
+    this.disk = disk;
+    this.extensions = extensions;
+  }
+
+  /** Whether a specifier names a module of Node, or one that Lockstep has in the place of a package. */
+  isBuiltin(specifier: string, importer: string): boolean {
+    return isProvided(specifier) && !this.project.isReplaced(specifier, importer);
+  }
+
+  /** The modules through which one was first reached, nearest first. */
+  importersOf(path: string): readonly string[] {
+    const chain = new Set([path]);
+    for (const each of chain) chain.add(this.firstImporters.get(each) ?? each);
+    return [...chain].slice(1);
+  }
+
+  /** For `require`. `importers`: the files from which to look; `folders`: more folders with packages. */
+  required(
+    request: string,
+    parent: Module | null,
+    importers: readonly string[],
+    folders: () => readonly string[],
+  ): string {
+    for (const importer of importers) {
+      const found = this.find(request, importer, 'require', folders);
+      if (found !== null) return found;
+    }
+    const requireStack: string[] = [];
+    for (let each = parent; each; each = each.parent ?? null) requireStack.push(each.filename ?? each.id);
+    const stack = requireStack.length === 0 ? '' : `\nRequire stack:\n- ${requireStack.join('\n- ')}`;
+    throw Object.assign(new Error(`Cannot find module '${request}'${stack}`), {
+      code: 'MODULE_NOT_FOUND',
+      requireStack,
+    });
+  }
+
+  /** For `import`. A query or a fragment makes another instance of the same file. */
+  imported(specifier: string, importer: string): ModuleLocation {
+    if (specifier.startsWith('data:')) return { url: specifier, path: specifier };
+    if (specifier.startsWith('node:') || this.isBuiltin(specifier, importer))
+      return { url: specifier.startsWith('node:') ? specifier : `node:${specifier}`, path: specifier };
+    const isUrl = specifier.startsWith('file:') || (isPath(specifier) && /[?#%]/.test(specifier));
+    const url = isUrl ? new URL(specifier, urlOf(importer)) : null;
+    const name = url === null ? specifier : fileURLToPath(url);
+    const path = this.find(name, importer, 'import', () => []);
+    if (path === null) {
+      const missing = isPath(name)
+        ? `module '${posix.resolve(posix.dirname(importer), name)}'`
+        : `package '${name}'`;
+      throw coded(new Error(`Cannot find ${missing} imported from ${importer}`), 'ERR_MODULE_NOT_FOUND');
+    }
+    const extension = posix.extname(path);
+    if (!IMPORTABLE.test(extension))
+      throw coded(
+        new TypeError(`Unknown file extension "${extension}" for ${path}`),
+        'ERR_UNKNOWN_FILE_EXTENSION',
+      );
+    return { url: url === null ? urlOf(path) : urlOf(path) + url.search + url.hash, path };
+  }
+
+  /** `import.meta.resolve`, for which a file need not exist. */
+  importUrl(specifier: string, importer: string): string {
+    try {
+      return this.imported(specifier, importer).url;
+    } catch (error) {
+      if (isPath(specifier) || URL.canParse(specifier)) return new URL(specifier, urlOf(importer)).href;
+      const path = this.find(specifier, importer, 'import', () => []);
+      if (path === null) throw error;
+      return urlOf(path);
+    }
+  }
+
+  private find(
+    specifier: string,
+    importer: string,
+    condition: Condition,
+    folders: () => readonly string[],
+  ): string | null {
+    const resolved = this.project.resolve(specifier, importer, condition);
+    if (typeof resolved === 'object' && resolved !== null)
+      throw coded(new Error(resolved.message), resolved.code);
+    const path = resolved ?? this.onDisk(specifier, posix.dirname(importer), folders());
+    if (path !== null && !this.firstImporters.has(path)) this.firstImporters.set(path, importer);
+    return path;
+  }
+
+  private onDisk(specifier: string, folder: string, more: readonly string[]): string | null {
+    const isProjectFile = (path: string): boolean => this.project.files.at(path) instanceof Buffer;
+    const extensions = [...this.extensions(), '.ts'];
+    for (const base of isPath(specifier) ? [folder] : new Set([...packageFolders(folder), ...more])) {
+      const found = this.disk.resolve(posix.resolve(base, specifier), extensions, isProjectFile);
+      if (found === null) continue;
+      const canonical = this.disk.text(found) === null ? this.project.resolve(found, found, 'require') : null;
+      return typeof canonical === 'string' ? canonical : found;
+    }
+    return null;
+  }
+}

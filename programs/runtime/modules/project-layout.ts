@@ -1,0 +1,135 @@
+import { existsSync, realpathSync } from 'node:fs';
+import { dirname, join, posix, relative, sep } from 'node:path';
+import { readManifest } from './resolver.ts';
+
+/** Where the project lies on the machine if the program has a `cwd`. */
+const PROJECT_FOLDER = '/app';
+const PACKAGES = '/node_modules';
+
+/** Holds modules that have no other place: `/.outside/2/lib/a.js` is `../../lib/a.js` from the project. */
+const OUTSIDE = /^\/\.outside\/(\d+)(\/.*)?$/;
+
+/** Whether a path is a folder or lies below it. */
+export function isWithin(path: string, folder: string, separator: string = sep): boolean {
+  return path === folder || path.startsWith(folder.endsWith(separator) ? folder : folder + separator);
+}
+
+/** A folder and those above it, nearest first. */
+export function ancestorsOf(folder: string): string[] {
+  return dirname(folder) === folder ? [folder] : [folder, ...ancestorsOf(dirname(folder))];
+}
+
+/** The nearest folder with a `package.json`, or else the folder itself. */
+export function packageRootOf(folder: string): string {
+  return ancestorsOf(folder).find((each) => existsSync(join(each, 'package.json'))) ?? folder;
+}
+
+function isWorkspaceRoot(folder: string): boolean {
+  return (
+    existsSync(join(folder, 'pnpm-workspace.yaml')) ||
+    'workspaces' in readManifest(join(folder, 'package.json'))
+  );
+}
+
+const toPosix = (path: string): string => path.replaceAll(sep, '/');
+
+/**
+ * Maps between real paths and paths on the simulated machine. Each real file has one path there, and that does not depend on where the
+ * project is checked out.
+ */
+export class ProjectLayout {
+  /** The real folder of the project. */
+  readonly root: string;
+  /** The program's working directory on the machine. */
+  readonly directory: string;
+  /** The real `node_modules` folders that are overlaid at `/node_modules`, nearest first. */
+  readonly packageFolders: string[];
+  private readonly mountPoint: string;
+  /** The real folders that are overlaid at the mount point. The first that has a file wins. */
+  private readonly layers: readonly [string, ...string[]];
+  /** The real folders of the modules under `/.outside`, by their machine paths. */
+  private readonly outside = new Map<string, string>();
+  private readonly machinePaths = new Map<string, string>();
+
+  /**
+   * Without `isWorkingDirectory`, `folder` holds the entry file. It is `/` on the machine, and so is the root of its package. With it,
+   * that root, or the root of its workspace, is `/app`.
+   */
+  constructor(folder: string, isWorkingDirectory: boolean) {
+    const own = realpathSync(folder);
+    const packageRoot = packageRootOf(own);
+    this.root =
+      (isWorkingDirectory ? ancestorsOf(packageRoot).find(isWorkspaceRoot) : undefined) ?? packageRoot;
+    this.mountPoint = isWorkingDirectory ? PROJECT_FOLDER : '/';
+    this.layers = isWorkingDirectory || own === this.root ? [this.root] : [own, this.root];
+    this.directory = posix.join(this.mountPoint, toPosix(relative(this.layers[0], own)));
+    this.packageFolders = ancestorsOf(this.layers[0])
+      .map((each) => join(each, 'node_modules'))
+      .filter((each) => existsSync(each));
+  }
+
+  /** Whether a real file belongs to the project or its workspace, and not to an installed package. */
+  isOwn(file: string): boolean {
+    return !file.includes('node_modules') || !relative(this.root, file).split(sep).includes('node_modules');
+  }
+
+  /** The real paths that may be behind a machine path. The first that exists counts. */
+  candidates(path: string): readonly string[] {
+    const [, levels, rest = ''] = OUTSIDE.exec(path) ?? [];
+    if (levels !== undefined) {
+      const real = join(this.layers[0], '../'.repeat(Math.min(Number(levels), 99)), `.${rest}`);
+      return [...this.outside.values()].some((folder) => isWithin(real, folder)) ? [real] : [];
+    }
+    if (isWithin(path, PACKAGES, '/'))
+      return this.packageFolders.map((each) => join(each, path.slice(PACKAGES.length)));
+    if (!isWithin(path, this.mountPoint, '/')) return [];
+    return this.layers.map((layer) => join(layer, `./${path.slice(this.mountPoint.length)}`));
+  }
+
+  /** The names in a machine folder that lead to the project or to outside modules, and have no real folder behind them. */
+  syntheticNames(folder: string): readonly string[] {
+    const prefix = folder === '/' ? '/' : `${folder}/`;
+    return [this.mountPoint, ...(folder === '/' ? [] : this.outside.keys())]
+      .filter((path) => path.length > prefix.length && path.startsWith(prefix))
+      .map((path) => path.slice(prefix.length).split('/')[0] ?? '');
+  }
+
+  /** Where a real file lies on the machine. Its path has no symbolic links. */
+  machinePath(file: string): string {
+    let path = this.machinePaths.get(file);
+    if (path === undefined) {
+      path = this.preferredPaths(file).find((each) => this.leadsTo(each, file)) ?? this.outsidePath(file);
+      this.machinePaths.set(file, path);
+    }
+    return path;
+  }
+
+  private preferredPaths(file: string): readonly string[] {
+    const inProject = this.layers
+      .filter((layer) => isWithin(file, layer))
+      .map((layer) => posix.join(this.mountPoint, toPosix(file.slice(layer.length))));
+    const [, folder, rest = ''] = /^(.*?[/\\]node_modules)([/\\].*)$/.exec(file) ?? [];
+    if (inProject.length > 0 || folder === undefined) return inProject;
+    // A linked package finds its dependencies where it really is.
+    if (!this.packageFolders.includes(folder)) this.packageFolders.push(folder);
+    return [PACKAGES + toPosix(rest)];
+  }
+
+  private leadsTo(path: string, file: string): boolean {
+    const first = this.candidates(path).find((each) => each === file || existsSync(each));
+    return first === file || (first !== undefined && realpathSync(first) === file);
+  }
+
+  /** Also makes the package of the file readable: modules read templates and the like beside them. */
+  private outsidePath(file: string): string {
+    const pathOf = (real: string): string => {
+      const names = toPosix(relative(this.layers[0], real)).split('/');
+      const rest = names.filter((name) => name !== '..');
+      return posix.join('/.outside', String(names.length - rest.length), ...rest);
+    };
+    const folder = packageRootOf(dirname(file));
+    const path = pathOf(file);
+    this.outside.set(posix.dirname(path), folder);
+    return path;
+  }
+}

@@ -1,0 +1,207 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, extname, join, posix } from 'node:path';
+import { outsideProgram } from '../current.ts';
+import { compileModule } from './compile/compile-module.ts';
+import type { CompiledModule } from './compile/compile-module.ts';
+import { TransformCache, sha1 } from './compile/transform-cache.ts';
+import type { TransformSettings } from './compile/transform.ts';
+import type { Language } from './compile/transpile.ts';
+import { ProjectFiles } from './project-files.ts';
+import type { ProjectLayout } from './project-layout.ts';
+import { Resolver, TYPESCRIPT_FILE } from './resolver.ts';
+import type { Condition } from './resolver.ts';
+import { debugCommentFor } from './source-maps.ts';
+
+/** A machine path, or why Node would fail other than by not finding a file. Null: there is none. */
+export type Resolved = string | { readonly code: string; readonly message: string } | null;
+
+const isRelative = (specifier: string): boolean => /^\.\.?(?:\/|$)/.test(specifier);
+
+/**
+ * The modules of a program's project, by their paths on the machine. Each is resolved, read and compiled once, on first use, and all
+ * starts of the program share the result.
+ */
+export class ProjectModules {
+  readonly layout: ProjectLayout;
+  readonly files: ProjectFiles;
+  /** The hash of each real file that has been loaded. */
+  readonly hashes = new Map<string, string>();
+  /** The text of each module that is the project's own. */
+  readonly ownTexts = new Map<string, string>();
+  /** Whether a loaded module mentions `lockstep/assert`. */
+  hasAssertions = false;
+  /** False if TypeScript stays an ES module, whatever its `tsconfig.json` says. */
+  private allowsCommonJs = true;
+  private readonly resolver = new Resolver();
+  private readonly cache: TransformCache | null;
+  private readonly replacements: ReadonlyMap<string, string>;
+  private readonly realPaths = new Map<string, string>();
+  private readonly resolved = {
+    import: new Map<string, Map<string, Resolved>>(),
+    require: new Map<string, Map<string, Resolved>>(),
+  };
+  private readonly texts = new Map<string, string>();
+  private readonly ofFiles = new Map<string, CompiledModule>();
+  private readonly ofTexts = new Map<string, CompiledModule>();
+  /** What was compiled last for each path, for its stack frames. */
+  private readonly latest = new Map<string, CompiledModule>();
+
+  /** `replacements`: the real file that is loaded for a specifier. */
+  constructor(layout: ProjectLayout, replacements: ReadonlyMap<string, string>) {
+    this.layout = layout;
+    this.files = new ProjectFiles(layout);
+    this.replacements = replacements;
+    const [packages] = layout.packageFolders;
+    this.cache = packages === undefined ? null : new TransformCache(packages);
+  }
+
+  /** Makes a real file a module of the project. Returns its machine path. */
+  add(file: string): string {
+    const path = this.layout.machinePath(file);
+    this.realPaths.set(path, file);
+    return path;
+  }
+
+  /** The real file of a module that has been resolved; null if there is none. */
+  realPath(path: string): string | null {
+    return this.realPaths.get(path) ?? null;
+  }
+
+  /** Whether the user has replaced what a specifier means for this importer. */
+  isReplaced(specifier: string, importer: string): boolean {
+    const file = this.replacements.get(specifier);
+    return file !== undefined && file !== this.realPath(importer);
+  }
+
+  /** `importer` is a machine path, and need not exist. */
+  resolve(specifier: string, importer: string, condition: Condition): Resolved {
+    let known = this.resolved[condition].get(importer);
+    if (known === undefined) this.resolved[condition].set(importer, (known = new Map<string, Resolved>()));
+    let result = known.get(specifier);
+    if (result === undefined) known.set(specifier, (result = this.lookUp(specifier, importer, condition)));
+    return result;
+  }
+
+  /** The text of a real file that is not compiled here, such as JSON. */
+  text(path: string): string {
+    let text = this.texts.get(path);
+    if (text === undefined) {
+      text = this.read(path);
+      this.texts.set(path, text);
+      this.hashes.set(path, sha1(text));
+    }
+    return text;
+  }
+
+  /** The module of a real file. @throws {CompileError} */
+  compileFile(path: string): CompiledModule {
+    let module = this.ofFiles.get(path);
+    if (module === undefined) {
+      const text = this.read(path);
+      module = this.compile(path, text);
+      this.ofFiles.set(path, module);
+      this.hashes.set(path, module.hash);
+      if (this.isOwn(path)) this.ownTexts.set(path, text);
+      this.hasAssertions ||= text.includes('lockstep/assert');
+    }
+    this.latest.set(path, module);
+    return module;
+  }
+
+  /** The module with a text that a program has written or passed. @throws {CompileError} */
+  compileText(path: string, text: string, isModule?: boolean): CompiledModule {
+    const key = `${path} ${isModule}\n${text}`;
+    const module = this.ofTexts.get(key) ?? this.compile(path, text, isModule);
+    this.ofTexts.set(key, module);
+    this.latest.set(path, module);
+    return module;
+  }
+
+  /** The module whose stack frames carry this path. */
+  compiledAt(path: string): CompiledModule | null {
+    return this.latest.get(path) ?? null;
+  }
+
+  /** From now on, no TypeScript becomes CommonJS. */
+  keepEsModules(): void {
+    this.allowsCommonJs = false;
+    this.ofFiles.clear();
+  }
+
+  private isOwn(path: string): boolean {
+    const file = this.realPath(path);
+    return file === null ? !path.includes('/node_modules/') : this.layout.isOwn(file);
+  }
+
+  private read(path: string): string {
+    return readFileSync(this.realPath(path) ?? '', 'utf8');
+  }
+
+  private lookUp(specifier: string, importer: string, condition: Condition): Resolved {
+    if (this.isReplaced(specifier, importer)) return this.add(this.replacements.get(specifier) ?? '');
+    const { layout } = this;
+    const real = this.realPath(importer);
+    const from = real ?? this.standInFor(importer);
+    const isOwn = this.isOwn(importer);
+    const isPath = isRelative(specifier) || specifier.startsWith('/');
+    const slash = specifier.endsWith('/') ? '/' : '';
+    const onMachine = isPath ? layout.candidates(posix.resolve(posix.dirname(importer), specifier)) : [];
+    const names = [
+      ...(!isPath || (real !== null && isRelative(specifier)) ? [specifier] : []),
+      ...onMachine.map((each) => each + slash),
+      // Generated code may name a real file by its absolute path.
+      ...(isOwn && specifier.startsWith('/') && /\.[cm]?[jt]sx?$/.test(specifier) ? [specifier] : []),
+    ];
+    for (const name of names) {
+      const found = this.resolver.resolve(from, name, condition, isOwn);
+      if (typeof found === 'string') return this.add(found);
+      if (found !== null) return { ...found, message: this.withMachinePaths(found.message) };
+    }
+    return null;
+  }
+
+  /** A real path from which packages are found as from a machine path that is no real module. */
+  private standInFor(path: string): string {
+    for (let folder = posix.dirname(path); ; folder = posix.dirname(folder)) {
+      const real = this.layout.candidates(folder).find((each) => existsSync(each));
+      if (real !== undefined || folder === '/') return join(real ?? this.layout.root, 'index.js');
+    }
+  }
+
+  private withMachinePaths(message: string): string {
+    return message.replace(/(?<=[ "])\/[^\s")]+/g, (file) =>
+      existsSync(file) ? this.layout.machinePath(file) : file,
+    );
+  }
+
+  private compile(path: string, text: string, isModule?: boolean): CompiledModule {
+    return outsideProgram(() => {
+      const file = this.realPath(path);
+      const settings = this.settingsFor(path, file ?? this.standInFor(path), isModule);
+      const debugComment = file === null ? undefined : debugCommentFor(file, text);
+      return compileModule(
+        { path, text, settings, ...(debugComment && { debugComment }) },
+        file === null ? null : this.cache,
+      );
+    });
+  }
+
+  private settingsFor(
+    path: string,
+    file: string,
+    isModuleFolder = this.resolver.isModuleFolder(dirname(file)),
+  ): TransformSettings {
+    const extension = extname(path);
+    const isTyped = TYPESCRIPT_FILE.test(path);
+    const language: Language =
+      extension === '.jsx' ? 'jsx' : extension === '.tsx' ? 'tsx' : isTyped ? 'ts' : 'js';
+    const isCommonJs = /^\.c[jt]s$/.test(extension);
+    const isModule = /^\.m[jt]s$/.test(extension) || (isModuleFolder && /^(?:\.[jt]sx?)?$/.test(extension));
+    const isOwn = this.isOwn(path);
+    const compilerOptions = language !== 'js' && isOwn ? this.resolver.compilerOptions(file) : {};
+    const { module = '', emitDecoratorMetadata = false } = compilerOptions;
+    const targetsCommonJs = module === '' ? emitDecoratorMetadata : /^(?:commonjs|node)/i.test(module);
+    const emitsCommonJs = isTyped && !isModule && (isCommonJs || targetsCommonJs) && this.allowsCommonJs;
+    return { language, type: isModule ? 'module' : 'detect', emitsCommonJs, isOwn, compilerOptions };
+  }
+}

@@ -1,0 +1,61 @@
+import { globalObject } from '../../node/globals/globals.ts';
+import { builtinOf, requireFor } from '../../node/modules.ts';
+import { loadEnvFile } from '../../node/process/process-calls.ts';
+import { program } from '../current.ts';
+import { isolate } from '../isolation/builtin-changes.ts';
+import { Loader } from './loader.ts';
+import type { Entry } from './loader.ts';
+import type { ProjectModules } from './project-modules.ts';
+import type { SourceLocations } from './source-locations.ts';
+
+/** A module that runs before the entry, as with `node --require` or `node --import`. */
+export interface Preload {
+  readonly kind: 'require' | 'import';
+  readonly specifier: string;
+}
+
+/** What all starts of a program share, also its child processes and threads. */
+export interface LoadedProject {
+  readonly modules: ProjectModules;
+  readonly places: SourceLocations;
+}
+
+/** Gives the program whose step it is its globals and its loader, and runs its first module. Returns what that exports so far. */
+export function startProgram(
+  { modules, places }: LoadedProject,
+  entry: Entry,
+  preloads: readonly Preload[] = [],
+): unknown {
+  const started = program();
+  isolate(started);
+  const require = requireFor();
+  const loader = new Loader(started, modules, require);
+  started.global = globalObject(started.process, started.console, (name) => loader.globalChanged(name));
+  started.loader = loader;
+  started.places = places;
+  Object.assign(started.process, { getBuiltinModule: builtinOf(require) });
+  for (const path of started.invocation.envFiles ?? []) loadEnvFile(path);
+  const importer = started.files.resolved('[preload]');
+  // Nothing is awaited unless a module awaits something, so that all of it runs before the first tick.
+  const run = async (): Promise<void> => {
+    try {
+      for (const { kind, specifier } of preloads)
+        if (kind === 'require') loader.requireAt(importer)(specifier);
+      for (const { kind, specifier } of preloads) {
+        const pending = kind === 'import' ? loader.import(specifier, importer).pending : null;
+        if (pending !== null) await pending;
+      }
+      const { exports, pending } = loader.start(entry);
+      started.exports = exports;
+      if (pending !== null) await pending;
+    } catch (error) {
+      // To Node, that is an uncaught exception, and not a rejected promise.
+      started.fail(error);
+    }
+  };
+  started.loading = run();
+  void started.loading.then(() => {
+    started.hasLoaded = true;
+  });
+  return started.exports;
+}
