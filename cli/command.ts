@@ -1,3 +1,5 @@
+import { resolve } from 'node:path';
+import { setOutputPaths } from '../programs/runtime/modules/lockstep-output.ts';
 import { CommandError, messageOf } from './command-error.ts';
 import type { ExitCode } from './exit-code.ts';
 import { EXIT, exitCodeOf } from './exit-code.ts';
@@ -27,6 +29,7 @@ export async function command(
     const { request, action } = reading;
     const inputs = action.inputs?.(request) ?? [];
     show = new Show(request, host, inputs);
+    setOutputPaths(outputsOf(request).map((path) => resolve(host.directory, path)));
     // Ctrl-C pressed while all this was loading is handled by the launcher, before the work begins.
     await host.yieldNow();
     await receivePipes(inputs, action.mostBytes ?? MAX_YAML_BYTES, host);
@@ -39,4 +42,11 @@ export async function command(
     show.error(known);
     return exitCodeOf(known.kind);
   }
+}
+
+/** The values of `--out` and `--junit`, for the commands that have them. */
+function outputsOf(request: object): string[] {
+  return ['out', 'junit']
+    .map((name): unknown => Reflect.get(request, name))
+    .filter((path) => typeof path === 'string');
 }

@@ -164,7 +164,8 @@ describe('a program that cannot be run as it is meant', () => {
       position: { file: expect.stringMatching(/\/programs\/testing\/nowhere\.ts$/) as string },
     });
     await expect(loadPrograms(broken('../testing/broken.xyz'))).rejects.toMatchObject({
-      message: expect.stringContaining('No loader') as string,
+      message: 'Expected ";" but found "program"',
+      position: { line: 1, column: 4 },
     });
   });
 

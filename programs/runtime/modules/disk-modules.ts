@@ -31,11 +31,11 @@ export class DiskModules {
       : null;
   }
 
-  /** Whether a `package.json` on the disk makes a file an ES module; undefined: there is none above it. */
-  isModuleFolder(folder: string): boolean | undefined {
+  /** Whether a `package.json` on the disk makes a file an ES module. */
+  isModuleFolder(folder: string): boolean {
     if (this.text(posix.join(folder, 'package.json')) !== null)
       return this.manifest(folder)['type'] === 'module';
-    return folder === '/' ? undefined : this.isModuleFolder(posix.dirname(folder));
+    return folder !== '/' && this.isModuleFolder(posix.dirname(folder));
   }
 
   /**

@@ -178,11 +178,10 @@ export class Loader {
     const text = given ?? (isInProject ? this.disk.text(path) : this.textAt(path));
     try {
       if (text === null) return this.project.compileFile(path);
-      return this.project.compileText(
-        path,
-        text,
-        isInProject ? undefined : this.disk.isModuleFolder(posix.dirname(path)),
-      );
+      // The project's "type" does not apply to what a program makes itself.
+      const isReplacedFile = isInProject && given === undefined;
+      const isModule = given === undefined && this.disk.isModuleFolder(posix.dirname(path));
+      return this.project.compileText(path, text, isReplacedFile ? undefined : isModule);
     } catch (error) {
       throw error instanceof CompileError ? syntaxError(error, path, text ?? this.textAt(path)) : error;
     }
@@ -205,10 +204,10 @@ export class Loader {
 
   private dynamicImport(importer: string): ModuleContext['import'] {
     return async (specifier) => {
-      const name = String(specifier);
+      const location = this.finder.imported(String(specifier), importer);
       // The importer runs to its end first.
       await Promise.resolve();
-      const { namespace, pending } = this.import(name, importer);
+      const { namespace, pending } = this.esModules.import(location, this.usesInterop(importer));
       if (pending !== null) await pending;
       return namespace;
     };

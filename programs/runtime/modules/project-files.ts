@@ -60,7 +60,7 @@ export class ProjectFiles {
   }
 
   private isVisible(path: string, file: string): boolean {
-    if (!existsSync(file) || isLockstepOutput(file)) return false;
+    if (!existsSync(file) || isLockstepOutput(file, this.layout.programFolder)) return false;
     // Package managers link packages from elsewhere. Any other link may not lead out of the project.
     return (
       /\/node_modules(?:\/|$)|^\/\.outside\//.test(path) || isWithin(realpathSync(file), this.layout.root)

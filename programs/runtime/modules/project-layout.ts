@@ -40,6 +40,8 @@ const toPosix = (path: string): string => path.replaceAll(sep, '/');
 export class ProjectLayout {
   /** The real folder of the project. */
   readonly root: string;
+  /** The real folder of its working directory. */
+  readonly programFolder: string;
   /** The program's working directory on the machine. */
   readonly directory: string;
   /** The real `node_modules` folders that are overlaid at `/node_modules`, nearest first. */
@@ -57,6 +59,7 @@ export class ProjectLayout {
    */
   constructor(folder: string, isWorkingDirectory: boolean) {
     const own = realpathSync(folder);
+    this.programFolder = own;
     const packageRoot = packageRootOf(own);
     this.root =
       (isWorkingDirectory ? ancestorsOf(packageRoot).find(isWorkspaceRoot) : undefined) ?? packageRoot;

@@ -1,33 +1,30 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { bundleOf } from './bundle.ts';
-import { SourceLocations } from './source-locations.ts';
+import { logsOf, temporaryProject } from '../../testing/temporary-project.ts';
 
-it('stack traces that a program logs name its own files, and nothing of the machine', async () => {
-  const file = join(import.meta.dirname, '../../testing/echo-server.ts');
-  const bundle = await bundleOf(file);
-  const places = new SourceLocations(file, bundle);
-  const line = bundle.split('\n').findIndex((text) => text.startsWith('server.listen(')) + 1;
-  const logged = `Error: refused
-    at listen (${places.script}:${line}:8)
-    at Server.emit (node:events:536:35)
-    at /home/ann/lockstep/programs/listener.ts:52:16 {
-  code: 'EACCES'
-}`;
-  expect(places.inLog(logged)).toBe(`Error: refused
-    at listen (echo-server.ts:19:8) {
-  code: 'EACCES'
-}`);
+it('a logged stack trace names the lines and columns of the sources, and nothing of this machine', async () => {
+  const folder = temporaryProject({
+    'main.ts': `interface Unused {}\nimport { call, id } from 'caller';\n\nconst run = (): void => id(1) && call(() => console.log(new Error('here')));\nrun();`,
+    'node_modules/caller/index.js': `export const id = (x) => x;\nexport function call(f) { f(); }`,
+  });
+  const [log = ''] = await logsOf(join(folder, 'main.ts'));
+  expect(log.split('\n').slice(0, 4)).toEqual([
+    'Error: here',
+    '    at main.ts:4:57',
+    '    at call (node_modules/caller/index.js:2:27)',
+    '    at run (main.ts:4:34)',
+  ]);
+  expect(log).not.toMatch(/loader|node:/);
 });
 
-it('does not take what surrounds a program for a part of it', async () => {
-  const file = join(import.meta.dirname, '../../testing/echo-server.ts');
-  const bundle = await bundleOf(file);
-  const places = new SourceLocations(file, bundle);
-  const line = bundle.split('\n').findIndex((text) => text.startsWith('server.listen(')) + 1;
-  const error = new Error('refused');
-  error.stack = `Error: refused
-    at ${places.script}:${line}:8
-    at Object.start (${places.script}:${bundle.split('\n').length + 1}:5)`;
-  expect(places.located(error)).toMatchObject({ places: 'echo-server.ts:19:8' });
+it('a built file is named by its source map', async () => {
+  const folder = temporaryProject({
+    'package.json': {},
+    'dist/main.js': 'console.log(new Error("here"));\n//# sourceMappingURL=main.js.map',
+    'dist/main.js.map': { version: 3, sources: ['../src/main.ts'], names: [], mappings: 'AAEA' },
+    'src/main.ts': '',
+  });
+  expect(await logsOf(join(folder, 'dist/main.js'))).toEqual([
+    'Error: here\n    at Object.<anonymous> (../src/main.ts:3:1)',
+  ]);
 });

@@ -1,0 +1,67 @@
+import { EventEmitter } from 'node:events';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { simulate } from '../../script/simulate.ts';
+import { temporaryProject } from '../../testing/temporary-project.ts';
+import { program } from '../program.ts';
+
+/** Each changes something, and tells whether that is in place. */
+const CHANGES: Readonly<Record<string, readonly [change: string, probe: string]>> = {
+  reflect: ['Reflect.added = 1', 'Reflect.added'],
+  prototype: ['Array.prototype.added = 1', '[].added'],
+  defined: ["Object.defineProperty(String.prototype, 'added', { get: () => 1 })", "''.added"],
+  replaced: ['Number.isSafeInteger = () => 1', "Number.isSafeInteger('a')"],
+  assigned: ['Object.assign(BigInt.prototype, { added: 1 })', '1n.added'],
+  global: ['globalThis.added = 1', "typeof added === 'number'"],
+  implicit: ['implicit = 1', "typeof implicit === 'number'"],
+  limit: ['Error.stackTraceLimit = 77', 'Error.stackTraceLimit === 77'],
+  format: ['Error.prepareStackTrace = () => 1', 'new Error().stack === 1'],
+};
+
+/** These are noticed only while modules load. */
+const OF_NODE: typeof CHANGES = {
+  emitter: ["require('node:events').prototype.added = 1", "new (require('node:stream').Readable)().added"],
+  path: ["require('node:path').added = 1", "require('node:path').added"],
+};
+
+const programOf = (changes: typeof CHANGES): string => `
+  const report = () => console.log(Object.entries({
+    ${Object.entries(changes)
+      .map(([name, [, probe]]) => `${name}: ${probe}`)
+      .join()}
+  }).filter(([, isThere]) => isThere).map(([name]) => name).join() || 'none');
+  const change = () => { ${Object.values(changes)
+    .map(([change]) => change)
+    .join(';')} };
+  report();
+  if (process.argv[2] === 'at once') change();
+  if (process.argv[2] === 'later') setTimeout(change, 50);
+  setTimeout(report, 200);
+  setInterval(() => {}, 20);`;
+
+it.each([
+  ['at once', { ...CHANGES, ...OF_NODE }],
+  ['later', CHANGES],
+])('what a program changes in built-in objects %s is its own', async (when, changes) => {
+  const file = join(temporaryProject({ 'main.cjs': programOf(changes) }), 'main.cjs');
+  const all = Object.keys(changes).join();
+  const { isSafeInteger } = Number;
+  const [changer, other] = [program(file, { args: [when] }), program(file)];
+  for (const seed of [1, 2])
+    await simulate(seed, async (world) => {
+      await world.start('other', other);
+      await world.start('changer', changer);
+      await world.sleep('1s');
+      await world.start('second', changer);
+      await world.sleep('1s');
+      expect(world.logs('other')).toEqual(['none', 'none']);
+      expect([world.logs('changer'), world.logs('second')]).toEqual([
+        ['none', all],
+        ['none', all],
+      ]);
+    });
+  const left = [Reflect, [], Object(''), Object(1n), globalThis, new EventEmitter()].filter(
+    (each) => 'added' in each,
+  );
+  expect([left, 'implicit' in globalThis, Number.isSafeInteger]).toEqual([[], false, isSafeInteger]);
+});

@@ -1,0 +1,72 @@
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { logsOf, temporaryProject } from '../../testing/temporary-project.ts';
+import type { ProjectTree } from '../../testing/temporary-project.ts';
+
+const logsWith = (compilerOptions: object, tree: ProjectTree): Promise<readonly string[]> => {
+  const configs = { 'base.json': { compilerOptions }, 'tsconfig.json': { extends: './base.json' } };
+  return logsOf(join(temporaryProject({ 'package.json': {}, ...configs, ...tree }), 'src/main.ts'));
+};
+
+const DECORATED = {
+  // TypeScript 7 has no JavaScript API.
+  'node_modules/typescript/index.js': 'exports.version = "7.0.0";',
+  'src/types.ts': `export class Store {} export interface Options {} export enum Color { Red = 'red' } export enum Size { S }`,
+  'src/main.ts': `import { Color, Options, Size, Store } from './types';
+    Object.assign(Reflect, {
+      metadata: (key: string, types: { name: string }[]) => () => console.log(key, types.map(({ name }) => name).join()),
+    });
+    const injectable = (target: Function): void => console.log(target.name);
+    @injectable class Service { constructor(readonly store: Store, size: number, o: Options, c: Color, s: Size) {} }`,
+};
+
+it.each(['commonjs', 'esnext'])('decorators find the types of parameters, with module %s', async (module) => {
+  const options = { module, experimentalDecorators: true };
+  expect(await logsWith({ ...options, emitDecoratorMetadata: true }, DECORATED)).toEqual([
+    'design:paramtypes Store,Number,Object,String,Number',
+    'Service',
+  ]);
+  expect(await logsWith(options, DECORATED)).toEqual(['Service']);
+});
+
+it('imports mean require where the project compiles to CommonJS', async () => {
+  const logs = await logsWith(
+    { module: 'commonjs', target: 'es2021', baseUrl: '.', paths: { '@/*': ['src/*'] } },
+    {
+      'node_modules/dual/package.json': { exports: { import: './none.mjs', require: './index.js' } },
+      'node_modules/dual/index.js': 'module.exports = () => "called";',
+      'src/a.ts': `import { b } from './b.js'; export class A { field: string } export const seen = [process.env.SET, b];`,
+      'src/b.ts': `import { A } from 'src/a'; export const b = typeof A;`,
+      'src/main.ts': `import * as star from 'dual'; import plain from 'dual';
+        process.env.SET = 'before';
+        import { A, seen } from '@/a';
+        console.log(star(), plain(), seen.join(), 'field' in new A(), require.main === module);
+        import(__dirname + '/a.ts').then((found) => console.log(found.A === A, require('./a').A === A));`,
+    },
+  );
+  expect(logs).toEqual(['called called before,undefined false true', 'true true']);
+});
+
+it('a project that compiles to CommonJS may await at the top level all the same', async () => {
+  const tree = {
+    'src/a.ts': 'export const a = await 1;',
+    'src/main.ts': `import { a } from './a'; console.log(a);`,
+  };
+  expect(await logsWith({ module: 'nodenext' }, tree)).toEqual(['1']);
+});
+
+it('standard decorators, using and namespaces with variables run in every version of Node', async () => {
+  const main = `const named = (_: unknown, { name }: { name: string }) => console.log(name);
+    namespace N { export let a = 1; export const set = () => { a = 2 } }
+    @named class A {}
+    { using it = { [Symbol.dispose]: () => console.log('disposed') }; N.set(); console.log(N.a); }`;
+  expect(await logsWith({}, { 'src/main.ts': main })).toEqual(['A', '2', 'disposed']);
+});
+
+it('a syntax error and a missing import are reported with their position before any run', async () => {
+  const main = `interface Unused {}\n\nimport { a } from './a';\nconsole.log(a);`;
+  await expect(logsWith({}, { 'src/main.ts': main })).rejects.toThrow('Could not resolve "./a"');
+  await expect(logsWith({}, { 'src/main.ts': main, 'src/a.ts': '\nexport let a: = 1;' })).rejects.toThrow(
+    'Unexpected "="',
+  );
+});
