@@ -51,6 +51,8 @@ export class RunningProgram {
   loading: Promise<void> | null = null;
   /** Its `globalThis`. Clients have none. */
   global: object = {};
+  /** Whether some of its code may create a global by assigning to an undeclared name. */
+  hasSloppyCode = false;
   stackSettings: StackSettings | null = null;
   places: SourceLocations | null = null;
   /** Null: it runs no code of the user. */

@@ -21,6 +21,10 @@ const CHANGES: Readonly<Record<string, readonly [change: string, probe: string]>
 /** These are noticed only while modules load. */
 const OF_NODE: typeof CHANGES = {
   emitter: ["require('node:events').prototype.added = 1", "new (require('node:stream').Readable)().added"],
+  listeners: [
+    "require('node:events').defaultMaxListeners = 3",
+    "require('node:events').defaultMaxListeners === 3",
+  ],
   path: ["require('node:path').added = 1", "require('node:path').added"],
 };
 

@@ -5,6 +5,7 @@ import { adoptImplicitGlobals, removeFreeNames } from './free-names.ts';
 /** A start of a program, as far as isolation is concerned. */
 export interface Isolated {
   readonly global: object;
+  readonly hasSloppyCode: boolean;
 }
 
 /**
@@ -51,7 +52,7 @@ class RunIsolation {
 
   private leave(): void {
     if (this.active === null) return;
-    adoptImplicitGlobals(this.active.global);
+    if (this.active.hasSloppyCode) adoptImplicitGlobals(this.active.global);
     if (this.isDue) this.compare();
     this.objects.undo(this.changes.get(this.active) ?? []);
   }

@@ -15,6 +15,23 @@ function isManaged(target: object, key: PropertyKey): boolean {
   return key === 'constructor' || (key === 'stream' && target === Blob.prototype);
 }
 
+/** Accessors of Node that only store a value. They are compared and restored as data. */
+function isSetting(target: object, key: PropertyKey): boolean {
+  return target === EventEmitter && (key === 'defaultMaxListeners' || key === 'captureRejections');
+}
+
+function propertyOf(target: object, key: PropertyKey): PropertyDescriptor {
+  if (isSetting(target, key)) return { value: Reflect.get(target, key), writable: true };
+  return Reflect.getOwnPropertyDescriptor(target, key) ?? {};
+}
+
+function setProperty(target: object, key: PropertyKey, property: PropertyDescriptor | undefined): boolean {
+  if (property === undefined) return Reflect.deleteProperty(target, key);
+  return isSetting(target, key)
+    ? Reflect.set(target, key, property.value)
+    : defineProperty(target, key, property);
+}
+
 /** The own properties of an object, as they were last seen. */
 class Snapshot {
   /** Set if an accessor may have changed, which the quick comparison does not notice. */
@@ -42,8 +59,7 @@ class Snapshot {
   /** Changes the property and its snapshot. */
   set(key: PropertyKey, property: PropertyDescriptor | undefined): void {
     const { target, properties } = this;
-    const isDone = property ? defineProperty(target, key, property) : Reflect.deleteProperty(target, key);
-    if (!isDone) return;
+    if (!setProperty(target, key, property)) return;
     this.count += Number(property !== undefined) - Number(properties.has(key));
     if (property) properties.set(key, property);
     else properties.delete(key);
@@ -55,9 +71,7 @@ class Snapshot {
     this.count = keys.length;
     this.isSuspect = false;
     this.properties.clear();
-    for (const key of keys)
-      if (!isManaged(target, key))
-        this.properties.set(key, Reflect.getOwnPropertyDescriptor(target, key) ?? {});
+    for (const key of keys) if (!isManaged(target, key)) this.properties.set(key, propertyOf(target, key));
   }
 
   private looksUnchanged(): boolean {

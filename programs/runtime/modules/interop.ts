@@ -65,22 +65,18 @@ export function requiredNamespace(namespace: Namespace): unknown {
   return Object.create(null, marked) as Namespace;
 }
 
-/** An export that is read before its declaration has run is undefined, as in CommonJS. */
+/** An export that is read before its declaration or its import has run is undefined, as in CommonJS. */
 function initialized(get: () => unknown): unknown {
   try {
     return get();
-  } catch (error) {
-    if (error instanceof ReferenceError) return undefined;
-    throw error;
+  } catch {
+    return undefined;
   }
 }
 
 /** The exports of an ES module as properties see them, which look at any time. */
 export function observableExports(namespace: Namespace): object {
-  const view = {};
-  for (const name of Object.keys(namespace))
-    Object.defineProperty(view, name, { get: () => initialized(() => namespace[name]), enumerable: true });
-  return view;
+  return new Proxy(namespace, { get: (target, name) => initialized(() => Reflect.get(target, name)) });
 }
 
 /** Defines the exports of TypeScript that is compiled to CommonJS. Others may overwrite them, as they can after `tsc`. */

@@ -29,7 +29,7 @@ const PROJECTS: Readonly<Record<string, ProjectTree>> = {
       const seen = [((a) => a)(1), (function a() { return typeof a })(), (() => { { var a = 3 } return a })()];
       for (const a of [4]) seen.push(a);
       try { throw 5 } catch (a) { seen.push(a) }
-      switch (1) { case 1: let a = 6; seen.push(a) }
+      switch (a) { case 'imported': let a = 6; seen.push(a) }
       { class a {} seen.push(a.name) }
       a: for (;;) break a;
       const { a: b, c = a } = { a: 7 };

@@ -130,6 +130,7 @@ export class Loader {
 
   /** The context of code that `eval` or `new Function` makes now. */
   generatedContext(): ModuleContext {
+    this.program.hasSloppyCode = true;
     return moduleContext({ import: this.dynamicImport(this.evaluating.at(-1) ?? this.entry) });
   }
 
@@ -215,6 +216,7 @@ export class Loader {
 
   private evaluate<R>(path: string, code: CompiledModule, run: () => R): R {
     if (code.mayChangeBuiltins) expectBuiltinChanges();
+    this.program.hasSloppyCode ||= code.isSloppy;
     this.evaluating.push(path);
     try {
       return run();

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, extname, join, posix } from 'node:path';
 import { outsideProgram } from '../current.ts';
-import { compileModule } from './compile/compile-module.ts';
-import type { CompiledModule } from './compile/compile-module.ts';
+import { compileCached, compileUncached } from './compile/compile-module.ts';
+import type { CompiledModule, ModuleText } from './compile/compile-module.ts';
 import { TransformCache, sha1 } from './compile/transform-cache.ts';
 import type { TransformSettings } from './compile/transform.ts';
 import type { Language } from './compile/transpile.ts';
@@ -14,6 +14,9 @@ import { debugCommentFor } from './source-maps.ts';
 
 /** A machine path, or why Node would fail other than by not finding a file. Null: there is none. */
 export type Resolved = string | { readonly code: string; readonly message: string } | null;
+
+/** A program may write other modules in each run. */
+const MAX_TEXTS = 2000;
 
 const isRelative = (specifier: string): boolean => /^\.\.?(?:\/|$)/.test(specifier);
 
@@ -98,7 +101,7 @@ export class ProjectModules {
     let module = this.ofFiles.get(path);
     if (module === undefined) {
       const text = this.read(path);
-      module = this.compile(path, text);
+      module = outsideProgram(() => compileCached(this.moduleText(path, text), this.cache));
       this.ofFiles.set(path, module);
       this.hashes.set(path, module.hash);
       if (this.isOwn(path)) this.ownTexts.set(path, text);
@@ -110,8 +113,12 @@ export class ProjectModules {
 
   /** The module with a text that a program has written or passed. @throws {CompileError} */
   compileText(path: string, text: string, isModule?: boolean): CompiledModule {
+    // A hook of `require` has passed the file on as it is.
+    if (this.texts.get(path) === text) return this.compileFile(path);
     const key = `${path} ${isModule}\n${text}`;
-    const module = this.ofTexts.get(key) ?? this.compile(path, text, isModule);
+    const module =
+      this.ofTexts.get(key) ?? outsideProgram(() => compileUncached(this.moduleText(path, text, isModule)));
+    if (this.ofTexts.size >= MAX_TEXTS) this.ofTexts.clear();
     this.ofTexts.set(key, module);
     this.latest.set(path, module);
     return module;
@@ -174,16 +181,11 @@ export class ProjectModules {
     );
   }
 
-  private compile(path: string, text: string, isModule?: boolean): CompiledModule {
-    return outsideProgram(() => {
-      const file = this.realPath(path);
-      const settings = this.settingsFor(path, file ?? this.standInFor(path), isModule);
-      const debugComment = file === null ? undefined : debugCommentFor(file, text);
-      return compileModule(
-        { path, text, settings, ...(debugComment && { debugComment }) },
-        file === null ? null : this.cache,
-      );
-    });
+  private moduleText(path: string, text: string, isModule?: boolean): ModuleText {
+    const file = this.realPath(path);
+    const settings = this.settingsFor(path, file ?? this.standInFor(path), isModule);
+    const debugComment = file === null ? undefined : debugCommentFor(file, text);
+    return { path, text, settings, ...(debugComment && { debugComment }) };
   }
 
   private settingsFor(

@@ -40,8 +40,8 @@ export interface ModuleText {
 /** Programs with the same file share its code, and with that what V8 has optimized. */
 const compiled = new Map<string, CompiledModule>();
 
-/** @throws {CompileError} */
-export function compileModule(file: ModuleText, cache: TransformCache | null): CompiledModule {
+/** Compiles a file of the project, unless the process or the cache has it. @throws {CompileError} */
+export function compileCached(file: ModuleText, cache: TransformCache | null): CompiledModule {
   const hash = sha1(file.text);
   const key = sha1(hash + JSON.stringify(file.settings));
   const id = `${key} ${file.path}`;
@@ -54,6 +54,11 @@ export function compileModule(file: ModuleText, cache: TransformCache | null): C
       : withV8(file, hash, cached);
   compiled.set(id, module);
   return module;
+}
+
+/** Compiles a text that may never come again. @throws {CompileError} */
+export function compileUncached(file: ModuleText): CompiledModule {
+  return transformAndCompile(file, sha1(file.text), () => undefined);
 }
 
 function transformAndCompile(

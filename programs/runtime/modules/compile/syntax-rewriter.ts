@@ -67,9 +67,9 @@ export class SyntaxRewriter {
       this.inspect(node, outer);
       const scope = scopeWithin(node, parent, outer);
       forEachChild(node, (child, name) => {
-        // A computed key of a class member is evaluated outside of the member.
         const isInitializer = node.type === 'PropertyDefinition' && name === 'value';
-        this.visit(child, node, name, isInitializer ? { ...scope, hasSloppyThis: false } : scope);
+        const inner = isInitializer ? { ...scope, hasSloppyThis: false } : scope;
+        this.visit(child, node, name, name === 'discriminant' ? outer : inner);
       });
     }
   }

@@ -27,9 +27,11 @@ export type Effort = (typeof EFFORTS)[number];
 const USE_STRICT = /^(?:\s|\/\/.*|\/\*(?:[^*]|\*(?!\/))*\*\/){0,400}(['"])use strict\1/;
 const IMPORT_OR_EVAL = /\bimport\s*(?:\(|\/\*)|\beval\b/;
 
+const isSloppy = (code: string): boolean => !USE_STRICT.test(code.slice(0, 8192));
+
 /** False if `SyntaxRewriter` would change nothing that matters. */
 function needsRewriting(code: string): boolean {
-  return IMPORT_OR_EVAL.test(code) || (/\bthis\b/.test(code) && !USE_STRICT.test(code.slice(0, 8192)));
+  return IMPORT_OR_EVAL.test(code) || (/\bthis\b/.test(code) && isSloppy(code));
 }
 
 /** The text without a byte order mark, and with a hashbang as a comment. */
@@ -80,6 +82,7 @@ export function transform(
     dependencies: [],
     hasComputedDependencies: false,
     mayChangeBuiltins: true,
+    isSloppy: isSloppy(text),
     shifts: [],
     sourceMap: null,
   };
@@ -115,6 +118,7 @@ function rewritten({ code, sourceMap }: Transpiled, settings: TransformSettings)
     }),
     hasComputedDependencies: found.hasComputedDependencies,
     mayChangeBuiltins: !settings.isOwn || found.writesAtTopLevel || /prototype|__proto__/i.test(code),
+    isSloppy: script !== null && isSloppy(code),
     shifts: edited.shifts,
     sourceMap,
   };

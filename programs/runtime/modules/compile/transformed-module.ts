@@ -52,6 +52,8 @@ export interface TransformedModule {
   readonly hasComputedDependencies: boolean;
   /** False only if evaluating it is unlikely to change a built-in object. */
   readonly mayChangeBuiltins: boolean;
+  /** Whether it may be in sloppy mode, and so assign to undeclared names. */
+  readonly isSloppy: boolean;
   readonly shifts: ColumnShifts;
   /** From the code before it was rewritten to the source, as JSON; null: they are the same. */
   readonly sourceMap: string | null;
