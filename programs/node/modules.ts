@@ -2,16 +2,16 @@ import buffer from 'node:buffer';
 import events from 'node:events';
 import { builtinModules, isBuiltin } from 'node:module';
 import querystring from 'node:querystring';
-import { basename } from 'node:path';
 import readline from 'node:readline';
 import stream from 'node:stream';
 import decoder from 'node:string_decoder';
 import { program } from '../runtime/current.ts';
 import { watchModule } from '../runtime/isolation/builtin-changes.ts';
-import { betterSqlite3 } from '../databases/sqlite/better-sqlite3.ts';
+import { addonFinder } from '../runtime/addons/load-addon.ts';
+import { ADDON_FINDERS } from '../runtime/addons/known-addons.ts';
 import { nodeSqlite } from '../databases/sqlite/node-sqlite.ts';
 import { unsupportedModule } from './unsupported/modules.ts';
-import { refusing, unsupportedError } from './unsupported/unsupported.ts';
+import { refusing } from './unsupported/unsupported.ts';
 import { coded, invalidType, invalidValue } from './internal/argument-errors.ts';
 import { asyncHooks } from './diagnostics/async-hooks.ts';
 import { assertions } from './assert/assert.ts';
@@ -47,30 +47,8 @@ import { zlibModule } from './zlib/zlib.ts';
 
 type Require = (name: string) => unknown;
 
-/** Packages that look for native modules, which are no JavaScript. */
-const NATIVE_LOADERS: readonly string[] = ['bindings', 'node-gyp-build', 'node-gyp-build-optional-packages'];
-
 /** Packages in whose place Lockstep has something: they need a thread. */
 const REPLACED: readonly string[] = ['thread-stream'];
-
-const NATIVE =
-  'Use a package in plain JavaScript, such as bcryptjs for bcrypt, or run the service behind it as a node.';
-
-/** Native modules that are simulated, by the names of their files. */
-const NATIVE_MODULES: Readonly<Record<string, () => object>> = { 'better_sqlite3.node': betterSqlite3 };
-
-/** In the place of the packages that look for native modules. */
-function loadNative(sought: unknown): object {
-  const made = NATIVE_MODULES[basename(String(sought))];
-  if (made === undefined) throw unsupportedError('a native module', NATIVE, loadNative);
-  return made();
-}
-
-/** The exports of a `.node` file. */
-export function nativeModule(path: string): object {
-  if (basename(path) in NATIVE_MODULES) return loadNative(path);
-  throw unsupportedError(`the native module ${path}`, NATIVE, nativeModule);
-}
 
 /** `node:timers`. */
 const timersModule = Object.fromEntries(
@@ -134,7 +112,7 @@ const MODULES: Readonly<Record<string, (require: Require) => unknown>> = {
   v8: () => v8,
   vm: () => ownCopy(vm),
   worker_threads: workerThreads,
-  ...Object.fromEntries(NATIVE_LOADERS.map((name) => [name, () => loadNative])),
+  ...Object.fromEntries(ADDON_FINDERS.map((name) => [name, () => addonFinder(name)])),
   zlib: zlibModule,
 };
 
@@ -179,7 +157,7 @@ const SHARED =
   /^(?:buffer|events|path|perf_hooks|querystring|readline|stream|string_decoder|timers\/promises|url|v8)(?:\/|$)/;
 
 const PACKAGES: ReadonlySet<string> = new Set([
-  ...NATIVE_LOADERS,
+  ...ADDON_FINDERS,
   ...REPLACED,
   'lockstep/assert',
   'node:sqlite',
@@ -220,7 +198,7 @@ export function builtinOf(require: Require): Require {
 
 /** The names of Node's modules that programs can use. */
 export function simulatedModules(): readonly string[] {
-  const others = [...NATIVE_LOADERS, ...REPLACED, 'lockstep/assert'];
+  const others = [...ADDON_FINDERS, ...REPLACED, 'lockstep/assert'];
   return Object.keys(MODULES).filter((name) => !others.includes(name));
 }
 

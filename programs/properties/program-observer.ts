@@ -1,17 +1,17 @@
 import type { ProcessTypes, RunObserver } from '../../sim/index.ts';
 import { programAttempts } from './program-attempts.ts';
 import { programRecords } from './program-records.ts';
+import { refusedAddons } from './refused-addons.ts';
 import { serverErrors } from './server-errors.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 
 /** Finds out what a report says of programs beside the verdict. */
 export function programObserver(): RunObserver<ProcessTypes> {
-  const [records, errors, attempts] = [programRecords(), serverErrors(), programAttempts()];
-  const unanswered = unansweredRequests();
+  const observers = [programRecords(), programAttempts(), refusedAddons(), serverErrors(), unansweredRequests()];
   return {
-    watches: [...records.watches, ...errors.watches, ...attempts.watches, ...unanswered.watches],
+    watches: observers.flatMap(({ watches }) => watches),
     findings(result) {
-      const found = [records, attempts, errors, unanswered].map((each) => each.findings(result));
+      const found = observers.map((each) => each.findings(result));
       const findings = found.flatMap((each) => each.findings ?? []);
       const [ends, tried] = found;
       return { ...ends, ...tried, ...(findings.length > 0 && { findings }) };

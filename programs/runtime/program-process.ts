@@ -98,6 +98,11 @@ export function processOf(
     kernel.sharesFiles = machine !== undefined || files.mounts.size > 0;
     const program = new RunningProgram(kernel, files, {
       ...invocation,
+      ...(own.command !== undefined && {
+        args: [...own.command.args, ...invocation.args],
+        env: { ...own.command.env, ...invocation.env },
+        envFiles: [...(invocation.envFiles ?? []), ...own.command.envFiles],
+      }),
       file: own.file ?? invocation.file,
       pid: kernel.host.nextPid(kernel.self),
     });

@@ -1,12 +1,11 @@
-import { basename, dirname, relative, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { codeOf, withNext } from './modules/code.ts';
 import type { Code } from './modules/code.ts';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
 import type { EarlierRelease, FolderOf, ProgramProcess } from './load-programs.ts';
 import { checkedMounts } from '../os/machines/mounts.ts';
-import { packageRootOf } from './modules/project-layout.ts';
 import { processOf } from './program-process.ts';
+import { programCode } from './start/program-code.ts';
 import { restartDelay } from './restart.ts';
 import type { Duration } from './duration.ts';
 import type { RunningProgram } from './running-program.ts';
@@ -22,6 +21,16 @@ export interface ProgramOptions {
    * machine, with its folders as they are. Absent: it starts in `/`, which holds the files of its own folder and of the project's.
    */
   readonly cwd?: string;
+  /**
+   * Packages whose native addons may run for real, in addition to bcrypt, argon2 and the other defaults: `['sharp']`. An
+   * addon must only compute: its files, sockets, clock and random numbers would be those of the real machine.
+   */
+  readonly addons?: readonly string[];
+  /**
+   * Modules to load instead of packages, relative to the calling module: `{ sharp: './mock-sharp.js' }`. The replacement
+   * itself can import the original.
+   */
+  readonly replace?: Readonly<Record<string, string>>;
   /** Environment variables. Nothing is inherited from the real environment. */
   readonly env?: Readonly<Record<string, string>>;
   /**
@@ -48,7 +57,8 @@ export interface ProgramOptions {
 
 /**
  * A node that runs an ordinary Node program on a simulated machine, as `node FILE` would. `file` is relative to the
- * calling module.
+ * calling module. It can also be the project's start command, such as `'npm start'` or `'tsx src/server.ts'`, which
+ * starts in `cwd` or else in the nearest folder with a `package.json`.
  *
  * ```ts
  * export default defineSystem({
@@ -69,9 +79,15 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     'machine',
     'mounts',
     'next',
+    'addons',
+    'replace',
   ]);
   const calledHere = new Error('called here');
-  const { next, cwd } = options;
+  const { next, cwd, addons = [], replace = {} } = options;
+  if (!Array.isArray(addons) || addons.some((name) => typeof name !== 'string'))
+    throw new TypeError("program: addons must be a list of package names, such as ['sharp']");
+  if (Object(replace) !== replace || Array.isArray(replace) || Object.values(replace).some((path) => typeof path !== 'string'))
+    throw new TypeError("program: replace must map package names to files, such as { sharp: './mock-sharp.js' }");
   if (cwd !== undefined && typeof cwd !== 'string')
     throw new TypeError("program: cwd must be a folder of the project, such as '.'");
   if (next !== undefined && typeof next !== 'string')
@@ -103,19 +119,8 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     restart,
     ...placement,
   };
-  const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
-    const folder = folderOf(calledHere);
-    const path = pathOf(file, folder);
-    const released = (await earlier?.program(path)) ?? null;
-    const versionAt = (entry: string): Code =>
-      codeOf(entry, {
-        ...(folder !== undefined && { namedIn: folder }),
-        ...(cwd !== undefined && { cwd: counterpartOf(pathOf(cwd, folder), path, entry) }),
-      });
-    const old = versionAt(released ?? path);
-    if (next === undefined && released === null) return old;
-    return withNext(old, { code: versionAt(pathOf(next ?? file, folder)) });
-  };
+  const load = (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> =>
+    programCode(file, options, folderOf(calledHere), earlier);
   return { ...processOf(load, invocation, state === undefined ? null : seen), takesCalls: true };
 }
 
@@ -142,11 +147,6 @@ export function httpClient(options: Pick<ProgramOptions, 'env' | 'files'> = {}):
 }
 
 const NOTHING = {};
-
-/** What a folder is to the package of one entry file, for the entry file of another version. */
-function counterpartOf(folder: string, entry: string, otherEntry: string): string {
-  return resolve(packageRootOf(dirname(otherEntry)), relative(packageRootOf(dirname(entry)), folder));
-}
 
 /**
  * A misspelt option would be ignored, and the program tested otherwise than its caller thinks.

@@ -43,7 +43,6 @@ const USES: Readonly<Record<string, () => unknown>> = {
   'repl.start': () => repl.start(),
   'module.register': () => register('./loader.js'),
   'process.abort': () => process.abort(),
-  'process.dlopen': () => process.dlopen({ exports: {} }, 'addon.node'),
   "process.binding('fs').open": () => bindingOf('fs')['open']?.(),
   'process.kill with SIGSTOP': () => process.kill(process.pid, 'SIGSTOP'),
   'DatabaseSync.createSession': () => {

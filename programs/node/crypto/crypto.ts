@@ -1,4 +1,5 @@
 import crypto from 'node:crypto';
+import { withCache } from '../../runtime/addons/pure-calls.ts';
 import { program } from '../../runtime/current.ts';
 import { createDiffieHellman, createECDH, getDiffieHellman } from './key-exchange.ts';
 import { seededBytes as bytesOf } from './seeded-bytes.ts';
@@ -104,6 +105,13 @@ const WITH_SYNCHRONOUS_FORM = ['argon2', 'checkPrime', 'hkdf', 'pbkdf2', 'scrypt
   (name) => name in crypto,
 );
 
+/** Password hashes are slow by design, and every run computes the same ones. */
+const CACHED = Object.fromEntries(
+  ['argon2Sync', 'pbkdf2Sync', 'scryptSync']
+    .filter((name) => name in crypto)
+    .map((name) => [name, withCache(name, Reflect.get(crypto, name) as Call)]),
+);
+
 /** A class of Node, and the functions by these names, whose objects come from `make`: their random numbers follow from the seed. */
 function madeBy(name: string, make: (...given: never[]) => object, ...functions: string[]): object {
   const create = (...given: unknown[]): object =>
@@ -141,12 +149,13 @@ export const webCrypto = Object.create(
 /** `node:crypto`, with random numbers that follow from the seed, and without other threads. */
 export const simulatedCrypto = {
   ...crypto,
+  ...CACHED,
   ...Object.fromEntries(WITH_CALLBACK.flatMap(calledBackLater)),
   ...Object.fromEntries(
     WITH_SYNCHRONOUS_FORM.map((name) => [
       name,
       callbackify(
-        Reflect.get(crypto, `${name}Sync`) as () => unknown,
+        CACHED[`${name}Sync`] ?? (Reflect.get(crypto, `${name}Sync`) as () => unknown),
         Reflect.get(crypto, name),
         (result) => [result],
         { is: name === 'checkPrime' ? undefined : null },

@@ -2,6 +2,7 @@ import { Readable } from 'node:stream';
 import { format, parseEnv } from 'node:util';
 import { notify } from '../../os/processes/notify.ts';
 import { ExitError, program } from '../../runtime/current.ts';
+import { loadAddon } from '../../runtime/addons/load-addon.ts';
 import { HARMLESS, SIGNAL_NUMBERS, STOPPING, signalNamed } from '../../runtime/signals.ts';
 import { refusing, unsupported } from '../unsupported/unsupported.ts';
 import { systemError } from '../../os/disk/system-error.ts';
@@ -15,11 +16,8 @@ import { processUsers } from './process-users.ts';
 import { bitsOf, pathOf } from '../fs/arguments.ts';
 import { sync } from '../fs/sync.ts';
 
-const NATIVE = 'Use a package in plain JavaScript.';
-
 const REFUSED: Readonly<Record<string, string>> = {
   abort: 'Use process.exit.',
-  dlopen: NATIVE,
   execve: "Start the other program as a node of its own: program('./other.ts').",
 };
 
@@ -70,6 +68,12 @@ export function loadEnvFile(path: unknown = '.env'): void {
   const { env } = program().process;
   for (const [name, value] of Object.entries(parseEnv(String(sync.readFileSync(pathOf(path))))))
     if (!(name in env)) Object.assign(env, { [name]: value });
+}
+
+function dlopen(module: { exports: unknown }, filename: string): void {
+  const { loader, files } = program();
+  const path = files.resolved(filename);
+  module.exports = loadAddon({ path, realPath: loader?.realPath(path) ?? null, importers: loader?.importers() ?? [] });
 }
 
 function chdir(directory: unknown): void {
@@ -188,6 +192,7 @@ export const processCalls = withDetailsOf(process, {
   chdir,
   constrainedMemory: (): number => 2 ** 31,
   cwd: (): string => program().files.directory,
+  dlopen,
   emitWarning,
   _getActiveHandles: getActiveHandles,
   _getActiveRequests: (): unknown[] => [],

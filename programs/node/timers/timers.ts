@@ -266,7 +266,12 @@ export function inContextOf(type: string): (action: () => void) => void {
 
 /** Calls back in the next turn of the event loop, for something that Node has done in another thread. `type`: what Node calls it. */
 export function afterTurn(type: string, callback: Callback): void {
-  program().kernel.after(LOOP_TURN_MICROS, inContext(callback, type), CALL);
+  afterWork(type, LOOP_TURN_MICROS, callback);
+}
+
+/** The same for work in another thread that takes longer. */
+export function afterWork(type: string, micros: number, callback: Callback): void {
+  program().kernel.after(micros, inContext(callback, type), CALL);
 }
 
 function invalidCallback(callback: unknown): TypeError {

@@ -1,4 +1,5 @@
 import { ImpureProcessError } from '../../../sim/index.ts';
+import { PRISMA_HINT, isPrismaEngine } from '../../runtime/addons/prisma.ts';
 import { program } from '../../runtime/current.ts';
 
 type Callee = (...values: never[]) => unknown;
@@ -26,7 +27,7 @@ export function unsupportedError(api: string, hint: string, callee: Callee): Imp
   const at = new Error(api);
   Error.captureStackTrace(at, callee);
   Error.stackTraceLimit = stackTraceLimit;
-  const message = `${program().name} uses ${api}, which is not simulated. ${hint}`;
+  const message = `${program().name} uses ${api}, which is not simulated. ${isPrismaEngine(at.stack) ? PRISMA_HINT : hint}`;
   return new ImpureProcessError('call', message, at);
 }
 

@@ -14,6 +14,7 @@ import { formatFileAction } from '../../os/disk/file-action.ts';
 import type { FileAction } from '../../os/disk/file-action.ts';
 import type { SyncNote } from '../../os/disk/files.ts';
 import type { LostNote } from '../../os/disk/lost-files.ts';
+import type { AddonNote } from '../addons/load-addon.ts';
 import type { AssertionNote } from '../../properties/notes.ts';
 import { readableLine } from './log-lines.ts';
 import type { LogNote } from '../../node/process/console.ts';
@@ -79,6 +80,7 @@ export const programLabels: SystemWords = {
       | StartNote
       | UnreachedNote
       | ServiceNote
+      | AddonNote
       | null;
     switch (told?.kind) {
       case 'start':
@@ -91,6 +93,8 @@ export const programLabels: SystemWords = {
           : `exits with ${quoted(told.error.message)}`;
       case 'unreached':
         return `cannot connect: ${short(told.message)}`;
+      case 'addon-refused':
+        return `cannot load the native addon ${told.addon}`;
       case 'mishap':
       case 'service':
         return told.text;

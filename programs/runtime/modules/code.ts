@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { dirname, posix } from 'node:path';
 import { guardConstructors } from '../../node/globals/generated-code.ts';
 import { isProvided } from '../../node/modules.ts';
+import type { Invocation } from '../../node/process/process.ts';
 import { guardEvents } from '../../node/timers/dated-objects.ts';
 import { guardLocale } from '../../os/locale/locale-functions.ts';
 import { ProgramError } from '../program-error.ts';
@@ -31,6 +32,8 @@ export interface Code {
   readonly file?: string;
   /** Its working directory on the machine. Absent: `/`. */
   readonly directory?: string;
+  /** What its start command adds to the options of its node. Absent: it is named by its file. */
+  readonly command?: Pick<Required<Invocation>, 'args' | 'env' | 'envFiles'>;
   /** What its machine has besides. Absent: nothing. */
   readonly project?: ProjectFiles;
   /** What an upgrade puts in its place. Absent: it has one version. */
@@ -38,7 +41,9 @@ export interface Code {
 }
 
 /** How a program's code is loaded. */
-export interface CodeOptions {
+export interface CodeOptions extends Pick<Code, 'command'> {
+  /** Packages whose native addons may run, besides the known ones. */
+  readonly addons?: readonly string[];
   /** The real folder in which it starts. The project then lies at `/app` on the machine. Absent: the file's folder is `/`. */
   readonly cwd?: string;
   /** The real folder of the module that names the program. */
@@ -95,13 +100,13 @@ function layoutFor(file: string, { cwd, namedIn = '' }: CodeOptions): ProjectLay
 
 /** Finds a program and compiles its own modules. @throws {ProgramError} */
 export function codeOf(named: string, options: CodeOptions = {}): Code {
-  const { preloads = [], replacements = {} } = options;
+  const { preloads = [], replacements = {}, addons = [], command } = options;
   const real = entryFile(named);
   const layout = layoutFor(real, options);
   const replaced = new Map(
     Object.entries(replacements).map(([name, file]) => [name, realpathSync(entryFile(file))]),
   );
-  const modules = new ProjectModules(layout, replaced);
+  const modules = new ProjectModules(layout, replaced, addons);
   const file = modules.add(realpathSync(real));
   const preloaded = preloads.flatMap(({ kind, specifier }) => {
     const found = modules.resolve(specifier, posix.join(layout.directory, '[preload]'), kind);
@@ -114,7 +119,7 @@ export function codeOf(named: string, options: CodeOptions = {}): Code {
   guardLocale();
   const loaded = (): Summary => {
     const files = [...new Map([...modules.hashes, ...covered])].map((entry) => entry.join(' ')).sort();
-    const text = JSON.stringify([file, layout.directory, preloads, [...replaced.keys()], files]);
+    const text = JSON.stringify([file, layout.directory, preloads, [...replaced.keys()], command, files]);
     return {
       digest: createHash('sha256').update(text).digest('hex').slice(0, 16),
       hasAssertions: modules.hasAssertions,
@@ -127,6 +132,7 @@ export function codeOf(named: string, options: CodeOptions = {}): Code {
     loaded,
     file,
     directory: layout.directory,
+    ...(command !== undefined && { command }),
     project: modules.files,
     start: () => startProgram(project, { path: file }, preloads),
   };

@@ -5,7 +5,7 @@ import { coded } from '../../node/internal/argument-errors.ts';
 import { systemError } from '../../os/disk/system-error.ts';
 import { expectBuiltinChanges } from '../isolation/builtin-changes.ts';
 import type { RunningProgram } from '../running-program.ts';
-import { loadAddon } from './addons.ts';
+import { loadAddon } from '../addons/load-addon.ts';
 import type { CompiledModule, GlobalsSetter } from './compile/compile-module.ts';
 import { withoutHashbang } from './compile/transform.ts';
 import type { ImportEntry } from './compile/transformed-module.ts';

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, extname, join, posix } from 'node:path';
+import { forHost } from '../addons/host-package.ts';
 import { outsideProgram } from '../current.ts';
 import { compileCached, compileUncached } from './compile/compile-module.ts';
 import type { CompiledModule, ModuleText } from './compile/compile-module.ts';
@@ -27,6 +28,8 @@ const isRelative = (specifier: string): boolean => /^\.\.?(?:\/|$)/.test(specifi
 export class ProjectModules {
   readonly layout: ProjectLayout;
   readonly files: ProjectFiles;
+  /** The packages whose native addons the user allows. */
+  readonly addons: readonly string[];
   /** The hash of each real file that has been loaded. */
   readonly hashes = new Map<string, string>();
   /** The text of each module that is the project's own. */
@@ -50,7 +53,8 @@ export class ProjectModules {
   private readonly latest = new Map<string, CompiledModule>();
 
   /** `replacements`: the real file that is loaded for a specifier. */
-  constructor(layout: ProjectLayout, replacements: ReadonlyMap<string, string>) {
+  constructor(layout: ProjectLayout, replacements: ReadonlyMap<string, string>, addons: readonly string[] = []) {
+    this.addons = addons;
     this.layout = layout;
     this.files = new ProjectFiles(layout);
     this.replacements = replacements;
@@ -81,7 +85,7 @@ export class ProjectModules {
     let known = this.resolved[condition].get(importer);
     if (known === undefined) this.resolved[condition].set(importer, (known = new Map<string, Resolved>()));
     let result = known.get(specifier);
-    if (result === undefined) known.set(specifier, (result = this.lookUp(specifier, importer, condition)));
+    if (result === undefined) known.set(specifier, (result = this.lookUp(forHost(specifier), importer, condition)));
     return result;
   }
 

@@ -2,8 +2,10 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import type { EarlierRelease } from '../../../runtime/load-programs.ts';
+import { packageRootOf } from '../../../runtime/modules/project-layout.ts';
 import { ProgramError } from '../../../runtime/program-error.ts';
 import { expectKnown, pathOf } from '../../../runtime/program.ts';
+import { isCommand } from '../../../runtime/start/program-code.ts';
 import { bundleScript } from './script.ts';
 
 /** A shell command that creates the tables, with its environment. */
@@ -51,13 +53,13 @@ export async function resolveMigration(
   earlier?: EarlierRelease,
 ): Promise<Migration | null> {
   if (migrate === undefined) return null;
-  if (typeof migrate === 'string' && (!/\s/.test(migrate) || existsSync(pathOf(migrate, folder)))) {
+  if (typeof migrate === 'string' && !isCommand(migrate, folder)) {
     const current = pathOf(migrate, folder);
     const file = expectFile((await earlier?.program(current)) ?? current);
     return { kind: 'script', file, code: await bundleScript(file) };
   }
   const options = typeof migrate === 'string' ? { command: migrate } : migrate;
-  const current = options.cwd === undefined ? projectOf(resolve(folder ?? '')) : pathOf(options.cwd, folder);
+  const current = options.cwd === undefined ? packageRootOf(resolve(folder ?? '')) : pathOf(options.cwd, folder);
   const manifest = await earlier?.program(join(current, 'package.json'));
   const cwd = typeof manifest === 'string' ? dirname(manifest) : current;
   if (statSync(cwd, { throwIfNoEntry: false })?.isDirectory() !== true)
@@ -73,10 +75,4 @@ export async function resolveMigration(
 function expectFile(file: string): string {
   if (!existsSync(file)) throw new ProgramError('there is no such file', { file });
   return file;
-}
-
-function projectOf(start: string): string {
-  for (let folder = start; folder !== dirname(folder); folder = dirname(folder))
-    if (existsSync(join(folder, 'package.json'))) return folder;
-  return start;
 }

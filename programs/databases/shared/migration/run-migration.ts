@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { basename, delimiter, dirname, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { ancestorsOf } from '../../../runtime/modules/project-layout.ts';
 import { ProgramError } from '../../../runtime/program-error.ts';
 import { openGateway } from './gateway.ts';
 import type { Migration } from './migration.ts';
@@ -75,7 +76,7 @@ async function start(migration: Migration, sandbox: Sandbox, env: NodeJS.Process
   if (migration.kind === 'command') {
     const { command, cwd } = migration;
     const all = { ...env, TZ: 'UTC', ...migration.env } as NodeJS.ProcessEnv;
-    const PATH = [...binFolders(cwd), dirname(process.execPath), all['PATH']].join(delimiter);
+    const PATH = [...ancestorsOf(cwd).map((each) => join(each, 'node_modules/.bin')), dirname(process.execPath), all['PATH']].join(delimiter);
     return sandbox.run({
       argv: ['/bin/sh', '-c', command],
       cwd,
@@ -94,13 +95,6 @@ async function start(migration: Migration, sandbox: Sandbox, env: NodeJS.Process
   } finally {
     rmSync(bundle, { force: true });
   }
-}
-
-function binFolders(folder: string): readonly string[] {
-  return [
-    join(folder, 'node_modules/.bin'),
-    ...(dirname(folder) === folder ? [] : binFolders(dirname(folder))),
-  ];
 }
 
 function hintFor(output: string, sandbox: Sandbox): string {

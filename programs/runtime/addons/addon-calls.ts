@@ -1,0 +1,127 @@
+import { types } from 'node:util';
+import { MILLISECOND } from '../../../sim/index.ts';
+import { afterWork } from '../../node/timers/timers.ts';
+import { unsupportedError } from '../../node/unsupported/unsupported.ts';
+import { isRunning, program } from '../current.ts';
+import { waitedFor } from '../real-work.ts';
+import type { AddonRules, CallRule } from './known-addons.ts';
+import { cacheResult, cachedResult, keyOf } from './pure-calls.ts';
+
+type Call = (this: unknown, ...args: unknown[]) => unknown;
+
+/** The virtual duration of an asynchronous call, drawn from the seed. */
+const DURATION_MICROS = { expensive: [10 * MILLISECOND, 100 * MILLISECOND], other: [100, MILLISECOND] } as const;
+/** In real time. */
+const TIMEOUT_MS = 120_000;
+
+/** How each asynchronous expensive function has responded, so that a cached result is delivered in the same form. */
+const forms = new Map<string, { readonly kind: 'promise' } | { readonly kind: 'callback'; readonly noError: unknown }>();
+const wrappedPrototypes = new WeakSet<object>();
+
+/** The exports of a real addon, for one start of a program. `id`: identifies its file. */
+export function wrapAddon(real: unknown, name: string, id: string, rules: AddonRules): unknown {
+  if (typeof real === 'function') return wrapFunction(real as Call, name, id, {});
+  if (typeof real !== 'object' || real === null) return real;
+  const entries = Object.getOwnPropertyNames(real).map((key) => {
+    const value: unknown = Reflect.get(real, key);
+    if (typeof value === 'function') {
+      const rule = Object.hasOwn(rules, key) ? rules[key] : undefined;
+      return [key, wrapFunction(value as Call, `${name}.${key}`, `${id} ${key}`, rule ?? {})];
+    }
+    // napi-rs groups functions in namespaces.
+    const isNamespace = typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
+    return [key, isNamespace ? wrapAddon(value, `${name}.${key}`, `${id} ${key}`, {}) : value];
+  });
+  return Object.fromEntries(entries) as object;
+}
+
+function wrapFunction(real: Call, name: string, id: string, rule: CallRule): Call {
+  wrapMethods(real, name);
+  return new Proxy(real, {
+    // Lockstep's own process may use the same addon.
+    apply: (_real, self, args: unknown[]) =>
+      isRunning() ? call((...given) => Reflect.apply(real, self, given), args, { name, id, rule }) : Reflect.apply(real, self, args),
+  });
+}
+
+/** Native code creates instances itself, so the methods of a class are replaced in place, once. */
+function wrapMethods(type: Call, name: string): void {
+  const prototype: unknown = type.prototype;
+  if (typeof prototype !== 'object' || prototype === null || wrappedPrototypes.has(prototype)) return;
+  wrappedPrototypes.add(prototype);
+  for (const holder of [prototype, type])
+    for (const [key, { value }] of Object.entries(Object.getOwnPropertyDescriptors(holder)))
+      if (key !== 'constructor' && typeof value === 'function')
+        Reflect.defineProperty(holder, key, { value: wrapFunction(value as Call, `${name}.${key}`, '', {}) });
+}
+
+interface Callee {
+  readonly name: string;
+  readonly id: string;
+  readonly rule: CallRule;
+}
+
+/** A call is asynchronous if it returns a promise, or returns nothing and has not yet called the callback that is its last argument. */
+function call(real: Call, given: readonly unknown[], callee: Callee): unknown {
+  const { id, rule } = callee;
+  const args = rule.seedArgs?.(given) ?? given;
+  const seeded = rule.seedResult?.() ?? ((result: unknown) => result);
+  const callback = typeof args.at(-1) === 'function' ? (args.at(-1) as Call) : null;
+  const inputs = callback === null ? args : args.slice(0, -1);
+  const key = rule.isExpensive ? keyOf(`${id} ${callback === null}`, inputs) : null;
+  const cached = cachedResult(key);
+  const form = forms.get(id);
+  if (cached !== undefined && form === undefined) return cached;
+  if (cached !== undefined && form?.kind === 'promise') return promised(Promise.resolve(cached), callee);
+  if (cached !== undefined && form?.kind === 'callback' && callback !== null)
+    return later(Promise.resolve([form.noError, cached]), callee, (values) => callback(...values));
+
+  let complete: ((values: unknown[]) => void) | null = null;
+  let wasCalled = false;
+  const intercept = function (this: unknown, ...values: unknown[]): unknown {
+    wasCalled = true;
+    return complete === null ? callback?.apply(this, values) : complete(values);
+  };
+  const result = callback === null ? real(...args) : real(...inputs, intercept);
+  if (types.isPromise(result)) {
+    forms.set(id, { kind: 'promise' });
+    const work = result.then((value) => {
+      cacheResult(key, value);
+      return seeded(value);
+    });
+    return promised(work, callee);
+  }
+  if (callback === null || wasCalled || result !== undefined) {
+    cacheResult(callback === null ? key : null, result);
+    return seeded(result);
+  }
+  const work = new Promise<unknown[]>((resolve) => (complete = resolve)).then((values) => {
+    const [error, value] = values;
+    if (error === null || error === undefined) {
+      forms.set(id, { kind: 'callback', noError: error });
+      cacheResult(key, value);
+    }
+    return values;
+  });
+  return later(work, callee, (values) => callback(...values));
+}
+
+function promised(work: Promise<unknown>, callee: Callee): Promise<unknown> {
+  return new Promise((resolve) => later(Promise.allSettled([work]), callee, () => resolve(work)));
+}
+
+/** The current step waits for the real work, while virtual time stands still. A later step delivers the result. */
+function later<T>(work: Promise<T>, { name, rule }: Callee, deliver: (result: T) => unknown): undefined {
+  const { kernel, termination } = program();
+  const hint = `It has not completed within ${TIMEOUT_MS / 1000} s of real time: an addon may compute, but not wait for events.`;
+  let outcome: { readonly result: T } | undefined;
+  void waitedFor(async () => {
+    let timer: NodeJS.Timeout | undefined;
+    const timeout = new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), TIMEOUT_MS)));
+    outcome = await Promise.race([work.then((result) => ({ result })), timeout]);
+    clearTimeout(timer);
+    if (outcome === undefined) termination.refuse(unsupportedError(`the native function ${name}`, hint, later));
+  });
+  const [min, max] = DURATION_MICROS[rule.isExpensive ? 'expensive' : 'other'];
+  afterWork(name, kernel.random.int(min, max), () => outcome && deliver(outcome.result));
+}

@@ -1,0 +1,28 @@
+import { readFileSync } from 'node:fs';
+
+/** A machine, in the terms of `process`. */
+interface Host {
+  readonly platform: string;
+  readonly arch: string;
+  readonly isMusl: boolean;
+}
+
+let thisHost: Host | undefined;
+
+function detectHost(): Host {
+  const { platform, arch } = process;
+  const isMusl = platform === 'linux' && readFileSync('/proc/self/maps', 'latin1').includes('ld-musl-');
+  return { platform, arch, isMusl };
+}
+
+/**
+ * Programs believe that they run on Linux on x64, and ask for binaries such as `@node-rs/argon2-linux-x64-gnu`. Returns the specifier of
+ * the one that is installed on the real machine.
+ */
+export function forHost(specifier: string, host?: Host): string {
+  return specifier.replace(/(?<=^[@\w][\w./-]*-)linux-x64-gnu(?=\/|$)/, () => {
+    const { platform, arch, isMusl } = host ?? (thisHost ??= detectHost());
+    const abi = platform === 'linux' ? (isMusl ? '-musl' : '-gnu') : platform === 'win32' ? '-msvc' : '';
+    return `${platform}-${arch}${abi}`;
+  });
+}

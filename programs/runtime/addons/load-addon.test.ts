@@ -1,0 +1,71 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { always, createWorld, defineSystem } from '../../../sim/index.ts';
+import { simulate } from '../../script/simulate.ts';
+import { program } from '../program.ts';
+import { programObserver } from '../../properties/program-observer.ts';
+import { loadPrograms } from '../load-programs.ts';
+import { runToEnd } from '../settle.ts';
+import { forHost } from './host-package.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'lockstep-addons-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const FILES = {
+  'package.json': '{}',
+  'app.js': 'require(process.argv[2]);',
+  'catches.js': "for (const name of ['gallery', 'bufferutil']) try { require(name); } catch {}",
+  'node_modules/gallery/index.js': "require('images');",
+  'node_modules/images/index.js': "require('@img/images-linux-x64/images.node');",
+  'node_modules/@img/images-linux-x64/images.node': '',
+  'node_modules/argon2/index.js': "require('node-gyp-build')(__dirname);",
+  'node_modules/argon2/package.json': '{}',
+  'node_modules/node-gyp-build/index.js': "module.exports = () => process.kill(process.pid, 'SIGKILL');",
+  'node_modules/serial/index.js': "require('bindings')('serial');",
+  'node_modules/prebuilt/index.js': "require('node-gyp-build')(__dirname);",
+  'node_modules/prebuilt/package.json': '{}',
+  'node_modules/bufferutil/index.js': "require('node-gyp-build')(__dirname);",
+  'node_modules/bufferutil/package.json': '{}',
+  'node_modules/@prisma/client/index.js': "require('./runtime/library.js');",
+  'node_modules/@prisma/client/runtime/library.js': "process.dlopen({}, `${__dirname}/libquery_engine.so.node`);",
+};
+for (const [name, text] of Object.entries(FILES)) {
+  mkdirSync(dirname(join(root, name)), { recursive: true });
+  writeFileSync(join(root, name), text);
+}
+
+it.each([
+  ['gallery', "the native addon images (imported by gallery < app.js), which is not simulated. If it only computes, allow it: program(…, { addons: ['images'] })"],
+  ['argon2', `Loading it crashes Node ${process.version} with SIGKILL`],
+  ['serial', 'the native addon serial (imported by app.js)'],
+  ['prebuilt', 'the native addon prebuilt (imported by app.js)'],
+  ['@prisma/client', 'add engineType = "client" to the generator block'],
+])('refuses the addon of %s by name', async (name, message) => {
+  const app = program(join(root, 'app.js'), { args: [name] });
+  await expect(simulate(1, (world) => world.start('app', app))).rejects.toThrow(message);
+});
+
+it('reports a refusal that the program catches, unless the addon is optional', async () => {
+  const system = defineSystem({
+    nodes: { app: program(join(root, 'catches.js')) },
+    faults: [],
+    properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+  });
+  await loadPrograms(system);
+  const observer = programObserver();
+  const world = createWorld({ ...system.build(system.generate(1)), watch: observer.watches });
+  await runToEnd(world);
+  expect(world.result().violation).toBeNull();
+  expect(observer.findings(world.result()).findings).toMatchObject([
+    { kind: 'addon-refused', text: 'app was refused the native addon images (imported by gallery < catches.js)' },
+  ]);
+});
+
+it('asks for the binary of the real machine', () => {
+  const mac = { platform: 'darwin', arch: 'arm64', isMusl: false };
+  expect(forHost('@node-rs/argon2-linux-x64-gnu/package.json', mac)).toBe('@node-rs/argon2-darwin-arm64/package.json');
+  expect(forHost('lz4-linux-x64-gnu', { platform: 'linux', arch: 'arm64', isMusl: true })).toBe('lz4-linux-arm64-musl');
+  expect(forHost('./lib-linux-x64-gnu', mac)).toBe('./lib-linux-x64-gnu');
+});

@@ -1,0 +1,135 @@
+import { spawnSync } from 'node:child_process';
+import { createRequire } from 'node:module';
+import { dirname, posix } from 'node:path';
+import { betterSqlite3 } from '../../databases/sqlite/better-sqlite3.ts';
+import { unsupportedError } from '../../node/unsupported/unsupported.ts';
+import { program } from '../current.ts';
+import { packageRootOf } from '../modules/project-layout.ts';
+import { manifestIn } from '../start/package-manifest.ts';
+import { wrapAddon } from './addon-calls.ts';
+import { KNOWN_ADDONS, OPTIONAL_ADDONS } from './known-addons.ts';
+import { PRISMA_HINT } from './prisma.ts';
+
+/** A `.node` file that a program loads. */
+export interface Addon {
+  /** On the simulated machine. */
+  readonly path: string;
+  /** Null: the file exists only on the simulated disk. */
+  readonly realPath: string | null;
+  /** The machine paths of the modules through which it was reached, nearest first. */
+  readonly importers: readonly string[];
+}
+
+/** A trace note: a program was refused an addon. Reports show it even if the program catches the error. */
+export interface AddonNote {
+  readonly kind: 'addon-refused';
+  /** The package, and who imported it. */
+  readonly addon: string;
+  readonly hint: string;
+}
+
+/** Addons that Lockstep implements itself, by file name. */
+const SIMULATED: ReadonlyMap<string, () => object> = new Map([['better_sqlite3.node', betterSqlite3]]);
+
+/** The names of packages that only hold the binary of another one. */
+const PLATFORM_PACKAGE = /[-/](?:linux|linuxmusl|darwin|win32)-(?:x64|arm64)(?:-\w+)?$/;
+
+/** Returns `module.exports` of a native addon, or refuses it. */
+export function loadAddon({ path, realPath, importers }: Addon): unknown {
+  const simulated = SIMULATED.get(posix.basename(path));
+  if (simulated !== undefined) return simulated();
+  const name = expectAllowed(path, importers, loadAddon);
+  if (realPath === null) throw refusal(path, 'It is no file of the project.', loadAddon);
+  return wrapAddon(loadReal(name, realPath, realPath), name, realPath, KNOWN_ADDONS.get(name) ?? {});
+}
+
+/** What a program gets for one of the `ADDON_FINDERS`: the installed package, run on the real machine. */
+export function addonFinder(finderName: string): (sought?: unknown) => unknown {
+  return function find(sought) {
+    const simulated = SIMULATED.get(posix.basename(String(sought)));
+    if (simulated !== undefined) return simulated();
+    const { loader } = program();
+    const importers = loader?.importers() ?? [];
+    const isFolder = finderName !== 'bindings' && typeof sought === 'string';
+    const [caller = '/'] = importers;
+    const real = isFolder ? loader?.realPath(posix.join(sought, 'package.json')) : loader?.realPath(caller);
+    const name = expectAllowed(isFolder ? posix.join(sought, 'package.json') : caller, isFolder ? [] : importers, find, importers);
+    if (typeof real !== 'string') throw refusal(name, 'It is no file of the project.', find);
+    const root = packageRootOf(dirname(real));
+    const options = typeof sought === 'string' ? { bindings: sought } : (sought as object | undefined);
+    const addon = loadReal(name, real, finderName, finderName === 'bindings' ? { ...options, module_root: root } : root);
+    return wrapAddon(addon, name, root, KNOWN_ADDONS.get(name) ?? {});
+  };
+}
+
+const PROBE = `
+const [from, specifier, argument] = JSON.parse(process.argv[1]);
+const exported = require('node:module').createRequire(from)(specifier);
+if (argument !== null) exported(argument);
+process.exit();`;
+/** The signal that has killed a process which loaded an addon, or null. */
+const probed = new Map<string, string | null>();
+
+/**
+ * Requires an addon, or calls a finder with `argument`. Another process tries it first: one that was built for a newer Node would take
+ * Lockstep down without a message.
+ */
+function loadReal(name: string, from: string, specifier: string, argument: unknown = null): unknown {
+  const call = JSON.stringify([from, specifier, argument]);
+  if (!probed.has(call)) probed.set(call, spawnSync(process.execPath, ['-e', PROBE, call], { stdio: 'ignore' }).signal);
+  const signal = probed.get(call);
+  if (signal !== null)
+    throw refusal(name, `Loading it crashes Node ${process.version} with ${signal}, also without Lockstep: use a newer Node, or rebuild it.`, loadReal);
+  const exported: unknown = createRequire(from)(specifier);
+  return argument === null ? exported : (exported as (argument: unknown) => unknown)(argument);
+}
+
+function refusal(addon: string, hint: string, callee: (...args: never[]) => unknown): Error {
+  program().kernel.note({ kind: 'addon-refused', addon, hint } satisfies AddonNote);
+  return unsupportedError(`the native addon ${addon}`, hint, callee);
+}
+
+const packageNames = new Map<string, string | null>();
+
+/** The package that a machine path belongs to; null for the project's own files. */
+function packageOf(path: string): string | null {
+  const { loader } = program();
+  const real = loader?.realPath(path) ?? null;
+  if (real === null || loader?.project.layout.isOwn(real) !== false) return null;
+  if (!packageNames.has(real)) {
+    const [folder = '', installedAs = ''] = /^.*[/\\]node_modules[/\\]((?:@[^/\\]+[/\\])?[^/\\]+)/.exec(real) ?? [];
+    packageNames.set(real, manifestIn(folder).name ?? installedAs);
+  }
+  return packageNames.get(real) ?? null;
+}
+
+/** Returns the name by which the option `addons` allows a file. `chain`: the modules to blame, nearest first. */
+function expectAllowed(
+  path: string,
+  importers: readonly string[],
+  callee: (...args: never[]) => unknown,
+  chain = importers,
+): string {
+  const { loader } = program();
+  const holder = packageOf(path);
+  // The package that users know: `sharp`, and not `@img/sharp-linux-x64`.
+  const owner =
+    holder !== null && PLATFORM_PACKAGE.test(holder)
+      ? (importers.map(packageOf).find((each) => each !== holder) ?? holder)
+      : holder;
+  const name = owner ?? (path.endsWith('.node') ? posix.basename(path) : (manifestNameAt(path) ?? path));
+  if (KNOWN_ADDONS.has(name) || loader?.project.addons.includes(name) === true) return name;
+  const outside = chain.filter((each) => owner === null || ![owner, holder].includes(packageOf(each)));
+  const own = outside.findIndex((each) => packageOf(each) === null);
+  const route = new Set((own < 0 ? outside : outside.slice(0, own + 1)).map((each) => packageOf(each) ?? posix.relative(program().files.directory, each)));
+  const addon = route.size === 0 ? name : `${name} (imported by ${[...route].join(' < ')})`;
+  const hint = /query_engine/.test(path)
+    ? PRISMA_HINT
+    : `If it only computes, allow it: program(…, { addons: ['${name}'] }). Otherwise replace it with a module of your own: program(…, { replace: { '${name}': './mock.js' } }).`;
+  throw OPTIONAL_ADDONS.has(name) ? unsupportedError(`the native addon ${addon}`, hint, callee) : refusal(addon, hint, callee);
+}
+
+function manifestNameAt(path: string): string | undefined {
+  const real = program().loader?.realPath(path) ?? null;
+  return real === null ? undefined : manifestIn(packageRootOf(dirname(real))).name;
+}

@@ -1,0 +1,31 @@
+import { isDeepStrictEqual } from 'node:util';
+import fc from 'fast-check';
+import { expect, it, vi } from 'vitest';
+import { keyOf, withCache } from './pure-calls.ts';
+
+it('computes a result once, and gives each caller a copy', () => {
+  const compute = vi.fn((password: string) => Buffer.from(password));
+  const hash = withCache('test', compute);
+  (hash('abc', { cost: 1, salt: Buffer.of(1) }) as Buffer).fill(0);
+  (hash('abc', { salt: Buffer.of(1), cost: 1 }) as Buffer).fill(0);
+  expect(String(hash('abc', { cost: 1, salt: Buffer.of(1) }))).toBe('abc');
+  expect(compute).toHaveBeenCalledTimes(1);
+  hash('abc', { cost: 1, salt: Buffer.of(2) });
+  expect(compute).toHaveBeenCalledTimes(2);
+});
+
+it('does not cache calls with arguments that are no plain data', () => {
+  for (const argument of [new Map(), new Uint16Array(1), new ArrayBuffer(1), () => 1, { a: { b: { c: 1 } } }])
+    expect(keyOf('test', [argument])).toBeNull();
+});
+
+it('gives different arguments different keys', () => {
+  const value = fc.constantFrom<unknown>('1', 1, '', '1,"1":1', null, undefined, 'null', Uint8Array.of(1), '<01>', [1], { 0: 1 });
+  const args = fc.array(value, { maxLength: 2 });
+  fc.assert(
+    fc.property(args, args, (one, other) => {
+      expect(keyOf('test', one) === keyOf('test', other)).toBe(isDeepStrictEqual(one, other));
+    }),
+    { seed: 1, numRuns: 500 },
+  );
+});

@@ -1,0 +1,60 @@
+import { existsSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import type { EarlierRelease } from '../load-programs.ts';
+import { codeOf, withNext } from '../modules/code.ts';
+import type { Code, CodeOptions } from '../modules/code.ts';
+import { packageRootOf } from '../modules/project-layout.ts';
+import { pathOf } from '../program.ts';
+import type { ProgramOptions } from '../program.ts';
+import { resolveStart } from './start-command.ts';
+
+/** Whether a string is a command rather than a path: it has several words, and no such file exists. */
+export function isCommand(text: string, folder: string | undefined): boolean {
+  const path = pathOf(text, folder);
+  return /\s/.test(text) && !['', '.js', '.ts'].some((extension) => existsSync(path + extension));
+}
+
+/** The code of `program(entry, options)`, with its other version. `folder`: of the module that calls `program`. */
+export async function programCode(
+  entry: string,
+  options: ProgramOptions,
+  folder: string | undefined,
+  earlier?: EarlierRelease,
+): Promise<Code> {
+  const { next, cwd, addons = [], replace = {}, env, files = {} } = options;
+  const common: CodeOptions = {
+    ...(folder !== undefined && { namedIn: folder }),
+    addons,
+    replacements: Object.fromEntries(Object.entries(replace).map(([name, file]) => [name, pathOf(file, folder)])),
+  };
+  const directory = cwd === undefined ? packageRootOf(resolve(folder ?? '')) : pathOf(cwd, folder);
+  const manifest = join(packageRootOf(directory), 'package.json');
+  const path = isCommand(entry, folder) ? manifest : pathOf(entry, folder);
+
+  const ofFile = (file: string): Code =>
+    codeOf(file, { ...common, ...(cwd !== undefined && { cwd: counterpartOf(directory, path, file) }) });
+  const ofCommand = (command: string, startedIn: string): Code => {
+    const start = resolveStart(command, startedIn, env);
+    const envFiles = start.envFiles
+      .filter((each) => !each.isOptional || each.path in files || existsSync(resolve(start.cwd, each.path)))
+      .map((each) => each.path);
+    return codeOf(start.file, {
+      ...common,
+      cwd: start.cwd,
+      preloads: start.preloads,
+      command: { args: start.args, env: start.env, envFiles },
+    });
+  };
+  const current = (text: string): Code =>
+    isCommand(text, folder) ? ofCommand(text, directory) : ofFile(pathOf(text, folder));
+
+  const released = (await earlier?.program(path)) ?? null;
+  if (released === null) return next === undefined ? current(entry) : withNext(current(entry), { code: current(next) });
+  const old = isCommand(entry, folder) ? ofCommand(entry, counterpartOf(directory, path, released)) : ofFile(released);
+  return withNext(old, { code: current(next ?? entry) });
+}
+
+/** What a folder is to the package of one file, for the same file of another version. */
+function counterpartOf(folder: string, file: string, otherFile: string): string {
+  return resolve(packageRootOf(dirname(otherFile)), relative(packageRootOf(dirname(file)), folder));
+}

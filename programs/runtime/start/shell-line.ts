@@ -1,0 +1,41 @@
+import { parse } from 'shell-quote';
+import type { ParseEntry } from 'shell-quote';
+
+/** A command cannot be followed to the Node process that it starts. */
+export class CommandError extends Error {}
+
+/**
+ * The commands of a shell line, as words with variables expanded. Redirections and what follows a pipe, such as `| pino-pretty`, are
+ * dropped: a program's output goes to the trace.
+ *
+ * @throws {CommandError} for other syntax, such as subshells and background jobs
+ */
+export function commandsIn(line: string, env: Readonly<Record<string, string>>): readonly (readonly string[])[] {
+  if (/\$\(|`/.test(line)) throw new CommandError(`command substitution is not supported, in '${line}'`);
+  let words: string[] = [];
+  const commands = [words];
+  let isDropped = false;
+  for (const token of tokensOf(line.replace(/(?<=\s)[12](?=>)/g, ''), env)) {
+    if (typeof token === 'object' && 'comment' in token) break;
+    if (typeof token === 'string' || token.op === 'glob') {
+      if (!isDropped) words.push(typeof token === 'string' ? token : token.pattern);
+    } else if (token.op === '&&' || token.op === ';') {
+      commands.push((words = []));
+      isDropped = false;
+    } else if (['|', '|&', '>', '>>', '>&'].includes(token.op)) isDropped = true;
+    else throw new CommandError(`'${token.op}' is not supported, in '${line}'. Start each process as a node of its own`);
+  }
+  return commands.filter((each) => each.length > 0);
+}
+
+function tokensOf(line: string, env: Readonly<Record<string, string>>): readonly ParseEntry[] {
+  const valueOf = (name: string): string => (Object.hasOwn(env, name) ? (env[name] ?? '') : '');
+  try {
+    return parse(line, (expression) => {
+      const [, name = expression, fallback = ''] = /^(\w+):?-(.*)$/s.exec(expression) ?? [];
+      return valueOf(name) || fallback;
+    });
+  } catch (error) {
+    throw new CommandError(`${(error as Error).message}, in '${line}'`);
+  }
+}

@@ -1,0 +1,200 @@
+import { readFileSync, realpathSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { packageRootOf } from '../modules/project-layout.ts';
+import { ProgramError } from '../program-error.ts';
+import { NODE_OPTIONS_WITH_VALUE, nodeStart, optionsOf } from './node-arguments.ts';
+import type { NodeStart } from './node-arguments.ts';
+import { binOf, isFile, manifestIn, readJson } from './package-manifest.ts';
+import { CommandError, commandsIn } from './shell-line.ts';
+
+/** The Node process that a command ends up starting. */
+export interface Start extends NodeStart {
+  /** The absolute path of the entry file. */
+  readonly file: string;
+  readonly cwd: string;
+  /** The variables that the command sets. */
+  readonly env: Readonly<Record<string, string>>;
+}
+
+interface Context {
+  readonly cwd: string;
+  readonly env: Readonly<Record<string, string>>;
+  /** The variables of the node, which take precedence. */
+  readonly outerEnv: Readonly<Record<string, string>>;
+  /** Strongest first. */
+  readonly envFiles: NodeStart['envFiles'];
+  /** The scripts that led here. */
+  readonly scripts: readonly string[];
+  /** The commands before `&&`, which are not run. */
+  readonly skipped: readonly string[];
+}
+
+/**
+ * Follows a command such as `npm start` through scripts and wrappers to the Node process that it starts. Nothing is executed.
+ *
+ * @throws {ProgramError} that names the command and what is wrong with it
+ */
+export function resolveStart(command: string, cwd: string, outerEnv: Readonly<Record<string, string>> = {}): Start {
+  try {
+    return ofLine(command, [], { cwd, env: {}, outerEnv, envFiles: [], scripts: [], skipped: [] });
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    throw new ProgramError(`cannot start '${command}': ${error.message}`, null);
+  }
+}
+
+/** The last command of a line is the service. Of the others, only `cd` and `export` count. */
+function ofLine(line: string, extraArgs: readonly string[], outer: Context): Start {
+  let context = outer;
+  const commands = commandsIn(line, { ...outer.env, ...outer.outerEnv });
+  for (const words of commands.slice(0, -1)) {
+    const [name, ...args] = words;
+    if (name === 'cd') context = { ...context, cwd: resolve(context.cwd, args[0] ?? '') };
+    else if (name === 'export') context = withAssignments(args, context).context;
+    else context = { ...context, skipped: [...context.skipped, words.join(' ')] };
+  }
+  return ofWords([...(commands.at(-1) ?? []), ...extraArgs], context);
+}
+
+function withAssignments(words: readonly string[], context: Context): { context: Context; rest: readonly string[] } {
+  const [, name, value = ''] = /^([A-Za-z_]\w*)=(.*)$/s.exec(words[0] ?? '') ?? [];
+  if (name === undefined) return { context, rest: words };
+  return withAssignments(words.slice(1), { ...context, env: { ...context.env, [name]: value } });
+}
+
+function ofWords(words: readonly string[], outer: Context): Start {
+  const { context, rest } = withAssignments(words, outer);
+  const [command, ...args] = rest;
+  if (command === undefined) throw new CommandError('it has no command');
+  const name = command.replace(/^(?:\.\/)?node_modules\/\.bin\//, '');
+  switch (name) {
+    case 'npm':
+    case 'pnpm':
+    case 'yarn':
+      return ofPackageManager(name, args, context);
+    case 'npx':
+    case 'exec':
+    case 'env':
+    case 'cross-env':
+      return ofWords(optionsOf(args, []).rest, context);
+    case 'dotenvx':
+      return withEnvFiles(args.slice(1), ['-f', '--env-file'], context);
+    case 'env-cmd':
+      return withEnvFiles(args, ['-f', '--file'], context);
+    case 'dotenv':
+      return withEnvFiles(args, ['-e'], context);
+    case 'node':
+    case 'ts-node':
+    case 'ts-node-esm':
+    case 'ts-node-dev':
+      return ofNode(args, context);
+    case 'tsx':
+      return ofNode(args[0] === 'watch' ? args.slice(1) : args, context);
+    case 'nodemon':
+      return ofNodemon(args, context);
+    case 'nest':
+      return ofNest(args, context);
+    default:
+      return ofNode([executableOf(name, context), ...args], context);
+  }
+}
+
+function ofPackageManager(manager: string, words: readonly string[], context: Context): Start {
+  const [verb = '', ...others] = words;
+  if (verb === 'exec') return ofWords(optionsOf(others, []).rest, context);
+  const [script = '', ...args] = verb === 'run' || verb === 'run-script' ? others : words;
+  const selector = [script, ...args.slice(0, manager === 'npm' ? undefined : 0)]
+    .filter((_word, at, all) => !all.slice(0, at).includes('--'))
+    .find((word) => /^(?:-[wCF]|--workspace|--prefix|--filter|--dir|--cwd|workspace)(?:=|$)/.test(word));
+  if (selector !== undefined)
+    throw new CommandError(`'${selector}' is not supported: name the package's folder with the option cwd`);
+  const cwd = packageRootOf(context.cwd);
+  const { name = '', version = '', scripts = {} } = manifestIn(cwd);
+  const line = Object.hasOwn(scripts, script) ? scripts[script] : undefined;
+  if (line === undefined) {
+    if (manager !== 'npm' && binOf(script, cwd) !== null) return ofWords([script, ...args], context);
+    const known = Object.keys(scripts).join(', ') || 'none';
+    throw new CommandError(`${join(cwd, 'package.json')} has no script '${script}'. Its scripts: ${known}`);
+  }
+  const id = `${cwd} ${script}`;
+  if (context.scripts.includes(id)) throw new CommandError(`the script '${script}' runs itself`);
+  const env = { ...context.env, npm_lifecycle_event: script, npm_package_name: name, npm_package_version: version };
+  const before = Object.hasOwn(scripts, `pre${script}`) ? [`${manager} run pre${script}`] : [];
+  // npm keeps the options before `--` for itself.
+  const separator = args.indexOf('--');
+  const passed = args.filter(
+    (word, at) => at !== separator && (manager !== 'npm' || !word.startsWith('-') || (separator >= 0 && at > separator)),
+  );
+  return ofLine(line, passed, { ...context, cwd, env, scripts: [...context.scripts, id], skipped: [...context.skipped, ...before] });
+}
+
+function withEnvFiles(words: readonly string[], fileOptions: readonly string[], context: Context): Start {
+  const { options, rest } = optionsOf(words, fileOptions);
+  const named = options.filter(({ name }) => fileOptions.includes(name)).map(({ value }) => value);
+  const envFiles = (named.length === 0 ? ['.env'] : named).map((path) => ({ path, isOptional: true }));
+  return ofWords(rest, { ...context, envFiles: [...context.envFiles, ...envFiles] });
+}
+
+const NODEMON_OPTIONS_WITH_VALUE = ['-w', '--watch', '-e', '--ext', '-i', '--ignore', '-d', '--delay', '--signal', '--config', '-x', '--exec'];
+
+function ofNodemon(words: readonly string[], context: Context): Start {
+  const { options, rest } = optionsOf(words, [...NODEMON_OPTIONS_WITH_VALUE, ...NODE_OPTIONS_WITH_VALUE]);
+  const valueOf = (...names: string[]): string | undefined => options.find(({ name }) => names.includes(name))?.value;
+  const config = readJson(resolve(context.cwd, valueOf('--config') ?? 'nodemon.json')) as { readonly exec?: string };
+  const forNode = options.filter(({ name }) => NODE_OPTIONS_WITH_VALUE.includes(name) && !NODEMON_OPTIONS_WITH_VALUE.includes(name));
+  const exec = valueOf('-x', '--exec') ?? config.exec;
+  const args = [...forNode.flatMap(({ name, value }) => [name, value]), ...rest];
+  return exec === undefined ? ofNode(rest.length === 0 ? [...args, '.'] : args, context) : ofLine(exec, args, context);
+}
+
+interface NestProject {
+  readonly sourceRoot?: string;
+  readonly entryFile?: string;
+  readonly projects?: Readonly<Record<string, NestProject>>;
+}
+
+/** `nest start` compiles the sources and runs the result. The loader runs the sources themselves. */
+function ofNest(words: readonly string[], context: Context): Start {
+  if (words[0] !== 'start') throw new CommandError(`'nest ${words[0] ?? ''}' starts no service`);
+  const withValue = ['-c', '--config', '-p', '--path', '-b', '--builder', '-e', '--exec', '--entryFile', '--sourceRoot', '--env-file', '--webpackPath'];
+  const separator = words.includes('--') ? words.indexOf('--') : words.length;
+  const before = optionsOf(words.slice(1, separator), withValue);
+  const [app, ...others] = before.rest;
+  const options = [...before.options, ...optionsOf(others, withValue).options];
+  const valueOf = (...names: string[]): string | undefined => options.find(({ name }) => names.includes(name))?.value;
+  const config = readJson(resolve(context.cwd, valueOf('-c', '--config') ?? 'nest-cli.json')) as NestProject;
+  const project = { ...config, ...config.projects?.[app ?? ''] };
+  const file = join(valueOf('--sourceRoot') ?? project.sourceRoot ?? 'src', valueOf('--entryFile') ?? project.entryFile ?? 'main');
+  const envFiles = options.filter(({ name }) => name === '--env-file').map(({ value }) => `--env-file=${value}`);
+  return ofNode([...envFiles, file, ...words.slice(separator + 1)], context);
+}
+
+/** The JavaScript file of a command that a dependency provides, or of a path. */
+function executableOf(name: string, { cwd }: Context): string {
+  const file = name.includes('/') ? resolve(cwd, name) : binOf(name, cwd);
+  if (file !== null && isFile(file) && (/\.[cm]?[jt]s$/.test(file) || /^#!.*\bnode\b/.test(readFileSync(file, 'latin1'))))
+    return file;
+  throw new CommandError(
+    `'${name}' is neither a Node program nor a command of an installed dependency. Name the file that it starts: program('./server.js')`,
+  );
+}
+
+const EXTENSIONS = ['', '.js', '.ts', '.mjs', '.cjs', '.mts', '.tsx'];
+
+function ofNode(words: readonly string[], context: Context): Start {
+  const { cwd, env, outerEnv, skipped } = context;
+  const [inherited = []] = commandsIn(outerEnv['NODE_OPTIONS'] ?? env['NODE_OPTIONS'] ?? '', {});
+  const { entry, ...start } = nodeStart([...inherited, ...words]);
+  const path = resolve(cwd, entry);
+  const linked = basename(dirname(path)) === '.bin' ? binOf(basename(path), cwd) : null;
+  const main = resolve(path, manifestIn(path).main ?? 'index');
+  const file = [linked ?? path, main, join(path, 'index')]
+    .flatMap((each) => EXTENSIONS.map((extension) => each + extension))
+    .find((each) => isFile(each));
+  if (file === undefined) {
+    const steps = skipped.length === 0 ? 'build the project' : `run '${skipped.join(' && ')}'`;
+    throw new CommandError(`${path} does not exist. Lockstep runs no build step: ${steps} first`);
+  }
+  return { ...start, file: realpathSync(file), cwd, env, envFiles: [...context.envFiles, ...start.envFiles] };
+}
+
