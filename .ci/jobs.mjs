@@ -148,6 +148,15 @@ export const LONG = [
     debian: ['redis-server'],
   },
   {
+    name: 'applications',
+    covers: 'four published applications, started by npm start: log in, create, read back, same hash twice',
+    debian: DATABASES,
+    tasks: () =>
+      ['vendure', 'next', 'node-red', 'verdaccio'].map((name) =>
+        task(`application ${name}`, `node .ci/applications.mjs ${name}`, 200),
+      ),
+  },
+  {
     name: 'packages',
     covers: `the package installed from git, and from its tarball with Node ${NODE_VERSIONS.join(', ')}`,
     tasks: () => [

@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { cpSync } from 'node:fs';
+import { delimiter, dirname } from 'node:path';
+import { sim } from './command.mjs';
+import { nodeOf } from './node-version.mjs';
+
+/**
+ * `node .ci/applications.mjs NAME` installs a published application of `dev/applications`, and starts it by its `npm start` in two
+ * processes. In both, its client must log in, create something and read it back, with the same hash.
+ */
+const [name = ''] = process.argv.slice(2);
+const INSTALLED = `build/ci/applications/${name}`;
+const cwd = `${INSTALLED}/${name}`;
+const node = nodeOf('22');
+
+for (const path of [name, 'application-system.mjs', 'round-trip.mjs'])
+  cpSync(`dev/applications/${path}`, `${INSTALLED}/${path}`, { recursive: true });
+const env = { ...process.env, PATH: `${dirname(node)}${delimiter}${process.env['PATH']}`, NEXT_TELEMETRY_DISABLED: '1' };
+execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd, env, stdio: 'inherit' });
+execFileSync('npm', ['run', 'build', '--if-present'], { cwd, env, stdio: 'inherit' });
+
+const options = ['--system', `${cwd}/system.mjs`, '--seed', '1', '--no-shrink', '--out', `${INSTALLED}/out`];
+const hashes = [1, 2].map(() => {
+  const { status, document, seconds } = sim(options, node);
+  assert.equal(status, 0, JSON.stringify(document.violation ?? document.error ?? document, null, 2));
+  console.log(`${name}: hash ${document.hash} in ${seconds.toFixed(1)} s`);
+  return document.hash;
+});
+assert.match(hashes[0], /^[0-9a-f]{16}$/);
+assert.equal(hashes[1], hashes[0]);
