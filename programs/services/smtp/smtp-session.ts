@@ -66,9 +66,10 @@ export class SmtpSession {
         return reply(`250 ${this.host}`);
       case 'EHLO': {
         this.reset();
-        const extensions = ['PIPELINING', '8BITMIME', 'SMTPUTF8', ...(this.isSecure ? [] : ['STARTTLS'])];
-        const lines = [this.host, ...extensions].map((each) => `250-${each}\r\n`);
-        return reply(`${lines.join('')}250 AUTH PLAIN LOGIN XOAUTH2`);
+        // Development setups have empty credentials, which clients reject if the server offers AUTH.
+        const last = this.isSecure ? 'AUTH PLAIN LOGIN XOAUTH2' : 'STARTTLS';
+        const lines = [this.host, 'PIPELINING', '8BITMIME', 'SMTPUTF8'].map((each) => `250-${each}\r\n`);
+        return reply(`${lines.join('')}250 ${last}`);
       }
       case 'STARTTLS':
         if (this.isSecure) return reply('503 5.5.1 TLS is already active');
