@@ -34,7 +34,7 @@ export function contentOf(bytes: Uint8Array, type = ''): unknown {
 }
 
 /** `metadata[order]=7` is a field within a field, and `items[0]=a` or `items[]=a` an item of a list. */
-function formOf(text: string): object {
+export function formOf(text: string): object {
   const form = {};
   for (const [name, value] of new URLSearchParams(text)) {
     const path = name.replaceAll(']', '').split('[');

@@ -3,6 +3,8 @@ import { SECOND, always, createWorld, defineSystem } from '../../sim/index.ts';
 import { loadPrograms } from '../runtime/load-programs.ts';
 import type { ScriptWorld } from '../script/script-world.ts';
 import { runToEnd } from '../runtime/settle.ts';
+import type { ProgramProcess } from '../runtime/load-programs.ts';
+import { paymentService } from './payments/payment-service.ts';
 import { httpService } from './http-service.ts';
 import type { HttpServiceOptions } from './http-service.ts';
 import { SERVICE_FAULTS } from './service-faults.ts';
@@ -122,6 +124,16 @@ describe('a service', () => {
     [{ webhook: '' }, "there is no option 'webhook'"],
   ])('rejects %j', (options, message) => {
     expect(() => mail(options as object)).toThrow(`httpService: ${message}`);
+  });
+
+  it('ends the run at a parameter that it does not implement, even if the caller would go on', async () => {
+    const url = 'https://api.stripe.com/v1/charges?transfer_group=g';
+    const list = (service: ProgramProcess) =>
+      withService(service, async (ask) => expect((await ask(url)).status).toBe(200));
+    await expect(list(paymentService({ faults: [] }))).rejects.toThrow(
+      'with the parameter transfer_group, which is not simulated',
+    );
+    await list(paymentService({ faults: [], ignoreParameters: ['transfer_group'] }));
   });
 
   it('names a route that returns a body in the place of an answer', async () => {

@@ -10,6 +10,8 @@ export interface ServiceRequest<State = unknown> {
   /** Path parameters, such as `id` for the route `/orders/{id}`. */
   readonly params: Readonly<Record<string, string>>;
   readonly query: Readonly<Record<string, string>>;
+  /** The query string without its `?`, for parameters that occur more than once. */
+  readonly search?: string;
   /** Request headers, with lower-case names. */
   readonly headers: Readonly<Record<string, string>>;
   /** Parsed JSON, the fields of a form, or else the text. */
@@ -78,7 +80,7 @@ export class Router<State> {
 }
 
 function entryOf<State>(name: string, route: Route<State>): Entry<State> {
-  const [, method, path] = /^([A-Z]+) (\/.*)$/.exec(name) ?? [];
+  const [, method, path] = /^([A-Z][A-Z-]*) (\/.*)$/.exec(name) ?? [];
   if (method === undefined || path === undefined)
     throw new TypeError(`a route is named as 'POST /orders/{id}', and not '${name}'`);
   if (typeof route !== 'function') throw new TypeError(`the route '${name}' must be a function`);

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
-import { MILLISECOND, SECOND } from '../../sim/index.ts';
+import { ImpureProcessError, MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros, Stream } from '../../sim/index.ts';
 import { program } from '../runtime/current.ts';
 import { short } from '../runtime/labels/short-text.ts';
@@ -8,7 +8,8 @@ import { asSent, contentOf } from './content.ts';
 import type { SentResponse } from './content.ts';
 import { ServiceFaults, REQUEST_FAULTS, isRecovering, trace } from './service-faults.ts';
 import type { ServiceFault } from './service-faults.ts';
-import type { Router, ServiceAnswer } from './routes.ts';
+import { NotSimulated } from './not-simulated.ts';
+import type { Route, Router, ServiceAnswer, ServiceRequest } from './routes.ts';
 import { Webhooks } from './webhooks.ts';
 import type { WebhookHeaders } from './webhooks.ts';
 
@@ -182,11 +183,12 @@ export class Service<State> {
         message: `There is no route for ${method} ${path}.`,
       });
     }
-    const response: unknown = found.route({
+    const response = callRoute(found.route, name, {
       method,
       path,
       params: found.params,
       query: Object.fromEntries(new URLSearchParams(query.join('?'))),
+      search: query.join('?'),
       headers,
       body: contentOf(bytes, headers['content-type']),
       bytes,
@@ -205,6 +207,21 @@ export class Service<State> {
     if (!isAnswer(response))
       throw new TypeError(`the route for ${name} must return { status, headers, body }, not a promise`);
     return asSent(response);
+  }
+}
+
+/** An unimplemented parameter ends the run. */
+function callRoute<State>(route: Route<State>, name: string, request: ServiceRequest<State>): unknown {
+  try {
+    return route(request);
+  } catch (error) {
+    if (!(error instanceof NotSimulated)) throw error;
+    const message =
+      `${program().name} gets ${name} with the parameter ${short(error.message)}, which is not simulated. ` +
+      `If it does not matter, give the mock ignoreParameters: [${JSON.stringify(error.parameter)}].`;
+    const refusal = new ImpureProcessError('call', message, error);
+    program().termination.refuse(refusal);
+    throw refusal;
   }
 }
 

@@ -9,6 +9,7 @@ interface Source {
   readonly file: string;
   readonly text: string;
   readonly value: unknown;
+  anchors?: ReadonlyMap<string, readonly string[]>;
 }
 
 /** The files of an OpenAPI description: the first one, and those that it refers to. */
@@ -49,6 +50,23 @@ function sourceOf(file: string, from?: Part): Source {
     line: data.line,
     column: data.column,
   });
+}
+
+function anchorsIn(root: unknown): ReadonlyMap<string, readonly string[]> {
+  const anchors = new Map<string, readonly string[]>();
+  // YAML aliases share objects.
+  const visited = new Set<object>();
+  const visit = (value: unknown, path: readonly string[]): void => {
+    if (typeof value !== 'object' || value === null || visited.has(value)) return;
+    visited.add(value);
+    for (const [key, field] of Object.entries(value)) {
+      const isAnchor = (key === '$anchor' || key === '$dynamicAnchor') && typeof field === 'string';
+      if (isAnchor && !anchors.has(field)) anchors.set(field, path);
+      else if (typeof field === 'object') visit(field, [...path, key]);
+    }
+  };
+  visit(root, []);
+  return anchors;
 }
 
 /** Editors on Windows also write UTF-16, and their own code page. */
@@ -124,10 +142,20 @@ export class Part {
     const [file = '', pointer = ''] = text.split('#').map((part) => unescape(part));
     const own = this.source.file;
     let target = this.description.open(file === '' ? own : resolve(dirname(own), file), reference);
-    for (const step of pointer.split('/').slice(1))
-      target = target.at(step.replaceAll('~1', '/').replaceAll('~0', '~'));
-    if (target.isAbsent || /^[^/]/.test(pointer)) throw reference.mistake(`there is nothing at ${text}`);
+    const path = /^[^/]/.test(pointer)
+      ? target.anchors().get(pointer)
+      : pointer
+          .split('/')
+          .slice(1)
+          .map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'));
+    for (const step of path ?? []) target = target.at(step);
+    if (path === undefined || target.isAbsent) throw reference.mistake(`there is nothing at ${text}`);
     return target.followed([...passed, this.value]);
+  }
+
+  /** The path of each JSON Schema `$anchor` in its file. */
+  private anchors(): ReadonlyMap<string, readonly string[]> {
+    return (this.source.anchors ??= anchorsIn(this.source.value));
   }
 
   expected(what: string): ProgramError {

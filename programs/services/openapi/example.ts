@@ -23,12 +23,14 @@ const FULL_DEPTH = 4;
 const MAX_LENGTH = 1000;
 
 /** The example of a media type or a header, or else a value that its schema allows; undefined if it has neither. */
-export function exampleOf(content: Part): unknown {
+export function exampleOf(reference: Part): unknown {
+  const content = reference.followed();
   content.fields();
   if (!content.at('example').isAbsent) return content.at('example').value;
   for (const [, example] of content.at('examples').fields()) {
-    const value = example.followed().at('value');
-    if (!value.isAbsent) return value.value;
+    const values = ['value', 'dataValue', 'serializedValue'].map((name) => example.followed().at(name));
+    const value = values.find(({ isAbsent }) => !isAbsent);
+    if (value !== undefined) return value.value;
   }
   return content.at('schema').isAbsent ? undefined : valueOf(content.at('schema'), [], 0);
 }

@@ -5,6 +5,7 @@ import { afterAll, expect, it } from 'vitest';
 import { readPlainData } from '../../../sim/format/yaml/plain-data.ts';
 import type { ProgramError } from '../../runtime/program-error.ts';
 import { httpService } from '../http-service.ts';
+import { routeCaller } from '../testing/call-routes.ts';
 import { post, withService } from '../testing/with-service.ts';
 import { describedBy } from './operations.ts';
 
@@ -95,4 +96,70 @@ it('follows a reference into another file, and names a mistake there', () => {
   expect(() => describedBy(file)).toThrow(
     expect.objectContaining({ position: { file: other, line: 2, column: 3 } }),
   );
+});
+
+/** Calls a mock of a document that has these fields. */
+function respond(line: string, document: object) {
+  const { routes } = describedBy(written(JSON.stringify({ openapi: '3.2.0', ...document }), 'small.json'));
+  return routeCaller(routes, { calls: [] }).call(line);
+}
+
+const returning = (media: object, headers = {}) => ({
+  responses: { 200: { headers, content: { 'application/json': media } } },
+});
+
+it.each([
+  ['no responses', 'GET /a', { paths: { '/a': { get: {} } } }, ''],
+  ['a relative server', 'GET /v1/a', { servers: [{ url: './v1/' }], paths: { '/a': { get: {} } } }, ''],
+  ['a server at the document', 'GET /a', { servers: [{ url: '.' }], paths: { '/a': { get: {} } } }, ''],
+  ['the method QUERY', 'QUERY /a', { paths: { '/a': { query: returning({ example: [1] }) } } }, [1]],
+  ['another method', 'PURGE /a', { paths: { '/a': { additionalOperations: { PURGE: {} } } } }, ''],
+  [
+    'a dataValue',
+    'GET /a',
+    { paths: { '/a': { get: returning({ examples: { e: { dataValue: [2] } } }) } } },
+    [2],
+  ],
+  [
+    'an $anchor',
+    'GET /a',
+    {
+      paths: { '/a': { get: returning({ $ref: '#/components/mediaTypes/M' }) } },
+      components: {
+        mediaTypes: { M: { schema: { $ref: '#inner' } } },
+        schemas: { Outer: { allOf: [{ $anchor: 'inner', const: [3] }] } },
+      },
+    },
+    [3],
+  ],
+])('serves a document with %s', (_, line, document, body) => {
+  expect(respond(line, document)).toMatchObject({ status: 200, body });
+});
+
+it.each([
+  [
+    { data: [1], has_more: true, live: true },
+    { data: [1], has_more: false, live: true },
+  ],
+  [
+    { items: [1], nextPageToken: 't' },
+    { items: [1], nextPageToken: null },
+  ],
+  [
+    { content: [1], last: false },
+    { content: [1], last: true },
+  ],
+  [
+    { _embedded: { a: [1] }, _links: { next: {} } },
+    { _embedded: { a: [1] }, _links: { next: null } },
+  ],
+  [
+    { id: 1, next: 'week' },
+    { id: 1, next: 'week' },
+  ],
+])('ends the list %j', (example, body) => {
+  const link = { example: '</a?page=2>; rel="next", </a?page=1>; rel="first"' };
+  const response = respond('GET /a', { paths: { '/a': { get: returning({ example }, { Link: link }) } } });
+  expect(response.body).toEqual(body);
+  expect(response.headers['link']).toBe('</a?page=1>; rel="first"');
 });

@@ -1,8 +1,10 @@
+import { posix } from 'node:path';
 import { Router } from '../routes.ts';
 import type { Route, Routes, ServiceAnswer, ServiceRequest } from '../routes.ts';
 import { Description } from './description.ts';
 import type { Part } from './description.ts';
 import { exampleOf, isRecord } from './example.ts';
+import { asLastPage, withoutNextLink } from './pagination.ts';
 
 /** The state of a mock that is defined by an OpenAPI file. */
 export interface OpenApiState {
@@ -25,9 +27,9 @@ export interface Described {
   readonly refusal: (status: number) => ServiceAnswer | null;
 }
 
-const READING = ['get', 'head', 'options', 'trace'];
+const READING = ['get', 'head', 'options', 'trace', 'query'];
 const METHODS = [...READING, 'post', 'put', 'patch', 'delete'];
-const OF_PATHS = [...METHODS, 'summary', 'description', 'servers', 'parameters'];
+const OF_PATHS = [...METHODS, 'summary', 'description', 'servers', 'parameters', 'additionalOperations'];
 
 /** Reads a file of OpenAPI 3. @throws {ProgramError} with the place of what is wrong in it */
 export function describedBy(file: string): Described {
@@ -51,9 +53,10 @@ export function describedBy(file: string): Described {
         refusals.set(status.toUpperCase(), answerOf(response.followed()));
     const [status, response] =
       [/^2/, /^3/, /^default/, /./].flatMap((kind) => responses.filter(([name]) => kind.test(name)))[0] ?? [];
-    if (status === undefined || response === undefined)
-      throw operation.mistake(`${method.toUpperCase()} ${path} has no responses`);
-    const answer = { ...answerOf(response.followed()), status: Number(status.replace(/XX/i, '00')) || 200 };
+    const answer = {
+      ...(response !== undefined && answerOf(response.followed())),
+      status: Number(status?.replace(/XX/i, '00')) || 200,
+    };
     const id = operation.at('operationId');
     const name = id.isAbsent ? `${method.toUpperCase()} ${path}` : id.text();
     const route: Route<OpenApiState> = (request) => {
@@ -105,6 +108,11 @@ function* operationsIn(root: Part): Iterable<{ method: string; path: string; ite
     const item = given.followed();
     for (const [method, operation] of item.fields()) {
       if (METHODS.includes(method)) yield { method, path, item, operation: operation.followed() };
+      else if (method === 'additionalOperations')
+        for (const [name, other] of operation.fields()) {
+          if (!/^[a-z]+(-[a-z]+)*$/i.test(name)) throw other.mistake(`'${name}' is no HTTP method`);
+          yield { method: name.toLowerCase(), path, item, operation: other.followed() };
+        }
       else if (!OF_PATHS.includes(method) && !method.startsWith('x-'))
         throw operation.mistake(`a path has no '${method}'; available: ${OF_PATHS.join(', ')}`);
     }
@@ -124,9 +132,12 @@ function serverOf(server: Part): { host: string | null; base: string } {
     /^(?:(?:[^/]*:)?\/\/([^/]*))?(.*?)\/*$/s.exec(
       filled(url.text().replace(/(?<=\/\/[^/]*)\{[^{}]*\}(?=[\w-]*\.)/g, '*')),
     ) ?? [];
-  if ((host !== undefined && !/^[\w*-]+(\.[\w*-]+)*(:[1-9]\d{0,4})?$/.test(host)) || /^[^/]/.test(base))
+  // `api.example.com/v1` is a relative URL, but nobody means it as one.
+  const lacksScheme = host === undefined && /^[\w-]+([.:][\w-]+)*([.][a-z]{2,}|:\d+)(\/|$)/i.test(base);
+  if (lacksScheme || (host !== undefined && !/^[\w*-]+(\.[\w*-]+)*(:[1-9]\d{0,4})?$/.test(host)))
     throw url.expected("an address such as 'https://api.example.com/v1' or '/v1'");
-  return { host: host ?? null, base };
+  // A relative URL is resolved as if the document were at the root.
+  return { host: host ?? null, base: posix.resolve('/', base).replace(/\/$/, '') };
 }
 
 /** JSON is preferred to other types. */
@@ -137,15 +148,16 @@ function answerOf(response: Part): ServiceAnswer {
     const value = exampleOf(header.followed());
     // These say how a message travels.
     if (/^(content-(length|encoding|type)|transfer-encoding|connection)$/i.test(name)) continue;
-    if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
-      headers[name] = String(value).trim();
+    if (typeof value !== 'string' && typeof value !== 'number' && typeof value !== 'boolean') continue;
+    const text = /^link$/i.test(name) ? withoutNextLink(String(value)) : String(value);
+    if (text !== undefined) headers[name] = text.trim();
   }
   const contents = response.at('content').fields();
   const [type, content] = contents.find(([name]) => /json|^\*\/\*/.test(name)) ?? contents[0] ?? [];
   if (type === undefined || content === undefined) return { headers };
   const value = exampleOf(content);
   const isJson = /json|^\*\/\*/.test(type);
-  const body = isJson && typeof value === 'string' ? asJson(value) : value;
+  const body = asLastPage(isJson && typeof value === 'string' ? asJson(value) : value);
   return { headers: { ...headers, 'content-type': type.includes('*') ? 'application/json' : type }, body };
 }
 

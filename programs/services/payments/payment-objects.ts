@@ -5,7 +5,7 @@ interface Made {
   readonly id: string;
   /** Seconds since the Unix epoch. */
   readonly created: number;
-  readonly metadata: Metadata;
+  metadata: Metadata;
 }
 
 interface Sum extends Made {
@@ -19,6 +19,8 @@ export interface Customer extends Made {
   readonly object: 'customer';
   readonly email: string | null;
   readonly name: string | null;
+  /** The card token that it was created with. */
+  readonly default_source: string | null;
 }
 
 /** One attempt to charge a card. */
@@ -39,13 +41,17 @@ export interface Charge extends Sum {
 export interface PaymentIntent extends Sum {
   readonly object: 'payment_intent';
   readonly client_secret: string;
-  readonly capture_method: string;
+  capture_method: string;
   readonly customer: string | null;
   readonly description: string | null;
   status: 'requires_payment_method' | 'requires_confirmation' | 'requires_capture' | 'succeeded' | 'canceled';
   payment_method: string | null;
   amount_received: number;
   latest_charge: string | null;
+  /** Why the last confirmation was declined. */
+  last_payment_error: { readonly type: string; readonly code: string; readonly decline_code: string } | null;
+  /** Set while it waits for 3-D Secure. `status` is then `requires_confirmation` here, and `requires_action` in the API. */
+  next_action: { readonly type: string } | null;
 }
 
 /** A refund of a charge. */

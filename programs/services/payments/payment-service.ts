@@ -3,13 +3,15 @@ import type { ProgramProcess } from '../../runtime/load-programs.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { COMMON_OPTIONS, serviceNode } from '../http-service.ts';
 import type { CommonServiceOptions } from '../http-service.ts';
+import { parameterRefusal } from '../not-simulated.ts';
+import type { IgnoreOptions } from '../not-simulated.ts';
 import type { ServiceAnswer } from '../routes.ts';
 import type { Refusal } from '../service.ts';
 import type { PaymentState } from './payment-objects.ts';
-import { PAYMENT_ROUTES } from './payment-routes.ts';
+import { paymentRoutes } from './payment-routes.ts';
 
 /** Options of {@link paymentService}. */
-export interface PaymentServiceOptions extends CommonServiceOptions {
+export interface PaymentServiceOptions extends CommonServiceOptions, IgnoreOptions {
   /** URL that receives its events: `'http://shop:8080/hooks'`. Default: none. */
   readonly webhooks?: string;
   /** Secret that signs the webhooks. Default: `whsec_test`. */
@@ -25,13 +27,18 @@ export interface PaymentServiceOptions extends CommonServiceOptions {
  * ```
  */
 export function paymentService(options: PaymentServiceOptions = {}): ProgramProcess {
-  expectKnown('paymentService', options, [...COMMON_OPTIONS, 'webhooks', 'webhookSecret']);
-  const { webhookSecret = 'whsec_test', ...common } = options;
+  expectKnown('paymentService', options, [
+    ...COMMON_OPTIONS,
+    'webhooks',
+    'webhookSecret',
+    'ignoreParameters',
+  ]);
+  const { webhookSecret = 'whsec_test', ignoreParameters, ...common } = options;
   return serviceNode<PaymentState>('paymentService', {
     host: 'api.stripe.com',
     ...common,
     state: { customers: [], paymentIntents: [], charges: [], refunds: [] },
-    routes: PAYMENT_ROUTES,
+    routes: paymentRoutes(parameterRefusal('paymentService', ignoreParameters)),
     idempotencyKey: 'Idempotency-Key',
     refusal,
     webhookHeaders(body, now) {

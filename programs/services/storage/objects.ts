@@ -16,6 +16,8 @@ export interface Upload {
   readonly name: string;
   readonly headers: Stored['headers'];
   readonly parts: Map<number, Buffer>;
+  /** The request that completed it, and the result; null while it is open. */
+  completed: { readonly partList: string; readonly etag: string } | null;
 }
 
 const MAX_TEXT_LENGTH = 1000;

@@ -2,12 +2,14 @@ import type { ProgramProcess } from '../../runtime/load-programs.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { COMMON_OPTIONS, serviceNode } from '../http-service.ts';
 import type { CommonServiceOptions } from '../http-service.ts';
+import { parameterRefusal } from '../not-simulated.ts';
+import type { IgnoreOptions } from '../not-simulated.ts';
 import type { StorageState } from './storage-state.ts';
-import { STORAGE_ROUTES } from './storage-routes.ts';
+import { storageRoutes } from './storage-routes.ts';
 import { xmlError } from './xml.ts';
 
 /** Options of {@link storageService}. */
-export type StorageServiceOptions = CommonServiceOptions;
+export type StorageServiceOptions = CommonServiceOptions & IgnoreOptions;
 
 /**
  * A node that mocks Amazon S3 at its real host names, for `@aws-sdk/client-s3` or plain HTTP. Every bucket exists, and
@@ -18,12 +20,13 @@ export type StorageServiceOptions = CommonServiceOptions;
  * ```
  */
 export function storageService(options: StorageServiceOptions = {}): ProgramProcess {
-  expectKnown('storageService', options, COMMON_OPTIONS);
+  expectKnown('storageService', options, [...COMMON_OPTIONS, 'ignoreParameters']);
+  const { ignoreParameters, ...common } = options;
   return serviceNode<StorageState>('storageService', {
     host: ['s3.amazonaws.com', '*.s3.amazonaws.com', 's3.*.amazonaws.com', '*.s3.*.amazonaws.com'],
-    ...options,
+    ...common,
     state: { objects: {} },
-    routes: STORAGE_ROUTES,
+    routes: storageRoutes(parameterRefusal('storageService', ignoreParameters)),
     refusal({ reason, status, message }) {
       // S3 has no status 429.
       if (reason === 'rateLimit') return xmlError(503, 'SlowDown', message);

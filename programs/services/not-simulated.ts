@@ -1,0 +1,31 @@
+/**
+ * A request has a parameter that would change the real API's result, and that the mock does not implement. This ends the run:
+ * a program could swallow an error response, and the run would pass without testing anything.
+ */
+export class NotSimulated extends Error {
+  /** The name by which `ignoreParameters` accepts it. */
+  readonly parameter: string;
+
+  constructor(parameter: string, value?: string) {
+    super(value === undefined ? parameter : `${parameter}: ${value}`);
+    this.parameter = parameter;
+  }
+}
+
+/** Options of the mocks of particular APIs. */
+export interface IgnoreOptions {
+  /** Parameters that the mock does not implement, and that it accepts without effect instead of ending the run. Default: none. */
+  readonly ignoreParameters?: readonly string[];
+}
+
+/** Throws {@link NotSimulated}, unless the user has asked to ignore the parameter. */
+export type RefuseParameter = (parameter: string, value?: string) => void;
+
+/** @throws {TypeError} if the option is no list of names */
+export function parameterRefusal(caller: string, ignored: unknown = []): RefuseParameter {
+  if (!Array.isArray(ignored) || ignored.some((name) => typeof name !== 'string'))
+    throw new TypeError(`${caller}: ignoreParameters must be a list of names`);
+  return (parameter, value) => {
+    if (!ignored.includes(parameter)) throw new NotSimulated(parameter, value);
+  };
+}

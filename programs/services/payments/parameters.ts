@@ -1,0 +1,81 @@
+import type { ServiceRequest } from '../routes.ts';
+import { invalid } from './errors.ts';
+import type { Metadata, PaymentState } from './payment-objects.ts';
+
+/** A request to the payment API. `parameters` are those of its query and its body. */
+export interface Request extends ServiceRequest<PaymentState> {
+  readonly parameters: Readonly<Record<string, unknown>>;
+}
+
+/** The smallest charge in each settlement currency, in its smallest unit. */
+const MIN_AMOUNTS = new Map(
+  Object.entries({
+    ...{ aed: 200, aud: 50, brl: 50, cad: 50, chf: 50, czk: 1500, dkk: 250, eur: 50, gbp: 30, hkd: 400 },
+    ...{ huf: 17_500, inr: 50, jpy: 50, mxn: 1000, myr: 200, nok: 300, nzd: 50, pln: 200, ron: 200 },
+    ...{ sek: 300, sgd: 50, thb: 1000, usd: 50 },
+  }),
+);
+/** Eight digits. Currencies without a known min may have more. */
+const MAX_AMOUNT = 99_999_999;
+const MAX_METADATA = { keys: 50, keyLength: 40, valueLength: 500 };
+
+/** A scalar parameter; null if it is absent or empty. */
+export function optional({ parameters }: Request, name: string): string | null {
+  const value = parameters[name];
+  const isScalar = typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
+  return isScalar && value !== '' ? String(value) : null;
+}
+
+/** @throws {ApiError} if the parameter is absent */
+export function required(request: Request, name: string): string {
+  const value = optional(request, name);
+  if (value === null) throw invalid('parameter_missing', `The parameter ${name} is missing.`, name);
+  return value;
+}
+
+/** An enumerated parameter. Its default is the first of `values`. */
+export function oneOf(request: Request, name: string, values: readonly [string, ...string[]]): string {
+  const value = optional(request, name) ?? values[0];
+  if (values.includes(value)) return value;
+  throw invalid('parameter_invalid', `The parameter ${name} must be one of ${values.join(', ')}.`, name);
+}
+
+/** A positive integer. `available`: its max, and its default; without that, the parameter is required. */
+export function amountOf(request: Request, name: string, available?: number): number {
+  const amount = Number(
+    available === undefined ? required(request, name) : (optional(request, name) ?? available),
+  );
+  if (!Number.isInteger(amount) || amount < 1)
+    throw invalid('parameter_invalid_integer', `The parameter ${name} must be a positive integer.`, name);
+  if (amount > (available ?? amount))
+    throw invalid('amount_too_large', `Only ${String(available)} is left.`, name);
+  return amount;
+}
+
+/** The amount and currency of a new payment. */
+export function priceOf(request: Request): { readonly amount: number; readonly currency: string } {
+  const amount = amountOf(request, 'amount');
+  const currency = required(request, 'currency').toLowerCase();
+  if (!/^[a-z]{3}$/.test(currency))
+    throw invalid('parameter_invalid', `${currency} is no ISO currency code.`, 'currency');
+  const min = MIN_AMOUNTS.get(currency);
+  if (min !== undefined && amount < min)
+    throw invalid('amount_too_small', `The amount must be at least ${min} in ${currency}.`, 'amount');
+  if (min !== undefined && amount > MAX_AMOUNT)
+    throw invalid('amount_too_large', `The amount must be at most ${MAX_AMOUNT}.`, 'amount');
+  return { amount, currency };
+}
+
+/** The request's metadata. An empty value sets no key. */
+export function metadataOf({ parameters }: Request): Metadata {
+  const entries = Object.entries(Object(parameters['metadata'] ?? {}) as Record<string, unknown>);
+  const refuse = (message: string): Error => invalid('parameter_invalid', message, 'metadata');
+  if (entries.length > MAX_METADATA.keys) throw refuse(`Metadata has at most ${MAX_METADATA.keys} keys.`);
+  for (const [key, value] of entries) {
+    if (key.length > MAX_METADATA.keyLength)
+      throw refuse(`A metadata key has at most ${MAX_METADATA.keyLength} characters.`);
+    if (typeof value === 'object' || String(value).length > MAX_METADATA.valueLength)
+      throw refuse(`The metadata ${key} must be a string of at most ${MAX_METADATA.valueLength} characters.`);
+  }
+  return Object.fromEntries(entries.flatMap(([key, value]) => (value === '' ? [] : [[key, String(value)]])));
+}

@@ -1,0 +1,131 @@
+import { describe, expect, it } from 'vitest';
+import { parameterRefusal } from '../not-simulated.ts';
+import { routeCaller } from '../testing/call-routes.ts';
+import type { PaymentState } from './payment-objects.ts';
+import { paymentRoutes } from './payment-routes.ts';
+
+const FORM = { 'content-type': 'application/x-www-form-urlencoded' };
+const PRICE = 'amount=500&currency=usd';
+const CHARGE = `${PRICE}&source=tok_visa`;
+const PAY = `${PRICE}&confirm=true&payment_method=`;
+
+function payments(ignored: string[] = []) {
+  const state: PaymentState = { customers: [], paymentIntents: [], charges: [], refunds: [] };
+  const mock = routeCaller(paymentRoutes(parameterRefusal('test', ignored)), state);
+  const post = (path: string, form = '') => mock.call(`POST /v1/${path}`, form, FORM);
+  return Object.assign(mock, { post, get: (path: string) => mock.call(`GET /v1/${path}`) });
+}
+
+it.each([
+  ['payment_intents', 'amount=49&currency=USD', 'amount_too_small', 'amount'],
+  ['charges', 'amount=29&currency=gbp&source=tok_visa', 'amount_too_small', 'amount'],
+  ['payment_intents', 'amount=100000000&currency=eur', 'amount_too_large', 'amount'],
+  ['payment_intents', 'amount=5.5&currency=eur', 'parameter_invalid_integer', 'amount'],
+  ['payment_intents', 'amount=500&currency=euro', 'parameter_invalid', 'currency'],
+  ['payment_intents', `${PRICE}&customer=cus_9`, 'resource_missing', 'customer'],
+  ['payment_intents', `${PRICE}&capture_method=later`, 'parameter_invalid', 'capture_method'],
+  ['payment_intents', `${PRICE}&off_session=true`, 'parameter_invalid', 'off_session'],
+  ['charges', PRICE, 'parameter_missing', 'source'],
+  ['charges', `${CHARGE}&metadata[cart]=${'x'.repeat(501)}`, 'parameter_invalid', 'metadata'],
+  ['customers', 'metadata[cart][item]=1', 'parameter_invalid', 'metadata'],
+  ['refunds', 'charge=ch_9', 'resource_missing', 'charge'],
+])('refuses %s with %.60s, without an effect', (path, form, code, param) => {
+  const { post, state, webhooks } = payments();
+  expect(post(path, form)).toMatchObject({ status: 400, body: { error: { code, param } } });
+  expect([...Object.values(state), webhooks].flat()).toEqual([]);
+});
+
+describe('an unimplemented parameter', () => {
+  it.each([
+    ['transfer_data[destination]=acct_1', 'transfer_data'],
+    ['expand[0]=balance_transaction', 'expand'],
+  ])('%s is named before the request has an effect, unless it is ignored', (extra, parameter) => {
+    const { post, state } = payments();
+    expect(() => post('charges', `${CHARGE}&${extra}`)).toThrow(expect.objectContaining({ parameter }));
+    expect(state.charges).toEqual([]);
+    expect(payments([parameter]).post('charges', `${CHARGE}&${extra}`).status).toBe(200);
+  });
+
+  it('is accepted if it changes no result', () => {
+    const form = `${PAY}pm_card_visa&automatic_payment_methods[enabled]=true&receipt_email=a@example.com`;
+    expect(payments().post('payment_intents', form).body).toMatchObject({ status: 'succeeded' });
+  });
+});
+
+describe('a card', () => {
+  it('that needs authentication takes no money until another one is confirmed', () => {
+    const { post, state, webhooks } = payments();
+    const waiting = { status: 'requires_action', next_action: { type: 'use_stripe_sdk' } };
+    expect(post('payment_intents', `${PAY}pm_card_authenticationRequired`).body).toMatchObject(waiting);
+    expect(webhooks.at(-1)).toMatchObject({
+      type: 'payment_intent.requires_action',
+      data: { object: waiting },
+    });
+    expect(state.charges).toEqual([]);
+    const paid = post('payment_intents/pi_1/confirm', 'payment_method=pm_card_visa');
+    expect(paid.body).toMatchObject({ status: 'succeeded', next_action: null, amount_received: 500 });
+  });
+
+  it.each([
+    ['pm_card_threeDSecure2Required&off_session=true', 'authentication_required', 'authentication_required'],
+    ['pm_card_chargeDeclinedInsufficientFunds', 'card_declined', 'insufficient_funds'],
+    ['pm_card_chargeDeclinedExpiredCard', 'expired_card', 'expired_card'],
+    ['pm_card_chargeDeclined', 'card_declined', 'generic_decline'],
+  ])('%s is declined', (card, code, decline_code) => {
+    const payment_intent = { status: 'requires_payment_method', last_payment_error: { code } };
+    expect(payments().post('payment_intents', PAY + card)).toMatchObject({
+      status: 402,
+      body: { error: { code, decline_code, payment_intent } },
+    });
+  });
+
+  it('of a customer is charged if the request names none', () => {
+    const { post } = payments();
+    for (const form of ['source=tok_visa', 'source=tok_chargeCustomerFail', '']) post('customers', form);
+    const statuses = [1, 2, 3].map((number) => post('charges', `${PRICE}&customer=cus_${number}`).status);
+    expect(statuses).toEqual([200, 402, 402]);
+  });
+});
+
+it('holds a charge until it is captured or released', () => {
+  const { post } = payments();
+  for (const id of ['ch_1', 'ch_2'])
+    expect(post('charges', `${CHARGE}&capture=false`).body).toMatchObject({ id, amount_captured: 0 });
+  expect(post('charges/ch_1/capture', 'amount=300').body).toMatchObject({
+    captured: true,
+    amount_captured: 300,
+  });
+  expect(post('charges/ch_1/capture').body).toMatchObject({ error: { code: 'charge_already_captured' } });
+  expect(post('refunds', 'charge=ch_2&amount=100').status).toBe(400);
+  expect(post('refunds', 'charge=ch_2').body).toMatchObject({ amount: 500 });
+  expect(post('charges/ch_2/capture').body).toMatchObject({ error: { code: 'charge_already_refunded' } });
+});
+
+it.each([
+  ['limit=2', [5, 4], true],
+  ['limit=2&starting_after=ch_3', [2, 1], false],
+  ['limit=2&ending_before=ch_1', [3, 2], true],
+  ['ending_before=ch_5', [], false],
+  ['created[gt]=2&created[lte]=4', [4, 3], false],
+  ['created=2', [2], false],
+  ['customer=cus_1', [], false],
+])('lists %s', (query, numbers, has_more) => {
+  const mock = payments();
+  for (mock.now = 1000; mock.now <= 5000; mock.now += 1000) mock.post('charges', CHARGE);
+  const data = numbers.map((number) => ({ id: `ch_${number}` }));
+  expect(mock.get(`charges?${query}`).body).toMatchObject({ data, has_more });
+});
+
+it('expands nested references in objects and lists, and leaves the state alone', () => {
+  const { post, get, state } = payments();
+  post('customers', 'name=Ann');
+  const form = `${PAY}pm_card_visa&customer=cus_1&expand[0]=latest_charge.customer`;
+  expect(post('payment_intents', form).body).toMatchObject({
+    customer: 'cus_1',
+    latest_charge: { customer: { name: 'Ann' } },
+  });
+  expect(get('charges?expand[]=data.customer&expand[]=data.payment_intent').body).toMatchObject({
+    data: [{ customer: { id: 'cus_1' }, payment_intent: { id: 'pi_1' } }],
+  });
+  expect(state.paymentIntents[0]?.latest_charge).toBe('ch_1');
+});

@@ -1,0 +1,123 @@
+import { createHash } from 'node:crypto';
+import { describe, expect, it } from 'vitest';
+import { parameterRefusal } from '../not-simulated.ts';
+import { routeCaller } from '../testing/call-routes.ts';
+import { etagOf } from './objects.ts';
+import { storageRoutes } from './storage-routes.ts';
+import type { StorageState } from './storage-state.ts';
+import { textsOf } from './xml.ts';
+
+const ETAG = etagOf(Buffer.from('x'));
+const BEFORE = 'Wed, 31 Dec 2025 23:59:59 GMT';
+const WRITTEN = 'Thu, 01 Jan 2026 00:00:00 GMT';
+
+/** A storage with the object `b/a`, written half a second after {@link WRITTEN}. */
+function storage(ignored: string[] = []) {
+  const mock = routeCaller<StorageState>(storageRoutes(parameterRefusal('test', ignored)), { objects: {} });
+  mock.now += 500;
+  mock.call('PUT /b/a', 'x');
+  const outcome = (...request: Parameters<typeof mock.call>) => {
+    const { status, body } = mock.call(...request);
+    return textsOf(String(body), 'Code')[0] ?? status;
+  };
+  return Object.assign(mock, { outcome });
+}
+
+it.each<[Record<string, string>, number]>([
+  [{ 'if-modified-since': WRITTEN }, 304],
+  [{ 'if-modified-since': BEFORE }, 200],
+  [{ 'if-unmodified-since': WRITTEN }, 200],
+  [{ 'if-unmodified-since': BEFORE }, 412],
+  [{ 'if-unmodified-since': BEFORE, 'if-match': `"0", ${ETAG}` }, 200],
+  [{ 'if-modified-since': BEFORE, 'if-none-match': ETAG }, 304],
+  [{ 'if-match': '"0"' }, 412],
+])('evaluates %j for a read and for the source of a copy', (conditions, status) => {
+  const { call } = storage();
+  expect(call('GET /b/a', '', conditions).status).toBe(status);
+  const ofSource = Object.entries(conditions).map(
+    ([name, value]) => [`x-amz-copy-source-${name}`, value] as const,
+  );
+  const copy = call('PUT /b/copy', '', { 'x-amz-copy-source': 'b/a', ...Object.fromEntries(ofSource) });
+  expect(copy.status).toBe(status === 200 ? 200 : 412);
+});
+
+it.each<[Record<string, string>, string | number]>([
+  [{ 'content-md5': createHash('md5').update('y').digest('base64') }, 200],
+  [{ 'x-amz-checksum-crc32': '+9smFQ==' }, 200],
+  [{ 'content-md5': createHash('md5').update('z').digest('base64') }, 'BadDigest'],
+  [{ 'x-amz-checksum-sha256': createHash('sha256').update('z').digest('base64') }, 'BadDigest'],
+  [{ 'content-md5': 'AAAA' }, 'InvalidDigest'],
+  [{ 'if-none-match': '"0"' }, 'NotImplemented'],
+  [{ 'x-amz-copy-source': 'b/a' }, 'InvalidRequest'],
+])('checks a write with %j', (headers, expected) => {
+  const { outcome, state } = storage();
+  expect(outcome('PUT /b/a', 'y', headers)).toBe(expected);
+  expect(state.objects['b/a']?.text).toBe(expected === 200 ? 'y' : 'x');
+});
+
+it.each([
+  [0, 'MalformedXML'],
+  [1000, 200],
+  [1001, 'MalformedXML'],
+])('deletes %i keys', (count, expected) => {
+  const { outcome, state } = storage();
+  expect(outcome('POST /b?delete', '<Object><Key>a</Key></Object>'.repeat(count))).toBe(expected);
+  expect('b/a' in state.objects).toBe(expected !== 200);
+});
+
+it('applies the parameters of presigned URLs and of listings', () => {
+  const mock = storage();
+  const url = 'GET /b/a?X-Amz-Date=20260101T000000Z&X-Amz-Expires=60&response-content-type=text/csv';
+  expect(mock.call(url).headers['content-type']).toBe('text/csv');
+  mock.now += 60_000;
+  expect(mock.outcome(url)).toBe('AccessDenied');
+  mock.call('PUT /b/d/%C3%A4', 'x');
+  expect(textsOf(String(mock.call('GET /b?list-type=2&encoding-type=url').body), 'Key')).toEqual([
+    'a',
+    'd/%C3%A4',
+  ]);
+  expect(mock.outcome(`PUT /b/${'k'.repeat(1025)}`)).toBe('KeyTooLongError');
+});
+
+it.each<[string, Record<string, string>, string]>([
+  ['PUT /b/a', { 'x-amz-storage-class': 'GLACIER' }, 'x-amz-storage-class'],
+  ['PUT /b/a', { 'x-amz-object-lock-mode': 'COMPLIANCE' }, 'x-amz-object-lock-mode'],
+  ['GET /b/a?partNumber=2', {}, 'partNumber'],
+])('names what is unimplemented in %s %j, unless it is ignored', (line, headers, parameter) => {
+  expect(() => storage().call(line, '', headers)).toThrow(expect.objectContaining({ parameter }));
+  expect(storage([parameter]).outcome(line, '', headers)).toBe(200);
+});
+
+describe('a multipart upload', () => {
+  function upload() {
+    const mock = storage();
+    mock.call('POST /b/big?uploads');
+    const part = (number: number) => mock.outcome(`PUT /b/big?uploadId=upload1&partNumber=${number}`, 'x');
+    const complete = (numbers: number[], etag = ETAG) =>
+      mock.outcome(
+        'POST /b/big?uploadId=upload1',
+        numbers.map((each) => `<Part><ETag>${etag}</ETag><PartNumber>${each}</PartNumber></Part>`).join(''),
+      );
+    expect([0, 1, 2, 10_001].map(part)).toEqual(['InvalidArgument', 200, 200, 'InvalidArgument']);
+    return { ...mock, part, complete };
+  }
+
+  it('is completed only by a valid list of parts', () => {
+    const { complete, state } = upload();
+    expect([[], [2, 1], [1, 1], [3], [1, 2]].map((numbers) => complete(numbers))).toEqual([
+      ...['MalformedXML', 'InvalidPartOrder', 'InvalidPartOrder', 'InvalidPart', 'EntityTooSmall'],
+    ]);
+    expect(complete([1], '"0"')).toBe('InvalidPart');
+    expect(state.objects).not.toHaveProperty(['b/big']);
+  });
+
+  it('accepts the same completion again, without writing again, and nothing else', () => {
+    const { complete, part, call, outcome, state } = upload();
+    expect(complete([1])).toBe(200);
+    call('PUT /b/big', 'newer');
+    expect(complete([1])).toBe(200);
+    expect(state.objects['b/big']?.text).toBe('newer');
+    const others = [complete([2]), part(3), outcome('DELETE /b/big?uploadId=upload1')];
+    expect(others).toEqual(['NoSuchUpload', 'NoSuchUpload', 'NoSuchUpload']);
+  });
+});
