@@ -8,7 +8,8 @@ import { build } from 'esbuild';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { STARTER_FILES } from '../init/starter-files.ts';
+import { workflowFile } from '../init/starter-files.ts';
+import { packageManagerOf } from '../package-manager.ts';
 
 const ROOT = new URL('../../', import.meta.url);
 const schema = readFileSync(new URL('cli/testing/github-workflow/schema.json', ROOT), 'utf8');
@@ -64,9 +65,7 @@ const WORKFLOWS = [
   ['.github/workflows/ci.yml', own],
   ['docs/examples/github-actions.yml', example],
   ['docs/examples/github-shards.yml', shards],
-  ...STARTER_FILES.filter(({ path }) => path.startsWith('.github/workflows/')).map(
-    ({ path, text }) => [`${path} of lockstep init`, text] as const,
-  ),
+  ['the workflow of lockstep init', workflowFile(packageManagerOf('.')).text],
 ] as const;
 
 describe.each(WORKFLOWS)('%s', (_name, text) => {

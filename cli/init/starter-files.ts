@@ -1,3 +1,5 @@
+import type { PackageManager } from '../package-manager.ts';
+
 /** A file that `init` writes. */
 export interface StarterFile {
   /** From the folder that the command runs in. */
@@ -58,7 +60,7 @@ import tickets from './tickets.js';
 gate('no ticket is given out twice', tickets, { runs: 200 });
 `;
 
-const WORKFLOW = `name: Lockstep
+const workflow = (install: readonly string[], exec: string): string => `name: Lockstep
 
 on: [push, pull_request]
 
@@ -70,8 +72,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 24
-      - run: npm ci
-      - run: npx vitest run lockstep
+${install.map((command) => `      - run: ${command}\n`).join('')}      - run: ${exec} vitest run lockstep
         env:
           # Each commit tries other seeds, and the same ones when it is built again.
           LOCKSTEP_GATE_SEED: \${{ github.sha }}
@@ -82,16 +83,22 @@ jobs:
           path: reports/out
 `;
 
-/** Runs all tests in the folder. */
-export const WORKFLOW_FILE: StarterFile = {
-  path: '.github/workflows/lockstep.yml',
-  text: WORKFLOW,
-  purpose: 'runs the test on GitHub',
-};
+/** The workflow that runs all tests in the folder, for a project's package manager. */
+export function workflowFile({ name, version, install, exec }: PackageManager): StarterFile {
+  const usesCorepack = name === 'yarn' && install.includes('--immutable');
+  const setUp = usesCorepack
+    ? 'corepack enable'
+    : `npm install --global ${version === undefined ? name : `${name}@${version}`}`;
+  const commands = name === 'npm' ? ['npm ci'] : [setUp, [name, ...install].join(' ')];
+  return {
+    path: '.github/workflows/lockstep.yml',
+    text: workflow(commands, exec),
+    purpose: 'runs the test on GitHub',
+  };
+}
 
 /** The system is the one of docs/test-a-protocol.md. */
 export const STARTER_FILES: readonly StarterFile[] = [
   { path: 'lockstep/tickets.ts', text: SYSTEM, purpose: 'a small system, with a bug' },
   { path: 'lockstep/tickets.test.ts', text: TEST, purpose: 'a test that finds the bug' },
-  WORKFLOW_FILE,
 ];

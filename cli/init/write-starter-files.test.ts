@@ -44,6 +44,31 @@ describe('init', () => {
     ]);
   });
 
+  it.each([
+    ['package-lock.json', '', ['npm ci', 'npx vitest run lockstep']],
+    [
+      'bun.lock',
+      '',
+      ['npm install --global bun', 'bun install --frozen-lockfile', 'bunx vitest run lockstep'],
+    ],
+    [
+      'yarn.lock',
+      'yarn@4.9.1+sha512.ab',
+      ['corepack enable', 'yarn install --immutable', 'yarn vitest run lockstep'],
+    ],
+    [
+      'package-lock.json',
+      'pnpm@10.2.0',
+      ['npm install --global pnpm@10.2.0', 'pnpm install --frozen-lockfile', 'pnpm exec vitest run lockstep'],
+    ],
+  ])('writes the workflow for %s and the packageManager %j', async (lock, packageManager, commands) => {
+    writeFileSync(pathOf(lock), '');
+    writeFileSync(pathOf('package.json'), JSON.stringify({ packageManager }));
+    await run('init');
+    expect(readFileSync(pathOf(WORKFLOW), 'utf8').match(/(?<=- run: ).*/g)).toEqual(commands);
+    expect(sandbox.stdout).toContain(commands.at(-1));
+  });
+
   it('names the packages for the test that are not installed', async () => {
     mkdirSync(pathOf('node_modules'));
     symlinkSync(join(ROOT, 'node_modules/vitest'), pathOf('node_modules/vitest'));

@@ -8,8 +8,9 @@ import { EXIT } from '../exit-code.ts';
 import { writeFileWhole } from '../output/output-file.ts';
 import type { Show } from '../output/show.ts';
 import type { Host } from '../host.ts';
+import { packageManagerOf } from '../package-manager.ts';
 import { POSTGRES_FILES } from './postgres-files.ts';
-import { STARTER_FILES } from './starter-files.ts';
+import { STARTER_FILES, workflowFile } from './starter-files.ts';
 import type { StarterFile } from './starter-files.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 import { SHOWING } from '../subcommand.ts';
@@ -61,7 +62,9 @@ const EXAMPLES: Readonly<Record<InitExample, Example>> = {
 
 /** Writes a small system to begin with, its test and a workflow. Replaces nothing. */
 export function init({ example }: Pick<InitRequest, 'example'>, show: Show, { directory }: Host): ExitCode {
-  const { files, system, seeds, remark, needs } = EXAMPLES[example];
+  const { system, seeds, remark, needs } = EXAMPLES[example];
+  const manager = packageManagerOf(directory);
+  const files = [...EXAMPLES[example].files, workflowFile(manager)];
   const taken = files.filter(({ path, text }) => !isFree(resolve(directory, path), text));
   if (taken.length > 0) {
     const paths = taken.map(({ path }) => path).join(', ');
@@ -78,10 +81,10 @@ export function init({ example }: Pick<InitRequest, 'example'>, show: Show, { di
   show.lines(files.map(({ path, purpose }) => `${path.padEnd(width)}  ${purpose}`));
   if (show.quiet) return EXIT.passed;
   const next = [
-    ...(needs === undefined || isInstalled(needs, directory) ? [] : [['first', `npm install ${needs}`]]),
-    ...missingForTest(directory),
+    ...(needs === undefined || isInstalled(needs, directory) ? [] : [['first', `${manager.add} ${needs}`]]),
+    ...missingForTest(directory, `${manager.add} ${manager.name === 'npm' ? '--save-dev' : '-D'}`),
     ['find the bug', asCalled(`npm run sim -- --system ${system} --seeds 1..${seeds}`)],
-    ['in a test', 'npx vitest run lockstep'],
+    ['in a test', `${manager.exec} vitest run lockstep`],
   ];
   show.lines([
     '',
@@ -98,9 +101,12 @@ function isFree(path: string, text: string): boolean {
 }
 
 /** What the written test needs and an existing project may not have. */
-function missingForTest(directory: string): readonly (readonly [what: string, command: string])[] {
+function missingForTest(
+  directory: string,
+  addForDevelopment: string,
+): readonly (readonly [what: string, command: string])[] {
   const missing = ['vitest', 'fast-check'].filter((name) => !isInstalled(name, directory));
-  return missing.length === 0 ? [] : [['for the test', `npm install --save-dev ${missing.join(' ')}`]];
+  return missing.length === 0 ? [] : [['for the test', `${addForDevelopment} ${missing.join(' ')}`]];
 }
 
 /** Whether a module in this folder finds a package. */

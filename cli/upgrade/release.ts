@@ -7,7 +7,8 @@ import type { EarlierRelease } from '../../programs/runtime/load-programs.ts';
 import { printable } from '../../reports/terminal/printable.ts';
 import { reasonOf } from '../command-error.ts';
 import type { Host } from '../host.ts';
-import { MANAGERS, installAndBuild, manifestIn } from './install.ts';
+import { LOCK_FILES, manifestIn } from '../package-manager.ts';
+import { installAndBuild } from './install.ts';
 import { commitOf, contentsOf, extract, upgradeError } from './repository.ts';
 import type { Commit } from './repository.ts';
 
@@ -70,7 +71,7 @@ export class Release implements EarlierRelease {
   private async projectOf(path: string): Promise<string | null> {
     const folders = path.split('/').map((_, at, parts) => posix.join(...parts.slice(0, -at - 1)));
     const has = (folder: string, name: string): boolean => this.commit.files.has(posix.join(folder, name));
-    const locked = folders.find((folder) => [...MANAGERS.keys()].some((lock) => has(folder, lock)));
+    const locked = folders.find((folder) => [...LOCK_FILES.keys()].some((lock) => has(folder, lock)));
     if (locked !== undefined) return locked;
     const packages = folders.filter((folder) => has(folder, 'package.json'));
     const manifests = packages.map((folder) => posix.join(folder, 'package.json'));
@@ -81,7 +82,7 @@ export class Release implements EarlierRelease {
     });
     if (needy < 0) return packages[0] ?? null;
     throw upgradeError(`${this.ref} has no lock file for the dependencies in ${manifests[needy] ?? ''}`, [
-      `Without one of ${[...MANAGERS.keys()].join(', ')}, its dependency versions are unknown.`,
+      `Without one of ${[...LOCK_FILES.keys()].join(', ')}, its dependency versions are unknown.`,
       'Name a later commit that has one, or install the release yourself and give program() both files.',
     ]);
   }
