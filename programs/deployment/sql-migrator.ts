@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { basename, dirname } from 'node:path';
 import type { Code } from '../runtime/modules/code.ts';
 import { program as current } from '../runtime/current.ts';
-import type { SchemaFile } from '../databases/shared/schema-files.ts';
+import type { SchemaFile } from '../databases/shared/schema/schema-files.ts';
 import { isProgram } from '../runtime/load-programs.ts';
 import { log } from '../node/process/console.ts';
 import { connect } from '../node/net/net.ts';

@@ -11,7 +11,7 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 import { invariant } from '../shared/invariants.ts';
 import { expectMigrate, resolveMigration } from '../shared/migration/migration.ts';
 import type { MigrateCommand } from '../shared/migration/migration.ts';
-import { schemaFiles } from '../shared/schema-files.ts';
+import { schemaFiles } from '../shared/schema/schema-files.ts';
 import { MariaMachine, momentOf } from './machine.ts';
 import type { Database } from './machine.ts';
 import { Template, identifier } from './template.ts';

@@ -3,7 +3,7 @@ import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
 import { ProgramError } from '../../runtime/program-error.ts';
 import type { ServerSupervisor } from '../shared/server-supervisor.ts';
-import type { SchemaFile } from '../shared/schema-files.ts';
+import type { SchemaFile } from '../shared/schema/schema-files.ts';
 import type { Migration } from '../shared/migration/migration.ts';
 import { runMigration } from '../shared/migration/run-migration.ts';
 import { MariadbTarget } from './migration-target.ts';

@@ -1,9 +1,10 @@
 import { execFile } from 'node:child_process';
-import { existsSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import type { SchemaFile } from '../shared/schema/schema-files.ts';
 import type { Backend } from './backend.ts';
-import type { SchemaFile } from '../shared/schema-files.ts';
+import { CONNECT, allowsTransaction } from './prerequisites.ts';
 import { fieldOf } from './statements.ts';
 
 const execute = promisify(execFile);
@@ -11,7 +12,7 @@ const execute = promisify(execFile);
 /** The server rejects a statement of the schema. */
 export class SchemaError extends Error {
   readonly file: string;
-  /** Undefined: the server does not say. */
+  /** Undefined if the server reports no position. */
   readonly line: number | undefined;
 
   constructor(message: string, file: string, line: number | undefined) {
@@ -21,49 +22,90 @@ export class SchemaError extends Error {
   }
 }
 
-/** A database without tables. */
+/** The database into which a schema is loaded. */
 export interface EmptyDatabase {
+  readonly name: string;
   /** The folder with the programs of its server. */
   readonly programs: string;
-  /** What tells `psql` where it is. */
-  readonly place: readonly string[];
-  /** Where files can be written. */
-  readonly folder: string;
+  /** The arguments with which `psql` connects to it. */
+  readonly psqlArguments: readonly string[];
   session(): Promise<Backend>;
 }
 
+/** Lines of newer versions of `pg_dump` that older servers and clients reject, and that change nothing here. */
+const NEWER_DUMP = /^(\\(un)?restrict \w+|SET transaction_timeout = 0;)$/gm;
+const DATABASE_STATEMENT =
+  /^(?:create|drop) database (?:if (?:not )?exists )?(?:"([^"]+)"|([\w$]+))[^;]*;/gim;
+
+/** What the server's message does not say. */
+const HINTS: readonly (readonly [RegExp, string])[] = [
+  [
+    /schema "(auth|storage|extensions|realtime|vault)" does not exist|publication "supabase/,
+    'Supabase creates this itself: put a dump of its schemas before your migrations in the option schema',
+  ],
+  [
+    /syntax error at or near "\$"/,
+    "For placeholders such as ${name}, give the tool's own command as the option migrate",
+  ],
+  [
+    /extension ".*" is not available|could not open extension control file/,
+    'Install the extension for the PostgreSQL server of this machine',
+  ],
+];
+
 /**
- * Carries out a file in a database.
+ * Executes a file in a database.
  *
  * @throws {SchemaError}
  */
 export async function loadSchema(schema: SchemaFile, database: EmptyDatabase): Promise<void> {
   const psql = join(database.programs, 'psql');
-  await (existsSync(psql) ? byClient(psql, schema, database) : bySession(schema, database));
+  const script = { ...schema, up: forDatabase(schema.up, database.name) };
+  await (existsSync(psql) ? byClient(psql, script, database) : bySession(script, database));
+}
+
+/** The database exists already, so a dump need not create it or connect to it. Line numbers stay. */
+function forDatabase(sql: string, name: string): string {
+  const blank = (whole: string, quoted?: string, plain?: string): string =>
+    (quoted ?? plain) === name ? whole.replace(/[^\n]/g, '') : whole;
+  return sql.replace(NEWER_DUMP, '').replace(DATABASE_STATEMENT, blank).replace(CONNECT, blank);
+}
+
+function schemaError(message: string, file: string, line: number | undefined): SchemaError {
+  const hint = HINTS.find(([pattern]) => pattern.test(message))?.[1];
+  return new SchemaError(hint === undefined ? message : `${message}. ${hint}`, file, line);
 }
 
 async function byClient(psql: string, schema: SchemaFile, database: EmptyDatabase): Promise<void> {
-  const { place, folder } = database;
-  const { file, text, up } = schema;
-  const part = join(folder, 'schema.sql');
-  // As long as it is whole, it can read others beside it.
-  if (up !== text) writeFileSync(part, up);
-  const options = ['-X', '-q', '-v', 'ON_ERROR_STOP=1', '-f', up === text ? file : part];
+  const { file, up, encoding, isTransactional = false } = schema;
+  const transaction = isTransactional && allowsTransaction(up) ? ['--single-transaction'] : [];
+  const options = ['-X', '-q', '-v', 'ON_ERROR_STOP=1', ...transaction, '-f', '-'];
+  const running = execute(psql, [...database.psqlArguments, ...options], {
+    // For the files that it includes.
+    cwd: dirname(file),
+    env: { ...process.env, PGCLIENTENCODING: encoding ?? 'UTF8', LC_ALL: 'C' },
+    maxBuffer: Infinity,
+  });
+  // It stops reading at the first error.
+  running.child.stdin?.on('error', () => {}).end(up, encoding === undefined ? 'utf8' : 'latin1');
   try {
-    await execute(psql, [...place, ...options]);
+    await running;
   } catch (error) {
     const { stderr = '' } = error as { readonly stderr?: string };
-    const [, line, message] = /:(\d+): (?:ERROR|FATAL): +(.*)/.exec(stderr) ?? [];
-    throw message === undefined ? error : new SchemaError(message, file, Number(line));
+    const [, source = '<stdin>', line, message] =
+      /^(?:psql:(.*?):(\d+): )?(?:ERROR|FATAL|error): +(.*)/m.exec(stderr) ?? [];
+    if (message === undefined) throw error;
+    const failed = source === '<stdin>' ? file : join(dirname(file), source);
+    throw schemaError(message, failed, line === undefined ? undefined : Number(line));
   }
 }
 
-/** Some packages have a server without the client: its own commands, which begin with \, are errors then. */
+/** Some packages have the server without `psql`. Its backslash commands are errors then. */
 async function bySession({ file, up }: SchemaFile, database: EmptyDatabase): Promise<void> {
   const session = await database.session();
   session.send([
     { kind: 'Q', body: Buffer.from(`${up}\0`) },
-    // `copy … from stdin` has nothing to read. Otherwise the server ignores it.
+    // Fails a `copy … from stdin`, which has nothing to read. Otherwise the server ignores it.
     { kind: 'f', body: Buffer.from('it needs psql, which is installed with a server\0') },
   ]);
   await session.ready();
@@ -72,5 +114,5 @@ async function bySession({ file, up }: SchemaFile, database: EmptyDatabase): Pro
   if (error === undefined) return;
   const position = Number(fieldOf(error, 'P'));
   const line = position > 0 ? [...up].slice(0, position).join('').split('\n').length : undefined;
-  throw new SchemaError(fieldOf(error, 'M'), file, line);
+  throw schemaError(fieldOf(error, 'M'), file, line);
 }

@@ -2,7 +2,7 @@ import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import type { MigrationTarget } from '../shared/migration/run-migration.ts';
 import { MessageReader, bytesOf, openingOf, startMessage } from './messages.ts';
-import { FIRST, OWN, identifier } from './server.ts';
+import { OWN } from './server.ts';
 import type { Server } from './server.ts';
 
 /** Object ids from here on are not those of `initdb`. */
@@ -15,9 +15,9 @@ const HAS_OBJECTS = ['pg_class', 'pg_extension', 'pg_namespace', 'pg_proc', 'pg_
 export class PostgresTarget implements MigrationTarget {
   readonly folder: string;
   private readonly server: Server;
-  /** The current name of the first database. */
-  private database = FIRST;
-  private readonly used = new Set([FIRST]);
+  /** The name of the first database before and after the migration. */
+  private readonly database: string;
+  private readonly used = new Set<string>();
   private readonly sessions = new Set<Promise<unknown>>();
   /** The server's control session takes one statement at a time. */
   private logins: Promise<unknown> = Promise.resolve();
@@ -25,16 +25,18 @@ export class PostgresTarget implements MigrationTarget {
   constructor(server: Server, folder: string) {
     this.server = server;
     this.folder = folder;
+    this.database = server.database;
+    this.used.add(server.database);
   }
 
   variables(port: number): Readonly<Record<string, string>> {
     return {
-      DATABASE_URL: `postgres://postgres:postgres@127.0.0.1:${port}/${FIRST}`,
+      DATABASE_URL: `postgres://postgres:postgres@127.0.0.1:${port}/${encodeURIComponent(this.database)}`,
       PGHOST: '127.0.0.1',
       PGPORT: String(port),
       PGUSER: 'postgres',
       PGPASSWORD: 'postgres',
-      PGDATABASE: FIRST,
+      PGDATABASE: this.database,
     };
   }
 
@@ -68,7 +70,7 @@ export class PostgresTarget implements MigrationTarget {
       hasObjects ||= (await session.ask(`${HAS_OBJECTS} limit 1`)) !== null;
       session.close();
     }
-    if (this.database !== FIRST) await this.rename(FIRST);
+    await server.rename(this.database);
     return hasObjects;
   }
 
@@ -81,8 +83,8 @@ export class PostgresTarget implements MigrationTarget {
     await this.server.admit(user);
     const exists = wanted !== OWN && (await this.server.isThere('pg_database', 'datname', wanted));
     // Migrations may contain the name, as in ALTER DATABASE.
-    if (!exists && wanted !== OWN && this.sessions.size === 0) await this.rename(wanted);
-    const database = exists ? wanted : this.database;
+    if (!exists && wanted !== OWN && this.sessions.size === 0) await this.server.rename(wanted);
+    const database = exists ? wanted : this.server.database;
     this.used.add(database);
     if (client.destroyed) return;
     const backend = connect(this.server.socket).on('error', () => {});
@@ -97,10 +99,5 @@ export class PostgresTarget implements MigrationTarget {
       backend.write(data);
     });
     client.on('close', () => backend.destroy()).resume();
-  }
-
-  private async rename(name: string): Promise<void> {
-    await this.server.ask(`alter database ${identifier(this.database)} rename to ${identifier(name)}`);
-    this.database = name;
   }
 }

@@ -22,9 +22,10 @@ import { loadSchema } from './load-schema.ts';
 import type { Migration } from '../shared/migration/migration.ts';
 import { runMigration } from '../shared/migration/run-migration.ts';
 import { PostgresTarget } from './migration-target.ts';
-import { usersExpected } from '../shared/schema-files.ts';
-import type { SchemaFile } from '../shared/schema-files.ts';
-import { FIRST, OWN, Server, identifier, literal } from './server.ts';
+import { prerequisitesOf } from './prerequisites.ts';
+import type { Prerequisites } from './prerequisites.ts';
+import type { SchemaFile } from '../shared/schema/schema-files.ts';
+import { FIRST, OF_CLIENTS, OWN, Server, identifier } from './server.ts';
 import type { Data } from './server.ts';
 import { WatchedState } from './watched-state.ts';
 import type { Watched } from '../shared/invariants.ts';
@@ -73,20 +74,34 @@ function installedKind(): ServerKind {
   };
 }
 
+/**
+ * The official container image has `en_US.utf8`, which most machines lack. ICU sorts text almost the same, on every machine.
+ * Servers before version 15, or built without ICU, take the next entry.
+ */
+const LOCALES = [
+  ['--locale=C.UTF-8', '--locale-provider=icu', '--icu-locale=en-US'],
+  ['--locale=C.UTF-8'],
+  ['--no-locale'],
+];
+
 /** @throws {ProgramError} if the server's user may not run its programs */
-async function initialise(data: string, { programs, user }: ServerKind): Promise<void> {
-  const options = ['-D', data, '-U', 'postgres', '-E', 'UTF8', '--no-locale', '-N'];
+async function initialise(data: string, kind: ServerKind, locales = LOCALES): Promise<void> {
+  const { programs, user } = kind;
+  const [locale = [], ...others] = locales;
+  const options = ['-D', data, '-U', 'postgres', '-E', 'UTF8', ...locale, '-N'];
   try {
     await execute(join(programs, 'initdb'), [...options, ...ACCESS, '--wal-segsize=1'], {
       ...user,
       cwd: '/',
     });
   } catch (error) {
-    if (!(error instanceof Error && 'code' in error && error.code === 'EACCES')) throw error;
-    throw new ProgramError(
-      `PostgreSQL does not run as root, and other users may not use the one in ${programs}. Install it where they may, as in /opt, or run Lockstep as another user`,
-      null,
-    );
+    if (error instanceof Error && 'code' in error && error.code === 'EACCES')
+      throw new ProgramError(
+        `PostgreSQL does not run as root, and other users may not use the one in ${programs}. Install it where they may, as in /opt, or run Lockstep as another user`,
+        null,
+      );
+    if (others.length === 0) throw error;
+    await initialise(data, kind, others);
   }
 }
 
@@ -100,6 +115,8 @@ export interface Beginning {
   readonly schema: readonly SchemaFile[];
   readonly migrate: Migration | null;
   readonly watched: Watched;
+  /** The name of the database. Absent: the schema or the first client decides. */
+  readonly database?: string | undefined;
 }
 
 /** Data that are ready to be copied. */
@@ -130,9 +147,9 @@ export class Template {
    */
   static async of(beginning: Beginning, digest: string): Promise<Template> {
     const kind = installedKind();
-    const { schema, migrate, watched } = beginning;
+    const { schema, migrate, watched, database } = beginning;
     const files = [...schema.map(({ file }) => file), migrate];
-    const name = JSON.stringify(['lockstep', kind.programs, digest, files, watched]);
+    const name = JSON.stringify(['lockstep', kind.programs, digest, files, watched, database]);
     const known = getEnvironmentData(name) as Made | undefined;
     const supervisor = new ServerSupervisor(kind);
     const made = known ?? (await Template.make(supervisor, beginning));
@@ -148,7 +165,7 @@ export class Template {
   /** Loads the SQL files, then runs the migration. `watched`: statements that are checked against the result. */
   private static async make(
     supervisor: ServerSupervisor,
-    { schema, migrate, watched }: Beginning,
+    { schema, migrate, watched, database: stated }: Beginning,
   ): Promise<Made> {
     const data = join(supervisor.folder, 'template');
     await initialise(data, supervisor.kind);
@@ -163,16 +180,24 @@ export class Template {
     // Clients can ask what each session does. What this one does depends on real time.
     await first.ask(`alter database ${OWN} set track_activities = off`);
     first.close();
-    for (const user of usersExpected(schema)) await server.admit(user);
+    const prerequisites = prerequisitesOf(schema);
+    await server.rename(stated ?? prerequisites.database ?? FIRST);
+    await createRoles(server, prerequisites);
     for (const each of schema) await loadSchema(each, server.first());
     const migrated =
       migrate === null ? '' : await runMigration(migrate, new PostgresTarget(server, supervisor.folder));
-    await new WatchedState(watched).look(server);
-    const database = await server.session(FIRST);
+    await new WatchedState(watched).check(server);
+    const database = await server.session(server.database);
     for (const statement of ['analyze', 'vacuum freeze']) await database.ask(statement);
     database.close();
     await server.shutDown();
-    return { first: { folder: data, database: FIRST, confirmsEarly: false }, migrated, named: new Map() };
+    const made = {
+      folder: data,
+      database: server.database,
+      confirmsEarly: false,
+      isUnnamed: stated === undefined,
+    };
+    return { first: made, migrated, named: new Map() };
   }
 
   /** A server for one run, whose first client gives these names. */
@@ -190,25 +215,36 @@ export class Template {
     const name = `template${this.made.named.size + 1}`;
     const server = await Server.start(this.supervisor, name, { data: this.made.first });
     await server.admit(user);
-    if (!(await server.isThere('pg_database', 'datname', database))) {
-      await server.ask(`alter database ${FIRST} rename to ${identifier(database)}`);
-    }
+    const isChoice = this.made.first.isUnnamed && database !== FIRST && database !== 'template1';
+    if (isChoice && (await server.isThere('pg_database', 'datname', database))) server.database = database;
+    else if (isChoice) await server.rename(database);
     const confirmsEarly = (await server.ask(CONFIRMS_EARLY)) !== null;
-    // The first session of a database writes down what the others then need not look for.
-    for (const each of [OWN, database]) (await server.session(each)).close();
-    const used = await server.ask(`select oid from pg_database where datname = ${literal(database)}`);
+    // The first session of a database writes a cache of the catalogs, which later sessions read.
+    for (const each of [OWN, server.database]) (await server.session(each)).close();
+    const used = await server.ask(`select string_agg(oid::text, ' ') from pg_database where ${OF_CLIENTS}`);
     await server.shutDown();
     const folder = join(this.supervisor.folder, name);
-    leaveOnly(folder, String(used), this.supervisor.kind.user);
-    return { folder, database, confirmsEarly };
+    leaveOnly(folder, String(used).split(' '), this.supervisor.kind.user);
+    const isUnnamed = this.made.first.isUnnamed && server.database === FIRST;
+    return { folder, database: server.database, confirmsEarly, isUnnamed };
   }
 }
 
+/** A role that the schema only names gets the rights that the schema grants. An owner of objects may also create more. */
+async function createRoles(server: Server, { roles, owners }: Prerequisites): Promise<void> {
+  const statements = [
+    ...roles.map((role) => `create role ${identifier(role)} login`),
+    ...owners.map((owner) => `grant all on schema public to ${identifier(owner)}`),
+    ...owners.map((owner) => `grant all on database ${identifier(server.database)} to ${identifier(owner)}`),
+  ];
+  if (statements.length > 0) await server.askIn(server.database, statements.join('; '));
+}
+
 /** Each file of the data costs each run the time of a link: see `clock/server-processes.c`. */
-function leaveOnly(data: string, database: string, user: ServerKind['user']): void {
+function leaveOnly(data: string, databases: readonly string[], user: ServerKind['user']): void {
   for (const each of readdirSync(join(data, 'base'))) {
     const place = join(data, 'base', each);
-    if (each !== database) {
+    if (!databases.includes(each)) {
       renameSync(place, `${data}.${each}`);
       symlinkSync(`${data}.${each}`, place);
       // Nobody else may copy it as a link.

@@ -4,6 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { unescape } from 'node:querystring';
 import { placeOfPath, readPlainData } from '../../../sim/format/yaml/plain-data.ts';
 import { ProgramError } from '../../runtime/program-error.ts';
+import { decodeText } from '../../runtime/text-file.ts';
 
 interface Source {
   readonly file: string;
@@ -39,7 +40,7 @@ function sourceOf(file: string, from?: Part): Source {
     const why = code === 'ENOENT' ? 'there is no such file' : `the file cannot be read (${String(code)})`;
     throw from?.mistake(`${why}: ${file}`) ?? new ProgramError(why, { file });
   }
-  const text = textOf(bytes);
+  const text = decodeText(bytes);
   const data = readPlainData(text);
   if ('value' in data) return { file, text, value: data.value };
   // What cannot be seen is often the mistake.
@@ -67,19 +68,6 @@ function anchorsIn(root: unknown): ReadonlyMap<string, readonly string[]> {
   };
   visit(root, []);
   return anchors;
-}
-
-/** Editors on Windows also write UTF-16, and their own code page. */
-function textOf(bytes: Buffer): string {
-  const mark = bytes.subarray(0, 2).toString('hex');
-  const encoding = mark === 'fffe' ? 'utf-16le' : mark === 'feff' ? 'utf-16be' : 'utf-8';
-  let text: string;
-  try {
-    text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    text = new TextDecoder('windows-1252').decode(bytes);
-  }
-  return text.replace(/\r\n?/g, '\n');
 }
 
 /** A value of a description, which knows its place. */

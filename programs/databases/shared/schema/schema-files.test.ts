@@ -1,0 +1,125 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, relative } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { schemaFiles } from './schema-files.ts';
+
+let folder: string;
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'lockstep-schema-'));
+});
+afterEach(() => {
+  rmSync(folder, { recursive: true });
+});
+
+/** `names`: empty files, separated by spaces. */
+function write(names: string, files: Readonly<Record<string, string | Buffer>> = {}): void {
+  const empty = names.split(' ').flatMap((name) => (name === '' ? [] : [[name, ''] as const]));
+  for (const [name, content] of [...empty, ...Object.entries(files)]) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+}
+
+const order = (...paths: readonly string[]): string =>
+  schemaFiles(paths.map((path) => join(folder, path)))
+    .map(({ file }) => relative(folder, file))
+    .join(' ');
+
+const journal = (...tags: string[]) => ({
+  'meta/_journal.json': JSON.stringify({ entries: tags.map((tag) => ({ tag })) }),
+});
+const PLAN = {
+  'sqitch.plan':
+    '%project=shop\n\nusers 2026-01-01T00:00:00Z # a note\nitems [users] 2026\n@v1 2026\nusers [users@v1] 2026\n',
+};
+
+it.each<[tool: string, files: string, expected: string, contents?: Record<string, string>]>([
+  ['no tool', '10_c.sql 2_b.sql 1_a.sql README.md index.ts ._1_a.sql', '1_a.sql 2_b.sql 10_c.sql'],
+  [
+    'tools with rollback files',
+    '1.up.sql 1.down.sql 2-x-up.sql 2-x-down.sql 2-x.js 3.do.sql 3.undo.sql 4/up.sql 4/down.sql 5_a.sql 5_b.DOWN.sql 6_down.sql',
+    '1.up.sql 2-x-up.sql 3.do.sql 4/up.sql 5_a.sql 6_down.sql',
+  ],
+  [
+    'Flyway',
+    'afterMigrate.sql R__b.sql R__a.sql U2__b.sql V10__d.sql old/V2__b.sql V2_1__c.sql V1__a.sql V2.10__c.sql afterClean.sql',
+    'V1__a.sql old/V2__b.sql V2_1__c.sql V2.10__c.sql V10__d.sql R__a.sql R__b.sql afterMigrate.sql',
+  ],
+  ['Flyway with a baseline', 'V1__a.sql V2__b.sql B2.0__all.sql V3__c.sql', 'B2.0__all.sql V3__c.sql'],
+  [
+    'Prisma',
+    'migration_lock.toml 2_b/migration.sql 10_a/migration.sql 10_a/down.sql',
+    '10_a/migration.sql 2_b/migration.sql',
+  ],
+  ['Drizzle', '0001_a.sql 0001_b.sql schema.ts', '0001_b.sql 0001_a.sql', journal('0001_b', '0001_a')],
+  [
+    'Sqitch',
+    'deploy/items.sql deploy/users.sql deploy/users@v1.sql revert/items.sql verify/items.sql',
+    'deploy/users@v1.sql deploy/items.sql deploy/users.sql',
+    PLAN,
+  ],
+  [
+    'Supabase',
+    'config.toml seed.sql roles.sql migrations/2_b.sql migrations/1_a.sql tests/a.sql functions/2fa/index.ts',
+    'roles.sql migrations/1_a.sql migrations/2_b.sql seed.sql',
+  ],
+])('orders a folder of %s', (_, files, expected, contents) => {
+  write(files, contents);
+  expect(order('.')).toBe(expected);
+});
+
+it('keeps the order of the given paths, and finds the plan above a deploy folder', () => {
+  write('a.sql deploy/items.sql deploy/users.sql deploy/users@v1.sql', PLAN);
+  expect(order('deploy', 'a.sql')).toBe('deploy/users@v1.sql deploy/items.sql deploy/users.sql a.sql');
+});
+
+it.each<[files: string, message: string, culprit: string, contents?: Record<string, string | Buffer>]>([
+  ['1_items.ts', 'this folder has no .sql file', '.'],
+  ['1_a.sql 2_b.cjs', 'the migration 2_b.cjs is code', '2_b.cjs'],
+  ['1_a.sql 00002_b.go', 'is code', '00002_b.go'],
+  ['V1__a.sql V2__B.java', 'is code', 'V2__B.java'],
+  ['V1__a.sql V2_b.sql', 'is not named as one', 'V2_b.sql'],
+  ['mysql/V1__a.sql postgresql/V1.0__a.sql', 'has the same version', 'postgresql/V1.0__a.sql'],
+  ['1_a.up.sql 1_b.up.sql', 'has the same version', '1_b.up.sql'],
+  ['a.sql db.changelog.xml', 'Liquibase', 'db.changelog.xml'],
+  ['migration_lock.toml 1/migration.sql 1/more.sql', 'Prisma runs only', '1/more.sql'],
+  ['0_a.sql 1_b.sql', 'does not list this file', '1_b.sql', journal('0_a')],
+  ['0_a.sql', 'there is no such file', '1_b.sql', journal('0_a', '1_b')],
+  ['0_a.sql meta/_journal.json', 'no journal of Drizzle', 'meta/_journal.json'],
+  ['', 'an archive of pg_dump', 'a.sql', { 'a.sql': 'PGDMP\0' }],
+  ['', 'UTF-16 without a byte order mark', 'a.sql', { 'a.sql': Buffer.from('select 1', 'utf16le') }],
+])('refuses %s: %s', (files, message, culprit, contents) => {
+  write(files, contents);
+  expect(() => order('.')).toThrow(message);
+  expect(() => order('.')).toThrow(expect.objectContaining({ position: { file: join(folder, culprit) } }));
+});
+
+it.each([
+  ['-- migrate:up', '-- migrate:down'],
+  ['-- +goose Up', '-- +goose Down'],
+  ['-- Up Migration', '-- Down Migration'],
+])('leaves out the rollback of %s, in any encoding and with any line ends', (up, down) => {
+  const text = `${up}\ncreate table é ();\n${down}\ndrop table é;\n`;
+  const variants = [
+    ...[text, `\ufeff${text}`, text.replaceAll('\n', '\r'), text.replaceAll('\n', '\r\n')],
+    ...[Buffer.from(`\ufeff${text}`, 'utf16le'), Buffer.from(text, 'latin1')],
+  ];
+  write('', Object.fromEntries(variants.map((variant, at) => [`${at}.sql`, variant])));
+  expect(schemaFiles([folder]).map((file) => file.up)).toEqual(
+    variants.map(() => `${up}\ncreate table é ();\n\n\n`),
+  );
+});
+
+it('follows the directives in a file', () => {
+  write('', {
+    '1.sql': 'select 1--> statement-breakpoint\nselect 2',
+    '2.sql': '-- +goose NO TRANSACTION\n',
+    '3.sql': Buffer.from("SET client_encoding = 'WIN1251';\nselect '\xff';", 'latin1'),
+  });
+  expect(schemaFiles([folder])).toMatchObject([
+    { up: 'select 1;\nselect 2', isTransactional: true },
+    { isTransactional: false },
+    { encoding: 'WIN1251' },
+  ]);
+});

@@ -1,0 +1,73 @@
+import { isUtf8 } from 'node:buffer';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { ProgramError } from '../../../runtime/program-error.ts';
+import { decodeText } from '../../../runtime/text-file.ts';
+import { migrationsIn } from './tools.ts';
+
+/** An SQL file of a schema. */
+export interface SchemaFile {
+  readonly file: string;
+  readonly text: string;
+  /** The SQL to execute: `text` without its rollback section, with the same line numbers. */
+  readonly up: string;
+  /** Whether its migration tool would run it in one transaction. */
+  readonly isTransactional?: boolean;
+  /** The `client_encoding` of a dump that is not UTF-8. The server then decodes it, and the texts have one character per byte. */
+  readonly encoding?: string;
+}
+
+/** The comment before each direction in a file that has both: of dbmate, goose, sql-migrate and node-pg-migrate. */
+const DIRECTION = /^\s*--[\s-]*(?:\+?(?:migrate|goose)[:\s]\s*(up|down)\b|(up|down)\s+migration\b)/i;
+const NO_TRANSACTION = /^\s*--.*\b(transaction:\s*false|no\s*transaction)\b/im;
+/** Drizzle sends the statements between these one by one, so they need no semicolon. */
+const BREAKPOINT = '--> statement-breakpoint';
+
+/**
+ * The SQL of files and migration folders, in the order of execution.
+ *
+ * @throws {ProgramError} if a path does not exist, or a folder cannot be run as its tool runs it
+ */
+export function schemaFiles(paths: readonly string[]): readonly SchemaFile[] {
+  return paths.flatMap((path) => {
+    if (!existsSync(path)) throw new ProgramError('there is no such file', { file: path });
+    if (!statSync(path).isDirectory()) return [read(path, false)];
+    const { names, isTransactional } = migrationsIn(path);
+    return names.map((name) => read(join(path, name), isTransactional));
+  });
+}
+
+function read(file: string, isTransactional: boolean): SchemaFile {
+  const bytes = readFileSync(file);
+  if (bytes.toString('latin1', 0, 5) === 'PGDMP')
+    throw new ProgramError(
+      'this is an archive of pg_dump, not SQL. Convert it: pg_restore -f schema.sql FILE',
+      { file },
+    );
+  const declared = isUtf8(bytes) ? null : /^set client_encoding = '(\w+)'/im.exec(bytes.toString('latin1'));
+  const encoding = /^utf_?8$/i.test(declared?.[1] ?? 'utf8') ? undefined : declared?.[1];
+  const text = encoding === undefined ? decodeText(bytes) : bytes.toString('latin1').replace(/\r\n?/g, '\n');
+  if (text.includes('\0'))
+    throw new ProgramError('this file is binary, or UTF-16 without a byte order mark. Save it as UTF-8', {
+      file,
+    });
+  const up = withoutRollback(text).replaceAll(BREAKPOINT, ';');
+  return {
+    file,
+    text,
+    up,
+    isTransactional: isTransactional && !NO_TRANSACTION.test(up),
+    ...(encoding !== undefined && { encoding }),
+  };
+}
+
+function withoutRollback(text: string): string {
+  let isRollback = false;
+  const lines = text.split('\n').map((line) => {
+    const [, one, other] = DIRECTION.exec(line) ?? [];
+    const direction = one ?? other;
+    if (direction !== undefined) isRollback = direction.toLowerCase() === 'down';
+    return isRollback ? '' : line;
+  });
+  return lines.join('\n');
+}
