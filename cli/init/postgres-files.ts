@@ -1,4 +1,3 @@
-import { WORKFLOW_FILE } from './starter-files.ts';
 import type { StarterFile } from './starter-files.ts';
 
 const SYSTEM = `import { defineSystem, httpClient, postgres, program } from 'lockstep';
@@ -72,5 +71,4 @@ export const POSTGRES_FILES: readonly StarterFile[] = [
   { path: 'lockstep/shop.ts', text: SERVICE, purpose: 'a service with pg, and a bug' },
   { path: 'lockstep/schema.sql', text: SCHEMA, purpose: 'its table' },
   { path: 'lockstep/system.test.ts', text: TEST, purpose: 'a test that finds the bug' },
-  WORKFLOW_FILE,
 ];

@@ -3,11 +3,19 @@ import { programAttempts } from './program-attempts.ts';
 import { programRecords } from './program-records.ts';
 import { refusedAddons } from './refused-addons.ts';
 import { serverErrors } from './server-errors.ts';
+import { uncheckedInvariants } from './unchecked-invariants.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 
 /** Finds out what a report says of programs beside the verdict. */
 export function programObserver(): RunObserver<ProcessTypes> {
-  const observers = [programRecords(), programAttempts(), refusedAddons(), serverErrors(), unansweredRequests()];
+  const observers = [
+    programRecords(),
+    programAttempts(),
+    refusedAddons(),
+    uncheckedInvariants(),
+    serverErrors(),
+    unansweredRequests(),
+  ];
   return {
     watches: observers.flatMap(({ watches }) => watches),
     findings(result) {

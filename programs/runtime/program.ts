@@ -86,8 +86,14 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
   const { next, cwd, addons = [], replace = {} } = options;
   if (!Array.isArray(addons) || addons.some((name) => typeof name !== 'string'))
     throw new TypeError("program: addons must be a list of package names, such as ['sharp']");
-  if (Object(replace) !== replace || Array.isArray(replace) || Object.values(replace).some((path) => typeof path !== 'string'))
-    throw new TypeError("program: replace must map package names to files, such as { sharp: './mock-sharp.js' }");
+  if (
+    Object(replace) !== replace ||
+    Array.isArray(replace) ||
+    Object.values(replace).some((path) => typeof path !== 'string')
+  )
+    throw new TypeError(
+      "program: replace must map package names to files, such as { sharp: './mock-sharp.js' }",
+    );
   if (cwd !== undefined && typeof cwd !== 'string')
     throw new TypeError("program: cwd must be a folder of the project, such as '.'");
   if (next !== undefined && typeof next !== 'string')

@@ -9,6 +9,7 @@ import type {
   TraceSink,
   World,
 } from '../../sim/index.ts';
+import { databaseInvariants } from '../databases/shared/invariants.ts';
 import { loadCode } from '../runtime/load-programs.ts';
 import type { ProgramProcess } from '../runtime/load-programs.ts';
 import { ProgramError } from '../runtime/program-error.ts';
@@ -61,7 +62,7 @@ export class ScriptRun implements UnsettledRun {
     );
     this.system = defineSystem({
       nodes: { [SCRIPT]: { process, group: 'service' } },
-      properties: [runsOn, ...properties],
+      properties: [runsOn, databaseInvariants, ...properties],
       faults: [],
       chaos: limit,
       recovery: 0,

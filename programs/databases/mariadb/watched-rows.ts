@@ -1,46 +1,51 @@
-import { isDeepStrictEqual } from 'node:util';
 import { ProgramError } from '../../runtime/program-error.ts';
-import type { InvariantNote, Row, Watched } from '../shared/invariants.ts';
+import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
+import type { InvariantNote, Row, Unavailable, Watched } from '../shared/invariants.ts';
 import type { AdminSession } from './admin-session.ts';
 import { rowsOf } from './protocol.ts';
 
-/** Errors: a table is not there yet, or a client has locked it. */
-const UNSEEN: ReadonlySet<number> = new Set([1146, 1205]);
-/** So many rows say enough of what is broken. */
-const SHOWN = 3;
+const ER_NO_SUCH_TABLE = 1146;
+const ER_LOCK_WAIT_TIMEOUT = 1205;
 
-/** What some statements return of what is committed, asked in a session of its own. */
+/** Runs the queries of `state` and `invariants` in the simulator's own session. */
 export class WatchedRows {
-  /** Undefined: nothing is known yet. */
+  /** The result of `state`; undefined while there is none. */
   rows: readonly Row[] | undefined = undefined;
   private readonly watched: Watched;
-  private readonly broken = new Map<string, readonly Row[]>();
+  private readonly results = new InvariantResults();
 
   constructor(watched: Watched) {
     this.watched = watched;
   }
 
-  /** Returns what has become known of the invariants. @throws {ProgramError} if the server rejects a statement */
+  /**
+   * Updates the state, and returns a note for each invariant whose result has changed.
+   *
+   * @throws {ProgramError} if the server rejects a query
+   */
   async look(session: AdminSession): Promise<readonly InvariantNote[]> {
     const { state, invariants } = this.watched;
-    if (state !== null) this.rows = (await selected(session, state)) ?? this.rows;
+    const rows = state === null ? undefined : await select(session, state);
+    if (rows !== undefined && !('cause' in rows)) this.rows = rows;
     const notes: InvariantNote[] = [];
-    for (const [sentence, statement] of Object.entries(invariants)) {
-      const broken = (await selected(session, statement))?.slice(0, SHOWN);
-      if (broken === undefined || isDeepStrictEqual(broken, this.broken.get(sentence))) continue;
-      this.broken.set(sentence, broken);
-      notes.push({ kind: 'invariant', sentence, broken });
+    for (const [sentence, query] of Object.entries(invariants)) {
+      const result = await select(session, query);
+      notes.push(
+        ...this.results.update(sentence, 'cause' in result ? result : result.slice(0, MAX_SHOWN_ROWS)),
+      );
     }
     return notes;
   }
 }
 
-async function selected(session: AdminSession, statement: string): Promise<readonly Row[] | null> {
-  await session.send(statement);
+async function select(session: AdminSession, query: string): Promise<readonly Row[] | Unavailable> {
+  await session.send(query);
   const response = session.answer();
   if (response?.kind === 'rows') return rowsOf(response);
-  if (response?.kind === 'error' && UNSEEN.has(response.code)) return null;
-  const wrong =
-    response === null ? 'it waits' : response.kind === 'error' ? response.message : 'it selects nothing';
-  throw new ProgramError(`database query, '${statement}': ${wrong}`, null);
+  const error = response?.kind === 'error' ? response : null;
+  if (error?.code === ER_NO_SUCH_TABLE) return { cause: 'missing', message: error.message };
+  if (error?.code === ER_LOCK_WAIT_TIMEOUT)
+    return { cause: 'locked', message: 'a client has locked one of its tables' };
+  const problem = error?.message ?? (response === null ? 'it blocks' : 'it is no SELECT');
+  throw new ProgramError(`database query, '${query}': ${problem}`, null);
 }

@@ -101,6 +101,18 @@ export class Backend {
     return length < 0 ? null : row.toString('utf8', 6, 6 + length);
   }
 
+  /** Shows the server that the client has gone. Its responses can still be read. */
+  closeInput(): Promise<void> {
+    return new Promise((resolve) => {
+      this.socket.once('close', () => resolve()).end(resolve);
+    });
+  }
+
+  /** Resolves when its process has ended. */
+  async closed(): Promise<void> {
+    while (!this.isClosed) await this.changed(50);
+  }
+
   close(): void {
     this.socket.destroy();
   }

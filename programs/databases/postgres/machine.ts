@@ -22,6 +22,10 @@ const SERVICE_MICROS = [50, 2000] as const;
 /** After so many real milliseconds without an answer, it is asked whether the session waits. */
 const TIMEOUT_MS = { first: 1, most: 50 };
 
+/** SQLSTATE codes of a refused connection. */
+const UNKNOWN_ROLE = '28000';
+const UNKNOWN_DATABASE = '3D000';
+
 /** A session, and what its process does. */
 interface Seen {
   readonly session: Session;
@@ -58,6 +62,8 @@ export class DatabaseMachine {
   private readonly tasks: RealTasks;
   private readonly late: AsyncCommits;
   private alarm: Timer | null = null;
+  /** Whether a transaction may have committed since the last check. One step can have several. */
+  private hasUncheckedCommit = false;
 
   constructor(data: DatabaseData, program: RunningProgram, watched: WatchedState) {
     this.data = data;
@@ -72,7 +78,7 @@ export class DatabaseMachine {
     const session = new Session(this.opened, socket);
     this.sessions.push(session);
     socket.on('close', () => {
-      this.enqueue(() => this.end(session));
+      this.enqueue(() => this.disconnect(session));
     });
     this.attach(session);
   }
@@ -95,6 +101,12 @@ export class DatabaseMachine {
       return;
     }
     for (const session of [...this.sessions]) await this.end(session);
+    const { server } = this.data;
+    if (server === null || !(await server.losesStateInCrash())) return;
+    // Otherwise real time would decide how much of the log is on the disk.
+    await server.flush();
+    this.watched.close();
+    await server.restart();
   }
 
   private enqueue(work: () => Promise<void>): void {
@@ -104,12 +116,19 @@ export class DatabaseMachine {
       if (this.data.server === null) return;
       await this.resumeBlocked();
       await this.deliver();
-      for (const news of await this.watched.look(this.data.server)) this.program.kernel.note(news);
+      await this.check();
       await this.late.follow((task) => {
         this.enqueue(task);
       });
       this.setAlarm();
     });
+  }
+
+  /** Runs the queries of the node's state and invariants. */
+  private async check(): Promise<void> {
+    this.hasUncheckedCommit = false;
+    if (this.data.server === null) return;
+    for (const note of await this.watched.check(this.data.server)) this.program.kernel.note(note);
   }
 
   private get now(): number {
@@ -132,6 +151,7 @@ export class DatabaseMachine {
         await this.end(session);
         return;
       }
+      if (this.hasUncheckedCommit) await this.check();
       await this.late.expect(exchange);
       backend.send(exchange);
       await this.answer(session);
@@ -167,12 +187,18 @@ export class DatabaseMachine {
       return this.isDone(session);
     };
     let isDone = await isOpen();
-    if (isDone && session.isRefused && (await server.admit(user))) isDone = await isOpen();
+    if (isDone && session.refusal === UNKNOWN_ROLE && (await server.admit(user))) isDone = await isOpen();
+    if (isDone && session.refusal === UNKNOWN_DATABASE && (await server.provide(database)))
+      isDone = await isOpen();
+    if (isDone && session.refusal === null) await server.connected(database);
     if (isDone) this.forwardResponse(session);
   }
 
   private async answer(session: Session): Promise<void> {
-    if (await this.isDone(session)) this.forwardResponse(session);
+    if (!(await this.isDone(session))) return;
+    this.forwardResponse(session);
+    // The server now reads the end of its input, and rolls back an open transaction.
+    if (session.isAbandoned) await session.backend?.closed();
   }
 
   /** Waits until the server has answered, or until it cannot before others go on. */
@@ -201,6 +227,8 @@ export class DatabaseMachine {
   /** The answer goes to the client. */
   private forwardResponse(session: Session): void {
     this.traceStatements(session);
+    this.hasUncheckedCommit ||=
+      session.backend?.isReady === true && String(session.backend.heard.at(-1)?.body) === 'I';
     this.reply(session, session.backend?.take() ?? []);
   }
 
@@ -243,12 +271,14 @@ export class DatabaseMachine {
     const machine = this.data.server?.machine;
     if (machine === undefined || backend === null || !machine.process(backend.pid).hasLogged) return 0;
     machine.clear(backend.pid, 'logged');
+    this.data.server?.written();
     return this.program.files.disk.syncMicros();
   }
 
   /** Sessions that have waited go on, one by one, in the order in which they came. */
   private async resumeBlocked(): Promise<void> {
     for (let next = this.nextFree(); next !== null; next = this.nextFree()) {
+      if (this.hasUncheckedCommit) await this.check();
       signal(next.state.real, 'SIGCONT');
       await this.answer(next.session);
       await this.serve(next.session);
@@ -334,6 +364,13 @@ export class DatabaseMachine {
     this.data.server?.machine.signal(pid, 'SIGINT', 'SIGCONT');
     while (!session.isAnswered) await session.backend?.changed(50);
     await this.answer(session);
+  }
+
+  /** The server does not notice that a client is gone while its statement is blocked: the statement completes, and may commit. */
+  private async disconnect(session: Session): Promise<void> {
+    if (session.waitsSince === null || session.backend?.isClosed !== false) return this.end(session);
+    session.isAbandoned = true;
+    await session.backend.closeInput();
   }
 
   private async end(session: Session): Promise<void> {

@@ -208,6 +208,6 @@ it('names a column of the state that is not there', async () => {
   );
   const divided = { 'one that holds': 'select 1 where false', another: 'select 1 / (id - 1) from accounts' };
   await expect(postgres({ schema: SCHEMA, invariants: divided }).load()).rejects.toThrow(
-    /'select 1 where false; select 1 .* from accounts': division by zero/,
+    /'select 1 \/ \(id - 1\) from accounts': division by zero/,
   );
 });

@@ -13,7 +13,7 @@ import { DatabaseData, DatabaseMachine } from './machine.ts';
 import { invariant } from '../shared/invariants.ts';
 import { expectMigrate, resolveMigration } from '../shared/migration/migration.ts';
 import type { MigrateCommand } from '../shared/migration/migration.ts';
-import { schemaFiles } from '../shared/schema-files.ts';
+import { schemaFiles } from '../shared/schema/schema-files.ts';
 import { SchemaError } from './load-schema.ts';
 import { Template } from './template.ts';
 import type { Beginning } from './template.ts';
@@ -21,8 +21,10 @@ import { WatchedState } from './watched-state.ts';
 
 /** Options of {@link postgres}. */
 export interface PostgresOptions {
+  /** The name of the database that has the schema. Default: the first name other than `postgres` that a client uses. */
+  readonly database?: string;
   /**
-   * SQL that creates the tables and initial rows: a file, a folder of migrations that run in the order of their names,
+   * SQL that creates the tables and initial rows: a file, a folder of migrations that run in their tool's order,
    * or a list of these. Default: an empty database.
    */
   readonly schema?: string | readonly string[];
@@ -68,9 +70,11 @@ interface Running {
  * ```
  */
 export function postgres(options: PostgresOptions = {}): ProgramProcess {
-  expectKnown('postgres', options, ['schema', 'migrate', 'state', 'invariants']);
-  const { schema, migrate, state = null, invariants = {} } = options;
+  expectKnown('postgres', options, ['database', 'schema', 'migrate', 'state', 'invariants']);
+  const { database, schema, migrate, state = null, invariants = {} } = options;
   expectMigrate('postgres', migrate);
+  if (database !== undefined && (typeof database !== 'string' || database === ''))
+    throw new TypeError("postgres: database must be a name, such as 'shop'");
   const calledHere = new Error('called here');
   /** What goes on in this run, by the names of nodes. */
   const running = new Map<string, Running>();
@@ -108,7 +112,9 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
     };
     inSchema = files.schema.map(({ file }) => file);
     const digest = digestOf(files);
-    const template = await awake(() => templateOf({ ...files, watched: { state, invariants } }, digest));
+    const template = await awake(() =>
+      templateOf({ ...files, database, watched: { state, invariants } }, digest),
+    );
     return {
       digest: digest + template.migrated,
       hasAssertions: false,

@@ -15,6 +15,12 @@ export const OWN = 'lockstep';
 /** The one that the schema makes, until a client gives it another name. */
 export const FIRST = 'postgres';
 
+/** Selects from `pg_database` the databases in which clients have data. */
+export const OF_CLIENTS = `datallowconn and not datistemplate and datname <> '${OWN}'`;
+
+const HAS_VOLATILE_STATE = `select 1 from pg_class where case relkind
+  when 'S' then relpersistence <> 't' and pg_sequence_last_value(oid) is not null else relpersistence = 'u' end limit 1`;
+
 /** Data that were written down in good order, of which each run gets a copy. */
 export interface Data {
   /** Where they are. */
@@ -23,6 +29,8 @@ export interface Data {
   readonly database: string;
   /** Whether some sessions confirm commits before they are written. */
   readonly confirmsEarly: boolean;
+  /** Whether the first client to name another database than `postgres` decides which one `database` is. */
+  readonly isUnnamed: boolean;
 }
 
 /** How a server begins. */
@@ -34,14 +42,16 @@ interface Start {
 /** A server that runs. */
 export class Server {
   readonly machine: MachineFile;
-  /** The database that the clients use. */
-  readonly database: string;
+  /** The database that has the schema, and that invariants query. */
+  database: string;
   /** Whether some sessions may confirm commits before they are written. */
   confirmsEarly: boolean;
   private readonly supervisor: ServerSupervisor;
   private readonly name: string;
   /** The simulator's own session. Most runs need none. */
   private control: Backend | null = null;
+  private isUnnamed: boolean;
+  private hasWritten = false;
 
   private constructor(supervisor: ServerSupervisor, name: string, machine: MachineFile, data?: Data) {
     this.supervisor = supervisor;
@@ -49,6 +59,7 @@ export class Server {
     this.machine = machine;
     this.database = data?.database ?? FIRST;
     this.confirmsEarly = data?.confirmsEarly ?? false;
+    this.isUnnamed = data?.isUnnamed ?? false;
   }
 
   static async start(supervisor: ServerSupervisor, name: string, { data }: Start): Promise<Server> {
@@ -90,11 +101,66 @@ export class Server {
     return this.control.ask(statement);
   }
 
+  /** Like {@link ask}, in a short session of this database. */
+  async askIn(database: string, statement: string): Promise<string | null> {
+    const session = await this.session(database);
+    try {
+      return await session.ask(statement);
+    } finally {
+      await session.closeInput();
+      await session.closed();
+    }
+  }
+
   /** Makes a user who may do everything. Returns false if there is one of that name. */
   async admit(user: string): Promise<boolean> {
     if (await this.isThere('pg_roles', 'rolname', user)) return false;
     await this.ask(`create role ${identifier(user)} login superuser`);
     return true;
+  }
+
+  /** Renames the database that has the schema. It must have no sessions. */
+  async rename(name: string): Promise<void> {
+    if (name === this.database) return;
+    await this.ask(`alter database ${identifier(this.database)} rename to ${identifier(name)}`);
+    this.database = name;
+  }
+
+  /** A client names a database that does not exist. Returns whether it does now. */
+  async provide(database: string): Promise<boolean> {
+    if (database === FIRST) await this.ask(`create database ${FIRST}`);
+    else if (this.isUnnamed && !this.hasWritten) {
+      // ALTER DATABASE refuses while a session is connected, such as that of a readiness check.
+      await this.ask(
+        `update pg_database set datname = ${literal(database)} where datname = ${literal(FIRST)}`,
+      );
+      this.database = database;
+      this.isUnnamed = false;
+    } else return false;
+    return true;
+  }
+
+  /** A client has connected. If `postgres` is empty, it has only served to create the database that invariants are about. */
+  async connected(database: string): Promise<void> {
+    if (!this.isUnnamed || database === FIRST || database === 'template1') return;
+    this.isUnnamed = false;
+    if ((await this.askIn(FIRST, 'select 1 from pg_stat_user_tables limit 1')) === null)
+      this.database = database;
+  }
+
+  /** A client has changed data. */
+  written(): void {
+    this.hasWritten = true;
+  }
+
+  /** Whether crash recovery changes committed state: it empties unlogged tables, and sequences skip values. */
+  async losesStateInCrash(): Promise<boolean> {
+    const databases = await this.ask(
+      `select json_agg(datname order by oid) from pg_database where ${OF_CLIENTS}`,
+    );
+    for (const database of JSON.parse(databases ?? '[]') as readonly string[])
+      if ((await this.askIn(database, HAS_VOLATILE_STATE)) !== null) return true;
+    return false;
   }
 
   async isThere(table: string, column: string, name: string): Promise<boolean> {
@@ -171,9 +237,21 @@ export class Server {
 
   /** The database that the schema makes. */
   first(): EmptyDatabase {
+    const { database: name } = this;
     const { kind, folder } = this.supervisor;
-    const place = ['-h', join(folder, this.name), '-p', String(PORT), '-U', 'postgres', '-d', FIRST];
-    return { programs: kind.programs, place, folder, session: () => this.session(FIRST) };
+    // A plain name could be taken for a connection string.
+    const database = `dbname='${name.replace(/['\\]/g, '\\$&')}'`;
+    const psqlArguments = [
+      '-h',
+      join(folder, this.name),
+      '-p',
+      String(PORT),
+      '-U',
+      'postgres',
+      '-d',
+      database,
+    ];
+    return { name, programs: kind.programs, psqlArguments, session: () => this.session(name) };
   }
 
   /** Ends it in good order, so that its data can be copied. */

@@ -24,6 +24,8 @@ export class Session {
   transaction: number | null = null;
   /** When the last answer leaves. */
   answersAt = 0;
+  /** Whether its client has disconnected while a statement was blocked. */
+  isAbandoned = false;
   private opening: Buffer | null = Buffer.alloc(0);
   private readonly reader = new MessageReader();
   /** What the server was told last, but for rows to copy. */
@@ -84,11 +86,10 @@ export class Session {
     this.expected = null;
   }
 
-  /** Whether the server lets this user have no session: there may be none of that name. */
-  get isRefused(): boolean {
-    return (
-      this.backend?.heard.some(({ kind, body }) => kind === 'E' && fieldOf(body, 'C') === '28000') === true
-    );
+  /** The SQLSTATE of the error with which the server has refused the connection; null if it has not. */
+  get refusal(): string | null {
+    const error = this.backend?.heard.find(({ kind }) => kind === 'E');
+    return error === undefined ? null : fieldOf(error.body, 'C');
   }
 
   /** Whether the server has said all that it says to what it was told last. */

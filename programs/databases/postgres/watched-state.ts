@@ -1,85 +1,88 @@
-import { isDeepStrictEqual } from 'node:util';
 import { ProgramError } from '../../runtime/program-error.ts';
+import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
+import type { InvariantNote, Row, Unavailable, Watched } from '../shared/invariants.ts';
 import type { Backend } from './backend.ts';
-import type { InvariantNote, Row, Watched } from '../shared/invariants.ts';
 import type { Server } from './server.ts';
 import { fieldOf } from './statements.ts';
 
-/** The code of an error: a table is not there. Programs often make theirs when they start. */
-const NO_TABLE = '42P01';
-const CANCELLED = '57014';
-/** So many rows say enough of what is broken. */
-const SHOWN = 3;
+/** SQLSTATE codes. Programs often create their tables when they start. */
+const UNDEFINED_TABLE = '42P01';
+const QUERY_CANCELED = '57014';
 
-/** What some statements return at any time, asked together in a session of its own. */
+type Result = readonly Row[] | Unavailable;
+
+/** Runs the queries of `state` and `invariants` in a session of its own. */
 export class WatchedState {
-  /** Undefined: nothing is known yet. */
+  /** The result of `state`; undefined while there is none. */
   rows: unknown = undefined;
   private readonly hasState: boolean;
   private readonly sentences: readonly string[];
-  private readonly statements: readonly string[];
-  /** The rows that break each sentence, once that is known. */
-  private readonly broken = new Map<string, readonly Row[]>();
+  private readonly queries: readonly string[];
+  private readonly results = new InvariantResults();
   private backend: Backend | null = null;
+  private database = '';
 
   constructor({ state, invariants }: Watched) {
     this.hasState = state !== null;
     this.sentences = Object.keys(invariants);
-    this.statements = [...(state === null ? [] : [state]), ...Object.values(invariants)].map((statement) =>
-      statement.trim().replace(/;$/, ''),
+    this.queries = [...(state === null ? [] : [state]), ...Object.values(invariants)].map((query) =>
+      query.trim().replace(/;$/, ''),
     );
   }
 
   /**
-   * Returns what has become known of the invariants.
+   * Updates the state, and returns a note for each invariant whose result has changed.
    *
-   * @throws {ProgramError} if the server rejects a statement
+   * @throws {ProgramError} if the server rejects a query
    */
-  async look(server: Server): Promise<readonly InvariantNote[]> {
-    if (this.statements.length === 0) return [];
-    if (this.backend === null || this.backend.isClosed) this.backend = await server.session(server.database);
+  async check(server: Server): Promise<readonly InvariantNote[]> {
+    if (this.queries.length === 0) return [];
+    const all = this.queries.map((_, at) => at);
+    // One round trip is the usual case. If it fails, one query must not keep the others from running.
+    const together = await this.run(server, all);
+    const results: Result[] = Array.isArray(together) ? together : [];
+    for (const at of all.slice(results.length)) {
+      const alone = all.length === 1 ? together : await this.run(server, [at]);
+      if (alone instanceof Error)
+        throw new ProgramError(`database query, '${this.queries[at] ?? ''}': ${alone.message}`, null);
+      results.push(Array.isArray(alone) ? (alone[0] ?? []) : alone);
+    }
+    const state = this.hasState ? results.shift() : undefined;
+    if (state !== undefined && !('cause' in state)) this.rows = state;
+    else if (state?.cause === 'missing') this.rows = undefined;
+    return this.sentences.flatMap((sentence, at) => this.results.update(sentence, results[at] ?? []));
+  }
+
+  close(): void {
+    this.backend?.close();
+  }
+
+  private async run(
+    server: Server,
+    queries: readonly number[],
+  ): Promise<(readonly Row[])[] | Unavailable | Error> {
+    if (this.backend === null || this.backend.isClosed || this.database !== server.database) {
+      this.close();
+      this.database = server.database;
+      this.backend = await server.session(server.database);
+    }
     const { backend } = this;
-    const { text, endsAt } = this.question();
-    backend.send([{ kind: 'Q', body: Buffer.from(`${text}\0`) }]);
-    while (!(await backend.isReadyWithin(5))) {
-      // A client has locked the table: its state stays as it was seen last.
-      if (await server.isWaiting(backend.pid)) server.machine.signal(backend.pid, 'SIGINT');
-    }
-    const answers = backend.take();
-    const error = answers.find(({ kind }) => kind === 'E')?.body;
-    const code = error === undefined ? null : fieldOf(error, 'C');
-    if (code === CANCELLED) return [];
-    if (error !== undefined && code !== NO_TABLE) {
-      // Only mistakes in the text have a place there. An error of its execution can be of any statement.
-      const at = Number(fieldOf(error, 'P')) || Infinity;
-      const statement = this.statements[endsAt.findIndex((end) => at <= end)] ?? this.statements.join('; ');
-      throw new ProgramError(`database query, '${statement}': ${fieldOf(error, 'M')}`, null);
-    }
-    const row = answers.find(({ kind }) => kind === 'D')?.body;
-    const found =
-      row === undefined ? [] : (JSON.parse(row.toString('utf8', 6)) as readonly (readonly Row[])[]);
-    if (this.hasState) this.rows = found[0];
-    return row === undefined ? [] : this.news(found.slice(this.hasState ? 1 : 0));
-  }
-
-  /** All statements as one, and where each of them ends, in characters. */
-  private question(): { readonly text: string; readonly endsAt: readonly number[] } {
-    const endsAt: number[] = [];
-    let text = 'select json_build_array(';
-    for (const [at, statement] of this.statements.entries()) {
-      const limit = this.hasState && at === 0 ? '' : ` limit ${SHOWN}`;
-      text += `${at === 0 ? '' : ', '}(select coalesce(json_agg(watched), '[]') from (select * from (${statement}\n) asked${limit}) watched)`;
-      endsAt.push([...text].length);
-    }
-    return { text: `${text})`, endsAt };
-  }
-
-  private news(broken: readonly (readonly Row[])[]): readonly InvariantNote[] {
-    return this.sentences.flatMap((sentence, at) => {
-      const [rows = [], before] = [broken[at], this.broken.get(sentence)];
-      if (before !== undefined && isDeepStrictEqual(rows, before)) return [];
-      this.broken.set(sentence, rows);
-      return { kind: 'invariant', sentence, broken: rows } as const;
+    const selects = queries.map((at) => {
+      const limit = this.hasState && at === 0 ? '' : ` limit ${MAX_SHOWN_ROWS}`;
+      return `(select coalesce(json_agg(watched), '[]') from (select * from (${this.queries[at] ?? ''}\n) asked${limit}) watched)`;
     });
+    backend.send([{ kind: 'Q', body: Buffer.from(`select json_build_array(${selects.join(', ')})\0`) }]);
+    while (!(await backend.isReadyWithin(5)))
+      if (await server.isWaiting(backend.pid)) server.machine.signal(backend.pid, 'SIGINT');
+    const messages = backend.take();
+    const error = messages.find(({ kind }) => kind === 'E')?.body;
+    const row = messages.find(({ kind }) => kind === 'D')?.body;
+    if (row !== undefined) return JSON.parse(row.toString('utf8', 6)) as (readonly Row[])[];
+    // A client can terminate this session like any other.
+    if (error === undefined || backend.isClosed)
+      return { cause: 'locked', message: 'its session was terminated' };
+    const [code, message] = [fieldOf(error, 'C'), fieldOf(error, 'M')];
+    if (code === QUERY_CANCELED) return { cause: 'locked', message: 'a client has locked one of its tables' };
+    return code === UNDEFINED_TABLE ? { cause: 'missing', message } : new Error(message);
   }
 }

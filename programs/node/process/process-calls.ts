@@ -73,7 +73,11 @@ export function loadEnvFile(path: unknown = '.env'): void {
 function dlopen(module: { exports: unknown }, filename: string): void {
   const { loader, files } = program();
   const path = files.resolved(filename);
-  module.exports = loadAddon({ path, realPath: loader?.realPath(path) ?? null, importers: loader?.importers() ?? [] });
+  module.exports = loadAddon({
+    path,
+    realPath: loader?.realPath(path) ?? null,
+    importers: loader?.importers() ?? [],
+  });
 }
 
 function chdir(directory: unknown): void {

@@ -10,12 +10,18 @@ import { cacheResult, cachedResult, keyOf } from './pure-calls.ts';
 type Call = (this: unknown, ...args: unknown[]) => unknown;
 
 /** The virtual duration of an asynchronous call, drawn from the seed. */
-const DURATION_MICROS = { expensive: [10 * MILLISECOND, 100 * MILLISECOND], other: [100, MILLISECOND] } as const;
+const DURATION_MICROS = {
+  expensive: [10 * MILLISECOND, 100 * MILLISECOND],
+  other: [100, MILLISECOND],
+} as const;
 /** In real time. */
 const TIMEOUT_MS = 120_000;
 
 /** How each asynchronous expensive function has responded, so that a cached result is delivered in the same form. */
-const forms = new Map<string, { readonly kind: 'promise' } | { readonly kind: 'callback'; readonly noError: unknown }>();
+const forms = new Map<
+  string,
+  { readonly kind: 'promise' } | { readonly kind: 'callback'; readonly noError: unknown }
+>();
 const wrappedPrototypes = new WeakSet<object>();
 
 /** The exports of a real addon, for one start of a program. `id`: identifies its file. */
@@ -29,7 +35,8 @@ export function wrapAddon(real: unknown, name: string, id: string, rules: AddonR
       return [key, wrapFunction(value as Call, `${name}.${key}`, `${id} ${key}`, rule ?? {})];
     }
     // napi-rs groups functions in namespaces.
-    const isNamespace = typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
+    const isNamespace =
+      typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
     return [key, isNamespace ? wrapAddon(value, `${name}.${key}`, `${id} ${key}`, {}) : value];
   });
   return Object.fromEntries(entries) as object;
@@ -40,7 +47,9 @@ function wrapFunction(real: Call, name: string, id: string, rule: CallRule): Cal
   return new Proxy(real, {
     // Lockstep's own process may use the same addon.
     apply: (_real, self, args: unknown[]) =>
-      isRunning() ? call((...given) => Reflect.apply(real, self, given), args, { name, id, rule }) : Reflect.apply(real, self, args),
+      isRunning()
+        ? call((...given) => Reflect.apply(real, self, given), args, { name, id, rule })
+        : Reflect.apply(real, self, args),
   });
 }
 
@@ -117,10 +126,13 @@ function later<T>(work: Promise<T>, { name, rule }: Callee, deliver: (result: T)
   let outcome: { readonly result: T } | undefined;
   void waitedFor(async () => {
     let timer: NodeJS.Timeout | undefined;
-    const timeout = new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), TIMEOUT_MS)));
+    const timeout = new Promise<undefined>(
+      (resolve) => (timer = setTimeout(() => resolve(undefined), TIMEOUT_MS)),
+    );
     outcome = await Promise.race([work.then((result) => ({ result })), timeout]);
     clearTimeout(timer);
-    if (outcome === undefined) termination.refuse(unsupportedError(`the native function ${name}`, hint, later));
+    if (outcome === undefined)
+      termination.refuse(unsupportedError(`the native function ${name}`, hint, later));
   });
   const [min, max] = DURATION_MICROS[rule.isExpensive ? 'expensive' : 'other'];
   afterWork(name, kernel.random.int(min, max), () => outcome && deliver(outcome.result));

@@ -26,10 +26,22 @@ beforeAll(() => {
   mkdirSync(FOLDER, { recursive: true });
   cpSync(join(import.meta.dirname, 'testing/use-addons.mjs'), FILE);
   const packages = Object.entries(VERSIONS).map((entry) => entry.join('@'));
-  execFileSync('npm', ['install', '--prefix', FOLDER, '--ignore-scripts', '--no-audit', '--no-fund', ...packages]);
+  execFileSync('npm', [
+    'install',
+    '--prefix',
+    FOLDER,
+    '--ignore-scripts',
+    '--no-audit',
+    '--no-fund',
+    ...packages,
+  ]);
 }, 300_000);
 
-async function run(name: string, seed = 1, options: ProgramOptions = {}): Promise<{ result: unknown; hash: string }> {
+async function run(
+  name: string,
+  seed = 1,
+  options: ProgramOptions = {},
+): Promise<{ result: unknown; hash: string }> {
   let result: unknown;
   const { hash } = await simulate(seed, async (world) => {
     await world.start('app', program(FILE, options));
@@ -53,7 +65,9 @@ it('computes what plain Node does, also from the cache', async () => {
 it('draws salts and durations from the seed', async () => {
   const [first, other] = [await run('salted'), await run('salted', 2)];
   expect(await run('salted')).toEqual(first);
-  const results = [first, other].flatMap(({ result }) => result as { made: string; verdicts: boolean[]; elapsed: number }[]);
+  const results = [first, other].flatMap(
+    ({ result }) => result as { made: string; verdicts: boolean[]; elapsed: number }[],
+  );
   expect(new Set(results.map(({ made }) => made)).size).toBe(12);
   expect(results.map(({ verdicts }) => verdicts)).toEqual(results.map(() => [true, false]));
   expect(results.at(-1)?.elapsed).toBeGreaterThanOrEqual(30);

@@ -57,7 +57,9 @@ export const KNOWN_ADDONS: ReadonlyMap<string, AddonRules> = new Map([
       }),
     },
   ],
-  ...['@node-rs/crc32', '@node-rs/xxhash', '@css-inline/css-inline', 'lz4-napi', 'snappy'].map((name) => [name, {}] as const),
+  ...['@node-rs/crc32', '@node-rs/xxhash', '@css-inline/css-inline', 'lz4-napi', 'snappy'].map(
+    (name) => [name, {}] as const,
+  ),
 ]);
 
 /** Packages that only make JavaScript faster, and whose users fall back to that. Their refusal is not worth a report. */
@@ -71,4 +73,8 @@ export const OPTIONAL_ADDONS: ReadonlySet<string> = new Set([
 ]);
 
 /** Packages that search for `.node` files. They would search the simulated machine, which is always Linux on x64. */
-export const ADDON_FINDERS: readonly string[] = ['bindings', 'node-gyp-build', 'node-gyp-build-optional-packages'];
+export const ADDON_FINDERS: readonly string[] = [
+  'bindings',
+  'node-gyp-build',
+  'node-gyp-build-optional-packages',
+];

@@ -29,7 +29,8 @@ const FILES = {
   'node_modules/bufferutil/index.js': "require('node-gyp-build')(__dirname);",
   'node_modules/bufferutil/package.json': '{}',
   'node_modules/@prisma/client/index.js': "require('./runtime/library.js');",
-  'node_modules/@prisma/client/runtime/library.js': "process.dlopen({}, `${__dirname}/libquery_engine.so.node`);",
+  'node_modules/@prisma/client/runtime/library.js':
+    'process.dlopen({}, `${__dirname}/libquery_engine.so.node`);',
 };
 for (const [name, text] of Object.entries(FILES)) {
   mkdirSync(dirname(join(root, name)), { recursive: true });
@@ -37,7 +38,10 @@ for (const [name, text] of Object.entries(FILES)) {
 }
 
 it.each([
-  ['gallery', "the native addon images (imported by gallery < app.js), which is not simulated. If it only computes, allow it: program(…, { addons: ['images'] })"],
+  [
+    'gallery',
+    "the native addon images (imported by gallery < app.js), which is not simulated. If it only computes, allow it: program(…, { addons: ['images'] })",
+  ],
   ['argon2', `Loading it crashes Node ${process.version} with SIGKILL`],
   ['serial', 'the native addon serial (imported by app.js)'],
   ['prebuilt', 'the native addon prebuilt (imported by app.js)'],
@@ -59,13 +63,20 @@ it('reports a refusal that the program catches, unless the addon is optional', a
   await runToEnd(world);
   expect(world.result().violation).toBeNull();
   expect(observer.findings(world.result()).findings).toMatchObject([
-    { kind: 'addon-refused', text: 'app was refused the native addon images (imported by gallery < catches.js)' },
+    {
+      kind: 'addon-refused',
+      text: 'app was refused the native addon images (imported by gallery < catches.js)',
+    },
   ]);
 });
 
 it('asks for the binary of the real machine', () => {
   const mac = { platform: 'darwin', arch: 'arm64', isMusl: false };
-  expect(forHost('@node-rs/argon2-linux-x64-gnu/package.json', mac)).toBe('@node-rs/argon2-darwin-arm64/package.json');
-  expect(forHost('lz4-linux-x64-gnu', { platform: 'linux', arch: 'arm64', isMusl: true })).toBe('lz4-linux-arm64-musl');
+  expect(forHost('@node-rs/argon2-linux-x64-gnu/package.json', mac)).toBe(
+    '@node-rs/argon2-darwin-arm64/package.json',
+  );
+  expect(forHost('lz4-linux-x64-gnu', { platform: 'linux', arch: 'arm64', isMusl: true })).toBe(
+    'lz4-linux-arm64-musl',
+  );
   expect(forHost('./lib-linux-x64-gnu', mac)).toBe('./lib-linux-x64-gnu');
 });

@@ -53,11 +53,21 @@ export function addonFinder(finderName: string): (sought?: unknown) => unknown {
     const isFolder = finderName !== 'bindings' && typeof sought === 'string';
     const [caller = '/'] = importers;
     const real = isFolder ? loader?.realPath(posix.join(sought, 'package.json')) : loader?.realPath(caller);
-    const name = expectAllowed(isFolder ? posix.join(sought, 'package.json') : caller, isFolder ? [] : importers, find, importers);
+    const name = expectAllowed(
+      isFolder ? posix.join(sought, 'package.json') : caller,
+      isFolder ? [] : importers,
+      find,
+      importers,
+    );
     if (typeof real !== 'string') throw refusal(name, 'It is no file of the project.', find);
     const root = packageRootOf(dirname(real));
     const options = typeof sought === 'string' ? { bindings: sought } : (sought as object | undefined);
-    const addon = loadReal(name, real, finderName, finderName === 'bindings' ? { ...options, module_root: root } : root);
+    const addon = loadReal(
+      name,
+      real,
+      finderName,
+      finderName === 'bindings' ? { ...options, module_root: root } : root,
+    );
     return wrapAddon(addon, name, root, KNOWN_ADDONS.get(name) ?? {});
   };
 }
@@ -76,10 +86,15 @@ const probed = new Map<string, string | null>();
  */
 function loadReal(name: string, from: string, specifier: string, argument: unknown = null): unknown {
   const call = JSON.stringify([from, specifier, argument]);
-  if (!probed.has(call)) probed.set(call, spawnSync(process.execPath, ['-e', PROBE, call], { stdio: 'ignore' }).signal);
+  if (!probed.has(call))
+    probed.set(call, spawnSync(process.execPath, ['-e', PROBE, call], { stdio: 'ignore' }).signal);
   const signal = probed.get(call);
   if (signal !== null)
-    throw refusal(name, `Loading it crashes Node ${process.version} with ${signal}, also without Lockstep: use a newer Node, or rebuild it.`, loadReal);
+    throw refusal(
+      name,
+      `Loading it crashes Node ${process.version} with ${signal}, also without Lockstep: use a newer Node, or rebuild it.`,
+      loadReal,
+    );
   const exported: unknown = createRequire(from)(specifier);
   return argument === null ? exported : (exported as (argument: unknown) => unknown)(argument);
 }
@@ -97,7 +112,8 @@ function packageOf(path: string): string | null {
   const real = loader?.realPath(path) ?? null;
   if (real === null || loader?.project.layout.isOwn(real) !== false) return null;
   if (!packageNames.has(real)) {
-    const [folder = '', installedAs = ''] = /^.*[/\\]node_modules[/\\]((?:@[^/\\]+[/\\])?[^/\\]+)/.exec(real) ?? [];
+    const [folder = '', installedAs = ''] =
+      /^.*[/\\]node_modules[/\\]((?:@[^/\\]+[/\\])?[^/\\]+)/.exec(real) ?? [];
     packageNames.set(real, manifestIn(folder).name ?? installedAs);
   }
   return packageNames.get(real) ?? null;
@@ -121,12 +137,18 @@ function expectAllowed(
   if (KNOWN_ADDONS.has(name) || loader?.project.addons.includes(name) === true) return name;
   const outside = chain.filter((each) => owner === null || ![owner, holder].includes(packageOf(each)));
   const own = outside.findIndex((each) => packageOf(each) === null);
-  const route = new Set((own < 0 ? outside : outside.slice(0, own + 1)).map((each) => packageOf(each) ?? posix.relative(program().files.directory, each)));
+  const route = new Set(
+    (own < 0 ? outside : outside.slice(0, own + 1)).map(
+      (each) => packageOf(each) ?? posix.relative(program().files.directory, each),
+    ),
+  );
   const addon = route.size === 0 ? name : `${name} (imported by ${[...route].join(' < ')})`;
   const hint = /query_engine/.test(path)
     ? PRISMA_HINT
     : `If it only computes, allow it: program(…, { addons: ['${name}'] }). Otherwise replace it with a module of your own: program(…, { replace: { '${name}': './mock.js' } }).`;
-  throw OPTIONAL_ADDONS.has(name) ? unsupportedError(`the native addon ${addon}`, hint, callee) : refusal(addon, hint, callee);
+  throw OPTIONAL_ADDONS.has(name)
+    ? unsupportedError(`the native addon ${addon}`, hint, callee)
+    : refusal(addon, hint, callee);
 }
 
 function manifestNameAt(path: string): string | undefined {

@@ -20,7 +20,19 @@ it('does not cache calls with arguments that are no plain data', () => {
 });
 
 it('gives different arguments different keys', () => {
-  const value = fc.constantFrom<unknown>('1', 1, '', '1,"1":1', null, undefined, 'null', Uint8Array.of(1), '<01>', [1], { 0: 1 });
+  const value = fc.constantFrom<unknown>(
+    '1',
+    1,
+    '',
+    '1,"1":1',
+    null,
+    undefined,
+    'null',
+    Uint8Array.of(1),
+    '<01>',
+    [1],
+    { 0: 1 },
+  );
   const args = fc.array(value, { maxLength: 2 });
   fc.assert(
     fc.property(args, args, (one, other) => {

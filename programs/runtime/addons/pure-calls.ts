@@ -17,7 +17,8 @@ export function keyOf(name: string, args: readonly unknown[]): string | null {
 
 function canonical(value: unknown, depth: number): string | null {
   if (typeof value === 'string') return JSON.stringify(value);
-  if (value === null || ['number', 'boolean', 'undefined'].includes(typeof value)) return String(value as number);
+  if (value === null || ['number', 'boolean', 'undefined'].includes(typeof value))
+    return String(value as number);
   if (types.isUint8Array(value)) return `<${Buffer.from(value).toString('hex')}>`;
   if (typeof value !== 'object' || depth > 1) return null;
   const prototype: unknown = Object.getPrototypeOf(value);
@@ -49,14 +50,18 @@ export function cachedResult(key: string | null): Result | undefined {
 
 /** Keeps a result, if it is a boolean, a short string or a short buffer. */
 export function cacheResult(key: string | null, result: unknown): void {
-  const isShort = (typeof result === 'string' || Buffer.isBuffer(result)) && result.length <= MAX_RESULT_BYTES;
+  const isShort =
+    (typeof result === 'string' || Buffer.isBuffer(result)) && result.length <= MAX_RESULT_BYTES;
   if (key === null || !(isShort || typeof result === 'boolean')) return;
   if (results.size >= MAX_ENTRIES) results.delete(results.keys().next().value ?? '');
   results.set(key, copyOf(result));
 }
 
 /** A synchronous pure function whose results are cached across runs. */
-export function withCache(name: string, compute: (...args: never[]) => unknown): (...args: unknown[]) => unknown {
+export function withCache(
+  name: string,
+  compute: (...args: never[]) => unknown,
+): (...args: unknown[]) => unknown {
   return (...args) => {
     const key = keyOf(name, args);
     const cached = cachedResult(key);

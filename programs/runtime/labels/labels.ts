@@ -112,6 +112,8 @@ export const programLabels: SystemWords = {
       case 'sometimes':
         return `finds ${told.holds ? 'that' : 'the opposite of'} ${quoted(told.sentence)}`;
       case 'invariant':
+        if (told.unavailable !== undefined)
+          return `cannot check ${quoted(told.sentence)}: ${short(told.unavailable.message)}`;
         return told.broken.length === 0
           ? `finds that ${quoted(told.sentence)}`
           : `now has ${formatRows(told.broken)}`;

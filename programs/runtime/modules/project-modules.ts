@@ -53,7 +53,11 @@ export class ProjectModules {
   private readonly latest = new Map<string, CompiledModule>();
 
   /** `replacements`: the real file that is loaded for a specifier. */
-  constructor(layout: ProjectLayout, replacements: ReadonlyMap<string, string>, addons: readonly string[] = []) {
+  constructor(
+    layout: ProjectLayout,
+    replacements: ReadonlyMap<string, string>,
+    addons: readonly string[] = [],
+  ) {
     this.addons = addons;
     this.layout = layout;
     this.files = new ProjectFiles(layout);
@@ -85,7 +89,8 @@ export class ProjectModules {
     let known = this.resolved[condition].get(importer);
     if (known === undefined) this.resolved[condition].set(importer, (known = new Map<string, Resolved>()));
     let result = known.get(specifier);
-    if (result === undefined) known.set(specifier, (result = this.lookUp(forHost(specifier), importer, condition)));
+    if (result === undefined)
+      known.set(specifier, (result = this.lookUp(forHost(specifier), importer, condition)));
     return result;
   }
 

@@ -25,7 +25,10 @@ export function optionsOf(
   while (rest[0]?.startsWith('-') === true) {
     const [name = '', ...value] = (rest.shift() ?? '').split('=');
     if (name === '--') break;
-    options.push({ name, value: value.length === 0 && withValue.includes(name) ? (rest.shift() ?? '') : value.join('=') });
+    options.push({
+      name,
+      value: value.length === 0 && withValue.includes(name) ? (rest.shift() ?? '') : value.join('='),
+    });
   }
   return { options, rest };
 }
@@ -39,8 +42,25 @@ const UNSUPPORTED = ['-e', '--eval', '-p', '--print', '-C', '--conditions', '--t
 export const NODE_OPTIONS_WITH_VALUE: readonly string[] = [
   ...PRELOADS,
   ...ENV_FILES,
-  ...['--watch-path', '--title', '--inspect-port', '--disable-warning', '--unhandled-rejections', '--dns-result-order'],
-  ...['--tsconfig', '--include', '--exclude', '--ignore', '--ignore-watch', '-P', '--project', '-O', '--compiler-options'],
+  ...[
+    '--watch-path',
+    '--title',
+    '--inspect-port',
+    '--disable-warning',
+    '--unhandled-rejections',
+    '--dns-result-order',
+  ],
+  ...[
+    '--tsconfig',
+    '--include',
+    '--exclude',
+    '--ignore',
+    '--ignore-watch',
+    '-P',
+    '--project',
+    '-O',
+    '--compiler-options',
+  ],
 ];
 
 /** Hooks for TypeScript, its paths and source maps: the loader does their work. */
@@ -50,15 +70,25 @@ const BUILT_INTO_LOADER =
 /** @throws {CommandError} if there is no entry file, or an option is not supported */
 export function nodeStart(words: readonly string[]): NodeStart & { readonly entry: string } {
   const { options, rest } = optionsOf(words, NODE_OPTIONS_WITH_VALUE);
-  const preloads = options.filter(({ name, value }) => PRELOADS.includes(name) && !BUILT_INTO_LOADER.test(value));
-  const refused = options.find(({ name }) => UNSUPPORTED.includes(name)) ?? preloads.find(({ name }) => name.endsWith('loader'));
-  if (refused !== undefined) throw new CommandError(`the option ${`${refused.name} ${refused.value}`.trim()} of node is not supported`);
+  const preloads = options.filter(
+    ({ name, value }) => PRELOADS.includes(name) && !BUILT_INTO_LOADER.test(value),
+  );
+  const refused =
+    options.find(({ name }) => UNSUPPORTED.includes(name)) ??
+    preloads.find(({ name }) => name.endsWith('loader'));
+  if (refused !== undefined)
+    throw new CommandError(
+      `the option ${`${refused.name} ${refused.value}`.trim()} of node is not supported`,
+    );
   const [entry, ...args] = rest;
   if (entry === undefined) throw new CommandError('it names no file');
   return {
     entry,
     args,
-    preloads: preloads.map(({ name, value }) => ({ kind: name === '--import' ? 'import' : 'require', specifier: value })),
+    preloads: preloads.map(({ name, value }) => ({
+      kind: name === '--import' ? 'import' : 'require',
+      specifier: value,
+    })),
     // In Node, a later file overrides an earlier one.
     envFiles: options
       .filter(({ name }) => ENV_FILES.includes(name))

@@ -37,7 +37,9 @@ export function manifestIn(folder: string): Manifest {
 /** The file of a command that a dependency provides. `node_modules/.bin` will not do: pnpm puts shell scripts there. */
 export function binOf(command: string, cwd: string): string | null {
   const folders = ancestorsOf(cwd);
-  const declared = folders.map(manifestIn).flatMap((each) => Object.keys({ ...each.dependencies, ...each.devDependencies }));
+  const declared = folders
+    .map(manifestIn)
+    .flatMap((each) => Object.keys({ ...each.dependencies, ...each.devDependencies }));
   for (const name of new Set([command, ...declared])) {
     const installed = folders.map((each) => join(each, 'node_modules', name)).find(existsSync);
     if (installed === undefined) continue;

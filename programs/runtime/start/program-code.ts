@@ -25,7 +25,9 @@ export async function programCode(
   const common: CodeOptions = {
     ...(folder !== undefined && { namedIn: folder }),
     addons,
-    replacements: Object.fromEntries(Object.entries(replace).map(([name, file]) => [name, pathOf(file, folder)])),
+    replacements: Object.fromEntries(
+      Object.entries(replace).map(([name, file]) => [name, pathOf(file, folder)]),
+    ),
   };
   const directory = cwd === undefined ? packageRootOf(resolve(folder ?? '')) : pathOf(cwd, folder);
   const manifest = join(packageRootOf(directory), 'package.json');
@@ -49,8 +51,11 @@ export async function programCode(
     isCommand(text, folder) ? ofCommand(text, directory) : ofFile(pathOf(text, folder));
 
   const released = (await earlier?.program(path)) ?? null;
-  if (released === null) return next === undefined ? current(entry) : withNext(current(entry), { code: current(next) });
-  const old = isCommand(entry, folder) ? ofCommand(entry, counterpartOf(directory, path, released)) : ofFile(released);
+  if (released === null)
+    return next === undefined ? current(entry) : withNext(current(entry), { code: current(next) });
+  const old = isCommand(entry, folder)
+    ? ofCommand(entry, counterpartOf(directory, path, released))
+    : ofFile(released);
   return withNext(old, { code: current(next ?? entry) });
 }
 

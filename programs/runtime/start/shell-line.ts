@@ -10,7 +10,10 @@ export class CommandError extends Error {}
  *
  * @throws {CommandError} for other syntax, such as subshells and background jobs
  */
-export function commandsIn(line: string, env: Readonly<Record<string, string>>): readonly (readonly string[])[] {
+export function commandsIn(
+  line: string,
+  env: Readonly<Record<string, string>>,
+): readonly (readonly string[])[] {
   if (/\$\(|`/.test(line)) throw new CommandError(`command substitution is not supported, in '${line}'`);
   let words: string[] = [];
   const commands = [words];
@@ -23,7 +26,10 @@ export function commandsIn(line: string, env: Readonly<Record<string, string>>):
       commands.push((words = []));
       isDropped = false;
     } else if (['|', '|&', '>', '>>', '>&'].includes(token.op)) isDropped = true;
-    else throw new CommandError(`'${token.op}' is not supported, in '${line}'. Start each process as a node of its own`);
+    else
+      throw new CommandError(
+        `'${token.op}' is not supported, in '${line}'. Start each process as a node of its own`,
+      );
   }
   return commands.filter((each) => each.length > 0);
 }

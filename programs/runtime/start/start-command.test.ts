@@ -20,7 +20,13 @@ const scripts = {
   missing: 'node out/main.js',
 };
 const FILES = {
-  'package.json': JSON.stringify({ name: 'shop', version: '1.2.3', main: 'dist/main', scripts, dependencies: { '@web/cli': '1' } }),
+  'package.json': JSON.stringify({
+    name: 'shop',
+    version: '1.2.3',
+    main: 'dist/main',
+    scripts,
+    dependencies: { '@web/cli': '1' },
+  }),
   'nest-cli.json': JSON.stringify({ projects: { worker: { sourceRoot: 'apps/worker', entryFile: 'run' } } }),
   '.env': 'SECRET=file\nMODE=file',
   'first.cjs': "globalThis.order = ['first'];",
@@ -59,7 +65,8 @@ it.each([
 });
 
 it('orders preloads and env files as Node does', () => {
-  const command = 'NODE_OPTIONS="-r a" dotenv -e .one -- node --import=b --env-file .two --env-file-if-exists=.three dist/main';
+  const command =
+    'NODE_OPTIONS="-r a" dotenv -e .one -- node --import=b --env-file .two --env-file-if-exists=.three dist/main';
   const { preloads, envFiles } = resolveStart(command, root);
   expect(preloads.map(({ kind, specifier }) => `${kind} ${specifier}`)).toEqual(['require a', 'import b']);
   expect(envFiles.map(({ path }) => path)).toEqual(['.one', '.three', '.two']);
@@ -68,7 +75,10 @@ it('orders preloads and env files as Node does', () => {
 it.each([
   ['npm run serve', "has no script 'serve'. Its scripts: start, dev"],
   ['npm run loop', "the script 'loop' runs itself"],
-  ['npm run missing', "out/main.js does not exist. Lockstep runs no build step: run 'npm run premissing' first"],
+  [
+    'npm run missing',
+    "out/main.js does not exist. Lockstep runs no build step: run 'npm run premissing' first",
+  ],
   ['npm start -w api', "'-w' is not supported"],
   ['node dist/main & node dist/main', "'&' is not supported"],
   ['node $(which web)', 'command substitution'],
@@ -80,22 +90,33 @@ it.each([
 });
 
 it('follows any command to a file, or refuses it', () => {
-  const words = 'npm run start dev node tsx nest nodemon --exec -r -- && | > cd . A=1 $A ${ " dist/main constructor'.split(' ');
+  const words =
+    'npm run start dev node tsx nest nodemon --exec -r -- && | > cd . A=1 $A ${ " dist/main constructor'.split(
+      ' ',
+    );
   fc.assert(
-    fc.property(fc.array(fc.oneof({ arbitrary: fc.constantFrom(...words), weight: 5 }, fc.string())), (command) => {
-      try {
-        expect(Object.keys(FILES)).toContain(relative(root, resolveStart(command.join(' '), root).file));
-      } catch (error) {
-        expect(error).toBeInstanceOf(ProgramError);
-      }
-    }),
+    fc.property(
+      fc.array(fc.oneof({ arbitrary: fc.constantFrom(...words), weight: 5 }, fc.string())),
+      (command) => {
+        try {
+          expect(Object.keys(FILES)).toContain(relative(root, resolveStart(command.join(' '), root).file));
+        } catch (error) {
+          expect(error).toBeInstanceOf(ProgramError);
+        }
+      },
+    ),
     { seed: 1, numRuns: 300 },
   );
 });
 
 it('starts a script with its preloads, variables and arguments, and replaces a package', () =>
   simulate(1, async (world) => {
-    const options = { cwd: root, args: ['last'], env: { PORT: '8080' }, replace: { sharp: join(root, 'mock.mjs') } };
+    const options = {
+      cwd: root,
+      args: ['last'],
+      env: { PORT: '8080' },
+      replace: { sharp: join(root, 'mock.mjs') },
+    };
     await world.start('app', program('npm run dev', options));
     expect(await world.call('app', 'report')).toMatchObject({
       order: ['first', 'second'],

@@ -34,7 +34,11 @@ interface Context {
  *
  * @throws {ProgramError} that names the command and what is wrong with it
  */
-export function resolveStart(command: string, cwd: string, outerEnv: Readonly<Record<string, string>> = {}): Start {
+export function resolveStart(
+  command: string,
+  cwd: string,
+  outerEnv: Readonly<Record<string, string>> = {},
+): Start {
   try {
     return ofLine(command, [], { cwd, env: {}, outerEnv, envFiles: [], scripts: [], skipped: [] });
   } catch (error) {
@@ -56,7 +60,10 @@ function ofLine(line: string, extraArgs: readonly string[], outer: Context): Sta
   return ofWords([...(commands.at(-1) ?? []), ...extraArgs], context);
 }
 
-function withAssignments(words: readonly string[], context: Context): { context: Context; rest: readonly string[] } {
+function withAssignments(
+  words: readonly string[],
+  context: Context,
+): { context: Context; rest: readonly string[] } {
   const [, name, value = ''] = /^([A-Za-z_]\w*)=(.*)$/s.exec(words[0] ?? '') ?? [];
   if (name === undefined) return { context, rest: words };
   return withAssignments(words.slice(1), { ...context, env: { ...context.env, [name]: value } });
@@ -118,14 +125,26 @@ function ofPackageManager(manager: string, words: readonly string[], context: Co
   }
   const id = `${cwd} ${script}`;
   if (context.scripts.includes(id)) throw new CommandError(`the script '${script}' runs itself`);
-  const env = { ...context.env, npm_lifecycle_event: script, npm_package_name: name, npm_package_version: version };
+  const env = {
+    ...context.env,
+    npm_lifecycle_event: script,
+    npm_package_name: name,
+    npm_package_version: version,
+  };
   const before = Object.hasOwn(scripts, `pre${script}`) ? [`${manager} run pre${script}`] : [];
   // npm keeps the options before `--` for itself.
   const separator = args.indexOf('--');
   const passed = args.filter(
-    (word, at) => at !== separator && (manager !== 'npm' || !word.startsWith('-') || (separator >= 0 && at > separator)),
+    (word, at) =>
+      at !== separator && (manager !== 'npm' || !word.startsWith('-') || (separator >= 0 && at > separator)),
   );
-  return ofLine(line, passed, { ...context, cwd, env, scripts: [...context.scripts, id], skipped: [...context.skipped, ...before] });
+  return ofLine(line, passed, {
+    ...context,
+    cwd,
+    env,
+    scripts: [...context.scripts, id],
+    skipped: [...context.skipped, ...before],
+  });
 }
 
 function withEnvFiles(words: readonly string[], fileOptions: readonly string[], context: Context): Start {
@@ -135,16 +154,36 @@ function withEnvFiles(words: readonly string[], fileOptions: readonly string[], 
   return ofWords(rest, { ...context, envFiles: [...context.envFiles, ...envFiles] });
 }
 
-const NODEMON_OPTIONS_WITH_VALUE = ['-w', '--watch', '-e', '--ext', '-i', '--ignore', '-d', '--delay', '--signal', '--config', '-x', '--exec'];
+const NODEMON_OPTIONS_WITH_VALUE = [
+  '-w',
+  '--watch',
+  '-e',
+  '--ext',
+  '-i',
+  '--ignore',
+  '-d',
+  '--delay',
+  '--signal',
+  '--config',
+  '-x',
+  '--exec',
+];
 
 function ofNodemon(words: readonly string[], context: Context): Start {
   const { options, rest } = optionsOf(words, [...NODEMON_OPTIONS_WITH_VALUE, ...NODE_OPTIONS_WITH_VALUE]);
-  const valueOf = (...names: string[]): string | undefined => options.find(({ name }) => names.includes(name))?.value;
-  const config = readJson(resolve(context.cwd, valueOf('--config') ?? 'nodemon.json')) as { readonly exec?: string };
-  const forNode = options.filter(({ name }) => NODE_OPTIONS_WITH_VALUE.includes(name) && !NODEMON_OPTIONS_WITH_VALUE.includes(name));
+  const valueOf = (...names: string[]): string | undefined =>
+    options.find(({ name }) => names.includes(name))?.value;
+  const config = readJson(resolve(context.cwd, valueOf('--config') ?? 'nodemon.json')) as {
+    readonly exec?: string;
+  };
+  const forNode = options.filter(
+    ({ name }) => NODE_OPTIONS_WITH_VALUE.includes(name) && !NODEMON_OPTIONS_WITH_VALUE.includes(name),
+  );
   const exec = valueOf('-x', '--exec') ?? config.exec;
   const args = [...forNode.flatMap(({ name, value }) => [name, value]), ...rest];
-  return exec === undefined ? ofNode(rest.length === 0 ? [...args, '.'] : args, context) : ofLine(exec, args, context);
+  return exec === undefined
+    ? ofNode(rest.length === 0 ? [...args, '.'] : args, context)
+    : ofLine(exec, args, context);
 }
 
 interface NestProject {
@@ -156,23 +195,46 @@ interface NestProject {
 /** `nest start` compiles the sources and runs the result. The loader runs the sources themselves. */
 function ofNest(words: readonly string[], context: Context): Start {
   if (words[0] !== 'start') throw new CommandError(`'nest ${words[0] ?? ''}' starts no service`);
-  const withValue = ['-c', '--config', '-p', '--path', '-b', '--builder', '-e', '--exec', '--entryFile', '--sourceRoot', '--env-file', '--webpackPath'];
+  const withValue = [
+    '-c',
+    '--config',
+    '-p',
+    '--path',
+    '-b',
+    '--builder',
+    '-e',
+    '--exec',
+    '--entryFile',
+    '--sourceRoot',
+    '--env-file',
+    '--webpackPath',
+  ];
   const separator = words.includes('--') ? words.indexOf('--') : words.length;
   const before = optionsOf(words.slice(1, separator), withValue);
   const [app, ...others] = before.rest;
   const options = [...before.options, ...optionsOf(others, withValue).options];
-  const valueOf = (...names: string[]): string | undefined => options.find(({ name }) => names.includes(name))?.value;
+  const valueOf = (...names: string[]): string | undefined =>
+    options.find(({ name }) => names.includes(name))?.value;
   const config = readJson(resolve(context.cwd, valueOf('-c', '--config') ?? 'nest-cli.json')) as NestProject;
   const project = { ...config, ...config.projects?.[app ?? ''] };
-  const file = join(valueOf('--sourceRoot') ?? project.sourceRoot ?? 'src', valueOf('--entryFile') ?? project.entryFile ?? 'main');
-  const envFiles = options.filter(({ name }) => name === '--env-file').map(({ value }) => `--env-file=${value}`);
+  const file = join(
+    valueOf('--sourceRoot') ?? project.sourceRoot ?? 'src',
+    valueOf('--entryFile') ?? project.entryFile ?? 'main',
+  );
+  const envFiles = options
+    .filter(({ name }) => name === '--env-file')
+    .map(({ value }) => `--env-file=${value}`);
   return ofNode([...envFiles, file, ...words.slice(separator + 1)], context);
 }
 
 /** The JavaScript file of a command that a dependency provides, or of a path. */
 function executableOf(name: string, { cwd }: Context): string {
   const file = name.includes('/') ? resolve(cwd, name) : binOf(name, cwd);
-  if (file !== null && isFile(file) && (/\.[cm]?[jt]s$/.test(file) || /^#!.*\bnode\b/.test(readFileSync(file, 'latin1'))))
+  if (
+    file !== null &&
+    isFile(file) &&
+    (/\.[cm]?[jt]s$/.test(file) || /^#!.*\bnode\b/.test(readFileSync(file, 'latin1')))
+  )
     return file;
   throw new CommandError(
     `'${name}' is neither a Node program nor a command of an installed dependency. Name the file that it starts: program('./server.js')`,
@@ -197,4 +259,3 @@ function ofNode(words: readonly string[], context: Context): Start {
   }
   return { ...start, file: realpathSync(file), cwd, env, envFiles: [...context.envFiles, ...start.envFiles] };
 }
-

@@ -59,7 +59,8 @@ export async function resolveMigration(
     return { kind: 'script', file, code: await bundleScript(file) };
   }
   const options = typeof migrate === 'string' ? { command: migrate } : migrate;
-  const current = options.cwd === undefined ? packageRootOf(resolve(folder ?? '')) : pathOf(options.cwd, folder);
+  const current =
+    options.cwd === undefined ? packageRootOf(resolve(folder ?? '')) : pathOf(options.cwd, folder);
   const manifest = await earlier?.program(join(current, 'package.json'));
   const cwd = typeof manifest === 'string' ? dirname(manifest) : current;
   if (statSync(cwd, { throwIfNoEntry: false })?.isDirectory() !== true)

@@ -76,7 +76,11 @@ async function start(migration: Migration, sandbox: Sandbox, env: NodeJS.Process
   if (migration.kind === 'command') {
     const { command, cwd } = migration;
     const all = { ...env, TZ: 'UTC', ...migration.env } as NodeJS.ProcessEnv;
-    const PATH = [...ancestorsOf(cwd).map((each) => join(each, 'node_modules/.bin')), dirname(process.execPath), all['PATH']].join(delimiter);
+    const PATH = [
+      ...ancestorsOf(cwd).map((each) => join(each, 'node_modules/.bin')),
+      dirname(process.execPath),
+      all['PATH'],
+    ].join(delimiter);
     return sandbox.run({
       argv: ['/bin/sh', '-c', command],
       cwd,

@@ -15,7 +15,11 @@ export async function computed() {
     bcrypt: [require('bcrypt').hashSync('secret', salt), await require('bcrypt').hash('secret', salt)],
     bcryptError: await require('bcrypt').hash('secret', 'no salt').catch(String),
     callback: await new Promise((resolve) =>
-      context.run('kept', () => require('bcrypt').hash('secret', salt, (error, hash) => resolve([typeof error, hash, context.getStore()]))),
+      context.run('kept', () =>
+        require('bcrypt').hash('secret', salt, (error, hash) =>
+          resolve([typeof error, hash, context.getStore()]),
+        ),
+      ),
     ),
     argon2: await require('argon2').hash('secret', { ...CHEAP, salt: Buffer.alloc(16) }),
     rustArgon2: await require('@node-rs/argon2').hash('secret', { ...CHEAP, salt: Buffer.alloc(16) }),
@@ -25,18 +29,29 @@ export async function computed() {
     snappy: String(await snappy.uncompress(await snappy.compress(DATA))),
     lz4: String(await lz4.uncompress(await lz4.compress(DATA))),
     css: require('@css-inline/css-inline').inline('<style>p { color: red }</style><p>lamp</p>'),
-    crypto: [scryptSync('secret', 'salt', 8, { N: 16 }).toString('hex'), pbkdf2Sync('secret', 'salt', 9, 8, 'sha1').toString('hex')],
+    crypto: [
+      scryptSync('secret', 'salt', 8, { N: 16 }).toString('hex'),
+      pbkdf2Sync('secret', 'salt', 9, 8, 'sha1').toString('hex'),
+    ],
   };
 }
 
 /** Hashes with random salts, made concurrently, in the order of their completion. */
 export async function salted() {
-  const [bcrypt, argon2, rustBcrypt, rustArgon2] = ['bcrypt', 'argon2', '@node-rs/bcrypt', '@node-rs/argon2'].map(require);
+  const [bcrypt, argon2, rustBcrypt, rustArgon2] = [
+    'bcrypt',
+    'argon2',
+    '@node-rs/bcrypt',
+    '@node-rs/argon2',
+  ].map(require);
   const hashers = [
     [() => bcrypt.hash('secret', 4), (hash, password) => bcrypt.compare(password, hash)],
     [() => argon2.hash('secret', CHEAP), argon2.verify],
     [() => rustBcrypt.hash('secret', { cost: 4 }), (hash, password) => rustBcrypt.verify(password, hash)],
-    [async () => rustBcrypt.hash('secret', { salt: await rustBcrypt.genSalt({ cost: 4 }) }), (hash, password) => bcrypt.compare(password, hash)],
+    [
+      async () => rustBcrypt.hash('secret', { salt: await rustBcrypt.genSalt({ cost: 4 }) }),
+      (hash, password) => bcrypt.compare(password, hash),
+    ],
     [() => rustArgon2.hash('secret', CHEAP), rustArgon2.verify],
     [() => rustArgon2.hashSync('secret', CHEAP), rustArgon2.verifySync],
   ];

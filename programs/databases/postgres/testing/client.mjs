@@ -1,0 +1,33 @@
+import pg from 'pg';
+
+/** Returns the rows of the last statement, or the SQLSTATE of its error. */
+export async function query(url, sql) {
+  const client = new pg.Client(url).on('error', () => {});
+  try {
+    await client.connect();
+    return [await client.query(sql)].flat().at(-1).rows;
+  } catch (error) {
+    return error.code;
+  } finally {
+    await client.end();
+  }
+}
+
+/** Leaves the session open. */
+export async function hold(url, sql) {
+  const client = new pg.Client(url).on('error', () => {});
+  await client.connect();
+  await client.query(sql);
+}
+
+/** Sends the statements in one TCP segment, each as a transaction of its own. */
+export async function pipeline(url, ...statements) {
+  const client = new pg.Client(url);
+  await client.connect();
+  const { connection } = client;
+  for (const event of ['commandComplete', 'readyForQuery']) connection.removeAllListeners(event);
+  connection.stream.cork();
+  for (const statement of statements) connection.query(statement);
+  connection.stream.uncork();
+  await new Promise((resolve) => connection.once('readyForQuery', resolve));
+}

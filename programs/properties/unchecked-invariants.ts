@@ -1,0 +1,27 @@
+import type { Finding, ProcessTypes, RunObserver } from '../../sim/index.ts';
+import { isInvariantNote } from '../databases/shared/invariants.ts';
+import type { Unavailable } from '../databases/shared/invariants.ts';
+
+/** Names the database invariants whose query could not run when the run ended, as with a misspelt table. */
+export function uncheckedInvariants(): RunObserver<ProcessTypes> {
+  const unchecked = new Map<string, Unavailable & { readonly node: string }>();
+  return {
+    watches: [
+      (view) => ({
+        onNote(node, note) {
+          if (!isInvariantNote(note)) return;
+          if (note.unavailable === undefined) unchecked.delete(note.sentence);
+          else unchecked.set(note.sentence, { ...note.unavailable, node: view.name(node) });
+        },
+      }),
+    ],
+    findings() {
+      const findings = Array.from(unchecked, ([sentence, { node, message }]): Finding => ({
+        kind: 'unchecked-invariant',
+        subjects: [node],
+        text: `the invariant '${sentence}' could not be checked: ${message}`,
+      }));
+      return findings.length === 0 ? {} : { findings };
+    },
+  };
+}
