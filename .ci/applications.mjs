@@ -16,7 +16,11 @@ const node = nodeOf('22');
 
 for (const path of [name, 'application-system.mjs', 'round-trip.mjs'])
   cpSync(`dev/applications/${path}`, `${INSTALLED}/${path}`, { recursive: true });
-const env = { ...process.env, PATH: `${dirname(node)}${delimiter}${process.env['PATH']}`, NEXT_TELEMETRY_DISABLED: '1' };
+const env = {
+  ...process.env,
+  PATH: `${dirname(node)}${delimiter}${process.env['PATH']}`,
+  NEXT_TELEMETRY_DISABLED: '1',
+};
 execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd, env, stdio: 'inherit' });
 execFileSync('npm', ['run', 'build', '--if-present'], { cwd, env, stdio: 'inherit' });
 

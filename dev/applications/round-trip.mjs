@@ -20,7 +20,11 @@ export async function roundTrip(scenario) {
   const deadline = setTimeout(() => {
     throw new Error('the round trip has not finished');
   }, DEADLINE_MS);
-  const isUp = () => fetch(process.env.BASE_URL).then((response) => response.arrayBuffer().then(() => true), () => false);
+  const isUp = () =>
+    fetch(process.env.BASE_URL).then(
+      (response) => response.arrayBuffer().then(() => true),
+      () => false,
+    );
   while (!(await isUp())) await sleep(500);
   await scenario();
   clearTimeout(deadline);

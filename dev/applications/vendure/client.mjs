@@ -14,6 +14,8 @@ async function graphql(query) {
 await roundTrip(async () => {
   await graphql('mutation { login(username: "ann", password: "correct horse") { __typename } }');
   const translation = '{ languageCode: en, name: "Lamp", slug: "lamp", description: "" }';
-  const { createProduct } = await graphql(`mutation { createProduct(input: { translations: [${translation}] }) { id } }`);
+  const { createProduct } = await graphql(
+    `mutation { createProduct(input: { translations: [${translation}] }) { id } }`,
+  );
   equal((await graphql(`{ product(id: "${createProduct.id}") { name } }`)).product.name, 'Lamp');
 });

@@ -4,11 +4,16 @@ import { gzipSync } from 'node:zlib';
 import { request, roundTrip } from '../round-trip.mjs';
 
 await roundTrip(async () => {
-  const user = await request('PUT', '/-/user/org.couchdb.user:ann', { json: { name: 'ann', password: 'correct horse' } });
+  const user = await request('PUT', '/-/user/org.couchdb.user:ann', {
+    json: { name: 'ann', password: 'correct horse' },
+  });
   const headers = { authorization: `Bearer ${user.body.token}` };
   // An empty tar archive.
   const tarball = gzipSync(Buffer.alloc(1024));
-  const dist = { shasum: createHash('sha1').update(tarball).digest('hex'), tarball: 'http://app/lamp/-/lamp-2.0.0.tgz' };
+  const dist = {
+    shasum: createHash('sha1').update(tarball).digest('hex'),
+    tarball: 'http://app/lamp/-/lamp-2.0.0.tgz',
+  };
   const json = {
     name: 'lamp',
     'dist-tags': { latest: '2.0.0' },
