@@ -23,7 +23,7 @@ it('tells a node that is connected without being a member from a learner', () =>
   expect(table.slice(1).map((row) => row.trim().split(/ {2,}/).slice(0, 3))).toEqual([
     ['ctrl1', 'tls:a:1', 'yes'],
     ['ctrl2', 'tls:a:1', 'no'],
-    ['ctrl3', 'tls:a:1', 'no member'],
+    ['ctrl3', 'tls:a:1', 'not a member'],
     ['ctrl4', 'tls:a:1', 'no'],
   ]);
 });
