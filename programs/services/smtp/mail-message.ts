@@ -33,7 +33,7 @@ export interface SmtpState {
 export interface Envelope {
   readonly from: string;
   readonly to: readonly string[];
-  readonly data: Buffer;
+  readonly data: Uint8Array;
 }
 
 /** Loaded on demand, since few systems send mail. */
