@@ -48,7 +48,7 @@ export async function decode({ from, to, data }: Envelope, receivedAt: number): 
     from,
     to,
     subject: mail?.subject ?? '',
-    text: mail === null ? String(data) : (mail.text ?? ''),
+    text: mail === null ? Buffer.from(data).toString() : (mail.text ?? ''),
     html: mail?.html ?? '',
     headers: Object.fromEntries(mail?.headers.map(({ key, value }) => [key, value]) ?? []),
     attachments: (mail?.attachments ?? []).map(({ filename, mimeType, content }) => ({
