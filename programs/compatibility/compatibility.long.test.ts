@@ -12,9 +12,11 @@ const DOCUMENT = resolve('docs/compatibility.md');
 
 const HEAD = `# Compatibility
 
-Which packages work in [ordinary programs](programs.md) that Lockstep runs. For each, a server and a client exchange something in two runs of the same seed, which must have the same hash. \`npx vitest run --project long -u\` renews the table; the programs are in \`programs/compatibility/libraries/\`.
+Each npm package below is tested in [Node programs](programs.md): a server and a client exchange data in two runs of one seed, which must have the same hash. \`npx vitest run --project long programs/compatibility --update\` renews the table from \`programs/compatibility/libraries/\`.
 
-A call of something that is not simulated ends the run. The message names it, the line and a remedy, as in the last column. Packages that only import it work.
+Calling something that is not simulated ends the run, with its name, the source line and a hint. Importing it is harmless.
+
+## Packages
 
 | packages | works | remarks |
 | --- | --- | --- |
@@ -34,7 +36,7 @@ ${remedies()
   .map(([name, hint]) => `| \`${name}\` | ${asCode(hint)} |`)
   .join('\n')}
 
-A module that is only imported does no harm. New keys, and the random parts of signatures and encryption, follow from the seed.
+New keys, and the random parts of signatures and encryption, follow from the seed.
 
 ${/^## What differs from Node\n[^]*/m.exec(readFileSync(DOCUMENT, 'utf8'))?.[0] ?? ''}`;
 
