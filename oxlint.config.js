@@ -11,7 +11,15 @@ const ALLOWED_IMPORTS = {
   'sim/format': { modules: ['sim'], packages: ['yaml'], node: false },
   programs: {
     modules: ['sim', 'sim/format', 'reports'],
-    packages: ['esbuild', 'http-parser-js', 'postal-mime', 'shell-quote'],
+    packages: [
+      'acorn',
+      'esbuild',
+      'http-parser-js',
+      'oxc-resolver',
+      'oxc-transform',
+      'postal-mime',
+      'shell-quote',
+    ],
     node: true,
   },
   scenarios: { modules: ['core', 'sim', 'sim/format'], packages: ['yaml'], node: false },

@@ -16,9 +16,8 @@ export function keyOf(name: string, args: readonly unknown[]): string | null {
 }
 
 function canonical(value: unknown, depth: number): string | null {
-  if (typeof value === 'string') return JSON.stringify(value);
-  if (value === null || ['number', 'boolean', 'undefined'].includes(typeof value))
-    return String(value as number);
+  if (typeof value === 'string' || value === null) return JSON.stringify(value);
+  if (typeof value === 'number' || typeof value === 'boolean' || value === undefined) return String(value);
   if (types.isUint8Array(value)) return `<${Buffer.from(value).toString('hex')}>`;
   if (typeof value !== 'object' || depth > 1) return null;
   const prototype: unknown = Object.getPrototypeOf(value);

@@ -72,6 +72,7 @@ let isInStep = false;
 /** The objects that every program can reach without `require`. */
 let watchedGlobals: readonly unknown[] = [];
 
+/** Names the shared objects that programs reach as globals. */
 export function watchInEveryRun(values: readonly unknown[]): void {
   watchedGlobals = values;
   if (run !== null) for (const value of values) run.objects.watch(value);

@@ -21,7 +21,7 @@ function isSetting(target: object, key: PropertyKey): boolean {
 }
 
 function propertyOf(target: object, key: PropertyKey): PropertyDescriptor {
-  if (isSetting(target, key)) return { value: Reflect.get(target, key), writable: true };
+  if (isSetting(target, key)) return { value: Reflect.get(target, key) as unknown, writable: true };
   return Reflect.getOwnPropertyDescriptor(target, key) ?? {};
 }
 

@@ -6,10 +6,12 @@ export type Namespace = Record<string, unknown>;
 /** The `exports` of TypeScript modules that were compiled to CommonJS. Every importer sees them as ES modules. */
 const transpiled = new WeakSet<object>();
 
+/** Whether a value can have properties of its own. */
 export function isObject(value: unknown): value is Namespace {
   return (typeof value === 'object' && value !== null) || typeof value === 'function';
 }
 
+/** An empty module namespace object. */
 export function newNamespace(): Namespace {
   return Object.create(null, { [Symbol.toStringTag]: { value: 'Module' } }) as Namespace;
 }

@@ -10,7 +10,7 @@ import type { CompiledModule, GlobalsSetter } from './compile/compile-module.ts'
 import { withoutHashbang } from './compile/transform.ts';
 import type { ImportEntry } from './compile/transformed-module.ts';
 import { CompileError } from './compile/transpile.ts';
-import { decoratorHelpers } from './decorator-helpers.ts';
+import { decoratorHelpers } from './legacy-decorators.ts';
 import { DiskModules } from './disk-modules.ts';
 import { EsModules } from './es-modules.ts';
 import type { Evaluation, Linkage, ModuleLocation } from './es-modules.ts';
@@ -111,7 +111,7 @@ export class Loader {
   }
 
   /** `createRequire`. */
-  requireAt(from: unknown): NodeJS.Require {
+  requireAt(from: unknown): (id: unknown) => unknown {
     const path =
       from instanceof URL || String(from).startsWith('file:') ? fileURLToPath(String(from)) : String(from);
     return requireOf(this.Module, this.moduleAt(path.endsWith('/') ? `${path}noop.js` : path));

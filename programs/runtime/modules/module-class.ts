@@ -199,7 +199,7 @@ function expectRequest(request: unknown): void {
 }
 
 /** The function `require` of a module. */
-export function requireOf(Module: ModuleClass, module: Module): NodeJS.Require {
+export function requireOf(Module: ModuleClass, module: Module): (id: unknown) => unknown {
   const require = (id: unknown): unknown => module.require(id);
   const resolve = (request: string, options?: { readonly paths?: readonly string[] }): string => {
     expectRequest(request);
@@ -213,5 +213,5 @@ export function requireOf(Module: ModuleClass, module: Module): NodeJS.Require {
   require.main = Module[MAIN];
   require.extensions = Module._extensions;
   require.cache = Module._cache;
-  return require as unknown as NodeJS.Require;
+  return require;
 }

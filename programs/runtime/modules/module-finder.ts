@@ -17,6 +17,7 @@ const isPath = (specifier: string): boolean => /^(?:\.{0,2}\/|\.{1,2}$)/.test(sp
 /** The URL of each machine path. They are the same at every start, and slow to make. */
 const urls = new Map<string, string>();
 
+/** The `file:` URL of a machine path. */
 export function urlOf(path: string): string {
   let url = urls.get(path);
   if (url === undefined) urls.set(path, (url = pathToFileURL(path).href));

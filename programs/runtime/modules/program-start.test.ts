@@ -10,7 +10,7 @@ import type { ProgramOptions } from '../program.ts';
 import { programObserver } from '../../properties/program-observer.ts';
 import { runToEnd } from '../settle.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'lockstep-bundle-'));
+const folder = mkdtempSync(join(tmpdir(), 'lockstep-start-'));
 afterAll(() => {
   rmSync(folder, { recursive: true });
 });
@@ -129,7 +129,9 @@ describe('what is reported of a program', () => {
     const text = 'const named = "missing";\nawait import(named);';
     const { record, remark } = await outcomeOf('ends.mjs', text, { restart });
     expect(record).toMatchObject({ node: 'app', starts: 4, ends: 4, lastError: { place: 'ends.mjs:2:7' } });
-    expect(remark).toMatch(/^app exited 4 times, last with: Error: Cannot find package 'missing'/);
+    expect(remark).toMatch(
+      /^app exited 4 times, last with: Error \[ERR_MODULE_NOT_FOUND\]: Cannot find package 'missing'/,
+    );
   });
 
   it('is what it has logged last if it ends itself', async () => {

@@ -13,6 +13,7 @@ export type Resolution = string | { readonly code: string; readonly message: str
 const NODE_EXTENSIONS = ['.js', '.json', '.node'];
 const TYPESCRIPT_EXTENSIONS = ['.ts', '.tsx', '.jsx'];
 
+/** The extensions of TypeScript. */
 export const TYPESCRIPT_FILE = /\.(?:[cm]?ts|tsx)$/;
 
 const ERROR_CODES: readonly (readonly [RegExp, string])[] = [
@@ -59,12 +60,7 @@ export class Resolver {
 
   /** Those of the nearest `tsconfig.json`, with what it extends. @throws {Error} if that cannot be read */
   compilerOptions(file: string): CompilerOptions {
-    const {
-      paths: _paths,
-      baseUrl: _baseUrl,
-      ...options
-    } = this.base.findTsconfigSync(file)?.tsconfig.compilerOptions ?? {};
-    return options;
+    return this.base.findTsconfigSync(file)?.tsconfig.compilerOptions ?? {};
   }
 
   /** Whether the nearest `package.json` has `"type": "module"`. */

@@ -3,6 +3,7 @@ import { SourceMap } from 'node:module';
 import type { SourceMapPayload } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { ModuleText } from './compile/compile-module.ts';
+import { inlineSourceMap } from './compile/transpile.ts';
 
 /** A place in a real file. Lines and columns count from 1. */
 export interface SourcePosition {
@@ -45,6 +46,7 @@ export function originalPosition(map: SourceMap, line: number, column: number): 
   };
 }
 
+/** {@link sourceMapOf}, ready for lookups. */
 export function parsedSourceMap(file: string, text: string, made: string | null): SourceMap | null {
   const payload = sourceMapOf(file, text, made);
   return payload && new SourceMap(payload);
@@ -61,7 +63,6 @@ export function debugCommentFor(file: string, text: string): ModuleText['debugCo
   return ({ sourceMap }, code) => {
     const sameLines = `AAAA${';AACA'.repeat(code.split('\n').length)}`;
     const identity = { version: 3, sources: [pathToFileURL(file).href], names: [], mappings: sameLines };
-    const json = JSON.stringify(sourceMapOf(file, text, sourceMap) ?? identity);
-    return `\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(json).toString('base64')}`;
+    return inlineSourceMap(JSON.stringify(sourceMapOf(file, text, sourceMap) ?? identity));
   };
 }

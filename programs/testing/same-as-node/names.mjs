@@ -1,4 +1,4 @@
-// Functions and classes know their names, also where a bundler has to rename them.
+// Functions and classes keep their names, even where two modules use the same one.
 import { NotFound as Other, helper as other } from './names.lib.mjs';
 
 class NotFound extends Error {
@@ -12,7 +12,7 @@ class Named {
   static name = 'mine';
 }
 const helper = (value) => value;
-// The bundler has variables of these names, too.
+// The module wrapper has variables of these names, too.
 const [cb, mod] = [(value) => value, {}];
 const inner = () => {
   function helper() {}

@@ -4,8 +4,8 @@ import { createInterface } from 'node:readline';
 import type { Duplex } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure, Plugin } from 'esbuild';
-import { stripTypes } from '../../../runtime/modules/compile/transpile.ts';
-import { decoratorHelpers } from '../../../runtime/modules/decorator-helpers.ts';
+import { inlineSourceMap, stripTypes } from '../../../runtime/modules/compile/transpile.ts';
+import { decoratorHelpers } from '../../../runtime/modules/legacy-decorators.ts';
 import { Resolver, TYPESCRIPT_FILE } from '../../../runtime/modules/resolver.ts';
 import { sourceMapOf } from '../../../runtime/modules/source-maps.ts';
 import { ProgramError } from '../../../runtime/program-error.ts';
@@ -30,8 +30,7 @@ function withMetadata(path: string, text: string, resolver: Resolver): string | 
   if (stripped === null) return null;
   const map = JSON.stringify(sourceMapOf(path, text, stripped.sourceMap));
   return `const babelHelpers = lockstep_helpers(); ${stripped.code}
-function lockstep_helpers() { return (${decoratorHelpers.toString()})(() => Reflect); }
-//# sourceMappingURL=data:application/json;base64,${Buffer.from(map).toString('base64')}`;
+function lockstep_helpers() { return (${decoratorHelpers.toString()})(() => Reflect); }${inlineSourceMap(map)}`;
 }
 
 /** Adds decorator metadata and the location variables to each file. */

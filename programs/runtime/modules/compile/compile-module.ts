@@ -9,7 +9,7 @@ import type { TransformedModule } from './transformed-module.ts';
 import { CompileError } from './transpile.ts';
 
 /** The variables of a CommonJS module, in the order of its wrapper. */
-export const COMMONJS_NAMES = ['exports', 'require', 'module', '__filename', '__dirname'] as const;
+const COMMONJS_NAMES = ['exports', 'require', 'module', '__filename', '__dirname'] as const;
 
 /** Gives the module's variables for `globals` new values. */
 export type GlobalsSetter = (values: readonly unknown[]) => void;

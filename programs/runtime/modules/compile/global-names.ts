@@ -18,6 +18,7 @@ export function isGlobalName(name: string): boolean {
   return GLOBAL_NAMES.has(name);
 }
 
+/** The globals of code that may use any of them, through `eval`. */
 export function allGlobalNames(): readonly string[] {
   return [...GLOBAL_NAMES];
 }

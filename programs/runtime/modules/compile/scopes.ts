@@ -16,7 +16,7 @@ function isNode(value: object): value is AnyNode {
 }
 
 /** The variables that a pattern binds. */
-export function namesInPattern(pattern: Pattern | null | undefined): string[] {
+function namesInPattern(pattern: Pattern | null | undefined): string[] {
   if (pattern?.type === 'Identifier') return [pattern.name];
   if (pattern?.type === 'ArrayPattern') return pattern.elements.flatMap(namesInPattern);
   if (pattern?.type === 'RestElement') return namesInPattern(pattern.argument);
@@ -41,6 +41,7 @@ function hoistedNames(node: AnyNode, names: string[] = []): string[] {
   return names;
 }
 
+/** Whether a node is a function declaration, a function expression or an arrow function. */
 export function isFunction(node: AnyNode): node is Extract<AnyNode, { params: unknown }> {
   return 'params' in node;
 }

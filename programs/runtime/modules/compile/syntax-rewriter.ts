@@ -79,7 +79,9 @@ export class SyntaxRewriter {
     if (type === 'CallExpression') this.call(node, scope);
     else if (type === 'AssignmentExpression') this.write(node.left, scope);
     else if (type === 'ImportExpression') {
-      this.edits.replace(start, start + 'import'.length, `${CONTEXT}.import`);
+      // With the parenthesis, at which V8 reports the call.
+      const keyword = this.source.startsWith('import(', start) ? 'import(' : 'import';
+      this.edits.replace(start, start + keyword.length, `${CONTEXT}.${keyword}`);
       this.dependency(node.source, 'dynamic-import');
     } else if (type === 'MetaProperty' && node.meta.name === 'import') {
       this.edits.replace(start, end, `${CONTEXT}.meta`);

@@ -8,6 +8,7 @@ import type { TransformedModule } from './transformed-module.ts';
 /** The entries of another version of Lockstep or Node are deleted once none has been added for so long. */
 const MAX_AGE_MS = 7 * 24 * 3600 * 1000;
 
+/** A hash for cache keys and digests, in hexadecimal. */
 export function sha1(text: string): string {
   return createHash('sha1').update(text).digest('hex');
 }

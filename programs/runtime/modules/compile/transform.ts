@@ -22,6 +22,7 @@ export interface TransformSettings {
 
 /** Each is tried if V8 rejects the result of the one before. `quick` does not parse CommonJS that needs no rewriting. */
 export const EFFORTS = ['quick', 'parse', 'lower'] as const;
+/** How thoroughly a file is transformed. */
 export type Effort = (typeof EFFORTS)[number];
 
 const USE_STRICT = /^(?:\s|\/\/.*|\/\*(?:[^*]|\*(?!\/))*\*\/){0,400}(['"])use strict\1/;

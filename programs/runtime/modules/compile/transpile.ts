@@ -17,6 +17,7 @@ export interface CompilerOptions {
   readonly jsxImportSource?: string;
 }
 
+/** The syntax of a source file. */
 export type Language = 'js' | 'jsx' | 'ts' | 'tsx';
 
 /** JavaScript, and its source map as JSON. */
@@ -36,6 +37,11 @@ export class CompileError extends Error {
     this.line = line;
     this.column = column;
   }
+}
+
+/** The comment that attaches a source map to the code before it. */
+export function inlineSourceMap(json: string): string {
+  return `\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(json).toString('base64')}`;
 }
 
 function definesClassFields({
@@ -93,17 +99,19 @@ export function lower(
   loader: Loader,
   options: CompilerOptions,
 ): Transpiled {
-  const inputMap = `\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(sourceMap ?? '').toString('base64')}`;
   const compilerOptions = { ...options, useDefineForClassFields: definesClassFields(options) };
   try {
-    const { code, map } = library('esbuild').transformSync(sourceMap === null ? text : text + inputMap, {
-      loader,
-      target: 'node20.19',
-      keepNames: true,
-      sourcemap: 'external',
-      sourcesContent: false,
-      tsconfigRaw: JSON.stringify({ compilerOptions }),
-    });
+    const { code, map } = library('esbuild').transformSync(
+      sourceMap === null ? text : text + inlineSourceMap(sourceMap),
+      {
+        loader,
+        target: 'node20.19',
+        keepNames: true,
+        sourcemap: 'external',
+        sourcesContent: false,
+        tsconfigRaw: JSON.stringify({ compilerOptions }),
+      },
+    );
     return { code, sourceMap: map };
   } catch (failure) {
     const [first] = (failure as Partial<BuildFailure>).errors ?? [];

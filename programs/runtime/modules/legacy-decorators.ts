@@ -33,7 +33,7 @@ export function decoratorHelpers(reflect: () => MetadataApi): object {
     ) {
       const applied = decorators.toReversed();
       if (key === undefined)
-        return applied.reduce<object>((result, each) => (each?.(result) ?? result) as object, target);
+        return applied.reduce<object>((result, each) => each?.(result) ?? result, target);
       const initial = descriptor === null ? Object.getOwnPropertyDescriptor(target, key) : descriptor;
       const final = applied.reduce((result, each) => each?.(target, key, result) || result, initial);
       if (final) Object.defineProperty(target, key, final as PropertyDescriptor);
