@@ -31,7 +31,7 @@ const VIOLATIONS: readonly (readonly [
   [
     'sim in core',
     'core/planted.ts',
-    "import { module } from '../../sim/index.ts';\n\n/** Planted. */\nexport const planted = module;\n",
+    "import { module } from '../sim/index.ts';\n\n/** Planted. */\nexport const planted = module;\n",
     'types',
     "not under 'rootDir'",
   ],

@@ -177,13 +177,13 @@ it('names the cause everywhere', async () => {
   expect(await sandbox.run(backend, ...run)).toBe(0);
   expect(sandbox.stdout).toMatch(/^VACUOUS {2}system, seed 1: 1 node, 1 client, /);
   expect(sandbox.stdout).toMatch(/^ {2}vacuous {4}none of \d+ requests succeeded: /m);
-  expect(sandbox.stdout.match(/server ended/g)).toHaveLength(1);
+  expect(sandbox.stdout.match(/server exited/g)).toHaveLength(1);
   // More seeds would show as little.
   const page = 'npm run sim -- --seed 1 --system ./system.ts --duration 30s --report';
   expect(sandbox.stdout).toContain(`next       ${page}`);
   await sandbox.run(backend, ...run.slice(0, 2), '--seeds', '1..2', '--jobs', '1', '--duration', '30s');
   expect(sandbox.stdout).toContain(`next       ${page}`);
-  expect(sandbox.stdout.match(/server ended/g)).toHaveLength(1);
+  expect(sandbox.stdout.match(/server exited/g)).toHaveLength(1);
   await sandbox.run(backend, ...run, '--json');
   const { programs, vacuous = [] } = runDocumentSchema.parse(JSON.parse(sandbox.stdout));
   expect(programs?.[0]?.lastError).toEqual({ message: 'Error: no settings', place: 'ended.ts:1:7' });

@@ -43,7 +43,7 @@ export function programRecords(): RunObserver<ProcessTypes> {
       const findings = silent.flatMap(({ node, ends, lastError }) => {
         if (lastError === null) return [];
         const { message, place } = lastError;
-        const times = ends === 1 ? 'ended' : `exited ${ends} times, last`;
+        const times = ends === 1 ? 'exited' : `exited ${ends} times, last`;
         return [
           {
             kind: 'program-ended',
