@@ -51,6 +51,23 @@ describe('--upgrade-from', () => {
     }
   });
 
+  it.each([
+    ["program('./server.mjs', { envFile: 'secrets.txt' })", ''],
+    ["program('./server.mjs', { cwd: '.' })", "process.loadEnvFile('.env.local');"],
+    ["program('dotenv -e secrets.txt node server.mjs')", ''],
+  ])('gives the old version the env files that git ignores: %s', async (node, load) => {
+    project.write({
+      '.gitignore': 'secrets.txt\n.env*',
+      'package.json': {},
+      'secrets.txt': 'FIELD=count',
+      '.env.local': 'FIELD=count',
+      'server.mjs': counter(`${load} const FIELD = process.env.FIELD.trim();`),
+      'system.mjs': counting('./server.mjs').replace("program('./server.mjs')", node),
+    });
+    project.release('v1');
+    expect(await upgrade('v1'), project.stdout + project.stderr).toBe(EXIT.passed);
+  });
+
   it('takes only the nodes that the steps of a deployment name', async () => {
     const system = counting('./server.mjs', "other: program('./server.mjs')");
     project.write({ 'system.mjs': system.replace('faults:', "deployment: ['server'], faults:") });

@@ -38,7 +38,7 @@ export function migration(path: string, options: MigrationOptions = {}): Program
         : sqlMigrator(await newFiles(real, earlier), database);
     return withNext(IDLE, { code: once(code), isMigration: true });
   };
-  const invocation = { file, args, env, envFiles: [envFile].flat(), files, restart: '1s' } as const;
+  const invocation = { file, args, env, envFiles: [envFile].flat().reverse(), files, restart: '1s' } as const;
   const process = processOf(load, invocation, null);
   return { ...process, properties: () => [...(process.properties?.() ?? []), migrationSucceeds] };
 }

@@ -39,7 +39,7 @@ export interface ProgramOptions {
   readonly state?: (exports: never) => unknown;
   /** Files on the disk at the first start, by path: `{ 'config.json': '{}' }`. The program itself is in `/`. */
   readonly files?: InitialFiles;
-  /** Files with environment variables, as for `node --env-file`. `env` takes precedence. */
+  /** Files with environment variables, as for `node --env-file`: a later file overrides an earlier one, and `env` overrides both. */
   readonly envFile?: string | readonly string[];
   /**
    * Delay before a restart after an exit with an error or a signal; `false` disables restarts. Default: `'1s'`. An
@@ -120,7 +120,7 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     file: `/${basename(file)}`,
     args,
     env,
-    envFiles: [envFile].flat(),
+    envFiles: [envFile].flat().reverse(),
     files,
     restart,
     ...placement,

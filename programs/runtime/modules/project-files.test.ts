@@ -62,6 +62,8 @@ it('variables come from a file, as with --env-file, unless they are set', async 
   writeFileSync(join(folder, 'app/.env'), 'COLOUR=blue\nSHAPE=round');
   const text = 'export const seen = [process.env.COLOUR, process.env.SHAPE];';
   expect(await seen(text, [], { envFile: '.env', env: { SHAPE: 'square' } })).toEqual(['blue', 'square']);
+  const files = { 'later.env': 'SHAPE=oval' };
+  expect(await seen(text, [], { envFile: ['.env', 'later.env'], files })).toEqual(['blue', 'oval']);
 });
 
 it('a simulated run does not begin with what a real one has written', async () => {

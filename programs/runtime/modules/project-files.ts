@@ -9,6 +9,8 @@ export type ProjectFile = Buffer | 'folder';
 /** Not listed, because they are large. What is in them can still be read. */
 const UNLISTED: ReadonlySet<string> = new Set(['node_modules', '.git']);
 
+const ENV_FILE = /\/\.env\.[^/]*$|\.env$/;
+
 /**
  * The files of a program's project, as its simulated disk shows them. Nothing outside of the project and its packages can be read, and
  * nothing is ever written.
@@ -20,13 +22,23 @@ export class ProjectFiles {
   /** What the program writes itself: a real run has left it there, and no simulated run begins with it. */
   private readonly written = new Set<string>();
 
+  private workingTree: { readonly files: ProjectFiles; readonly envFiles: readonly string[] } | null = null;
+
   constructor(layout: ProjectLayout) {
     this.layout = layout;
   }
 
   /** The real file or folder behind a machine path; null if there is none. */
   fileAt(path: string): string | null {
-    return this.layout.candidates(path).find((file) => this.isVisible(path, file)) ?? null;
+    const own = this.layout.candidates(path).find((file) => this.isVisible(path, file));
+    if (own !== undefined || this.workingTree === null) return own ?? null;
+    const { files, envFiles } = this.workingTree;
+    return ENV_FILE.test(path) || envFiles.includes(path) ? files.fileAt(path) : null;
+  }
+
+  /** An earlier release has no untracked files. From now on, it finds the env files of the working tree, and those at these paths. */
+  takeEnvFilesFrom(files: ProjectFiles, envFiles: readonly string[]): void {
+    this.workingTree = { files, envFiles };
   }
 
   at(path: string): ProjectFile | null {

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join, posix, relative, resolve } from 'node:path';
 import type { EarlierRelease } from '../load-programs.ts';
 import { codeOf, withNext } from '../modules/code.ts';
 import type { Code, CodeOptions } from '../modules/code.ts';
@@ -21,7 +21,7 @@ export async function programCode(
   folder: string | undefined,
   earlier?: EarlierRelease,
 ): Promise<Code> {
-  const { next, cwd, addons = [], replace = {}, env, files = {} } = options;
+  const { next, cwd, addons = [], replace = {}, env, envFile = [], files = {} } = options;
   const common: CodeOptions = {
     ...(folder !== undefined && { namedIn: folder }),
     addons,
@@ -37,8 +37,12 @@ export async function programCode(
     codeOf(file, { ...common, ...(cwd !== undefined && { cwd: counterpartOf(directory, path, file) }) });
   const ofCommand = (command: string, startedIn: string): Code => {
     const start = resolveStart(command, startedIn, env);
+    // An earlier release takes untracked env files from the working tree.
+    const folders = [start.cwd, resolve(directory, relative(startedIn, start.cwd))];
+    const exists = (file: string): boolean =>
+      file in files || folders.some((each) => existsSync(resolve(each, file)));
     const envFiles = start.envFiles
-      .filter((each) => !each.isOptional || each.path in files || existsSync(resolve(start.cwd, each.path)))
+      .filter((each) => !each.isOptional || exists(each.path))
       .map((each) => each.path);
     return codeOf(start.file, {
       ...common,
@@ -56,7 +60,12 @@ export async function programCode(
   const old = isCommand(entry, folder)
     ? ofCommand(entry, counterpartOf(directory, path, released))
     : ofFile(released);
-  return withNext(old, { code: current(next ?? entry) });
+  const code = current(next ?? entry);
+  const envFiles = [envFile, old.command?.envFiles ?? []]
+    .flat()
+    .map((each) => posix.resolve(old.directory ?? '/', each));
+  if (code.project !== undefined) old.project?.takeEnvFilesFrom(code.project, envFiles);
+  return withNext(old, { code });
 }
 
 /** What a folder is to the package of one file, for the same file of another version. */
