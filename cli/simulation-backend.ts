@@ -181,7 +181,7 @@ export interface PreparedRun {
   /** Makes it again, at once and at another time of the day. Absent: it is made again as it was made before. */
   repeat?(): RepeatedRun;
   /** What to look for if it comes out differently, where {@link repeat} cannot tell. */
-  readonly suspects?: readonly string[];
+  readonly suspects?: () => Promise<readonly string[]>;
   /** Makes it again without what earlier runs may have left behind. Absent: they leave nothing. */
   repeatReloaded?(): RepeatedRun;
   /** `watched`: whether the outcome includes what operators would have seen. */

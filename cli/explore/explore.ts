@@ -124,7 +124,7 @@ async function writeFailure(
   // The search has used the modules for a long time: what processes keep in them may be all that makes this order fail.
   const alone = prepared.repeatReloaded?.();
   if (alone !== undefined)
-    expectSame({ scenario: name, seed, rerun, host }, report.result, alone.result, () => alone.causes);
+    await expectSame({ scenario: name, seed, rerun, host }, report.result, alone.result, () => alone.causes);
   // Only now: what an earlier search has left in the folder was set aside with the trace.
   writeFileWhole(resolve(host.directory, file), text);
   return {

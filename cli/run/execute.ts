@@ -254,15 +254,15 @@ async function tracedRun(
       prepared.trace(onLine, onEvent, execution.yieldNow, true, execution.explainMs),
     );
     if (before !== undefined) {
-      expectSame(
+      await expectSame(
         execution,
         before,
         outcome.result,
-        () => prepared.repeat?.().causes ?? prepared.suspects ?? [],
+        () => prepared.repeat?.().causes ?? prepared.suspects?.() ?? [],
       );
       // What earlier runs have left behind can violate a property each time, but not when this run is repeated alone.
       const alone = prepared.repeatReloaded?.();
-      if (alone !== undefined) expectSame(execution, before, alone.result, () => alone.causes);
+      if (alone !== undefined) await expectSame(execution, before, alone.result, () => alone.causes);
     }
     setAside(dirname(resolve(execution.host.directory, path)), execution.inputs);
     file.finish();
@@ -274,16 +274,16 @@ async function tracedRun(
 }
 
 /** @throws {CommandError} of kind `nondeterminism` with the causes if the run came out differently when it was made again */
-export function expectSame(
+export async function expectSame(
   execution: Pick<Execution, 'scenario' | 'seed' | 'rerun' | 'host'>,
   first: RunResult,
   second: RunResult,
-  causes: () => readonly string[],
-): void {
+  causes: () => readonly string[] | Promise<readonly string[]>,
+): Promise<void> {
   if (isSameRun(first, second)) return;
   const { scenario, seed } = execution;
   throw new CommandError('nondeterminism', differenceOf(`seed ${seed} of ${scenario}`, first, second), {
-    notes: [...causes(), `Run it again with: ${rerunCommand(execution)}`],
+    notes: [...(await causes()), `Run it again with: ${rerunCommand(execution)}`],
   });
 }
 

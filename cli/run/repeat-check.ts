@@ -36,13 +36,13 @@ export class RepeatCheck {
     const prepared = scenario.prepare(seed);
     if (prepared.repeat === undefined) {
       const second = this.passed > 1 ? null : await secondResult(seed, pool);
-      if (second !== null) expectSame(execution, result, second, () => prepared.suspects ?? []);
+      if (second !== null) await expectSame(execution, result, second, () => prepared.suspects?.() ?? []);
       return;
     }
     // Where another thread has made the run, this one may have made none: what a process keeps outside its state would be as new.
     for (let times = this.passed === 1 && pool.size > 1 ? 2 : 1; times > 0; times -= 1) {
       const { result: second, causes } = prepared.repeat();
-      expectSame(execution, result, second, () => causes);
+      await expectSame(execution, result, second, () => causes);
     }
   }
 }

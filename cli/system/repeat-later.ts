@@ -26,10 +26,6 @@ export function repeatLater<T extends ProcessTypes>(spec: () => RunSpec<T>, stac
 const OTHER_CAUSE =
   'It reads no clock and draws no random number: a process keeps data outside its state, or a property outside its monitor.';
 
-/** The cause where nodes run programs, which start anew in each run. */
-export const LEFT_BY_PROPERTY =
-  'No program reaches anything outside its run, so a property keeps data in a module-level variable between runs. Keep the history of a monitor in local variables of its monitor function.';
-
 /** The same run, which ends with an {@link ImpureProcessError} where a process is not pure. */
 export function strictRun<T extends ProcessTypes>(spec: RunSpec<T>): RunSpec<T> {
   return strictly(spec, withImpureCalls);

@@ -27,10 +27,11 @@ import { preparedRun } from '../run/prepared-run.ts';
 import type { Host } from '../host.ts';
 import { inSlices } from '../run/slices.ts';
 import type { Experiments, PreparedRun } from '../simulation-backend.ts';
+import { causesOfDifference } from './first-difference.ts';
 import type { LoadedSystem } from './loaded-system.ts';
 import { located } from './located.ts';
 import { plainForm } from './plain-form.ts';
-import { LEFT_BY_PROPERTY, repeatLater, strictRun } from './repeat-later.ts';
+import { repeatLater, strictRun } from './repeat-later.ts';
 import { blamed, blame } from './blame.ts';
 
 /** What a run of a system is made from, beside the system. */
@@ -72,7 +73,8 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
   }
   const prepared = { ...preparedRun(run, host, (action) => blamed(loaded, action)), experiments };
   // Programs read clocks and random numbers, and get those of the simulation.
-  if (system.programs !== undefined) return { ...prepared, suspects: [LEFT_BY_PROPERTY] };
+  if (system.programs !== undefined)
+    return { ...prepared, suspects: () => causesOfDifference(() => specOf(loaded, recipe)) };
   const { reload } = loaded;
   // To hold processes to being pure takes time, and has been done when the run was found.
   const quickRun = { ...run, spec: () => specOf(loaded, recipe) };

@@ -1,5 +1,7 @@
+import { isSameRun } from '../../cli/run/nondeterminism.ts';
 import { inSlices } from '../../cli/run/slices.ts';
-import { LEFT_BY_PROPERTY, faultOf, repeatLater, strictRun } from '../../cli/system/repeat-later.ts';
+import { causesOfDifference } from '../../cli/system/first-difference.ts';
+import { faultOf, repeatLater, strictRun } from '../../cli/system/repeat-later.ts';
 import { stackInFiles } from '../../cli/system/stack-places.ts';
 import { loadPrograms } from '../../programs/runtime/load-programs.ts';
 import { programObserver } from '../../programs/properties/program-observer.ts';
@@ -16,10 +18,13 @@ export function definedSubject(system: DefinedSystem, location: TestLocation): S
   return {
     required: system.properties.filter(({ id }) => id !== ASSERTIONS_HOLD),
     run: (seed) => observedRun(system, seed),
-    async repeat(seed) {
+    async repeat(seed, first) {
       // Programs read clocks and random numbers, and get those of the simulation.
-      if (system.programs !== undefined)
-        return { result: await resultOf(system, seed), causes: [LEFT_BY_PROPERTY] };
+      if (system.programs !== undefined) {
+        const result = await resultOf(system, seed);
+        const causes = isSameRun(first, result) ? [] : await causesOfDifference(() => specOf(system, seed));
+        return { result, causes };
+      }
       try {
         return repeatLater(() => strictRun(specOf(system, seed)), stackInFiles);
       } catch (error) {

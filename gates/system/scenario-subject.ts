@@ -1,3 +1,4 @@
+import { isSameRun } from '../../cli/run/nondeterminism.ts';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createBackend } from '../../cli/create-backend.ts';
@@ -25,14 +26,11 @@ export async function scenarioSubject(named: string, location: TestLocation): Pr
     required: opened.properties.filter(({ id }) => opened.required.includes(id)),
     ...(opened.seeds === undefined ? {} : { seeds: opened.seeds }),
     run: (seed) => opened.prepare(seed, true).run(yieldNow),
-    async repeat(seed) {
+    async repeat(seed, first) {
       const prepared = opened.prepare(seed);
-      return (
-        prepared.repeat?.() ?? {
-          result: (await prepared.run(yieldNow)).result,
-          causes: prepared.suspects ?? [],
-        }
-      );
+      if (prepared.repeat !== undefined) return prepared.repeat();
+      const { result } = await prepared.run(yieldNow);
+      return { result, causes: isSameRun(first, result) ? [] : ((await prepared.suspects?.()) ?? []) };
     },
     report: (seed) => runInTest(nameOrPath, seed, location, backend),
     async recheck() {
