@@ -1,4 +1,5 @@
-import { CAN, answerIn, login, packetsIn, query } from './protocol.ts';
+import { ADMIN_USER } from './accounts.ts';
+import { CAN, answerIn, login, packetsIn, query, rowsOf } from './protocol.ts';
 import type { Answer } from './protocol.ts';
 import type { MariaServer } from './server.ts';
 import type { Connection } from './server-threads.ts';
@@ -21,7 +22,7 @@ export class AdminSession {
       if (connection.isClosed) connection = await server.threads.connect();
     }
     const session = new AdminSession(server, connection);
-    await server.threads.send(connection, login('lockstep', CAN.multiResults));
+    await server.threads.send(connection, login(ADMIN_USER, CAN.multiResults));
     await session.awaited();
     return session;
   }
@@ -36,6 +37,22 @@ export class AdminSession {
   async expect(statement: string): Promise<void> {
     const response = await this.ask(statement);
     if (response.kind === 'error') throw new Error(`MariaDB rejects '${statement}': ${response.message}`);
+  }
+
+  /** @throws {Error} if the statement selects nothing */
+  async rows(statement: string): Promise<readonly Record<string, unknown>[]> {
+    const response = await this.ask(statement);
+    if (response.kind === 'rows') return rowsOf(response);
+    throw new Error(
+      `MariaDB rejects '${statement}': ${response.kind === 'error' ? response.message : 'no rows'}`,
+    );
+  }
+
+  /** Executes a statement even if the session is read-only. */
+  async write(statement: string): Promise<void> {
+    await this.expect('set @was_read_only = @@tx_read_only, tx_read_only = 0');
+    await this.expect(statement);
+    await this.expect('set tx_read_only = @was_read_only');
   }
 
   send(statement: string): Promise<void> {

@@ -1,6 +1,6 @@
 import type { ToldAction } from '../../../sim/index.ts';
 import { tracedStatement, toldWait } from '../shared/statement-action.ts';
-import { CAN, COMMAND, answerIn, encoded, packetsIn } from './protocol.ts';
+import { CAN, COMMAND, answerIn, encoded, packetsIn, withoutPassword } from './protocol.ts';
 import type { Packet } from './protocol.ts';
 import { formatResult, unquoted } from './format-packets.ts';
 
@@ -17,6 +17,8 @@ export class Conversation {
   /** Whether the login is over. A client can begin its session anew by another one. */
   isLoggedIn = false;
   private hasGreeted = false;
+  /** Named by the packets that are being passed on. */
+  private user: string | null = null;
   /** The server has not seen the request for TLS, so its numbers of the login's packets are lower by one. */
   private skipped = 0;
   private unread: Buffer = Buffer.alloc(0);
@@ -30,8 +32,8 @@ export class Conversation {
     this.nextTransaction = nextTransaction;
   }
 
-  /** `passed`: what goes on to the server. `encrypted`: there if the client has begun TLS: its first bytes of that. */
-  fromClient(data: Buffer): { readonly passed: Buffer; readonly encrypted?: Buffer } {
+  /** `passed` goes on to the server, and logs `user` in, if any. `encrypted`: the client's first bytes of TLS, if it has begun that. */
+  fromClient(data: Buffer): { readonly passed: Buffer; readonly user?: string; readonly encrypted?: Buffer } {
     const bytes = Buffer.concat([this.unread, data]);
     const { packets, rest } = packetsIn(bytes);
     const first = packets[0]?.body;
@@ -42,7 +44,9 @@ export class Conversation {
     }
     this.unread = rest;
     const passed = packets.map((packet) => (this.isLoggedIn ? this.command(packet) : this.login(packet)));
-    return { passed: Buffer.concat(passed.map(encoded)) };
+    const { user } = this;
+    this.user = null;
+    return { passed: Buffer.concat(passed.map(encoded)), ...(user !== null && { user }) };
   }
 
   /** Returns what goes on to the client. Nothing may have been said. */
@@ -91,6 +95,7 @@ export class Conversation {
       this.isLoggedIn = false;
       this.skipped = 0;
       this.transaction = null;
+      if (kind === COMMAND.changeUser) return { sequence, body: this.request(body, true) };
     }
     const id = kind === COMMAND.execute && body.length > 4 ? body.readUInt32LE(1) : null;
     const hasText = kind === COMMAND.query || kind === COMMAND.prepare;
@@ -103,9 +108,19 @@ export class Conversation {
   }
 
   private login({ sequence, body }: Packet): Packet {
-    const passed = { sequence: sequence - this.skipped, body: Buffer.from(body) };
-    if (passed.sequence === 1 && body.length >= 2) passed.body.writeUInt16LE(body.readUInt16LE() & ~CAN.tls);
-    return passed;
+    const number = sequence - this.skipped;
+    if (number === 0) return { sequence, body };
+    // Later packets respond to a password challenge.
+    if (number > 1) return { sequence: number, body: Buffer.alloc(0) };
+    const request = Buffer.from(this.request(body, false));
+    if (request.length >= 2) request.writeUInt16LE(request.readUInt16LE() & ~CAN.tls);
+    return { sequence: number, body: request };
+  }
+
+  private request(body: Buffer, isChangeUser: boolean): Buffer {
+    const request = withoutPassword(body, isChangeUser);
+    this.user = request.user;
+    return request.body;
   }
 
   /** What passwords are mixed with follows from an address in the server's memory. None is checked, so any text will do. */

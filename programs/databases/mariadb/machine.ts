@@ -4,6 +4,7 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { whenItSpeaks } from '../../node/tls/provided-server.ts';
 import { RealTasks } from '../shared/real-tasks.ts';
+import { admit } from './accounts.ts';
 import { Conversation } from './conversation.ts';
 import type { AdminSession } from './admin-session.ts';
 import { COMMAND, encoded } from './protocol.ts';
@@ -67,7 +68,7 @@ export class MariaMachine {
       client.connection = await threads.connect();
     });
     const receive = (data: Buffer): void => {
-      const { passed, encrypted } = conversation.fromClient(data);
+      const { passed, user, encrypted } = conversation.fromClient(data);
       if (encrypted !== undefined) {
         socket.off('data', receive);
         whenItSpeaks(socket, (end) => {
@@ -76,6 +77,7 @@ export class MariaMachine {
         if (encrypted.length > 0) socket.emit('data', encrypted);
       } else if (passed.length > 0) {
         this.enqueue(async () => {
+          if (user !== undefined) await admit(this.own, user);
           if (client.connection !== null) await threads.send(client.connection, passed);
         });
       }

@@ -1,9 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { SECOND, defineSystem } from '../../../sim/index.ts';
 import { program } from '../../runtime/program.ts';
@@ -11,19 +10,12 @@ import { runSystem } from '../../runtime/run-system.ts';
 import type { ScriptWorld } from '../../script/script-world.ts';
 import { simulate } from '../../script/simulate.ts';
 import { mariadb } from './mariadb.ts';
+import { FOLDER, installClients } from './testing/install-clients.ts';
 
-const FOLDER = resolve('build/mysql2');
 const BANK = join(FOLDER, 'bank.mjs');
 const OPTIONS = { database: 'bank', schema: './testing/bank.sql' };
 
-beforeAll(() => {
-  const file = join(import.meta.dirname, '../../compatibility/package.json');
-  const { dependencies } = JSON.parse(readFileSync(file, 'utf8')) as { dependencies: Record<string, string> };
-  const name = `mysql2@${dependencies['mysql2']}`;
-  mkdirSync(FOLDER, { recursive: true });
-  cpSync(join(import.meta.dirname, 'testing/bank.mjs'), BANK);
-  execFileSync('npm', ['install', '--prefix', FOLDER, '--ignore-scripts', '--no-audit', '--no-fund', name]);
-});
+beforeAll(() => installClients('bank.mjs'));
 
 const db = mariadb({ ...OPTIONS, state: 'select balance from accounts order by id' });
 const client = program(BANK);
@@ -128,6 +120,35 @@ it('names the line of a schema that the server rejects', async () => {
     message: "Table 'a' already exists",
     position: { file, line: 4 },
   });
+});
+
+it('gives declared accounts their privileges, and keeps all but root from writing to a read-only server', async () => {
+  const schema = join(FOLDER, 'accounts.sql');
+  writeFileSync(
+    schema,
+    `create table notes (n int);
+     create definer = 'owner'@'10.%' view counted as select count(*) n from notes;
+     create view doubled as select n * 2 n from counted;
+     create user reader identified by 'other' require ssl;
+     create user writer@localhost identified by 'other', far@'10.%';
+     grant select on bank.* to reader, far@'10.%';
+     grant insert on bank.notes to writer@localhost;`,
+  );
+  const [insert, select] = ['insert into notes values (1)', 'select * from doubled'];
+  const run = simulate(1, async (world) => {
+    await world.start('db', mariadb({ database: 'bank', schema }));
+    await world.start('client', client);
+    const as = (user: string, ...statements: string[]) => world.call('client', 'as', user, ...statements);
+    expect(await as('writer', insert, select)).toEqual(['done', 'ER_TABLEACCESS_DENIED_ERROR']);
+    expect(await as('reader', insert, select)).toEqual(['ER_TABLEACCESS_DENIED_ERROR', [{ n: 2 }]]);
+    expect(await as('owner', insert)).toEqual(['done']);
+    const trigger = 'create trigger twice before insert on notes for each row set new.n = 2';
+    expect(await as('anyone', trigger, insert, 'create user late')).toEqual(['done', 'done', 'done']);
+    expect(await as('root', 'set global read_only = 1', insert)).toEqual(['done', 'done']);
+    expect(await as('anyone', insert, select)).toEqual(['ER_OPTION_PREVENTS_STATEMENT', [{ n: 8 }]]);
+    await as('far', select);
+  });
+  await expect(run).rejects.toThrow("does not simulate the host of the account 'far'@'10.%'");
 });
 
 function bank(locks: boolean) {

@@ -22,7 +22,7 @@ export interface MariadbOptions {
   /** Name of the database that clients use. */
   readonly database: string;
   /**
-   * SQL that creates the tables and initial rows: a file, a folder of migrations that run in the order of their names,
+   * SQL that creates the tables and initial rows: a file, a folder of migrations,
    * or a list of these. Default: an empty database.
    */
   readonly schema?: string | readonly string[];

@@ -1,8 +1,9 @@
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MigrationTarget } from '../shared/migration/run-migration.ts';
+import { admit } from './accounts.ts';
 import type { AdminSession } from './admin-session.ts';
-import { COMMAND, encoded, packetsIn, query, withDatabase } from './protocol.ts';
+import { COMMAND, encoded, packetsIn, query, withDatabase, withoutPassword } from './protocol.ts';
 import type { Packet } from './protocol.ts';
 import type { Connection } from './server-threads.ts';
 import type { MariaServer } from './server.ts';
@@ -47,8 +48,7 @@ export class MariadbTarget implements MigrationTarget {
     this.enqueue(async () => void this.clients.set(client, await threads.connect()));
     let unread: Buffer = Buffer.alloc(0);
     let stage: 'greeted' | 'login' | 'commands' = 'greeted';
-    const send = async (connection: Connection, packet: Packet): Promise<void> => {
-      const { sequence, body } = packet;
+    const send = async (connection: Connection, { sequence, body }: Packet): Promise<void> => {
       if (stage === 'login' && sequence === 0) {
         stage = 'commands';
         // RAND() would follow from the session's address in the server's memory.
@@ -56,9 +56,14 @@ export class MariadbTarget implements MigrationTarget {
         connection.take();
       }
       if (stage === 'commands' && body[0] !== COMMAND.quit) onRequest(body);
-      const passed = stage === 'greeted' ? { sequence, body: withDatabase(body, this.database) } : packet;
-      if (stage === 'greeted') stage = 'login';
-      await threads.send(connection, encoded(passed));
+      // In the stage `login`, the client responds to a password challenge.
+      let passed = stage === 'login' ? Buffer.alloc(0) : body;
+      if (stage === 'greeted') {
+        const request = withoutPassword(withDatabase(body, this.database), false);
+        await admit(this.admin, request.user);
+        [passed, stage] = [request.body, 'login'];
+      }
+      await threads.send(connection, encoded({ sequence, body: passed }));
     };
     client.on('data', (data) => {
       const { packets, rest } = packetsIn(Buffer.concat([unread, data]));
@@ -118,8 +123,6 @@ export class MariadbTarget implements MigrationTarget {
   }
 
   private async hasRows(statement: string): Promise<boolean> {
-    const answer = await this.admin.ask(statement);
-    if (answer.kind === 'error') throw new Error(`MariaDB rejects '${statement}': ${answer.message}`);
-    return answer.kind === 'rows' && answer.rows.length > 0;
+    return (await this.admin.rows(statement)).length > 0;
   }
 }

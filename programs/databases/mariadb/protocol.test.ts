@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { CAN, login, withDatabase } from './protocol.ts';
+import { CAN, login, withDatabase, withoutPassword } from './protocol.ts';
 
 it('replaces the database of a login, and nothing else', () => {
   const head = login('', CAN.withDatabase).subarray(4, 36);
@@ -20,9 +20,36 @@ it('replaces the database of a login, and nothing else', () => {
   );
 });
 
+it('removes the password of a login, and nothing else', () => {
+  fc.assert(
+    fc.property(
+      fc.string(),
+      fc.uint8Array({ maxLength: 32 }),
+      fc.boolean(),
+      (user, password, isChangeUser) => {
+        const head = Buffer.alloc(isChangeUser ? 1 : 32);
+        const request = (bytes: Uint8Array) =>
+          Buffer.concat([
+            head,
+            Buffer.from(`${user}\0`),
+            Buffer.of(bytes.length),
+            bytes,
+            Buffer.from('shop\0'),
+          ]);
+        expect(withoutPassword(request(password), isChangeUser)).toEqual({
+          user,
+          body: request(Buffer.of()),
+        });
+      },
+    ),
+    { seed: 1 },
+  );
+});
+
 it('takes any bytes for a login', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 80, size: 'max' }), (bytes) => {
+      expect(withoutPassword(Buffer.from(bytes), false).body.length).toBeLessThanOrEqual(bytes.length + 1);
       expect(withDatabase(Buffer.from(bytes), 'shop').subarray(0, 32)).toEqual(
         Buffer.from(bytes.subarray(0, 32)),
       );

@@ -64,6 +64,18 @@ export function withDatabase(body: Buffer, database: string): Buffer {
   return Buffer.concat([body.subarray(0, start), Buffer.from(database), body.subarray(end)]);
 }
 
+/** A login or change-user request without its password, and the user that it names. A malformed one is left to the server. */
+export function withoutPassword(body: Buffer, isChangeUser: boolean): { user: string; body: Buffer } {
+  const start = isChangeUser ? 1 : LOGIN_HEAD_BYTES;
+  const end = body.indexOf(0, start);
+  if (end < 0) return { user: '', body };
+  const rest = body.subarray(end + 2 + (body[end + 1] ?? 0));
+  return {
+    user: body.toString('utf8', start, end),
+    body: Buffer.concat([body.subarray(0, end + 1), Buffer.of(0), rest]),
+  };
+}
+
 /** A statement as it travels. */
 export function query(statement: string): Buffer {
   return encoded({ sequence: 0, body: Buffer.concat([Buffer.of(COMMAND.query), Buffer.from(statement)]) });

@@ -10,7 +10,7 @@ import { ServerThreads } from './server-threads.ts';
 /** Small files, which each run copies; and no work that Linux does beside the server's threads. */
 const SETTINGS = [
   'skip-networking',
-  'skip-grant-tables',
+  'event-scheduler=disabled',
   'skip-name-resolve',
   'skip-stack-trace',
   'character-set-server=utf8mb4',
@@ -47,7 +47,8 @@ export function supervisorOf(server: string): ServerSupervisor {
     libraries: [SERVER_THREADS, MACHINE_CLOCK],
     prepare:
       'if [ -d "$name" ]; then :; elif [ -n "$source" ]; then cp -r "$source" "$name"; else mkdir "$name"; fi',
-    command: `"$programs" --no-defaults ${options.join(' ')}`,
+    // The template starts without any tables.
+    command: `"$programs" --no-defaults ${options.join(' ')} $([ "$name" != template ] || echo --skip-grant-tables)`,
   });
 }
 

@@ -8,6 +8,7 @@ import type { Migration } from '../shared/migration/migration.ts';
 import { runMigration } from '../shared/migration/run-migration.ts';
 import { MariadbTarget } from './migration-target.ts';
 import { installedServer } from './installation.ts';
+import { createAccounts, createMissingDefiners } from './accounts.ts';
 import { AdminSession } from './admin-session.ts';
 import { MariaServer, supervisorOf } from './server.ts';
 import { statementsIn } from './statements-in.ts';
@@ -18,6 +19,8 @@ export interface Setup {
   readonly schema: readonly SchemaFile[];
   readonly migration: Migration | null;
 }
+
+const ER_NO_SUCH_USER = 1449;
 
 type Made = Pick<Template, 'folder' | 'migrated'>;
 
@@ -71,12 +74,14 @@ async function made(
   const own = await server.start({ now: START_OF_RUN * 1000, random: 1 });
   try {
     await load(own, 'mysql', [{ file: systemTables, up: readFileSync(systemTables, 'utf8') }]);
+    await createAccounts(own);
     // That file has changed the settings of its session.
     await own.close();
     const session = await AdminSession.open(server);
     await load(session, database, schema);
     const target = new MariadbTarget(server, session, database, supervisor.folder);
     const migrated = migration === null ? '' : await runMigration(migration, target);
+    await createMissingDefiners(session);
     await server.shutDown(session);
     return { folder: server.folder, migrated };
   } catch (error) {
@@ -95,7 +100,13 @@ async function load(
   await session.expect(`use ${identifier(database)}`);
   for (const { file, up } of files) {
     for (const { text, line } of statementsIn(up)) {
-      const response = await session.ask(text);
+      let response = await session.ask(text);
+      if (
+        response.kind === 'error' &&
+        response.code === ER_NO_SUCH_USER &&
+        (await createMissingDefiners(session))
+      )
+        response = await session.ask(text);
       if (response.kind === 'error') throw new ProgramError(response.message, { file, line });
     }
   }

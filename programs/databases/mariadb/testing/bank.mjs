@@ -33,6 +33,14 @@ export async function ask(statement) {
   return outcome;
 }
 
+/** The outcome of each statement, in a new session of this user. */
+export async function as(user, ...statements) {
+  const connection = await session({ uri: uri.replace('//bank', `//${user}`) });
+  const outcomes = [];
+  for (const statement of statements) outcomes.push((await timed(connection, statement))[0]);
+  return outcomes;
+}
+
 export async function numbers() {
   const connection = await session();
   const all = `select cast(now(6) as char) time, rand() luck, uuid() id, uuid_short() + 0e0 short, hex(random_bytes(8)) bytes,

@@ -1,0 +1,71 @@
+import { ProgramError } from '../../runtime/program-error.ts';
+import type { AdminSession } from './admin-session.ts';
+
+/*
+ * The server checks privileges, but no passwords. A user without an account logs in to the anonymous one, which may do anything
+ * but write to a read-only server.
+ */
+
+/** The account of the simulator's own sessions. It is the definer of the schema's views, triggers and routines. */
+export const ADMIN_USER = 'lockstep';
+
+/** Clients reach the real server through a Unix socket, so only these hosts of an account match them. */
+const MATCHING_HOSTS = ['localhost', '%'];
+
+const MISSING_DEFINERS = `
+  select definer from (
+    select definer from information_schema.views union select definer from information_schema.triggers
+    union select definer from information_schema.routines
+  ) definers
+  where definer not in (select concat(user, '@', host) collate utf8mb3_bin from mysql.global_priv)`;
+
+function literal(text: string): string {
+  return `'${text.replaceAll('\\', '\\\\').replaceAll("'", "''")}'`;
+}
+
+async function createSuperuser(session: AdminSession, user: string, host: string): Promise<void> {
+  const account = `${literal(user)}@${literal(host)}`;
+  await session.expect(`create user ${account}`);
+  await session.expect(`grant all on *.* to ${account} with grant option`);
+  // Before MariaDB 10.11, SUPER includes that privilege.
+  if (user !== 'root' && user !== ADMIN_USER)
+    await session.ask(`revoke read_only admin on *.* from ${account}`);
+}
+
+/** Turns privileges on in a new server, and creates the accounts that always exist. */
+export async function createAccounts(session: AdminSession): Promise<void> {
+  await session.expect('flush privileges');
+  await createSuperuser(session, ADMIN_USER, 'localhost');
+  for (const user of ['root', '']) await createSuperuser(session, user, '%');
+}
+
+/** A dump names the definers of its objects, but not their accounts. Returns whether any was missing. */
+export async function createMissingDefiners(session: AdminSession): Promise<boolean> {
+  const rows = await session.rows(MISSING_DEFINERS);
+  for (const { definer } of rows) {
+    const [, user = '', host = ''] = /^(.*)@(.*)$/s.exec(String(definer)) ?? [];
+    await createSuperuser(session, user, host);
+  }
+  return rows.length > 0;
+}
+
+/**
+ * Lets a user log in without a password.
+ *
+ * @throws {ProgramError} if the user's account is limited to hosts that no simulated client has
+ */
+export async function admit(session: AdminSession, user: string): Promise<void> {
+  const accounts = await session.rows(
+    `select host, super_priv = 'Y' as is_super,
+       plugin <> 'mysql_native_password' or authentication_string <> '' or ssl_type <> '' as is_guarded
+     from mysql.user where user = ${literal(user)} and is_role = 'N'`,
+  );
+  const matching = accounts.filter(({ Host: host }) => MATCHING_HOSTS.includes(String(host)));
+  const other = matching.length === 0 ? accounts.find((account) => account['is_super'] === 0) : undefined;
+  if (other !== undefined) {
+    const account = `${literal(user)}@${literal(String(other['Host']))}`;
+    throw new ProgramError(`mariadb() does not simulate the host of the account ${account}: use '%'`, null);
+  }
+  for (const { Host: host } of matching.filter((account) => account['is_guarded'] === 1))
+    await session.write(`alter user ${literal(user)}@${literal(String(host))} identified by '' require none`);
+}
