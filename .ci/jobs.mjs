@@ -40,6 +40,7 @@ const LONG_TESTS = {
   search: ['cli/explore/'],
   scenarios: ['scenarios/'],
   live: ['live/'],
+  differential: ['programs/databases/differential.'],
   clusters: ['cli/live/', 'examples/key-value/'],
 };
 
@@ -176,6 +177,16 @@ export const LONG = [
     'scenarios',
   ]),
   longTests('live', 'controllers and replicated services, real and simulated', ['live', 'clusters']),
+  {
+    name: 'differential',
+    covers: 'PostgreSQL, MariaDB and Redis against real servers: 2,000 fresh scripts each',
+    debian: ALL_DATABASES,
+    tasks: () =>
+      ['postgres', 'mariadb', 'redis'].map((server) => {
+        const command = `npx vitest run --project long ${longTestFiles('differential').join(' ')} -t ${server}`;
+        return vitest(`differential ${server}`, command, 600);
+      }),
+  },
   {
     name: 'compatibility-rest',
     covers: 'all other files *.long.test.ts, and the arm64 builds of the C libraries',

@@ -6,6 +6,14 @@ import pg from 'pg';
  * timing, so each step ends only when all sessions are idle or blocked, and at most one session is ever blocked.
  */
 
+const SCHEMA = `
+  create table accounts (id int primary key, balance int check (balance >= 0));
+  insert into accounts values (1, 10), (2, 10);
+  create table orders (id serial primary key, name text unique);
+  create unlogged table jobs (name text)`;
+
+const TABLES = `select ${['accounts', 'orders', 'jobs'].map((table) => `(select json_agg(t order by t) from ${table} t) as ${table}`).join(', ')}`;
+
 let url;
 let admin = null;
 let sessions = new Map();
@@ -81,9 +89,9 @@ export async function step(name, sql) {
 }
 
 /** Creates the tables anew. */
-export async function begin(address, schema) {
+export async function begin(address) {
   url = address;
-  await query(`drop schema public cascade; create schema public; ${schema}`);
+  await query(`drop schema public cascade; create schema public; ${SCHEMA}`);
 }
 
 /** Makes the server write its log, so that a crash does not depend on its background writer. */
@@ -98,8 +106,8 @@ export function afterCrash() {
   [admin, sessions, blocked] = [null, new Map(), null];
 }
 
-/** Disconnects all sessions, and returns the rows of a query. */
-export async function end(sql) {
+/** Disconnects all sessions, and returns the rows of all tables. */
+export async function end() {
   for (const name of [...sessions.keys()]) await step(name, null);
-  return query(sql);
+  return query(TABLES);
 }
