@@ -35,6 +35,8 @@ function project(
       isolate: false,
       // Transforming the sources is most of the start-up time. Later runs and other shards reuse the result.
       experimental: { fsModuleCache: true },
+      // The tests of lint rules share one linter process if they run concurrently.
+      maxConcurrency: 200,
       // Only for a test that hangs: the machine may be slow or busy.
       testTimeout: 120_000,
       hookTimeout: 120_000,
