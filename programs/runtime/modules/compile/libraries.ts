@@ -11,9 +11,7 @@ interface Libraries {
   readonly 'oxc-transform': typeof OxcTransform;
 }
 
-const require = createRequire(import.meta.url);
-
 /** Loads a library on first use. Systems without programs need none of them, and a warm cache needs only the resolver. */
 export function library<Name extends keyof Libraries>(name: Name): Libraries[Name] {
-  return require(name) as Libraries[Name];
+  return createRequire(import.meta.url)(name) as Libraries[Name];
 }
