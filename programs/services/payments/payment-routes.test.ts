@@ -32,7 +32,7 @@ it.each([
 ])('refuses %s with %.60s, without an effect', (path, form, code, param) => {
   const { post, state, webhooks } = payments();
   expect(post(path, form)).toMatchObject({ status: 400, body: { error: { code, param } } });
-  expect([...Object.values(state), webhooks].flat()).toEqual([]);
+  expect([state.customers, state.paymentIntents, state.charges, state.refunds, webhooks].flat()).toEqual([]);
 });
 
 describe('an unimplemented parameter', () => {

@@ -3,10 +3,10 @@ import type { Stored } from './objects.ts';
 import type { Request } from './request.ts';
 import { xmlError } from './xml.ts';
 
-/** 404 */
+/** The response for a missing object. */
 export const noSuchKey = (): ServiceAnswer => xmlError(404, 'NoSuchKey', 'There is no such key.');
 
-/** 412 */
+/** The response for a condition that does not hold. */
 export const preconditionFailed = (): ServiceAnswer =>
   xmlError(412, 'PreconditionFailed', 'A condition of the request does not hold.');
 

@@ -2,16 +2,28 @@ import { asSent, contentOf } from '../content.ts';
 import { Router } from '../routes.ts';
 import type { Routes } from '../routes.ts';
 
-/** Calls the routes of a mock directly, without a simulation. */
-export function routeCaller<State>(routes: Routes<State>, state: State) {
+/** A mock without a simulation. */
+export interface RouteCaller<State> {
+  readonly state: State;
+  now: number;
+  readonly webhooks: unknown[];
+  /** `line`: `'GET /v1/charges?limit=2'` */
+  readonly call: (
+    line: string,
+    body?: string | Buffer,
+    headers?: Record<string, string>,
+  ) => { status: number; headers: Readonly<Record<string, string>>; body: unknown };
+}
+
+/** Calls the routes of a mock directly. */
+export function routeCaller<State>(routes: Routes<State>, state: State): RouteCaller<State> {
   const router = new Router(routes);
   const ids = new Map<string, number>();
-  const mock = {
+  const mock: RouteCaller<State> = {
     state,
     now: Date.UTC(2026, 0, 1),
-    webhooks: [] as unknown[],
-    /** `line`: `'GET /v1/charges?limit=2'` */
-    call(line: string, body: string | Buffer = '', headers: Record<string, string> = {}) {
+    webhooks: [],
+    call(line, body = '', headers = {}) {
       const [method = '', path = '', search = ''] = line.split(/[ ?]/);
       const found = router.find(method, path);
       if (found === null) throw new Error(`no route for ${line}`);

@@ -84,8 +84,12 @@ const BATCH = 12;
  * Runs random scripts of three sessions against a real server and against the simulated node, and expects the same outcomes.
  * Returns a function that counts the steps whose outcome contains a text.
  */
-export async function expectSameAsRealServer(subject: Subject, count: number, seed: number) {
-  const scripts = fc.sample(scriptsOf(subject, count), { seed, numRuns: count, unbiased: true });
+export async function expectSameAsRealServer(
+  subject: Subject,
+  count: number,
+  seed: number,
+): Promise<(text: string) => number> {
+  const scripts = fc.sample(fc.noBias(scriptsOf(subject, count)), { seed, numRuns: count });
   const expected = await onRealServer(subject, scripts);
   const [db, client] = [subject.node(), program(subject.client)];
   for (let first = 0; first < count; first += BATCH) {
@@ -107,5 +111,5 @@ export async function expectSameAsRealServer(subject: Subject, count: number, se
     for (const [at, lines] of found.entries())
       expect(lines, `script ${first + at} of seed ${seed}`).toEqual(expected[first + at]);
   }
-  return (text: string): number => expected.flat().filter((line) => line.includes(text)).length;
+  return (text) => expected.flat().filter((line) => line.includes(text)).length;
 }
