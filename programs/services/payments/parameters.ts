@@ -74,7 +74,7 @@ export function metadataOf({ parameters }: Request): Metadata {
   for (const [key, value] of entries) {
     if (key.length > MAX_METADATA.keyLength)
       throw refuse(`A metadata key has at most ${MAX_METADATA.keyLength} characters.`);
-    if (typeof value === 'object' || String(value as string | number).length > MAX_METADATA.valueLength)
+    if (typeof value === 'object' || (typeof value === 'string' && value.length > MAX_METADATA.valueLength))
       throw refuse(`The metadata ${key} must be a string of at most ${MAX_METADATA.valueLength} characters.`);
   }
   return Object.fromEntries(entries.flatMap(([key, value]) => (value === '' ? [] : [[key, String(value)]])));
