@@ -1,7 +1,7 @@
 import type { ProcessTypes, RunObserver } from '../../sim/index.ts';
 import { programAttempts } from './program-attempts.ts';
 import { programRecords } from './program-records.ts';
-import { refusedAddons } from './refused-addons.ts';
+import { caughtRefusals } from './caught-refusals.ts';
 import { serverErrors } from './server-errors.ts';
 import { uncheckedInvariants } from './unchecked-invariants.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
@@ -11,7 +11,7 @@ export function programObserver(): RunObserver<ProcessTypes> {
   const observers = [
     programRecords(),
     programAttempts(),
-    refusedAddons(),
+    caughtRefusals(),
     uncheckedInvariants(),
     serverErrors(),
     unansweredRequests(),

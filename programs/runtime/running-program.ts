@@ -57,6 +57,8 @@ export class RunningProgram {
   places: SourceLocations | null = null;
   /** Null: it runs no code of the user. */
   loader: Loader | null = null;
+  /** Names the last native addon that it was refused, with the hint. Null: there is none. */
+  addonHint: string | null = null;
   /** Whether its timers remember the context in which they were set: it takes time, and few programs need it. */
   keepsContext = false;
   /** Has a callback belong to the domain in which it was given; null: the program has no domains. */
@@ -203,7 +205,7 @@ export class RunningProgram {
     this.kernel.settle();
     if (this.termination.rest()) this.agents = new Agents(this.kernel);
     const failure = this.termination.takeFailure();
-    if (failure !== null) throw this.places?.located(failure.error) ?? failure.error;
+    if (failure !== null) throw this.places?.located(failure.error, this.addonHint) ?? failure.error;
   }
 
   /** As in Node, a program ends when nothing is left that it waits for. One whose functions a plan can call waits for that. */

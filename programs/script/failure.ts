@@ -35,8 +35,9 @@ export function errorOf(failure: Failure, { seed, result, trace, words, calledAt
   ].join('\n');
   const { violation } = result;
   if (violation !== null) {
-    const { property, node, message } = violation;
-    return failedAt(calledAt, `${node ?? 'the system'} violates ${property}: ${message}`, story);
+    const { property, node, message, remedy } = violation;
+    const hint = remedy === undefined ? '' : `\nHint: ${remedy}`;
+    return failedAt(calledAt, `${node ?? 'the system'} violates ${property}: ${message}${hint}`, story);
   }
   if (failure === 'unfinished') return failedAt(calledAt, UNFINISHED, story);
   return failure.error instanceof Error

@@ -13,7 +13,7 @@ import { violationTexts } from '../text/violation-texts.ts';
 
 /** Most lines of one text; the report has it whole. */
 const LINES = 3;
-/** Of what was found, which ends with the remedy. */
+/** The same of what was found, and of the hint. */
 const LINES_FOUND = 5;
 
 const ALREADY_SHRUNK = 'already; --shrink-for 60s looks for a smaller run';
@@ -76,7 +76,7 @@ export function violationLines(
         ['actual', text(seen)],
         ['versions', text(formatVersions(violation))],
         ['waits for', text(waitingFor)],
-        ['hint', text(violation.remedy)],
+        ['hint', text(violation.remedy, LINES_FOUND)],
       ],
       paint.dim,
     ),

@@ -21,11 +21,8 @@ import { log } from '../process/console.ts';
 import { pathOf } from '../fs/arguments.ts';
 import { publishTo } from '../diagnostics/diagnostics-channel.ts';
 import { MessagePort } from './message-ports.ts';
+import { AS_NODE, synchronousCalls } from './missing-commands.ts';
 import { clearTimeout, setTimeout } from '../timers/timers.ts';
-
-/** `child_process` in the place of a native program. */
-export const AS_NODE =
-  "Only programs of Node run on a simulated machine. Start the other program as a node of its own: program('./other.ts').";
 
 /** What `fork` can be told. */
 export interface ChildOptions {
@@ -465,6 +462,7 @@ for (const each of [exec, execFile])
 
 /** `node:child_process`. */
 export const childProcess = refusingAll('child_process', real, AS_NODE, {
+  ...synchronousCalls,
   ChildProcess,
   exec,
   execFile,

@@ -20,15 +20,37 @@ export function unsupported(api: string, hint: string, callee: Callee): never {
   throw error;
 }
 
-/** The same error, for what programs may try out: it ends the run if they do not catch it. */
-export function unsupportedError(api: string, hint: string, callee: Callee): ImpureProcessError {
+function errorAt(message: string, callee: Callee): Error {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = MAX_FRAMES;
-  const at = new Error(api);
+  const at = new Error(message);
   Error.captureStackTrace(at, callee);
   Error.stackTraceLimit = stackTraceLimit;
-  const message = `${program().name} uses ${api}, which is not simulated. ${isPrismaEngine(at.stack) ? PRISMA_HINT : hint}`;
-  return new ImpureProcessError('call', message, at);
+  return at;
+}
+
+function packageAtTop({ stack }: Error): string | null {
+  const [frame = ''] = /^\s+at .*/m.exec(String(stack)) ?? [];
+  const [, name = null] = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(frame) ?? [];
+  return name === 'lockstep' ? null : name;
+}
+
+/** The installed package whose code has called a function; null for the project's own code. */
+export function callingPackage(callee: Callee): string | null {
+  return packageAtTop(errorAt('', callee));
+}
+
+/** The error of {@link unsupported}, for what programs may try out: it ends the run if they do not catch it. */
+export function unsupportedError(api: string, hint: string, callee: Callee): ImpureProcessError {
+  const at = errorAt(api, callee);
+  const caller = packageAtTop(at);
+  const blame = caller === null || api.includes(caller) ? '' : ` The package ${caller} calls it.`;
+  const advice = isPrismaEngine(at.stack) ? PRISMA_HINT : hint + blame;
+  return new ImpureProcessError(
+    'call',
+    `${program().name} uses ${api}, which is not simulated. ${advice}`,
+    at,
+  );
 }
 
 /** A function or class in the place of one that is not simulated. It can be passed around, and extended, but not called. */

@@ -100,7 +100,10 @@ function loadReal(name: string, from: string, specifier: string, argument: unkno
 }
 
 function refusal(addon: string, hint: string, callee: (...args: never[]) => unknown): Error {
-  program().kernel.note({ kind: 'addon-refused', addon, hint } satisfies AddonNote);
+  const refused = program();
+  refused.kernel.note({ kind: 'addon-refused', addon, hint } satisfies AddonNote);
+  // Packages catch the refusal, and throw an error of their own that blames the installation.
+  refused.addonHint = `${refused.name} was refused the native addon ${addon}. ${hint}`;
   return unsupportedError(`the native addon ${addon}`, hint, callee);
 }
 

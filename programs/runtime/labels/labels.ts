@@ -14,6 +14,7 @@ import { formatFileAction } from '../../os/disk/file-action.ts';
 import type { FileAction } from '../../os/disk/file-action.ts';
 import type { SyncNote } from '../../os/disk/files.ts';
 import type { LostNote } from '../../os/disk/lost-files.ts';
+import type { CommandNote } from '../../node/children/missing-commands.ts';
 import type { AddonNote } from '../addons/load-addon.ts';
 import type { AssertionNote } from '../../properties/notes.ts';
 import { readableLine } from './log-lines.ts';
@@ -81,6 +82,7 @@ export const programLabels: SystemWords = {
       | UnreachedNote
       | ServiceNote
       | AddonNote
+      | CommandNote
       | null;
     switch (told?.kind) {
       case 'start':
@@ -95,6 +97,8 @@ export const programLabels: SystemWords = {
         return `cannot connect: ${short(told.message)}`;
       case 'addon-refused':
         return `cannot load the native addon ${told.addon}`;
+      case 'command-missing':
+        return `cannot find the command ${told.command}`;
       case 'mishap':
       case 'service':
         return told.text;

@@ -86,12 +86,13 @@ export class SourceLocations {
     return null;
   }
 
-  /** An error that the program has thrown, such that reports can say where. */
-  located(error: unknown): unknown {
+  /** An error that the program has thrown, such that reports can say where. `fallbackHint`: for an error without a hint of its own. */
+  located(error: unknown, fallbackHint: string | null = null): unknown {
     this.restore(error instanceof ImpureProcessError ? error.cause : error);
     if (error instanceof ImpureProcessError || !(error instanceof Error)) return error;
     const places = this.passedBy(error);
-    return places === null ? error : new LocatedError(places, error, hintFor(error), sourceOf(error));
+    const hint = hintFor(error) ?? fallbackHint ?? undefined;
+    return places === null ? error : new LocatedError(places, error, hint, sourceOf(error));
   }
 
   /** The functions of the program that an error has passed through, the innermost first; null for none. */

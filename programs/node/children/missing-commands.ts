@@ -1,0 +1,58 @@
+import { posix } from 'node:path';
+import { program } from '../../runtime/current.ts';
+import { callingPackage, unsupported } from '../unsupported/unsupported.ts';
+
+/** A trace note: a package has tried to run a command that the simulated machine does not have. */
+export interface CommandNote {
+  readonly kind: 'command-missing';
+  /** The command, and the package that has run it. */
+  readonly command: string;
+}
+
+/** The hint for any command other than `node`. */
+export const AS_NODE =
+  "Only programs of Node run on a simulated machine. Start the other program as a node of its own: program('./other.ts').";
+
+/** Commands that only ask about the terminal, the machine or the checkout. Their callers expect that they may be missing. */
+const PROBE = /^(?:tput|resize|stty|ldd|getconf|uname|sysctl|which|git (?:rev-parse|describe))(?: |$)/;
+
+type Call = (command: unknown, args?: unknown) => unknown;
+
+/**
+ * A synchronous function of `child_process`. Packages call these to probe their surroundings and have a fallback, so for them the command
+ * is not installed, as in a minimal container. Any other call is refused.
+ */
+function notInstalled(api: string, fail: (file: string, args: readonly string[]) => unknown): Call {
+  const call: Call = (command, given) => {
+    const args = Array.isArray(given) ? given.map(String) : [];
+    const [file = '', ...rest] = String(command).trim().split(/\s+/);
+    const name = posix.basename(file);
+    if (!PROBE.test([name, ...rest, ...args].join(' '))) {
+      const caller = callingPackage(call);
+      if (caller === null || name === 'node') return unsupported(`child_process.${api}`, AS_NODE, call);
+      const note: CommandNote = { kind: 'command-missing', command: `${name} (run by ${caller})` };
+      program().kernel.note(note);
+    }
+    return fail(String(command), args);
+  };
+  return Object.defineProperty(call, 'name', { value: api });
+}
+
+const NO_OUTPUT = { status: null, signal: null, output: null, pid: 0, stdout: undefined, stderr: undefined };
+
+function spawnError(path: string, spawnargs: readonly string[]): Error {
+  const syscall = `spawnSync ${path}`;
+  const details = { errno: -2, code: 'ENOENT', syscall, path, spawnargs };
+  return Object.assign(new Error(`${syscall} ENOENT`), details);
+}
+
+/** `spawnSync`, `execFileSync` and `execSync`. The machine has no shell either. */
+export const synchronousCalls = {
+  spawnSync: notInstalled('spawnSync', (file, args) => ({ error: spawnError(file, args), ...NO_OUTPUT })),
+  execFileSync: notInstalled('execFileSync', (file, args) => {
+    throw Object.assign(spawnError(file, args), NO_OUTPUT);
+  }),
+  execSync: notInstalled('execSync', (line) => {
+    throw Object.assign(spawnError('/bin/sh', ['-c', line]), NO_OUTPUT);
+  }),
+};
