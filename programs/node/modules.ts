@@ -206,13 +206,22 @@ const HOOKS = 'TypeScript needs no hooks here. Transform other files beforehand.
 
 const WRAPPER = ['(function (exports, require, module, __filename, __dirname) { ', '\n});'];
 
+/** Command-line tools enable it before they load anything. The loader has a cache of its own. */
+const COMPILE_CACHE = {
+  constants: { compileCacheStatus: { FAILED: 0, ENABLED: 1, ALREADY_ENABLED: 2, DISABLED: 3 } },
+  enableCompileCache: () => ({ status: 3 }),
+  flushCompileCache() {},
+  getCompileCacheDir: () => undefined,
+};
+
 /** `node:module`. */
 function moduleOf(require: Require): object {
   const Module = program().loader?.Module ?? class Module {};
-  const { SourceMap } = process.getBuiltinModule('node:module');
+  const real = process.getBuiltinModule('node:module');
   return Object.assign(Module, {
+    ...('enableCompileCache' in real && COMPILE_CACHE),
     Module,
-    SourceMap,
+    SourceMap: real.SourceMap,
     builtinModules,
     createRequire(from: unknown): unknown {
       const isPlace = from instanceof URL || (typeof from === 'string' && /^(?:\/|file:)/.test(from));

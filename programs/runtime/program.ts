@@ -22,7 +22,7 @@ export interface ProgramOptions {
    */
   readonly cwd?: string;
   /**
-   * Packages whose native addons may run for real, in addition to bcrypt, argon2 and the other defaults: `['sharp']`. An
+   * Packages whose native addons may run for real, in addition to bcrypt, argon2 and the other defaults: `['re2']`. An
    * addon must only compute: its files, sockets, clock and random numbers would be those of the real machine.
    */
   readonly addons?: readonly string[];
@@ -85,7 +85,7 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
   const calledHere = new Error('called here');
   const { next, cwd, addons = [], replace = {} } = options;
   if (!Array.isArray(addons) || addons.some((name) => typeof name !== 'string'))
-    throw new TypeError("program: addons must be a list of package names, such as ['sharp']");
+    throw new TypeError("program: addons must be a list of package names, such as ['re2']");
   if (
     Object(replace) !== replace ||
     Array.isArray(replace) ||

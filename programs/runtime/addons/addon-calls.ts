@@ -73,7 +73,7 @@ interface Callee {
 /** A call is asynchronous if it returns a promise, or returns nothing and has not yet called the callback that is its last argument. */
 function call(real: Call, given: readonly unknown[], callee: Callee): unknown {
   const { id, rule } = callee;
-  const args = rule.seedArgs?.(given) ?? given;
+  const args = rule.prepareArgs?.(given) ?? given;
   const seeded = rule.seedResult?.() ?? ((result: unknown) => result);
   const callback = typeof args.at(-1) === 'function' ? (args.at(-1) as Call) : null;
   const inputs = callback === null ? args : args.slice(0, -1);

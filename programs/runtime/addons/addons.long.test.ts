@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { simulate } from '../../script/simulate.ts';
@@ -16,6 +16,7 @@ const VERSIONS = {
   argon2: '0.44.0',
   bcrypt: '6.0.0',
   'lz4-napi': '2.10.0',
+  sharp: '0.35.6',
   snappy: '7.4.4',
   'utf-8-validate': '6.2.0',
 };
@@ -60,6 +61,15 @@ it('computes what plain Node does, also from the cache', async () => {
   const first = await run('computed');
   expect(first.result).toEqual(expected);
   expect(await run('computed')).toEqual(first);
+});
+
+it('gives sharp the files of the simulated disk', async () => {
+  const script = `import(${JSON.stringify(FILE)}).then(async ({ images }) => console.log(JSON.stringify(await images())))`;
+  const { result } = await run('images');
+  expect(existsSync('/tmp/lamp.webp')).toBe(false);
+  const options = { encoding: 'utf8', env: { TMPDIR: FOLDER } } as const;
+  expect(result).toEqual(JSON.parse(execFileSync(process.execPath, ['-e', script], options)));
+  await expect(run('tiles')).rejects.toThrow('uses sharp with tiles');
 });
 
 it('draws salts and durations from the seed', async () => {

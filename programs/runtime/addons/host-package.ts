@@ -20,8 +20,10 @@ function detectHost(): Host {
  * the one that is installed on the real machine.
  */
 export function forHost(specifier: string, host?: Host): string {
-  return specifier.replace(/(?<=^[@\w][\w./-]*-)linux-x64-gnu(?=\/|$)/, () => {
+  const binary = /(?<=^[@\w][\w./-]*-)linux-x64-gnu(?=\/|$)|(?<=^@img\/sharp-(?:libvips-)?)linux-x64(?=\/|$)/;
+  return specifier.replace(binary, (asked) => {
     const { platform, arch, isMusl } = host ?? (thisHost ??= detectHost());
+    if (asked === 'linux-x64') return `${platform}${isMusl ? 'musl' : ''}-${arch}`;
     const abi = platform === 'linux' ? (isMusl ? '-musl' : '-gnu') : platform === 'win32' ? '-msvc' : '';
     return `${platform}-${arch}${abi}`;
   });

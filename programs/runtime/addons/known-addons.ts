@@ -1,11 +1,12 @@
 import { seededBytes } from '../../node/crypto/seeded-bytes.ts';
+import { withSimulatedFiles } from './sharp.ts';
 
 /** How Lockstep treats one function of an addon. */
 export interface CallRule {
   /** It is pure and slow, as a password hash is: results are cached, and an asynchronous call takes tens of milliseconds. */
   readonly isExpensive?: true;
-  /** Adds the salt that the addon would otherwise draw from the operating system. */
-  readonly seedArgs?: (args: readonly unknown[]) => readonly unknown[];
+  /** Adds what the addon would otherwise get from the operating system: a salt, or the content of a file. */
+  readonly prepareArgs?: (args: readonly unknown[]) => readonly unknown[];
   /** Called before the function. Returns what replaces the random part of its result. */
   readonly seedResult?: () => (result: unknown) => unknown;
 }
@@ -40,7 +41,12 @@ export const KNOWN_ADDONS: ReadonlyMap<string, AddonRules> = new Map([
       ...each(['genSalt'], { seedResult: seededBcryptSalt }),
       ...each(['hash'], {
         isExpensive: true,
-        seedArgs: ([input, cost, salt, ...rest]) => [input, cost, salt ?? seededBytes(SALT_BYTES), ...rest],
+        prepareArgs: ([input, cost, salt, ...rest]) => [
+          input,
+          cost,
+          salt ?? seededBytes(SALT_BYTES),
+          ...rest,
+        ],
       }),
     },
   ],
@@ -50,13 +56,14 @@ export const KNOWN_ADDONS: ReadonlyMap<string, AddonRules> = new Map([
       ...each(['verify'], EXPENSIVE),
       ...each(['hash', 'hashRaw'], {
         isExpensive: true,
-        seedArgs([password, options, ...rest]) {
+        prepareArgs([password, options, ...rest]) {
           const given = (options ?? {}) as { readonly salt?: unknown };
           return [password, { ...given, salt: given.salt ?? seededBytes(SALT_BYTES) }, ...rest];
         },
       }),
     },
   ],
+  ['sharp', each(['pipeline', 'metadata', 'stats'], { prepareArgs: withSimulatedFiles })],
   ...['@node-rs/crc32', '@node-rs/xxhash', '@css-inline/css-inline', 'lz4-napi', 'snappy'].map(
     (name) => [name, {}] as const,
   ),

@@ -80,5 +80,6 @@ it('asks for the binary of the real machine', () => {
   expect(forHost('lz4-linux-x64-gnu', { platform: 'linux', arch: 'arm64', isMusl: true })).toBe(
     'lz4-linux-arm64-musl',
   );
+  expect(forHost('@img/sharp-linux-x64/sharp.node', mac)).toBe('@img/sharp-darwin-arm64/sharp.node');
   expect(forHost('./lib-linux-x64-gnu', mac)).toBe('./lib-linux-x64-gnu');
 });

@@ -101,6 +101,8 @@ const PROJECTS: Readonly<Record<string, ProjectTree>> = {
       require.extensions['.up'] = (module) => module._compile('exports.up = 1', module.filename);
       const Module = require('node:module'); const load = Module._load;
       Module._load = (name, ...rest) => (name === 'virtual' ? 'hooked' : load(name, ...rest));
+      Module.enableCompileCache?.();
+      console.log(Module._findPath('./a', [__dirname]) === require.resolve('./a'), Module._findPath('./none', [__dirname]));
       console.log(require('./c').up, require('virtual'));
       require = Module.createRequire(__filename); console.log(require('./a').early);
       return;`,
@@ -112,10 +114,12 @@ const PROJECTS: Readonly<Record<string, ProjectTree>> = {
     'main.cjs': `implicit = 1; with ({ a: 010 }) console.log(a, global.implicit);
       const root = (function () { return this })()
       console.log(root === globalThis, (function () { return this.Date === Date && new this.Map().size })());
+      console.log(require('almost-strict') === globalThis);
       const local = 2;
       console.log(eval('local'), (0, eval)('typeof local'), Function('return this')() === global, eval('(function () { return this })()') === global);
       globalThis.Response = 3; console.log(Response, require('./reader')());
       new Function('name', 'return import(name)')('./a.mjs').then(({ a }) => eval('import("./a.mjs")')).then(({ a }) => console.log(a));`,
+    'node_modules/almost-strict/index.js': `'use strict'.length; module.exports = (function () { return this })();`,
     'reader.js': 'module.exports = () => [Response, implicit];',
     'a.mjs': 'export const a = 4;',
   },

@@ -177,6 +177,14 @@ export function moduleClass(source: ModuleSource): ModuleClass {
       return source.find(request, parent ?? null, options?.paths);
     }
 
+    static _findPath(request: string, paths?: readonly string[] | null): string | false {
+      try {
+        return source.find(request, null, paths?.length ? paths : ['/']);
+      } catch {
+        return false;
+      }
+    }
+
     /** `NODE_PATH` is read at each lookup, so there is nothing to do. */
     static _initPaths(): void {}
 

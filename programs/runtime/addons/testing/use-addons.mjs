@@ -1,6 +1,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { pbkdf2Sync, scryptSync } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
 
 const require = createRequire(import.meta.url);
 const DATA = Buffer.from('lamp '.repeat(100));
@@ -35,6 +37,27 @@ export async function computed() {
     ],
   };
 }
+
+const square = (width, background) =>
+  require('sharp')({ create: { width, height: width, channels: 3, background } }).png();
+
+/** Reads and writes image files. */
+export async function images() {
+  const sharp = require('sharp');
+  const [base, layer, out] = ['base.png', 'layer.png', 'lamp.webp'].map((name) => `${tmpdir()}/${name}`);
+  writeFileSync(base, await square(16, 'red').toBuffer());
+  await square(4, 'blue').toFile(layer);
+  const info = await sharp(base)
+    .resize(8)
+    .composite([{ input: layer }])
+    .toFile(out);
+  const { format, width } = await sharp(out).metadata();
+  const missing = await sharp('none.png').toBuffer().catch(String);
+  return { info, format, width, missing, bytes: readFileSync(out, 'hex') };
+}
+
+/** Would write a folder of files. */
+export const tiles = () => square(4, 'red').tile().toFile('tiles.dzi');
 
 /** Hashes with random salts, made concurrently, in the order of their completion. */
 export async function salted() {

@@ -25,7 +25,8 @@ export const EFFORTS = ['quick', 'parse', 'lower'] as const;
 /** How thoroughly a file is transformed. */
 export type Effort = (typeof EFFORTS)[number];
 
-const USE_STRICT = /^(?:\s|\/\/.*|\/\*(?:[^*]|\*(?!\/))*\*\/){0,400}(['"])use strict\1/;
+const USE_STRICT =
+  /^(?:\s|\/\/.*|\/\*(?:[^*]|\*(?!\/))*\*\/){0,400}(['"])use strict\1(?!\s*[-+*%.,?([`=<>&|^])/;
 const IMPORT_OR_EVAL = /\bimport\s*(?:\(|\/\*)|\beval\b/;
 
 const isSloppy = (code: string): boolean => !USE_STRICT.test(code.slice(0, 8192));
