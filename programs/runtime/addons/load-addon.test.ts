@@ -24,6 +24,7 @@ const FILES = {
   'node_modules/argon2/package.json': '{}',
   'node_modules/node-gyp-build/index.js': "module.exports = () => process.kill(process.pid, 'SIGKILL');",
   'node_modules/wrapper/index.js': "try { require('images'); } catch { throw new Error('Reinstall me'); }",
+  'node_modules/host/index.js': "require(require.resolve('serial', { paths: [process.cwd()] }));",
   'node_modules/serial/index.js': "require('bindings')('serial');",
   'node_modules/prebuilt/index.js': "require('node-gyp-build')(__dirname);",
   'node_modules/prebuilt/package.json': '{}',
@@ -46,6 +47,7 @@ it.each([
   ['argon2', `Loading it crashes Node ${process.version} with SIGKILL`],
   ['wrapper', 'Reinstall me\nHint: app was refused the native addon images (imported by wrapper < app.js).'],
   ['serial', 'the native addon serial (imported by app.js)'],
+  ['host', 'the native addon serial (imported by host < app.js)'],
   ['prebuilt', 'the native addon prebuilt (imported by app.js)'],
   ['@prisma/client', 'add engineType = "client" to the generator block'],
 ])('refuses the addon of %s by name', async (name, message) => {

@@ -59,7 +59,7 @@ export class ModuleFinder {
     folders: () => readonly string[],
   ): string {
     for (const importer of importers) {
-      const found = this.find(request, importer, 'require', folders);
+      const found = this.find(request, importer, 'require', folders, parent?.filename ?? importer);
       if (found !== null) return found;
     }
     const requireStack: string[] = [];
@@ -112,12 +112,13 @@ export class ModuleFinder {
     importer: string,
     condition: Condition,
     folders: () => readonly string[],
+    askedBy = importer,
   ): string | null {
     const resolved = this.project.resolve(specifier, importer, condition);
     if (typeof resolved === 'object' && resolved !== null)
       throw coded(new Error(resolved.message), resolved.code);
     const path = resolved ?? this.onDisk(specifier, posix.dirname(importer), folders());
-    if (path !== null && !this.firstImporters.has(path)) this.firstImporters.set(path, importer);
+    if (path !== null && !this.firstImporters.has(path)) this.firstImporters.set(path, askedBy);
     return path;
   }
 
