@@ -1,5 +1,6 @@
 import type { GateCommand, Seed } from '../reports/index.ts';
 import type { CampaignSetup, ThreadPool } from './campaign/workers/worker-pool.ts';
+import type { CheckWorkers } from './check/search/tasks.ts';
 import type { SearchThreadSetup, SearchThreads } from './explore/search-pool.ts';
 import type { Progress } from './output/work-progress.ts';
 
@@ -49,6 +50,8 @@ export interface Host {
   startPool(threads: number, setup: CampaignSetup): Promise<ThreadPool>;
   /** Starts this many threads of this program for a search. Absent: a search has only this one. */
   startSearch?(threads: number, setup: Omit<SearchThreadSetup, 'received'>): Promise<SearchThreads>;
+  /** Starts this many threads of this program for the check of a system. Absent: a check has only this one. */
+  startCheck?(threads: number, system: string): Promise<CheckWorkers>;
   /** How many processes can run at once. */
   readonly processors: number;
   /** Real time in milliseconds from an arbitrary start; never goes back. */

@@ -3,6 +3,8 @@ import { useNeutralLocale } from '../programs/os/locale/neutral-locale.ts';
 import { command } from './command.ts';
 import type { ThreadSetup } from './campaign/workers/thread-worker.ts';
 import { threadWorker } from './campaign/workers/thread-worker.ts';
+import { checkThread } from './check/search/check-threads.ts';
+import type { CheckThreadSetup } from './check/search/check-threads.ts';
 import { searchThread } from './explore/search-threads.ts';
 import type { SearchThreadSetup } from './explore/search-pool.ts';
 import { processHost } from './process-host.ts';
@@ -18,9 +20,12 @@ if (isMainThread) {
   endWithoutLeftovers();
 }
 
-function thread(setup: ThreadSetup | SearchThreadSetup): unknown {
+type Setup = ThreadSetup | SearchThreadSetup | CheckThreadSetup;
+
+function thread(setup: Setup): unknown {
+  if ('check' in setup) return checkThread(setup, machine);
   return 'search' in setup ? searchThread(setup, bench) : threadWorker(setup, machine, bench);
 }
 
-/** What a thread of a campaign or of a search does; nothing in the command itself. */
-export default isMainThread ? null : thread(workerData as ThreadSetup | SearchThreadSetup);
+/** What a thread of a campaign, a search or a check does; nothing in the command itself. */
+export default isMainThread ? null : thread(workerData as Setup);

@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { reasonOf } from './command-error.ts';
 import { threadPool } from './campaign/workers/thread-pool.ts';
+import { checkThreads } from './check/search/check-threads.ts';
 import { EXIT } from './exit-code.ts';
 import { searchThreads } from './explore/search-threads.ts';
 import type { Interrupt } from './interrupt.ts';
@@ -38,6 +39,7 @@ export function processHost(program: string): Host {
     launch,
     startPool: (threads, setup) => threadPool(threads, setup, fileURLToPath(program)),
     startSearch: (threads, setup) => searchThreads(threads, setup, fileURLToPath(program)),
+    startCheck: (threads, system) => checkThreads(threads, system, fileURLToPath(program)),
     processors: availableParallelism(),
     clock: () => performance.now(),
     drawSeed: () => randomInt(DRAWN_SEEDS),

@@ -1,4 +1,5 @@
 import { campaign } from './campaign/campaign.ts';
+import { CHECK } from './check/check-command.ts';
 import { CHECK_CONFIG } from './check-config.ts';
 import { EXPLAIN } from './explain/explain.ts';
 import { EXPLORE } from './explore/explore-command.ts';
@@ -28,6 +29,7 @@ import { WHY } from './replay/why.ts';
 
 /** All subcommands, in the order of the help. */
 export const SUBCOMMANDS: readonly Subcommand[] = [
+  CHECK,
   REPLAY,
   SHOW,
   WHY,

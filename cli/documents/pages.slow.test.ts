@@ -17,6 +17,7 @@ const PAGES = new Map([['README.md', readme], ...manual]);
 const PARSED_ONLY = new Set([
   ...['ctl', 'cluster', 'controller', 'merge', 'mutants', 'replay-recording', 'try', 'why', 'worker'],
   'lockstep/system.ts',
+  'check',
 ]);
 
 /** The anchors of a page's headings, as GitHub makes them. */
@@ -98,7 +99,10 @@ const RUN_BY: Readonly<Record<string, readonly [file: string, text: string]>> = 
   'npx vitest run ring.test.ts': ['gates/readme-gates.long.test.ts', 'npx vitest run ring.test.ts'],
   'npx vitest run scenarios/regressions': ['scenarios/regressions/regressions.slow.test.ts', 'describe'],
   '.ci/run live': ['.ci/jobs.mjs', "name: 'live'"],
-  'npx vitest run --project long -u': ['.ci/jobs.mjs', 'npx vitest run --project long'],
+  'npx vitest run --project long programs/compatibility --update': [
+    '.ci/jobs.mjs',
+    'npx vitest run --project long',
+  ],
   'npm run bench': ['cli/documents/scripts.long.test.ts', 'npm run bench'],
   'npm run bench -- --bugs': ['cli/documents/scripts.long.test.ts', 'npm run bench'],
   'npm run bench -- --history': ['cli/documents/scripts.long.test.ts', 'npm run bench'],

@@ -121,6 +121,10 @@ export { oneOwner } from '../../programs/properties/ready-made/one-owner.ts';
 export type { OneOwnerOptions } from '../../programs/properties/ready-made/one-owner.ts';
 export type { Ask } from '../../programs/properties/ready-made/request-template.ts';
 
+// Checks without invariants.
+export { experiment } from '../../programs/check/experiment.ts';
+export type { Flow, FlowRequestOptions, FlowResponse } from '../../programs/check/flow/flow.ts';
+
 // Scripted tests.
 export { simulate } from '../../programs/script/simulate.ts';
 export type { SimulateOptions } from '../../programs/script/simulate.ts';

@@ -340,7 +340,7 @@ describe('a bad option gets one clear sentence with the nearest valid word', () 
     [['reply', 'x'], /^unknown command 'reply': did you mean replay\?$/],
     [
       ['42'],
-      /^unknown command '42': commands are replay, show, why, explain, explore, merge, worker, check-config, .*, list, mutants; .* --seed 42/,
+      /^unknown command '42': commands are check, replay, show, why, explain, explore, merge, worker, check-config, .*, list, mutants; .* --seed 42/,
     ],
     [['./x.yaml', '--seed', '1'], /^unknown command '.\/x.yaml': .*did you mean --scenario .\/x.yaml\?$/],
     [['x.yml'], /did you mean --scenario x.yml\?$/],

@@ -6,11 +6,11 @@ import { compileFunction } from 'node:vm';
 import type { BuildFailure } from 'esbuild';
 import * as lockstep from '../exports/index.ts';
 import * as raft from '../exports/raft.ts';
+import type { Flow } from '../../programs/check/flow/flow.ts';
 import { ProgramError } from '../../programs/runtime/program-error.ts';
 import { loadPrograms } from '../../programs/runtime/load-programs.ts';
 import type { FolderOf } from '../../programs/runtime/load-programs.ts';
 import { isDefinedSystem } from '../../sim/index.ts';
-import type { DefinedSystem } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../command-error.ts';
 import type { FilePosition } from '../command-error.ts';
 import { DEFAULT_SYSTEM } from '../default-system.ts';
@@ -35,7 +35,7 @@ const PROVIDED: ReadonlyMap<string, unknown> = new Map<string, unknown>([
 /**
  * Loads the system that a module of TypeScript or JavaScript exports by default. It is bundled in memory: nothing is
  * written, and the packages that it imports are found from where it is. `mutant`: the id of a known bug that it is to have.
- * `from`: the release that its programs begin with.
+ * `from`: the release that its programs begin with. `prepare`: loads its programs.
  *
  * @throws {CommandError} of kind `system` with the place in the user's code
  */
@@ -44,6 +44,7 @@ export async function loadSystem(
   directory: string,
   mutant: string | null = null,
   from?: UpgradeFrom,
+  prepare: typeof loadPrograms = loadPrograms,
 ): Promise<LoadedSystem> {
   if (path.startsWith(SHIPPED)) return shippedSystem(path);
   const file = resolve(directory, path);
@@ -54,14 +55,14 @@ export async function loadSystem(
   const { code, map } = await bundledModule(file, path, changed);
   const places = new ModulePlaces({ file, path, map });
   const inputs = new RecordedInputs(directory, (at) => places.isOwnCode(at));
-  const load = (): DefinedSystem => exported(code, { file, path, places, inputs });
-  const system = load();
+  const load = (): Exported => exported(code, { file, path, places, inputs });
+  const { system, flow } = load();
   const release = from === undefined ? undefined : await Release.of(from, dirname(file));
   const folderOf: FolderOf = (error) => {
     const [place] = places.stackOf(error);
     return place === undefined ? undefined : dirname(resolve(directory, place.position.file));
   };
-  const programs = await loadPrograms(system, folderOf, release).catch((error: unknown) => {
+  const programs = await prepare(system, folderOf, release).catch((error: unknown) => {
     if (!(error instanceof ProgramError)) throw error;
     const { message, position } = error;
     if (position === null) throw fault(message, { file: path });
@@ -73,7 +74,8 @@ export async function loadSystem(
     digest: createHash('sha256').update(code).update(programs).digest('hex').slice(0, 16),
     system,
     ...(release && { upgrade: { commit: release.commit.id, note: upgradedNodes(system, release) } }),
-    reload: load,
+    ...(flow !== undefined && { flow }),
+    reload: () => load().system,
     inputs: () => inputs.all,
     stackOf(error) {
       const own = places.stackOf(error);
@@ -173,9 +175,11 @@ interface Loading {
   readonly inputs: RecordedInputs;
 }
 
-function exported(code: string, { file, path, places, inputs }: Loading): DefinedSystem {
+type Exported = Pick<LoadedSystem, 'system' | 'flow'>;
+
+function exported(code: string, { file, path, places, inputs }: Loading): Exported {
   const own = createRequire(file);
-  const module: { exports: { readonly default?: unknown } } = { exports: {} };
+  const module: { exports: { readonly default?: unknown; readonly flow?: unknown } } = { exports: {} };
   const provide = (name: string): unknown => {
     const provided = PROVIDED.get(name);
     if (provided !== undefined) return provided;
@@ -202,8 +206,8 @@ function exported(code: string, { file, path, places, inputs }: Loading): Define
       error,
     );
   }
-  const { default: system } = module.exports;
-  if (isDefinedSystem(system)) return system;
+  const { default: system, flow } = module.exports;
+  if (isDefinedSystem(system)) return { system, ...(typeof flow === 'function' && { flow: flow as Flow }) };
   const found = system === undefined ? 'it has no default export' : 'its default export is not a system';
   const message = `${found}: write export default defineSystem({ nodes, properties })`;
   throw fault(message, { file: path }).withNote(asNode(file));

@@ -1,3 +1,4 @@
+import type { Flow } from '../../programs/check/flow/flow.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import type { ExternalInputs } from '../campaign/external-inputs.ts';
 import type { StackOf } from './stack-places.ts';
@@ -11,6 +12,8 @@ export interface LoadedSystem {
   /** Digest of the module and of all that it imports but Lockstep. */
   readonly digest: string;
   readonly system: DefinedSystem;
+  /** What its module exports as `flow`, for `check`. */
+  readonly flow?: Flow;
   /**
    * Loads the same code again, without what earlier runs have left in variables of the module. Null where only a test has the
    * system.

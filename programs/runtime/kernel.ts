@@ -6,6 +6,8 @@ import { Ports } from '../os/tcp/ports.ts';
 import type { Segment } from '../os/tcp/segment.ts';
 import { START_OF_RUN } from '../../sim/format/text/run-times.ts';
 import { isSignal } from './signals.ts';
+import { taps } from './tap.ts';
+import type { Tap } from './tap.ts';
 import { TimerQueue } from './timer-queue.ts';
 import type { Timer, TimerOwner } from './timer-queue.ts';
 
@@ -33,6 +35,7 @@ export class Kernel {
   /** The names of all nodes, by their position. */
   readonly nodes: readonly string[];
   readonly startedAt: Micros;
+  readonly tap: Tap | null;
   timers = new TimerQueue();
   /** Takes the effects of the step. */
   out: HostOutbox<ProcessTypes>;
@@ -77,6 +80,7 @@ export class Kernel {
     this.incarnation = incarnation;
     this.random = streams(incarnation).stream('program');
     this.nodes = out.nodes;
+    this.tap = taps.get(out.nodes) ?? null;
     this.startedAt = now;
     this.time = now;
     this.out = out;
@@ -154,7 +158,8 @@ export class Kernel {
   }
 
   after(delay: Micros, callback: () => void, owner: TimerOwner | null = null): Timer {
-    return this.timers.add(this.now + Math.max(0, Math.round(delay)), callback, owner, this.event);
+    const due = this.now + Math.max(0, Math.round(delay));
+    return this.timers.add(due, this.tap?.timerSet(callback) ?? callback, owner, this.event);
   }
 
   send(to: NodeIndex, segment: Segment): void {

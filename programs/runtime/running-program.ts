@@ -3,6 +3,7 @@ import { ChildProcesses } from '../os/processes/child-processes.ts';
 import type { Ending } from '../os/processes/child-processes.ts';
 import type { Files } from '../os/disk/files.ts';
 import { earlierResponsesOf } from './requests/earlier-responses.ts';
+import type { Admin } from './admin.ts';
 import type { Kernel } from './kernel.ts';
 import { Agents } from '../node/http/agents.ts';
 import { consoleOn } from '../node/process/console.ts';
@@ -70,6 +71,8 @@ export class RunningProgram {
   seen = '{}';
   /** The last request of the plan that was answered. */
   lastAnswer: Answered | null = null;
+  /** Null unless it is a database or a mock. */
+  admin: Admin | null = null;
   /** Gives back what it holds of the real machine when the run is over. */
   release: (() => void) | null = null;
   /** An error of which the program has been told already. */

@@ -109,6 +109,14 @@ export function serviceNode<State extends object>(
     const service = serviceOf(program);
     serve(hosts.ports, (request) => service.handle(request));
     service.webhooks.resume();
+    program.admin = {
+      kind: 'http',
+      state: () => service.state,
+      restore: (state) => service.restore(state as State),
+      divertWebhooks(receive) {
+        service.webhooks.diverted = receive;
+      },
+    };
     program.hasLoaded = true;
     const fault = (name: unknown): void => {
       expectServiceFault(name);

@@ -60,14 +60,17 @@ interface Remembered {
 /** So long a service that has lost its answer keeps the connection open, at most. */
 const SILENCE = 30 * SECOND;
 
+const FIRST_ID_AFTER_RESTORE = 1_000_000;
+
 /** One service throughout a run: a crash of its node is an outage, and it forgets nothing. */
 export class Service<State> {
-  readonly state: State;
+  state: State;
   readonly faults: ServiceFaults;
   readonly webhooks: Webhooks;
   private readonly definition: ServiceDefinition<State>;
   private readonly remembered = new Map<string, Remembered>();
   private readonly ids = new Map<string, number>();
+  private firstId = 1;
   /** When the requests came that count against the quota. */
   private admitted: Micros[] = [];
   private limitedUntil = -Infinity;
@@ -77,6 +80,15 @@ export class Service<State> {
     this.state = structuredClone(definition.state);
     this.faults = new ServiceFaults(definition.faults, random);
     this.webhooks = new Webhooks(this.faults, definition.webhookHeaders);
+  }
+
+  /** Replaces the state, which may come from another run: later ids are above those in it. */
+  restore(state: State): void {
+    this.state = state;
+    this.remembered.clear();
+    this.admitted = [];
+    if (this.firstId === 1) this.ids.clear();
+    this.firstId = FIRST_ID_AFTER_RESTORE;
   }
 
   handle(request: Arrived): Outcome {
@@ -195,7 +207,7 @@ export class Service<State> {
       state: this.state,
       now: Math.floor(program().kernel.milliseconds),
       id: (prefix = '') => {
-        const number = (this.ids.get(prefix) ?? 0) + 1;
+        const number = (this.ids.get(prefix) ?? this.firstId - 1) + 1;
         this.ids.set(prefix, number);
         return `${prefix}${number}`;
       },

@@ -1,6 +1,7 @@
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros } from '../../sim/index.ts';
+import type { SentWebhook } from '../runtime/admin.ts';
 import { program } from '../runtime/current.ts';
 import { fetch } from '../node/http/fetch.ts';
 import { short } from '../runtime/labels/short-text.ts';
@@ -36,6 +37,8 @@ interface Delivery {
 
 /** Delivers each webhook at least once: it is sent until its receiver answers with a status below 300, also after a crash. */
 export class Webhooks {
+  /** Takes the webhooks instead of their receivers; null: they are delivered. */
+  diverted: ((webhook: SentWebhook) => void) | null = null;
   private readonly faults: ServiceFaults;
   private readonly headers: WebhookHeaders;
   private readonly open: Delivery[] = [];
@@ -56,6 +59,10 @@ export class Webhooks {
   add(url: string, event: unknown): void {
     const { faults } = this;
     const body = JSON.stringify(event);
+    if (this.diverted !== null) {
+      this.diverted({ url, body, headers: this.headersFor(body) });
+      return;
+    }
     const fault = faults.next(WEBHOOK_FAULTS);
     this.made += 1;
     const delivery: Delivery = {
@@ -121,10 +128,14 @@ export class Webhooks {
     this.proceed();
   }
 
+  private headersFor(body: string): Readonly<Record<string, string>> {
+    return { 'content-type': 'application/json', ...this.headers(body, program().kernel.milliseconds) };
+  }
+
   /** Returns why it has failed; null: it has not. */
   private async attempt({ url, body }: Delivery): Promise<string | null> {
     const { kernel } = program();
-    const headers = { 'content-type': 'application/json', ...this.headers(body, kernel.milliseconds) };
+    const headers = this.headersFor(body);
     const controller = new AbortController();
     const timer = kernel.after(TIMEOUT, () => controller.abort(new Error('there was no response')));
     try {

@@ -191,6 +191,8 @@ export interface DefinedSystem {
   readonly definedAt?: string;
   /** The processes that run programs, which must be loaded before a run. */
   readonly programs?: readonly SettlingProcess<ProcessTypes>[];
+  /** See {@link SystemTemplate.requests}; with the default settings. */
+  readonly requests?: Readonly<Record<string, readonly unknown[]>>;
   /** Adapts generated faults to the programs' behaviour. Called after they are loaded, before any run. */
   learn?(habits: ProgramHabits): void;
   /** See {@link SystemTemplate.settings}. */
@@ -344,6 +346,7 @@ export function defineSystem(
     definedAt: new Error('defined here').stack ?? '',
     ...(programs.length > 0 && {
       programs,
+      requests: standard.requests,
       learn: (known) => {
         habits = known;
       },

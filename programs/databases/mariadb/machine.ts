@@ -7,7 +7,7 @@ import { RealTasks } from '../shared/real-tasks.ts';
 import { admit } from './accounts.ts';
 import { Conversation } from './conversation.ts';
 import type { AdminSession } from './admin-session.ts';
-import { COMMAND, encoded } from './protocol.ts';
+import { COMMAND, encoded, rowsOf } from './protocol.ts';
 import type { MariaServer, Moment } from './server.ts';
 import type { Connection } from './server-threads.ts';
 import type { WatchedRows } from './watched-rows.ts';
@@ -56,6 +56,16 @@ export class MariaMachine {
     this.own = own;
     this.tasks = new RealTasks(program);
     this.enqueue(() => database.server.threads.run());
+    program.admin = {
+      kind: 'mariadb',
+      query: (statement) =>
+        this.tasks.result(async () => {
+          database.server.set(momentOf(program));
+          const response = await own.ask(statement);
+          if (response.kind === 'error') throw new Error(response.message);
+          return response.kind === 'rows' ? rowsOf(response) : [];
+        }),
+    };
   }
 
   accept(socket: Socket): void {

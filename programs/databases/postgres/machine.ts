@@ -5,6 +5,7 @@ import type { Timer } from '../../runtime/timer-queue.ts';
 import { whenItSpeaks } from '../../node/tls/provided-server.ts';
 import { RealTasks } from '../shared/real-tasks.ts';
 import type { Backend } from './backend.ts';
+import { AdminSession } from './admin-session.ts';
 import { AsyncCommits } from './async-commits.ts';
 import { bytesOf } from './messages.ts';
 import type { Message, Opening } from './messages.ts';
@@ -71,6 +72,16 @@ export class DatabaseMachine {
     this.watched = watched;
     this.tasks = new RealTasks(program);
     this.late = new AsyncCommits(data, program);
+    const session = new AdminSession();
+    program.admin = {
+      kind: 'postgres',
+      query: (statement) =>
+        this.tasks.result(async () => {
+          const server = await data.serverFor('postgres', 'postgres');
+          this.setMachine();
+          return [{ value: await session.ask(server, statement) }];
+        }),
+    };
   }
 
   accept(socket: Socket): void {

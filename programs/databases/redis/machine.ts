@@ -11,6 +11,7 @@ import { Conversation } from './conversation.ts';
 import type { Connection } from './event-loop.ts';
 import { masked } from './masked.ts';
 import type { Observer } from './observer.ts';
+import { Failure, ValueReader, commandBytes, textIn } from './protocol.ts';
 import { refuseCommand } from './refused.ts';
 import type { RedisServer } from './server.ts';
 import { keepSnapshot } from './snapshot.ts';
@@ -59,6 +60,7 @@ export class RedisMachine {
   private readonly users: Users;
   private readonly tasks: RealTasks;
   private readonly clients = new Set<Client>();
+  private adminConnection: Connection | null = null;
   private alarm: Timer | null = null;
   /** When its disk was last seen full. */
   private fullAt = -Infinity;
@@ -72,6 +74,7 @@ export class RedisMachine {
     this.snapshot = snapshot;
     this.users = new Users(server);
     this.tasks = new RealTasks(program);
+    program.admin = { kind: 'redis', evaluate: (...call) => this.tasks.result(() => this.evaluate(...call)) };
     program.process.on('SIGTERM', () => this.shutDown());
     this.setAlarm();
   }
@@ -109,6 +112,18 @@ export class RedisMachine {
   end(): void {
     this.server.end();
     this.log?.close();
+  }
+
+  private async evaluate(script: string, argument: string): Promise<string> {
+    this.setMachine();
+    if (this.adminConnection?.isClosed !== false) this.adminConnection = await this.server.connect();
+    this.adminConnection.send(commandBytes(['EVAL', script, '0', argument]));
+    await this.server.run();
+    const value = new ValueReader().take(this.adminConnection.take())[0]?.value;
+    // The script may have unblocked clients.
+    for (const client of this.clients) this.reply(client);
+    if (value instanceof Failure) throw new Error(value.message);
+    return textIn(value);
   }
 
   /** The server keeps its data before it ends. */

@@ -18,6 +18,11 @@ export class RealTasks {
         this.program.termination.refuse(asRefusal(error));
       });
   }
+
+  /** As {@link add}, but the caller gets the result or the error. */
+  result<T>(work: () => Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => this.add(() => work().then(resolve, reject)));
+  }
 }
 
 /** No verdict follows from an error of the simulator's own work with the server. */

@@ -115,6 +115,7 @@ export class Connection {
     );
     // What SQLite takes for a new database everywhere but in WebAssembly.
     this.execute('pragma page_size = 4096');
+    program().kernel.tap?.sqliteOpened(this, path);
   }
 
   /** Whether no transaction has been begun. */

@@ -1,3 +1,4 @@
+import { running } from '../../runtime/current.ts';
 import { tracedStatement } from '../shared/statement-action.ts';
 import type { Connection } from './connection.ts';
 import type { Library } from './library.ts';
@@ -132,6 +133,7 @@ export class Prepared {
       return tracedStatement(text, CHANGING.test(text) ? `${formatRows(changed)}, ${text}` : text);
     });
     if (failure !== null) throw failure;
+    running()?.kernel.tap?.sqliteExecuted(this.connection, this.expanded);
   }
 
   finalize(): void {

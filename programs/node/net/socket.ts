@@ -454,11 +454,12 @@ export class Socket extends SocketDetails implements User {
     host: string | undefined,
     inContext: (action: () => void) => void,
   ): void {
-    this.#connection = connection;
+    const transport = this.#program.kernel.tap?.accepted(this.#program, connection) ?? connection;
+    this.#connection = transport;
     this._handle = this.newHandle();
     this.#hasPath = typeof connection.port === 'string';
     this.ends = endsOf(program().kernel, connection, host);
-    connection.use(inSocketContext(this, 'TCPWRAP', inContext));
+    transport.use(inSocketContext(this, 'TCPWRAP', inContext));
     this.begin();
   }
 

@@ -13,6 +13,7 @@ import { createSecureContext, givenContext } from './secure-context.ts';
 import type { SecureContext } from './secure-context.ts';
 import { keyLines, secretOf } from './secrets.ts';
 import { ServerHandshake } from './server-handshake.ts';
+import { program } from '../../runtime/current.ts';
 import { unsupported } from '../unsupported/unsupported.ts';
 import {
   coded,
@@ -463,8 +464,10 @@ export class TLSSocket extends Socket implements SecureEnd {
       if (error !== undefined && !(stream instanceof Socket)) this._emitTLSError(error);
       else this.destroy(error);
     });
-    this.connection = this.#channel;
-    this.#channel.use(this);
+    const tap = this._tlsOptions.isServer === true ? program().kernel.tap : null;
+    const transport = tap?.accepted(program(), this.#channel) ?? this.#channel;
+    this.connection = transport;
+    transport.use(this);
     if (this._tlsOptions.isServer === true) this.#channel.begin(this.newServer());
   }
 

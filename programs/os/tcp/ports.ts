@@ -56,6 +56,7 @@ export class Ports implements Link {
 
   send(node: NodeIndex, segment: Segment): void {
     const { kernel, family } = this;
+    kernel.tap?.sent(segment);
     const isDirect = segment.kind !== 'datagram' || segment.group !== undefined;
     const to = isDirect ? node : this.listenerAt(node, segment.port, 'udp');
     if (to !== kernel.self) {
@@ -218,6 +219,7 @@ export class Ports implements Link {
 
   /** Handles a segment. Returns whether the program may have been told of it: most acknowledgements concern the system alone. */
   take(from: NodeIndex, segment: Segment): boolean {
+    this.kernel.tap?.received(segment);
     if (segment.kind === 'datagram') {
       const receiver = this.datagrams.get(segment.port);
       receiver?.(from, segment);

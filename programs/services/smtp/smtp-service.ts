@@ -14,6 +14,7 @@ import { REQUEST_FAULTS, ServiceFaults, expectServiceFault } from '../service-fa
 import type { ServiceFault } from '../service-faults.ts';
 import type { Arrived, Outcome } from '../service.ts';
 import { loadMimeParser } from './mail-message.ts';
+import type { SmtpState } from './mail-message.ts';
 import { Mailbox } from './mailbox.ts';
 import { serveSmtp } from './smtp-connection.ts';
 
@@ -62,6 +63,12 @@ export function smtpService(options: SmtpServiceOptions = {}): ProgramProcess {
     for (const port of hosts.ports)
       new Listener((socket: Socket) => serveSmtp(socket, mailbox, port === IMPLICIT_TLS_PORT)).listen(port);
     if (!hosts.ports.has(HTTP_PORT)) serve([HTTP_PORT], (request) => listMessages(mailbox, request));
+    const { messages } = mailbox;
+    program.admin = {
+      kind: 'smtp',
+      state: () => ({ messages }),
+      restore: (state) => void messages.splice(0, Infinity, ...(state as SmtpState).messages),
+    };
     program.hasLoaded = true;
     return {
       fault(name: unknown): void {

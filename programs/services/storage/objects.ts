@@ -32,6 +32,11 @@ export class Objects {
 
   private constructor(state: StorageState) {
     this.state = state;
+    // A restored state has no binary contents: they keep only their size.
+    for (const [name, { size, etag, text }] of Object.entries(state.objects)) {
+      const bytes = text === undefined ? Buffer.alloc(size) : Buffer.from(text);
+      this.stored.set(name, { bytes, etag, modified: 0, headers: {} });
+    }
   }
 
   static of(state: StorageState): Objects {

@@ -1,0 +1,46 @@
+import { asCalled } from '../../reports/index.ts';
+import { jobsOf, junitOf, outOf } from '../options/raw-options.ts';
+import { durationValue, systemValue } from '../options/values.ts';
+import { SHOWING } from '../subcommand.ts';
+import type { Subcommand } from '../subcommand.ts';
+import { acceptFileOf } from './accept-file.ts';
+import { USUAL_SYSTEM, check } from './check.ts';
+import type { CheckRequest } from './check.ts';
+
+const DEFAULT_MS = 120_000;
+
+/** The command `check`. */
+export const CHECK: Subcommand<CheckRequest> = {
+  name: 'check',
+  about: 'find races and half-finished requests in a service, without invariants',
+  words: [['[tests...]', 'after --: the test command whose HTTP requests are recorded']],
+  options: [
+    ['--accept', 'add the findings to check.yaml beside the system, so that only new ones fail'],
+    ['--keep', 'write the experiment of each finding beside the system, as a regression test'],
+  ],
+  accepts: [...SHOWING, 'system', 'for', 'jobs', 'out', 'junit'],
+  help: asCalled(`Also accepted: --system (default: ${USUAL_SYSTEM}), --for (default: 2m), --jobs, --out, --junit,
+--json, --quiet, --verbose (with minor findings).
+
+Without a test command, the requests are those of the system's flow, of the last recording, or of
+the system's requests. See docs/check.md.
+
+Examples:
+  npm run sim -- check -- npm run test:e2e
+  npm run sim -- check --system examples/shop/system.ts
+
+Exit codes: 0 no new major finding, 1 a finding, 4 nothing could be checked.
+`),
+  read: ({ words, own, raw }) => ({
+    system: raw.system === undefined ? null : systemValue(raw.system),
+    tests: words,
+    forMs: raw.for === undefined ? DEFAULT_MS : durationValue('--for', raw.for) / 1000,
+    jobs: jobsOf(raw),
+    out: outOf(raw),
+    junit: junitOf(raw),
+    accepts: own['accept'] === true,
+    keeps: own['keep'] === true,
+  }),
+  inputs: ({ system }) => [system ?? USUAL_SYSTEM, acceptFileOf(system ?? USUAL_SYSTEM)],
+  execute: check,
+};

@@ -1,0 +1,193 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { ROOT } from '../testing/readme.ts';
+import {
+  BANK_FLOW,
+  CHECKOUT_FLOW,
+  CHECKOUT_NODES,
+  checked,
+  lockstep,
+  serviceProject,
+} from './testing/projects.ts';
+
+const BANK_BUGS = [
+  'half-done POST /transfers',
+  'race PATCH /accounts/:id (accounts)',
+  'race POST /members (members)',
+  'repeat PUT /limits/:id',
+];
+const ON_TWO_INSTANCES = 'race POST /tickets (tickets)';
+
+const SERVICES = [
+  {
+    name: 'PostgreSQL',
+    service: 'bank.mjs',
+    flow: BANK_FLOW,
+    options: {},
+    routes: 5,
+    bugs: [...BANK_BUGS, ON_TWO_INSTANCES],
+  },
+  {
+    name: 'MariaDB',
+    service: 'bank.mjs',
+    flow: BANK_FLOW,
+    options: { dialect: 'mariadb' },
+    routes: 5,
+    bugs: [...BANK_BUGS, ON_TWO_INSTANCES],
+  },
+  {
+    name: 'SQLite',
+    service: 'bank.mjs',
+    flow: BANK_FLOW,
+    options: { dialect: 'sqlite' },
+    routes: 5,
+    bugs: BANK_BUGS,
+  },
+  {
+    name: 'Redis, payments and mail',
+    service: 'checkout.mjs',
+    flow: CHECKOUT_FLOW,
+    options: { nodes: CHECKOUT_NODES },
+    routes: 4,
+    bugs: [
+      'half-done POST /orders/:id/pay',
+      'race POST /likes (cache.likes)',
+      'race POST /orders/:id/pay (stripe.charges)',
+      'race POST /orders/:id/remind (mail.messages)',
+      'repeat POST /hooks',
+    ],
+  },
+  {
+    name: 'fragile pools',
+    service: 'fragile.mjs',
+    flow: "await send('POST', '/crashing'); await send('POST', '/leaking');",
+    options: {},
+    routes: 2,
+    bugs: ['crash (Error: read ECONNRESET)', 'no-recovery POST /leaking'],
+  },
+] as const;
+
+/** mysql2 is no dependency of the project. */
+function useMysql2(directory: string): void {
+  const folder = join(ROOT, 'build/check-mysql2');
+  const { dependencies } = JSON.parse(
+    readFileSync(join(ROOT, 'programs/compatibility/package.json'), 'utf8'),
+  ) as { dependencies: Record<string, string> };
+  if (!existsSync(join(folder, 'node_modules/mysql2')))
+    execFileSync('npm', [
+      'install',
+      '--prefix',
+      folder,
+      '--ignore-scripts',
+      '--no-audit',
+      '--no-fund',
+      `mysql2@${dependencies['mysql2']}`,
+    ]);
+  rmSync(join(directory, 'node_modules'));
+  symlinkSync(join(folder, 'node_modules'), join(directory, 'node_modules'));
+}
+
+function fix(directory: string): void {
+  const file = join(directory, 'lockstep/system.ts');
+  writeFileSync(file, readFileSync(file, 'utf8').replace("FIXED: 'no'", "FIXED: 'yes'"));
+}
+
+it.each(SERVICES)(
+  'finds the bugs of a service with $name, and none after their fix',
+  { timeout: 0 },
+  async ({ name, service, flow, options, routes, bugs }) => {
+    const directory = serviceProject(service, flow, options);
+    if (name === 'MariaDB') useMysql2(directory);
+    const found = await checked(directory);
+    expect(found).toMatchObject({
+      code: 1,
+      verdict: 'violated',
+      ids: [...bugs].sort(),
+      unproven: [],
+      unchecked: [],
+    });
+    for (const { files } of found.findings) {
+      expect((await lockstep(directory, 'replay', files.trace)).stdout).toMatch(
+        /^Reproduced: every event.*\n\nVIOLATED/,
+      );
+      expect(existsSync(join(directory, files.page))).toBe(true);
+    }
+
+    fix(directory);
+    const fixed = await checked(directory);
+    expect(fixed).toMatchObject({ code: 0, ids: [], unproven: [], unchecked: [], probes: { left: 0 } });
+    expect(fixed.checkedRoutes).toHaveLength(routes);
+  },
+);
+
+describe('with one bug', { timeout: 0 }, () => {
+  const MEMBERS = "await send('POST', '/members', { json: { email: 'ann@bank.example' } });";
+  const ID = 'race POST /members (members)';
+  const project = (flow = MEMBERS, files = {}): string =>
+    serviceProject('bank.mjs', flow, { dialect: 'sqlite', files });
+
+  it('keeps a regression test that fails until the fix, and when it no longer applies', async () => {
+    const directory = project();
+    const file = (await checked(directory, '--keep')).findings[0]?.files.experiment ?? '';
+    expect(file).toMatch(/^lockstep\/experiments\/race-post-members-members-\w{4}\.mjs$/);
+    const run = async (): Promise<string> =>
+      (await lockstep(directory, '--system', file, '--seed', '1', '--no-shrink')).stdout;
+    expect(await run()).toMatch(/^VIOLATED {2}no-race/);
+    fix(directory);
+    expect(await run()).toMatch(/^PASSED/);
+    writeFileSync(
+      join(directory, file),
+      readFileSync(join(directory, file), 'utf8').replace('"path": "/members"', '"path": "/gone"'),
+    );
+    expect(await run()).toMatch(/^VIOLATED {2}experiment-applies[^]*responds with 404 on its own/);
+  });
+
+  it('passes once the finding is accepted, or its table is ignored', async () => {
+    const directory = project();
+    expect(await checked(directory, '--accept')).toMatchObject({ code: 0, accepted: [ID] });
+    expect(await checked(directory)).toMatchObject({ code: 0, ids: [], accepted: [ID] });
+    writeFileSync(join(directory, 'lockstep/check.yaml'), 'ignore: [members]');
+    expect(await checked(directory)).toMatchObject({ code: 0, ids: [], accepted: [] });
+  });
+
+  it('exits with 4, and says why, if nothing is checked', async () => {
+    expect(await checked(project("await send('POST', '/members', { json: {} });"))).toMatchObject({
+      code: 4,
+      verdict: 'vacuous',
+      unchecked: [{ route: 'POST /members', reason: 'none of its requests succeeded (500)' }],
+    });
+    expect(await checked(project(), '--for', '1ms')).toMatchObject({
+      code: 4,
+      unchecked: [{ reason: 'the time ran out' }],
+    });
+  });
+
+  it.each([
+    ['no requests', '', {}, 'check has no requests to try'],
+    [
+      'a service that does not start',
+      MEMBERS,
+      { 'bank.mjs': "throw new Error('no licence');" },
+      'the service does not start: it exits with Error: no licence',
+    ],
+    ['a flow that throws', "(await send('GET', '/')).body.user.id;", {}, 'lockstep/system.ts:'],
+    [
+      'a flow with concurrent requests',
+      "await Promise.all([send('GET', '/'), send('GET', '/')]);",
+      {},
+      'a flow must await each request',
+    ],
+    [
+      'a flow with a real timer',
+      'await new Promise((resolve) => setTimeout(resolve, 5000).unref());',
+      {},
+      'never happens in the simulation',
+    ],
+  ])('names the cause of %s', async (_name, flow, files, message) => {
+    const { code, stderr } = await lockstep(project(flow, files), 'check', '--jobs', '1');
+    expect(stderr).toContain(message);
+    expect(code).toBe(2);
+  });
+});

@@ -1,0 +1,39 @@
+import { changedBetween } from '../../programs/check/flow/step.ts';
+import type { Snapshot, Step, StepRequest } from '../../programs/check/flow/step.ts';
+import type { RecordedRequest, RecordedState, TestRecording } from '../record/test-recording.ts';
+
+/** A recorded request as a check sends it. */
+export function requestOf({ method, path, headers, body }: RecordedRequest): StepRequest {
+  return { method, path, headers, body: Buffer.from(body, 'base64').toString('latin1') };
+}
+
+/** The requests of a recording whose data are known. */
+export function stepsOf({ requests }: TestRecording): readonly Step[] {
+  return requests.flatMap((recorded) => {
+    const { before, after, response, inTransaction, overlaps } = recorded;
+    if (before === null || after === null) return [];
+    const caveat = inTransaction
+      ? 'the test had a transaction open'
+      : overlaps
+        ? 'another request was in progress'
+        : null;
+    return [
+      {
+        request: requestOf(recorded),
+        before: snapshotOf(before),
+        status: response.status,
+        changed: changedBetween(snapshotOf(before), snapshotOf(after)),
+        ...(caveat !== null && { caveat }),
+      },
+    ];
+  });
+}
+
+/** Whether a recording has the contents of any database. That of a service with SQLite has none. */
+export function hasData({ requests }: TestRecording): boolean {
+  return requests.some(({ before }) => Object.keys(before ?? {}).length > 0);
+}
+
+function snapshotOf(state: RecordedState): Snapshot {
+  return Object.fromEntries(Object.entries(state).map(([node, { tables }]) => [node, tables]));
+}

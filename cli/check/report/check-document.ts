@@ -1,0 +1,41 @@
+import { verdictOf } from './check-report.ts';
+import type { CheckReport, ProvenFinding, ReportedFinding } from './check-report.ts';
+
+/** The result of `check --json`. Requests are without their headers, which hold credentials. */
+export function checkDocument(report: CheckReport): object {
+  const { system, source, requests, experiments, probes, checkedRoutes, unchecked, backgroundTables, notes } =
+    report;
+  return {
+    ...{
+      schema: 1,
+      command: 'check',
+      verdict: verdictOf(report),
+      system,
+      source,
+      requests,
+      experiments,
+      probes,
+    },
+    findings: report.findings.map(findingDocument),
+    minor: report.minor.map(findingDocument),
+    accepted: report.accepted,
+    unproven: report.unproven,
+    ...{ checkedRoutes, unchecked, backgroundTables, notes },
+    realMs: Math.round(report.realMs),
+  };
+}
+
+function findingDocument(finding: ReportedFinding | ProvenFinding): object {
+  const { id, kind, title, subjects, expected, seen, calls } = finding;
+  return {
+    ...{ id, kind, title, expected, seen },
+    requests: subjects.map(({ route, request: { method, path, body } }) => ({
+      route,
+      method,
+      path,
+      body: Buffer.from(body, 'latin1').toString(),
+    })),
+    calls: calls.map(({ by, text, source, remark }) => ({ by, text, source, remark })),
+    ...('files' in finding && { files: finding.files }),
+  };
+}

@@ -1,0 +1,239 @@
+import { isSuccess } from '../../../programs/check/flow/step.ts';
+import type { Step } from '../../../programs/check/flow/step.ts';
+import { PRIORITY, examplesOf, kindsOf, planProbes } from '../../../programs/check/plan/plan-probes.ts';
+import type {
+  Example,
+  PlannedProbe,
+  RequestKind,
+  SurveyedKind,
+} from '../../../programs/check/plan/plan-probes.ts';
+import type { Probe } from '../../../programs/check/probes/probe.ts';
+import type { Survey } from '../../../programs/check/probes/survey.ts';
+import type { CheckFinding } from '../../../programs/check/verdict/finding.ts';
+import { CommandError } from '../../command-error.ts';
+import type { Host } from '../../host.ts';
+import type { Progress } from '../../output/work-progress.ts';
+import type { Accepted } from '../accept-file.ts';
+import type { UncheckedRoute } from '../report/check-report.ts';
+import type { CheckWorkers, TaskAnswer, Tasks } from './tasks.ts';
+
+/** So many examples of a kind are tried until one replays. */
+const MAX_REPLAYS = 3;
+/** A proof starts the service twice, and records a trace. */
+const STARTS_PER_PROOF = 2.5;
+
+/** What a search works with. */
+export interface SearchSetting {
+  readonly workers: CheckWorkers;
+  readonly host: Host;
+  readonly progress: Progress;
+  readonly accepted: Accepted;
+  readonly forMs: number;
+  /** Whether the service can run twice. */
+  readonly allowsTwoInstances: boolean;
+  isStopped(this: void): boolean;
+}
+
+/** A finding in a running service, which is still to be proven. */
+export interface Candidate {
+  readonly finding: CheckFinding;
+  readonly probe: Probe;
+}
+
+/** Searches a running service for findings, within a time budget. */
+export class Search {
+  /** By id; the worst example first. */
+  readonly candidates = new Map<string, Candidate[]>();
+  /** The routes for which a probe has run to its end. */
+  readonly checked = new Set<string>();
+  readonly unchecked = new Map<string, UncheckedRoute>();
+  /** The probes that have not run to their end. */
+  readonly waiting: PlannedProbe[] = [];
+  /** The tables that the service changes on its own. */
+  background: readonly string[] = [];
+  /** Whether a race was prevented only inside the process, and a second instance could not be tried. */
+  lacksSecondInstance = false;
+  experiments = 0;
+  probes = 0;
+  /** What the clocks of its worlds show at the start, in milliseconds since 1970. */
+  startsAt = 0;
+  private readonly setting: SearchSetting;
+  private readonly began: number;
+  private startMs = 0;
+
+  constructor(setting: SearchSetting) {
+    this.setting = setting;
+    this.began = setting.host.clock();
+  }
+
+  /** The worst example of each major finding that is not accepted, the worst first. */
+  get major(): readonly (readonly Candidate[])[] {
+    return [...this.candidates]
+      .filter(([id, [worst]]) => (worst?.finding.harm ?? 0) > 0 && !this.setting.accepted.accept.includes(id))
+      .map(([, all]) => all.filter(({ finding }) => finding.harm > 0))
+      .sort(([a], [b]) => (b?.finding.harm ?? 0) - (a?.finding.harm ?? 0));
+  }
+
+  /** @throws {CommandError} of kind `system` if the service does not start, or the flow fails */
+  async runFlow(requests: Tasks['flow']['given']['requests']): Promise<readonly Step[]> {
+    const { steps = [], endsAt = 0 } = expectDone(await this.ask('flow', { requests }, Infinity)) ?? {};
+    this.startsAt = endsAt;
+    return steps;
+  }
+
+  /** @throws {CommandError} of kind `system` if the service does not start */
+  async run(steps: readonly Step[]): Promise<void> {
+    const examples = examplesOf(steps);
+    const kinds = kindsOf(examples);
+    for (const { route, status } of examples)
+      if (
+        !/^(?:GET|HEAD|OPTIONS) /.test(route) &&
+        status !== 404 &&
+        !examples.some((each) => each.route === route && isSuccess(each.status))
+      )
+        this.skip(route, `none of its requests succeeded (${status === 0 ? 'no response' : status})`);
+    const [first] = kinds[0]?.examples ?? [];
+    if (first === undefined) return;
+    const surveyed = new Map<RequestKind, SurveyedKind>();
+    const findBackground = async (): Promise<void> => {
+      const answer = await this.ask('background', { state: first.before }, Infinity);
+      if (answer.startMs === 0) expectDone(answer);
+      this.background = answer.done?.result ?? [];
+    };
+    await this.inParallel([
+      findBackground,
+      ...kinds.map((kind) => async () => {
+        const found = await this.survey(kind);
+        if (found !== null) surveyed.set(kind, found);
+      }),
+    ]);
+    const ignore = [...this.setting.accepted.ignore, ...this.background];
+    this.waiting.push(
+      ...planProbes(
+        kinds.flatMap((kind) => surveyed.get(kind) ?? []),
+        examples,
+        ignore,
+      ),
+    );
+    const abandoned: PlannedProbe[] = [];
+    await this.onEachWorker(async () => {
+      while (this.leftMs > 0) {
+        const next = this.waiting.shift();
+        if (next === undefined) return;
+        if (!(await this.probe(next.probe))) abandoned.push(next);
+      }
+    });
+    this.waiting.push(...abandoned);
+    for (const { probe } of this.waiting) this.skip(probe.subjects[0].route, 'the time ran out');
+    for (const route of this.checked) this.unchecked.delete(route);
+  }
+
+  /** Runs jobs in their order, as many at a time as there are workers. */
+  async inParallel(jobs: readonly (() => Promise<void>)[]): Promise<void> {
+    const left = [...jobs];
+    await this.onEachWorker(async () => {
+      for (let job = left.shift(); job !== undefined && !this.setting.isStopped(); job = left.shift())
+        await job();
+    });
+  }
+
+  async ask<K extends keyof Tasks>(
+    kind: K,
+    given: Tasks[K]['given'],
+    forMs = this.leftMs,
+  ): Promise<TaskAnswer<K>> {
+    const { workers, progress, host } = this.setting;
+    const answer = await workers.run({ ...given, kind, startsAt: this.startsAt, forMs });
+    this.experiments += answer.experiments;
+    if (answer.startMs > 0) this.startMs = answer.startMs;
+    progress.update({
+      done: this.experiments,
+      failures: this.major.length,
+      elapsedMs: host.clock() - this.began,
+    });
+    return answer;
+  }
+
+  /** The search leaves time for the proofs, but takes at least half of the budget. */
+  private get leftMs(): number {
+    const { forMs, host, workers, isStopped } = this.setting;
+    const proofsMs = Math.ceil(this.major.length / workers.size) * STARTS_PER_PROOF * this.startMs;
+    return isStopped() ? 0 : forMs - Math.min(proofsMs, forMs / 2) - (host.clock() - this.began);
+  }
+
+  private async onEachWorker(work: () => Promise<void>): Promise<void> {
+    await Promise.all(Array.from({ length: this.setting.workers.size }, work));
+  }
+
+  private skip(route: string, reason: string): void {
+    if (!this.unchecked.has(route)) this.unchecked.set(route, { route, reason });
+  }
+
+  private async survey({ route, examples }: RequestKind): Promise<SurveyedKind | null> {
+    for (const [at, example] of examples.slice(0, MAX_REPLAYS).entries()) {
+      const { request, before, status } = example;
+      const given = { step: { request, before, status }, ignore: this.setting.accepted.ignore };
+      const { done = null, failure = null } = this.leftMs > 0 ? await this.ask('survey', given) : {};
+      const mismatch =
+        done === null ? (failure?.message ?? 'the time ran out') : mismatchOf(example, done.result);
+      if (mismatch !== null) this.skip(route, mismatch);
+      else if (done?.result.changesData === true)
+        return { route, examples: examples.slice(at), survey: done.result };
+      else if (example.changed.length === 0) return null;
+      else this.skip(route, 'its replay changes nothing, or only what is ignored');
+    }
+    return null;
+  }
+
+  /** Returns whether the probe has ended in time. */
+  private async probe(probe: Probe): Promise<boolean> {
+    // Two examples of a major finding are enough. A minor one may hide a worse one with the same id.
+    const known = [...this.candidates]
+      .filter(
+        ([id, all]) =>
+          all.filter(({ finding }) => finding.harm > 0).length > (id.startsWith('race ') ? 1 : 0),
+      )
+      .map(([id]) => id);
+    const { done, failure, findings } = await this.ask('probe', { probe, known });
+    for (const finding of findings) {
+      const all = [...(this.candidates.get(finding.id) ?? []), { finding, probe }];
+      this.candidates.set(
+        finding.id,
+        all.sort((a, b) => b.finding.harm - a.finding.harm),
+      );
+    }
+    if (done === null && failure === null) return false;
+    this.probes += 1;
+    const skipped = failure?.message ?? done?.result.skipped ?? null;
+    for (const subject of probe.subjects) {
+      if (subject === undefined) continue;
+      if (skipped === null) this.checked.add(subject.route);
+      else this.skip(subject.route, skipped);
+    }
+    if (
+      done?.result.needsTwoInstances === true &&
+      probe.instances === undefined &&
+      findings.every(({ harm }) => harm === 0)
+    ) {
+      this.lacksSecondInstance ||= !this.setting.allowsTwoInstances;
+      // They need worlds of their own, so they run together.
+      const at = this.waiting.findIndex(({ priority }) => priority < PRIORITY.twoInstances);
+      const planned = { probe: { ...probe, instances: 2 }, priority: PRIORITY.twoInstances };
+      if (this.setting.allowsTwoInstances) this.waiting.splice(at < 0 ? this.waiting.length : at, 0, planned);
+    }
+    return true;
+  }
+}
+
+function expectDone<K extends keyof Tasks>({ done, failure }: TaskAnswer<K>): Tasks[K]['result'] | undefined {
+  if (failure !== null) throw new CommandError('system', failure.message, { notes: failure.notes });
+  return done?.result;
+}
+
+/** How the replay of a request differs from its recording; null if it does not. */
+function mismatchOf(example: Example, { status, body, crash }: Survey): string | null {
+  if (crash !== null) return `its replay ends the service: ${crash}`;
+  if (status === example.status) return null;
+  const now = status > 0 ? `${status} ${body.replace(/\s+/g, ' ')}`.trim() : 'no response';
+  return `recorded with ${example.status}, replayed with ${now}${example.caveat === undefined ? '' : `; ${example.caveat}`}`;
+}

@@ -1,0 +1,59 @@
+/** An HTTP request to the service. */
+export interface StepRequest {
+  readonly method: string;
+  /** With the query. */
+  readonly path: string;
+  /** `shop:8080`. Absent: the program that listens. */
+  readonly host?: string;
+  /** Names are in lower case. Without `host` and `content-length`. */
+  readonly headers: Readonly<Record<string, string | readonly string[]>>;
+  /** One character for each byte. */
+  readonly body: string;
+  /** Whether a mock has sent it. */
+  readonly isWebhook?: true;
+}
+
+/** The rows of each table of one database or mock, as a JSON array. */
+export type Tables = Readonly<Record<string, string>>;
+
+/** The data of a system, by node name. */
+export type Snapshot = Readonly<Record<string, Tables>>;
+
+/** A request of a flow or a recording, with what it found and what it did. */
+export interface Step {
+  readonly request: StepRequest;
+  readonly before: Snapshot;
+  readonly status: number;
+  /** The tables that it changed, by node and name. */
+  readonly changed: readonly string[];
+  /** Why its replay may differ, if a reason is known. */
+  readonly caveat?: string;
+}
+
+/** Whether a status says that the request was carried out. */
+export function isSuccess(status: number | undefined): boolean {
+  return status !== undefined && status >= 200 && status < 400;
+}
+
+/** Headers by which a sender says that it may repeat a request. */
+const REPEATABLE =
+  /^(?:(?:x-)?idempotency-key|stripe-signature|x-hub-signature(?:-256)?|x-github-delivery|x-shopify-hmac-sha256|svix-id|webhook-id)$/;
+
+/** Whether sending a request twice must have the effect of sending it once. */
+export function isIdempotent({ method, headers, isWebhook }: StepRequest): boolean {
+  return (
+    method === 'PUT' ||
+    method === 'DELETE' ||
+    isWebhook === true ||
+    Object.keys(headers).some((name) => REPEATABLE.test(name))
+  );
+}
+
+/** The tables that differ between two snapshots, as `node table`. */
+export function changedBetween(before: Snapshot, after: Snapshot): readonly string[] {
+  return Object.keys({ ...before, ...after }).flatMap((node) =>
+    Object.keys({ ...before[node], ...after[node] })
+      .filter((table) => (before[node]?.[table] ?? '[]') !== (after[node]?.[table] ?? '[]'))
+      .map((table) => `${node} ${table}`),
+  );
+}

@@ -1,0 +1,190 @@
+import { isIdempotent, isSuccess } from '../flow/step.ts';
+import type { Step } from '../flow/step.ts';
+import { conflicts } from '../probes/footprint.ts';
+import type { Probe, Subject } from '../probes/probe.ts';
+import type { Survey } from '../probes/survey.ts';
+import { isLogTable } from '../verdict/harm.ts';
+import { Routes, segmentsOf } from './routes.ts';
+import { asUserOf, retargeted, userOf } from './variants.ts';
+
+/** A step with its route, and its position among all steps. */
+export interface Example extends Step, Subject {
+  readonly index: number;
+}
+
+/** The successful requests of one route that have changed the same tables. */
+export interface RequestKind {
+  readonly route: string;
+  readonly examples: readonly Example[];
+}
+
+/** A kind whose first example has replayed as it was recorded. */
+export interface SurveyedKind extends RequestKind {
+  readonly survey: Survey;
+}
+
+/** A probe, and how promising it is. */
+export interface PlannedProbe {
+  readonly probe: Probe;
+  readonly priority: number;
+}
+
+/** Probes with a higher priority run first. */
+export const PRIORITY = {
+  againstItself: 100,
+  sameRoute: 85,
+  severalCommits: 80,
+  sameTable: 70,
+  otherUser: 65,
+  twoInstances: 60,
+  kill: 50,
+  oneCommit: 45,
+  readsTable: 40,
+} as const;
+/** Each further pair of examples for the same two kinds is this much less promising. */
+const PER_VARIANT = 18;
+const MAX_EXAMPLES = 30;
+
+/** Gives each step its route. */
+export function examplesOf(steps: readonly Step[]): readonly Example[] {
+  const routes = new Routes();
+  return steps.map((step, index) => ({ ...step, index, route: routes.of(step) }));
+}
+
+/** The kinds of request that may change data. A recording does not show effects on mocks, so each route other than a read has one. */
+export function kindsOf(examples: readonly Example[]): readonly RequestKind[] {
+  const successful = examples.filter(({ status }) => isSuccess(status));
+  const changing = new Set(successful.filter(({ changed }) => changed.length > 0).map(({ route }) => route));
+  const kinds = new Map<string, Example[]>();
+  for (const example of successful) {
+    const { route, changed } = example;
+    if (changed.length === 0 && (changing.has(route) || /^(?:GET|HEAD|OPTIONS) /.test(route))) continue;
+    // Each key of Redis is a table.
+    const key = [route, ...new Set(changed.map((table) => table.replace(/ \d+:.*/s, '')))].join('\n');
+    kinds.set(key, [...(kinds.get(key) ?? []), example]);
+  }
+  return [...kinds.values()].map((all) => ({
+    route: all[0]?.route ?? '',
+    examples: all.slice(0, MAX_EXAMPLES),
+  }));
+}
+
+/** All probes for these kinds, the most promising first. `all`: the steps from which other users are taken. */
+export function planProbes(
+  kinds: readonly SurveyedKind[],
+  all: readonly Example[],
+  ignore: readonly string[],
+): readonly PlannedProbe[] {
+  const planned = new Map<string, PlannedProbe>();
+  const add = (
+    kind: Probe['kind'],
+    priority: number,
+    surveys: readonly Survey[],
+    { state, subjects }: Pairing,
+  ): void => {
+    const [a, b] = subjects.map((each) => each && { route: each.route, request: each.request });
+    const texts = [...new Set([a, b ?? a].map((each) => JSON.stringify(each)))].sort();
+    const key = JSON.stringify([kind, state.index, texts]);
+    const longest = (part: 'silence' | 'aftermath'): number =>
+      Math.max(...surveys.map(({ timing }) => timing[part]));
+    if (a === undefined || planned.has(key)) return;
+    const timing = { silence: longest('silence'), aftermath: longest('aftermath') };
+    const probe: Probe = {
+      kind,
+      subjects: b === undefined || texts.length === 1 ? [a] : [a, b],
+      timing,
+      ignore,
+      state: state.before,
+    };
+    planned.set(key, { probe, priority });
+  };
+  for (const [at, kind] of kinds.entries()) {
+    const { survey, examples } = kind;
+    const [first] = examples;
+    if (first === undefined) continue;
+    const alone: Pairing = { state: first, subjects: [first] };
+    const penalty = kinds.slice(0, at).some(({ route }) => route === kind.route) ? PER_VARIANT : 0;
+    const isPromising = survey.commits > 1 || isIdempotent(first.request);
+    add('race', PRIORITY.againstItself - penalty, [survey], alone);
+    // The last example may be at a limit, such as the last item in stock.
+    const last = examples.at(-1) ?? first;
+    add('race', PRIORITY.sameTable - penalty, [survey], { state: last, subjects: [last] });
+    add('break', (isPromising ? PRIORITY.severalCommits : PRIORITY.oneCommit) - penalty, [survey], alone);
+    if (survey.commits > 1)
+      add('kill', (survey.usesSqlite ? PRIORITY.severalCommits : PRIORITY.kill) - penalty, [survey], alone);
+    for (const [variant, other] of otherUsers(first, all).entries()) {
+      const subjects = [
+        first,
+        { route: first.route, request: asUserOf(first.request, other.request) },
+      ] as const;
+      add('race', PRIORITY.otherUser - penalty - variant * PER_VARIANT, [survey], { state: first, subjects });
+    }
+    for (const other of kinds.slice(at)) {
+      const shared = conflicts(survey, other.survey).filter((table) => !isLogTable(table));
+      if (shared.length === 0) continue;
+      const bothWrite = shared.some(
+        (table) => survey.writes.includes(table) && other.survey.writes.includes(table),
+      );
+      const priority =
+        other.route === kind.route
+          ? PRIORITY.sameRoute
+          : bothWrite
+            ? PRIORITY.sameTable
+            : PRIORITY.readsTable;
+      for (const [variant, pairing] of pairingsOf(kind, other).entries())
+        add('race', priority - penalty - variant * PER_VARIANT, [survey, other.survey], pairing);
+    }
+  }
+  return [...planned.values()].sort((a, b) => b.priority - a.priority);
+}
+
+/** Requests, and the example in whose state they are sent. */
+interface Pairing {
+  readonly state: Example;
+  readonly subjects: readonly [Subject, Subject?];
+}
+
+/** The nearest steps of two other users. Earlier ones come first: their users exist. */
+function otherUsers(example: Example, all: readonly Example[]): readonly Example[] {
+  const own = userOf(example.request);
+  if (own === '') return [];
+  const nearest = [...all.slice(0, example.index).reverse(), ...all.slice(example.index + 1)];
+  const byUser = new Map<string, Example>();
+  for (const other of nearest) {
+    const user = userOf(other.request);
+    if (byUser.size < 2 && user !== '' && user !== own && isSuccess(other.status) && !byUser.has(user))
+      byUser.set(user, other);
+  }
+  return [...byUser.values()];
+}
+
+/** Ways in which a request of each kind may meet, the likeliest first. */
+function pairingsOf(one: RequestKind, other: RequestKind): readonly Pairing[] {
+  const pairs = one.examples.flatMap((a) =>
+    other.examples.filter((b) => (one === other ? b.index > a.index : true)).map((b) => [a, b] as const),
+  );
+  const distance = ([a, b]: readonly [Example, Example]): number =>
+    Math.abs(a.index - b.index) / (1 + sharedValues(a, b)) ** 2 +
+    (a.route === b.route && a.request.body === b.request.body ? 1000 : 0);
+  const closest = pairs
+    .map((pair) => ({ pair, distance: distance(pair) }))
+    .sort((x, y) => x.distance - y.distance);
+  return closest.slice(0, one === other ? 2 : 1).flatMap(({ pair }): Pairing[] => {
+    const [earlier, later] = pair[0].index < pair[1].index ? pair : [pair[1], pair[0]];
+    const aimed = (target: Example, subject: Example): Pairing[] => {
+      const variant = retargeted(subject, target);
+      return variant === null ? [] : [{ state: target, subjects: [target, variant] }];
+    };
+    const asRecorded = [earlier, later].map((state): Pairing => ({ state, subjects: [earlier, later] }));
+    return [...aimed(earlier, later), ...aimed(later, earlier), ...asRecorded];
+  });
+}
+
+function sharedValues(a: Example, b: Example): number {
+  const valuesOf = ({ request, route }: Example): string[] => [
+    ...segmentsOf(request.path).filter((segment) => !segmentsOf(route).includes(segment)),
+    userOf(request),
+  ];
+  const others = valuesOf(b);
+  return valuesOf(a).filter((value) => value !== '' && others.includes(value)).length;
+}

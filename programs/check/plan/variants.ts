@@ -1,0 +1,60 @@
+import type { StepRequest } from '../flow/step.ts';
+import type { Subject } from '../probes/probe.ts';
+import { PARAMETER, segmentsOf } from './routes.ts';
+
+const CREDENTIAL =
+  /^(?:authorization|cookie|x-(?:api-key|auth-token|access-token|[cx]srf-token|user(?:-id)?))$/;
+
+/** The headers that say who sends a request, as one text; empty if it has none. */
+export function userOf({ headers }: StepRequest): string {
+  return Object.entries(headers)
+    .flatMap(([name, value]) => (CREDENTIAL.test(name) ? [`${name}: ${String(value)}`] : []))
+    .sort()
+    .join('\n');
+}
+
+/** The request with the credentials of another. */
+export function asUserOf(request: StepRequest, other: StepRequest): StepRequest {
+  const headers = [
+    ...Object.entries(request.headers).filter(([name]) => !CREDENTIAL.test(name)),
+    ...Object.entries(other.headers).filter(([name]) => CREDENTIAL.test(name)),
+  ];
+  return { ...request, headers: Object.fromEntries(headers) };
+}
+
+/**
+ * Each test has its own rows, so the requests of two tests never meet. This aims a request at the resources of another, as the same
+ * user. Returns null if the other one's path lacks a resource that it needs.
+ */
+export function retargeted(subject: Subject, target: Subject): Subject | null {
+  const values = new Map(parametersOf(target).map(({ name, value }) => [name, value]));
+  const segments = segmentsOf(subject.request.path);
+  let { body } = subject.request;
+  for (const { name, value, at } of parametersOf(subject)) {
+    const replacement = values.get(name);
+    if (replacement === undefined) return null;
+    segments[at] = replacement;
+    if (!/^\d+$/.test(value)) body = body.replaceAll(`"${value}"`, () => `"${replacement}"`);
+  }
+  const ids = new Map(Array.from(target.request.body.matchAll(ID_FIELD), ([field, name]) => [name, field]));
+  body = body.replace(ID_FIELD, (field, name: string) => ids.get(name) ?? field);
+  const query = /\?.*/s.exec(subject.request.path)?.[0] ?? '';
+  const request = { ...subject.request, path: segments.join('/') + query, body };
+  const hasUsers = userOf(request) !== '' && userOf(target.request) !== '';
+  return { route: subject.route, request: hasUsers ? asUserOf(request, target.request) : request };
+}
+
+const ID_FIELD = /"(\w+(?:_id|Id))":\s?(?:\d+|"[^"\\]*")/g;
+
+/** A parameter is named by the fixed segment before it, and its distance from that. */
+function parametersOf({
+  route,
+  request,
+}: Subject): readonly { readonly name: string; readonly value: string; readonly at: number }[] {
+  const pattern = segmentsOf(route.split(' ')[1] ?? '');
+  return segmentsOf(request.path).flatMap((value, at) => {
+    if (pattern[at] !== PARAMETER) return [];
+    const fixed = pattern.slice(0, at).findLastIndex((segment) => segment !== PARAMETER);
+    return [{ name: `${pattern[fixed]} ${at - fixed}`, value, at }];
+  });
+}

@@ -1,0 +1,116 @@
+import { SECOND } from '../../../sim/index.ts';
+import type { Micros } from '../../../sim/index.ts';
+import { isIdempotent, isSuccess } from '../flow/step.ts';
+import { isNamed } from '../lab/actor.ts';
+import type { Call, CallFault } from '../lab/actor.ts';
+import { NO_RESPONSE } from '../lab/trial.ts';
+import { areSame } from '../verdict/effects.ts';
+import { judgeInterruption, judgeRepetition } from '../verdict/judge-interruption.ts';
+import type { Interrupted } from '../verdict/judge-interruption.ts';
+import { isCommit } from './footprint.ts';
+import { failsAlone } from './probe.ts';
+import type { ProbeEnd, ProbeRun } from './probe.ts';
+
+/** One more than the usual size of a connection pool: a leak then shows. */
+const LEAK_TIMES = 11;
+/** A finding is confirmed with this much time for the service to reconnect, or to complete the work in the background. */
+const RECOVERY_TIME = 10 * SECOND;
+
+interface Planned {
+  readonly fault: CallFault;
+  readonly times: number;
+  /** Whether its connection is checked out for a transaction. */
+  readonly isInTransaction: boolean;
+}
+
+/** Breaks the connection at each call of a request, or kills the service after each commit, and then retries the request. */
+export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
+  const subject = run.subject('A');
+  const once = await run.sequence('A');
+  if (!isSuccess(once.statuses.A)) return failsAlone(subject, once.statuses.A);
+  const onceMore = await run.repeat(() => run.sequence('A'));
+  run.learn(once, onceMore);
+  if (!areSame(run.effects(once), run.effects(onceMore)))
+    return { skipped: `${subject.route} has other effects each time` };
+  const first = await run.sequence('A', 'B');
+  const twice = await run.repeat(() => run.sequence('A', 'B'), true);
+  run.learn(first, twice);
+  const undisturbed = { once, twice };
+  const repeated =
+    run.probe.kind === 'break' && isIdempotent(subject.request) ? judgeRepetition(run, undisturbed) : null;
+  if (repeated !== null && !run.report(repeated)) return { skipped: null };
+
+  let knowsStart = false;
+  for (const planned of faultsOf(run, once.calls)) {
+    // A restart is slow, and a service that crashes when a transaction loses its connection does so at each of its statements.
+    if (run.hasCrashed && planned.isInTransaction && run.probe.first === undefined) continue;
+    const seen = await interrupt(run, planned);
+    const doubts = judgeInterruption(run, seen, undisturbed).filter((doubt) => !run.isKnown(doubt));
+    if (doubts.length === 0) continue;
+    if (seen.outcome.wasRestarted && !knowsStart && doubts.some(({ kind }) => kind === 'half-done')) {
+      knowsStart = true;
+      run.ignored.push(...(await tablesWrittenAtStart(run)));
+    }
+    const again = await run.repeat(() => interrupt(run, planned, RECOVERY_TIME), true);
+    run.learn(seen.outcome, again.outcome);
+    if (seen.retried !== null && again.retried !== null) run.learn(seen.retried, again.retried);
+    const ids = judgeInterruption(run, seen, undisturbed).map(({ id }) => id);
+    for (const finding of judgeInterruption(run, again, undisturbed))
+      if (ids.includes(finding.id) && !run.report(finding)) return { skipped: null };
+  }
+  return { skipped: null };
+}
+
+function faultsOf({ probe }: ProbeRun, calls: readonly Call[]): readonly Planned[] {
+  const firstOpen = calls.findIndex(({ isInTransaction }) => isInTransaction);
+  const all = calls.flatMap((call, at): Planned[] => {
+    const isInTransaction = call.isInTransaction || calls[at - 1]?.isInTransaction === true;
+    const plan = (kind: CallFault['kind'], times = 1): Planned => ({
+      fault: { kind, at: { shape: call.shape, occurrence: call.occurrence } },
+      times,
+      isInTransaction: isInTransaction && kind !== 'kill-after',
+    });
+    if (probe.kind === 'kill')
+      return isCommit(call) && calls.slice(at + 1).some(isCommit) ? [plan('kill-after')] : [];
+    if (call.server === 'sqlite') return [];
+    const mayLeak = at === 0 || (firstOpen >= 0 && (at === firstOpen || at === firstOpen + 1));
+    return [
+      plan('break-before'),
+      ...(isCommit(call) ? [plan('break-after')] : []),
+      ...(mayLeak ? [plan('break-before', LEAK_TIMES)] : []),
+    ];
+  });
+  const { first } = probe;
+  const isFirst = ({ fault, times }: Planned): boolean =>
+    first !== undefined &&
+    'fault' in first &&
+    first.fault.kind === fault.kind &&
+    isNamed(fault.at, first.fault.at) &&
+    times === (first.times ?? 1);
+  return [...all.filter(isFirst), ...all.filter((each) => !isFirst(each))];
+}
+
+async function interrupt(run: ProbeRun, { fault, times }: Planned, aftermath?: Micros): Promise<Interrupted> {
+  const title = `${run.subject('A').route} with ${fault.kind === 'kill-after' ? 'a kill' : 'a broken connection'}`;
+  // What earlier faults have leaked must not count here.
+  if (times > 1 && aftermath !== undefined) await run.lab.restart();
+  const trial = await run.trial(title);
+  for (let round = 1; ; round += 1) {
+    const actor = run.send(trial, 'A');
+    actor.fault = fault;
+    if (round === times) break;
+    await trial.finish();
+    if (actor.status === NO_RESPONSE || isSuccess(actor.status ?? 0) || run.lab.services.isDown) break;
+  }
+  const outcome = await trial.outcome(aftermath);
+  if (isSuccess(outcome.statuses.A)) return { fault, times, outcome, retried: null };
+  run.lab.note('retries the request');
+  run.send(trial, 'B');
+  return { fault, times, outcome, retried: await trial.outcome() };
+}
+
+async function tablesWrittenAtStart(run: ProbeRun): Promise<readonly string[]> {
+  const trial = await run.trial('a restart without a request');
+  await run.lab.restart();
+  return (await trial.outcome()).changes.map(({ table }) => table);
+}

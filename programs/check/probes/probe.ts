@@ -1,0 +1,149 @@
+import { SECOND } from '../../../sim/index.ts';
+import type { Snapshot, StepRequest } from '../flow/step.ts';
+import type { ActorName } from '../lab/actor.ts';
+import type { Lab } from '../lab/lab.ts';
+import { Trial } from '../lab/trial.ts';
+import type { Outcome, Timing } from '../lab/trial.ts';
+import { effectsOf } from '../verdict/effects.ts';
+import type { Effects } from '../verdict/effects.ts';
+import type { CheckFinding, Trigger } from '../verdict/finding.ts';
+import { GeneratedValues } from '../verdict/generated-values.ts';
+
+/** A request under test. */
+export interface Subject {
+  /** `PATCH /features/:id` */
+  readonly route: string;
+  readonly request: StepRequest;
+}
+
+/** A series of experiments from one state, as JSON. It needs nothing that other probes have learnt. */
+export interface Probe {
+  /** `race`: interleaves two requests. `break` and `kill`: interrupt one, and retry it. */
+  readonly kind: 'race' | 'break' | 'kill';
+  /** One or two. A race of one is the request against itself. */
+  readonly subjects: readonly [Subject, Subject?];
+  /** 2: the second request goes to another instance of the service. Default: 1. */
+  readonly instances?: number;
+  readonly timing: Timing;
+  /** Tables and columns that are not compared. */
+  readonly ignore: readonly string[];
+  /** What to try first. */
+  readonly first?: Trigger;
+  readonly state: Snapshot;
+}
+
+/** Takes what a probe finds, as it goes. */
+export interface ProbeListener {
+  /** Returns whether the probe is to go on. */
+  found(finding: CheckFinding): boolean;
+  /** Whether findings are to have the source lines of their calls. */
+  readonly wantsSources: boolean;
+  /** The ids of findings that need not be looked for again. */
+  readonly known: readonly string[];
+}
+
+/** How a probe has ended. */
+export interface ProbeEnd {
+  /** Why it did not apply; null if it did. */
+  readonly skipped: string | null;
+  /** Whether the service itself kept the two requests apart, which two instances would not. */
+  readonly needsTwoInstances?: boolean;
+}
+
+/** Tokens hold whole seconds, so a repetition must be at least one later. */
+const REPEAT_DELAY = 1.1 * SECOND;
+const RATE_LIMIT_WINDOW = 61 * SECOND;
+const TOO_MANY_REQUESTS = 429;
+
+/** Runs the experiments of one probe, and learns generated values from their repetition. */
+export class ProbeRun {
+  readonly lab: Lab;
+  readonly probe: Probe;
+  /** Grows by the tables that the service writes to when it starts. */
+  readonly ignored: string[];
+  private readonly listener: ProbeListener;
+  private readonly generated = new GeneratedValues();
+  /** The worst harm of each id so far. */
+  private readonly reported = new Map<string, number>();
+
+  constructor(lab: Lab, probe: Probe, listener: ProbeListener) {
+    this.lab = lab;
+    this.probe = probe;
+    this.listener = listener;
+    this.ignored = [...probe.ignore];
+  }
+
+  subject(name: ActorName): Subject {
+    const [a, b = a] = this.probe.subjects;
+    return name === 'A' ? a : b;
+  }
+
+  trial(title: string): Promise<Trial> {
+    return Trial.from(this.lab, this.probe.state, this.probe.timing, title);
+  }
+
+  send(trial: Trial, name: ActorName): ReturnType<Trial['send']> {
+    return trial.send(name, this.subject(name).request, name === 'B' ? this.probe.instances : 1);
+  }
+
+  /** Sends the requests one after the other. */
+  async sequence(...names: readonly ActorName[]): Promise<Outcome> {
+    const run = async (): Promise<Outcome> => {
+      const trial = await this.trial(names.map((name) => this.subject(name).route).join(', then '));
+      for (const name of names) {
+        this.send(trial, name);
+        await trial.finish();
+      }
+      return trial.outcome();
+    };
+    const outcome = await run();
+    if (outcome.statuses[names[0] ?? 'A'] !== TOO_MANY_REQUESTS) return outcome;
+    await this.lab.scheduler.sleep(RATE_LIMIT_WINDOW);
+    return run();
+  }
+
+  /** Runs an experiment again. `isLast`: its calls may be shown. */
+  async repeat<T>(experiment: () => Promise<T>, isLast = false): Promise<T> {
+    const { scheduler, traffic } = this.lab;
+    await scheduler.sleep(REPEAT_DELAY);
+    traffic.causes.findSources(isLast && this.listener.wantsSources);
+    try {
+      return await experiment();
+    } finally {
+      traffic.causes.findSources(false);
+    }
+  }
+
+  /** Takes two outcomes of the same experiment. */
+  learn(first: Outcome, second: Outcome): void {
+    this.generated.learn(first.changes, second.changes);
+  }
+
+  effects({ changes }: Outcome): Effects {
+    return effectsOf(changes, this.generated, this.ignored);
+  }
+
+  /** Whether a finding would add nothing. */
+  isKnown({ id, harm }: CheckFinding): boolean {
+    return this.listener.known.includes(id) || (this.reported.get(id) ?? -1) >= harm;
+  }
+
+  /** Whether the service is known to crash. */
+  get hasCrashed(): boolean {
+    return [...this.listener.known, ...this.reported.keys()].some((id) => id.startsWith('crash '));
+  }
+
+  /** Returns whether the probe is to go on. */
+  report(finding: CheckFinding): boolean {
+    if (this.isKnown(finding)) return true;
+    this.reported.set(finding.id, finding.harm);
+    return this.listener.found(finding);
+  }
+}
+
+/** Why a probe does not apply if a request fails without any interference. */
+export function failsAlone({ route }: Subject, status: number | undefined): ProbeEnd {
+  return {
+    skipped: `${route} ${(status ?? 0) > 0 ? `responds with ${status}` : 'gets no response'} on its own`,
+  };
+}

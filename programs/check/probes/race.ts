@@ -1,0 +1,122 @@
+import { isSuccess } from '../flow/step.ts';
+import { isNamed } from '../lab/actor.ts';
+import type { ActorName, Call } from '../lab/actor.ts';
+import type { Outcome } from '../lab/trial.ts';
+import { areSame } from '../verdict/effects.ts';
+import type { Schedule } from '../verdict/finding.ts';
+import { judgeRace } from '../verdict/judge-race.ts';
+import type { SerialOutcomes } from '../verdict/judge-race.ts';
+import { conflicts, footprintOf, isCommit } from './footprint.ts';
+import type { Footprint } from './footprint.ts';
+import { failsAlone } from './probe.ts';
+import type { ProbeEnd, ProbeRun } from './probe.ts';
+
+const otherThan = (name: ActorName): ActorName => (name === 'A' ? 'B' : 'A');
+
+/** Runs two requests in each interleaving with one pause that can matter, and compares the outcomes with the serial orders. */
+export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
+  const isSelf = run.probe.subjects[1] === undefined;
+  const A = await run.sequence('A');
+  if (!isSuccess(A.statuses.A)) return failsAlone(run.subject('A'), A.statuses.A);
+  const B = isSelf ? mirrored(A) : await run.sequence('B');
+  if (!isSuccess(B.statuses.B)) return failsAlone(run.subject('B'), B.statuses.B);
+  const AB = await run.sequence('A', 'B');
+  const serial: SerialOutcomes = { A, B, AB, BA: isSelf ? mirrored(AB) : await run.sequence('B', 'A') };
+
+  let hasLearnt = false;
+  let needsTwoInstances = false;
+  for (const schedule of schedulesOf(run, serial, isSelf)) {
+    const outcome = await interleave(run, schedule);
+    needsTwoInstances ||= outcome.wasSerialized;
+    if (!hasLearnt && judgeRace(run, outcome, serial, schedule) !== null) {
+      hasLearnt = true;
+      for (const order of isSelf ? (['AB'] as const) : (['AB', 'BA'] as const)) {
+        const again = await run.repeat(() =>
+          order === 'AB' ? run.sequence('A', 'B') : run.sequence('B', 'A'),
+        );
+        run.learn(serial[order], again);
+        if (!areSame(run.effects(serial[order]), run.effects(again)))
+          return { skipped: `${run.subject('A').route} has other effects each time` };
+      }
+    }
+    const doubt = judgeRace(run, outcome, serial, schedule);
+    if (doubt === null || run.isKnown(doubt)) continue;
+    // A request that was refused in both orders has values that are not learnt yet.
+    for (const name of (['A', 'B'] as const).filter((each) => !isSuccess(outcome.statuses[otherThan(each)])))
+      run.learn(serial[name], await run.repeat(() => run.sequence(name)));
+    const again = await run.repeat(() => interleave(run, schedule), true);
+    run.learn(outcome, again);
+    const finding = judgeRace(run, again, serial, schedule);
+    if (
+      finding !== null &&
+      finding.id === judgeRace(run, outcome, serial, schedule)?.id &&
+      !run.report(finding)
+    )
+      break;
+  }
+  return { skipped: null, needsTwoInstances };
+}
+
+function schedulesOf(run: ProbeRun, serial: SerialOutcomes, isSelf: boolean): readonly Schedule[] {
+  const footprint = (name: ActorName): Footprint =>
+    footprintOf(
+      [serial[name], serial.AB, serial.BA].flatMap(({ calls }) => calls.filter(({ by }) => by === name)),
+      serial[name].changes,
+    );
+  const pauses = (isSelf ? (['A'] as const) : (['A', 'B'] as const)).flatMap((first) =>
+    pausesIn(serial[first].calls, footprint(otherThan(first))).map(({ shape, occurrence }) => ({
+      first,
+      pauseAfter: { shape, occurrence },
+    })),
+  );
+  const all: Schedule[] = [...pauses, { first: 'A', pauseAfter: null }];
+  const { first: trigger } = run.probe;
+  if (trigger === undefined || !('schedule' in trigger)) return all;
+  const { first, pauseAfter } = trigger.schedule;
+  const isFirst = (each: Schedule): boolean =>
+    each.first === first &&
+    (each.pauseAfter === null ? pauseAfter === null : isNamed(each.pauseAfter, pauseAfter));
+  return [...all.filter(isFirst), ...all.filter((each) => !isFirst(each))];
+}
+
+/** A later pause is something new only if the call before it matters to the other request. */
+function pausesIn(calls: readonly Call[], other: Footprint): readonly Call[] {
+  return calls.filter((call, at) => {
+    const next = calls[at + 1];
+    if (next === undefined) return false;
+    // On a shared connection, the other request can only get in between if it catches up before the read.
+    const precedesSharedRead = next.server === 'redis' && conflicts(next, other).length > 0;
+    return conflicts(call, other).length > 0 || isCommit(call) || precedesSharedRead;
+  });
+}
+
+async function interleave(
+  run: ProbeRun,
+  { first, pauseAfter }: Schedule,
+): Promise<Outcome & { readonly wasSerialized: boolean }> {
+  const trial = await run.trial(`${run.subject('A').route} and ${run.subject('B').route} concurrently`);
+  const paused = run.send(trial, first);
+  if (pauseAfter === null) {
+    run.send(trial, otherThan(first));
+    return { ...(await trial.outcome()), wasSerialized: false };
+  }
+  paused.pauseAfter = pauseAfter;
+  await trial.advance(paused);
+  const other = run.send(trial, otherThan(first));
+  const end = await trial.advance(other);
+  const wasSerialized = end === 'blocked in the service' || (end === 'finished' && other.calls.length === 0);
+  other.isPaused = true;
+  run.lab.traffic.resume(paused);
+  await trial.advance(paused);
+  return { ...(await trial.outcome()), wasSerialized };
+}
+
+/** The outcome with the names of the requests swapped. */
+function mirrored(outcome: Outcome): Outcome {
+  const { A, B } = outcome.statuses;
+  return {
+    ...outcome,
+    statuses: { ...(B !== undefined && { A: B }), ...(A !== undefined && { B: A }) },
+    calls: outcome.calls.map((call) => ({ ...call, by: otherThan(call.by) })),
+  };
+}

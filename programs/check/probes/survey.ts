@@ -1,0 +1,77 @@
+import { MILLISECOND, SECOND } from '../../../sim/index.ts';
+import type { Snapshot, Step } from '../flow/step.ts';
+import type { Lab } from '../lab/lab.ts';
+import { Trial } from '../lab/trial.ts';
+import type { Timing } from '../lab/trial.ts';
+import { isIgnored } from '../verdict/effects.ts';
+import { footprintOf, isCommit } from './footprint.ts';
+import type { Footprint } from './footprint.ts';
+
+/** What a request does on its own. */
+export interface Survey extends Footprint {
+  readonly status: number;
+  /** The start of the response's body. */
+  readonly body: string;
+  readonly crash: string | null;
+  readonly changesData: boolean;
+  readonly calls: number;
+  /** How many of its calls make a change lasting. */
+  readonly commits: number;
+  readonly usesSqlite: boolean;
+  readonly timing: Timing;
+}
+
+const MARGIN = 30 * MILLISECOND;
+/** How long work that follows a response is waited for. */
+export const MAX_DELAYED_WORK = 2 * SECOND;
+const MAX_BODY_LENGTH = 120;
+/** Most periodic jobs run at least once in this time. */
+const IDLE_TIME = 31 * SECOND;
+
+/** Replays one request in its state. */
+export async function survey(
+  lab: Lab,
+  { request, before }: Pick<Step, 'request' | 'before'>,
+  ignore: readonly string[],
+): Promise<Survey> {
+  const trial = await Trial.from(
+    lab,
+    before,
+    { silence: 0, aftermath: MARGIN },
+    `${request.method} ${request.path}`,
+  );
+  const actor = trial.send('A', request);
+  await trial.finish();
+  const silence = actor.longestSilence + MARGIN;
+  const early = lab.services.isDown ? before : await lab.read();
+  const outcome = await trial.outcome(MAX_DELAYED_WORK);
+  const counts = ({ table }: { readonly table: string }): boolean => !isIgnored(ignore, table);
+  const changes = outcome.changes.filter(counts);
+  // A job that a queue runs is not attributed to the request, and shows only in the data.
+  const isDelayed = lab.stores.changes(early, trial.state).some(counts);
+  const { reads, writes } = footprintOf(outcome.calls, changes);
+  return {
+    status: actor.status ?? 0,
+    body: actor.body.slice(0, MAX_BODY_LENGTH),
+    crash: outcome.crash,
+    changesData: changes.length > 0,
+    calls: outcome.calls.length,
+    commits: outcome.calls.filter(isCommit).length,
+    usesSqlite: lab.stores.hasSqlite,
+    reads,
+    writes: writes.filter((table) => counts({ table })),
+    timing: { silence, aftermath: isDelayed ? MAX_DELAYED_WORK : MARGIN },
+  };
+}
+
+/** The tables that the service keeps changing while it gets no requests. */
+export async function backgroundTables(lab: Lab, state: Snapshot): Promise<readonly string[]> {
+  let before = await lab.restore(state);
+  const changedWhileIdle = async (): Promise<readonly string[]> => {
+    await lab.scheduler.sleep(IDLE_TIME);
+    const [earlier, later] = [before, (before = await lab.read())];
+    return lab.stores.changes(earlier, later).map(({ table }) => table);
+  };
+  const first = await changedWhileIdle();
+  return first.length === 0 ? [] : (await changedWhileIdle()).filter((table) => first.includes(table));
+}

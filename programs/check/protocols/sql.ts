@@ -1,0 +1,23 @@
+import { touchedBy } from '../../databases/shared/touched-rows.ts';
+import type { Operation } from './protocol.ts';
+
+/** What drivers and pools say on their own. It depends on whether a connection is new, so it must not count. */
+const HOUSEKEEPING =
+  /^\s*(?:set\s(?!transaction|local|constraints)|show\s|pragma\s|discard\s|deallocate\s|select\s+(?:1(?:\s*\+\s*1)?(?:\s+as\s+\w+)?|version\(\).*|@@.*)\s*;?\s*$|;?\s*$)|\bpg_catalog\.pg_|\bpg_type\b|\binformation_schema\b/i;
+
+/** A table without its schema and quotes, in lower case. */
+export function plainTableName(name: string): string {
+  return name.replace(/^.*\.|["`]/g, '').toLowerCase();
+}
+
+/** The operation of an SQL statement; null if it is housekeeping. */
+export function sqlOperation(statement: string): Operation | null {
+  if (HOUSEKEEPING.test(statement)) return null;
+  const text = statement.replace(/\s+/g, ' ').trim();
+  const { reads, changes } = touchedBy(text.replaceAll('`', '')).tables;
+  const shape = text
+    .replace(/'(?:[^']|'')*'|…|\bnull\b|-?\b\w*\d\w*/gi, '?')
+    .replace(/\?(?:, ?\?)+/g, '?')
+    .toLowerCase();
+  return { text, shape, reads: reads.map(plainTableName), writes: changes.map(plainTableName) };
+}

@@ -1,0 +1,127 @@
+import type { DataKind, Row } from '../state/store.ts';
+import type { TableChange } from '../state/stores.ts';
+import { GENERATED, withoutTimes } from './generated-values.ts';
+import type { GeneratedValues } from './generated-values.ts';
+
+/** One thing that an experiment has done to the data, without generated values. */
+export type Effect = { readonly table: string; readonly data: DataKind; readonly expires: boolean } & (
+  | {
+      readonly kind: 'update';
+      readonly row: string;
+      readonly column: string;
+      readonly old: string;
+      readonly value: string;
+    }
+  | { readonly kind: 'delete'; readonly row: string }
+  | { readonly kind: 'insert'; readonly fields: Readonly<Record<string, string>>; readonly count: number }
+);
+
+/** By a key that is the same in every experiment that starts from the same state. */
+export type Effects = ReadonlyMap<string, Effect>;
+
+/** Whether a table, or a column of it, is among the ignored names. A name may leave out the schema. */
+export function isIgnored(ignored: readonly string[], table: string, column?: string): boolean {
+  const name = (column === undefined ? table : `${table}.${column}`).toLowerCase();
+  return ignored.some((each) => `.${name}`.endsWith(`.${each.toLowerCase()}`));
+}
+
+/** The effects of an experiment. An update that changes only times is none. */
+export function effectsOf(
+  all: readonly TableChange[],
+  generated: GeneratedValues,
+  ignored: readonly string[],
+): Effects {
+  const effects = new Map<string, Effect>();
+  const changes = all
+    .filter(({ table }) => !isIgnored(ignored, table))
+    .map((change) => ({ ...change, ...paired(change) }));
+  // SQLite reuses ids, so repetition does not show that they are generated.
+  const newIds = new Set(
+    changes.flatMap(({ inserted }) => inserted.map((row) => row['id']).filter(Number.isInteger)),
+  );
+  for (const { table, kind: data, updated, inserted, deleted } of changes) {
+    const columnsOf = (row: Row): string[] =>
+      Object.keys(row).filter((column) => !isIgnored(ignored, table, column));
+    const masked = (row: Row, column: string): string =>
+      JSON.stringify(
+        /(?:^id|_id|Id)$/.test(column) && newIds.has(row[column])
+          ? GENERATED
+          : generated.mask(row[column], `${table}.${column}`),
+      );
+    const about = (row: Row) => ({ table, data, expires: data === 'redis' && row['expires'] === true });
+    for (const [before, after] of updated) {
+      for (const column of columnsOf(after)) {
+        const [old = '', now] = [before, after].map((row) =>
+          JSON.stringify(withoutTimes(row[column], column)),
+        );
+        const effect = {
+          ...about(after),
+          kind: 'update',
+          row: keyOf(before),
+          column,
+          old,
+          value: masked(after, column),
+        } as const;
+        if (old !== now) effects.set(`${table} ${JSON.stringify(before)} ${column}`, effect);
+      }
+    }
+    for (const row of deleted)
+      effects.set(`${table} ${JSON.stringify(row)}`, { ...about(row), kind: 'delete', row: keyOf(row) });
+    for (const row of inserted) {
+      const fields = Object.fromEntries(columnsOf(row).map((column) => [column, masked(row, column)]));
+      const key = `${table} + ${JSON.stringify(fields)}`;
+      const known = effects.get(key);
+      effects.set(key, {
+        ...about(row),
+        kind: 'insert',
+        fields,
+        count: known?.kind === 'insert' ? known.count + 1 : 1,
+      });
+    }
+  }
+  return effects;
+}
+
+/** Whether two effects with the same key are the same. */
+export function isSameEffect(one: Effect | undefined, other: Effect | undefined): boolean {
+  const valueOf = (effect: Effect | undefined): unknown =>
+    effect?.kind === 'update' ? effect.value : effect?.kind === 'insert' ? effect.count : effect?.kind;
+  return valueOf(one) === valueOf(other);
+}
+
+/** Whether two experiments have had the same effects. */
+export function areSame(one: Effects, other: Effects): boolean {
+  return one.size === other.size && [...one].every(([key, effect]) => isSameEffect(effect, other.get(key)));
+}
+
+const KEY_COLUMNS = ['id', 'uuid', 'key', 'name'];
+
+/** Tells a row from the others of its table, as a rule. */
+function keyOf(row: Row): string {
+  return JSON.stringify(
+    row[KEY_COLUMNS.find((column) => column in row) ?? Object.keys(row)[0] ?? ''] ?? null,
+  );
+}
+
+/** Takes a removed and an added row with the same key for an update. */
+function paired({ removed, added }: TableChange): {
+  readonly updated: readonly (readonly [Row, Row])[];
+  readonly inserted: readonly Row[];
+  readonly deleted: readonly Row[];
+} {
+  const inserted = [...added];
+  const updated: [Row, Row][] = [];
+  const shared = (one: Row, other: Row): number =>
+    Object.keys(one).filter((column) => JSON.stringify(one[column]) === JSON.stringify(other[column])).length;
+  const deleted = removed.filter((before) => {
+    const key = keyOf(before);
+    const [after] = inserted
+      .filter((row) => keyOf(row) === key)
+      .sort((a, b) => shared(before, b) - shared(before, a));
+    if (after === undefined) return true;
+    inserted.splice(inserted.indexOf(after), 1);
+    updated.push([before, after]);
+    return false;
+  });
+  return { updated, inserted, deleted };
+}

@@ -1,0 +1,140 @@
+import { isSuccess } from '../flow/step.ts';
+import type { CallFault } from '../lab/actor.ts';
+import { NO_RESPONSE } from '../lab/trial.ts';
+import type { Outcome } from '../lab/trial.ts';
+import type { ProbeRun } from '../probes/probe.ts';
+import { describeAll, differencesOf } from './differences.ts';
+import type { Difference } from './differences.ts';
+import { areSame } from './effects.ts';
+import { crashId, responsesOf, shownCalls } from './finding.ts';
+import type { CheckFinding, ComparedOutcome } from './finding.ts';
+import { HARM, areLeftovers, harmOf, holdsOneTimeSecrets, significant } from './harm.ts';
+
+/** The outcomes of a request with a fault, and of the client's retry, which is `B`. */
+export interface Interrupted {
+  readonly fault: CallFault;
+  /** How often the fault was injected in a row. */
+  readonly times: number;
+  readonly outcome: Outcome;
+  /** Null: the request has succeeded. */
+  readonly retried: Outcome | null;
+}
+
+/** The outcomes of a request that is sent once, and twice. */
+export interface Undisturbed {
+  readonly once: Outcome;
+  readonly twice: Outcome;
+}
+
+/** An interrupted request must be done or not done, and the service must go on. */
+export function judgeInterruption(
+  run: ProbeRun,
+  interrupted: Interrupted,
+  { once, twice }: Undisturbed,
+): readonly CheckFinding[] {
+  const { fault, times, outcome, retried } = interrupted;
+  const { route } = run.subject('A');
+  const firstRound =
+    times === 1
+      ? outcome.calls
+      : outcome.calls.slice(0, outcome.calls.findIndex((call) => call.fault !== null) + 1);
+  const label =
+    fault.kind === 'kill-after' ? 'killed' : times === 1 ? 'connection broken' : `broken ${times} times`;
+  const finding = (
+    part: Pick<CheckFinding, 'id' | 'kind' | 'harm'>,
+    differences: readonly Difference[],
+    state?: string,
+  ): CheckFinding => {
+    const line = (name: string, of: Outcome, actor: 'A' | 'B'): ComparedOutcome => ({
+      label: name,
+      responses: responsesOf(of, [actor]),
+      state: describeAll(differences, run.effects(of)),
+    });
+    const showsRetry =
+      retried !== null &&
+      (part.kind === 'half-done' || (part.kind === 'no-recovery' && !isSuccess(retried.statuses.B)));
+    return {
+      ...part,
+      title: route,
+      expected: [line('undisturbed', once, 'A')],
+      seen: [
+        { ...line(label, outcome, 'A'), ...(state !== undefined && { state }) },
+        ...(showsRetry ? [line('then retried', retried, 'B')] : []),
+      ],
+      calls: shownCalls(firstRound, ({ writes }) => writes.length > 0, twice.calls),
+      trigger: { fault, ...(times > 1 && { times }) },
+    };
+  };
+  const unavailable = (kind: 'hang' | 'open-transaction' | 'no-recovery', state?: string): CheckFinding =>
+    finding({ id: `${kind} ${route}`, kind, harm: HARM.unavailable }, [], state);
+
+  const found: CheckFinding[] = [];
+  if (outcome.crash !== null)
+    found.push(
+      finding(
+        { id: crashId(outcome.crash), kind: 'crash', harm: HARM.crash },
+        [],
+        `the service exits: ${outcome.crash}`,
+      ),
+    );
+  else if (outcome.statuses.A === NO_RESPONSE) found.push(unavailable(times === 1 ? 'hang' : 'no-recovery'));
+  else if (outcome.hasOpenTransaction && !once.hasOpenTransaction)
+    found.push(unavailable('open-transaction', 'a transaction stays open'));
+
+  const [seen, done] = [run.effects(outcome), run.effects(once)];
+  const isRetryServed = isSuccess(retried?.statuses.B);
+  if (seen.size === 0 && retried !== null && !isRetryServed && retried.statuses.B !== 429)
+    return [...found, unavailable('no-recovery')];
+  if (areSame(seen, done) || (seen.size === 0 && retried !== null) || times > 1) return found;
+
+  const after = retried === null ? seen : run.effects(retried);
+  const isHealed = areSame(after, done) || (retried !== null && areSame(after, run.effects(twice)));
+  const all = differencesOf(isHealed ? seen : after, done);
+  // A cache that is stale after its server has failed expires.
+  const major = significant(all).filter(({ expires }) => !expires);
+  const shown = major.length > 0 ? major : all;
+  const isOnlyMail = major.every(({ data }) => data === 'mail');
+  const isMinor =
+    isHealed ||
+    (retried === null
+      ? isOnlyMail || areLeftovers(major)
+      : isRetryServed
+        ? areLeftovers(major)
+        : (isOnlyMail && fault.kind !== 'break-before') ||
+          [...seen.values()].every(({ table }) => holdsOneTimeSecrets(table)));
+  const harm = isMinor
+    ? HARM.minor
+    : harmOf(major, retried === null ? HARM.confirmedIncomplete : HARM.halfDone);
+  // What was done, and what was left undone, tell as much as the state after the retry.
+  const context = [
+    ...significant(differencesOf(seen, done)).slice(0, 1),
+    ...significant(differencesOf(seen, new Map())).slice(0, 1),
+  ].filter((each, at) => at === 0 || !shown.some(({ table }) => table === each.table));
+  const told = new Map(
+    [...shown.slice(0, 1), ...context, ...shown].map((each) => [each.describe(done), each]),
+  );
+  return [...found, finding({ id: `half-done ${route}`, kind: 'half-done', harm }, [...told.values()])];
+}
+
+/** An idempotent request must have the same effects twice as once. Returns null if it has. */
+export function judgeRepetition(run: ProbeRun, { once, twice }: Undisturbed): CheckFinding | null {
+  const [done, again] = [run.effects(once), run.effects(twice)];
+  if (areSame(done, again)) return null;
+  const { route } = run.subject('A');
+  const all = differencesOf(again, done);
+  const major = significant(all);
+  const shown = major.length > 0 ? major : all;
+  // A second notification of a PUT is common, and harmless.
+  const isMinor =
+    /^(?:PUT|DELETE) /.test(route) && areLeftovers(major) && !major.some(({ data }) => data === 'sql');
+  return {
+    id: `repeat ${route}`,
+    kind: 'repeat',
+    title: route,
+    harm: isMinor ? HARM.minor : harmOf(major, HARM.duplicate),
+    expected: [{ label: 'sent once', responses: responsesOf(once), state: describeAll(shown, done) }],
+    seen: [{ label: 'sent twice', responses: responsesOf(twice), state: describeAll(shown, again) }],
+    calls: shownCalls(twice.calls, ({ writes }) => writes.length > 0),
+    trigger: null,
+  };
+}

@@ -1,0 +1,34 @@
+import type { Backend } from './backend.ts';
+import type { Server } from './server.ts';
+import { fieldOf } from './statements.ts';
+
+/** A superuser's session in the clients' database. A statement that would wait for a lock is cancelled. */
+export class AdminSession {
+  private backend: Backend | null = null;
+  private database = '';
+
+  /**
+   * The first value that the statements return.
+   *
+   * @throws {Error} with the server's message
+   */
+  async ask(server: Server, statements: string): Promise<string | null> {
+    if (this.backend === null || this.backend.isClosed || this.database !== server.database) {
+      await this.backend?.closeInput();
+      await this.backend?.closed();
+      this.database = server.database;
+      this.backend = await server.session(server.database);
+    }
+    const { backend } = this;
+    backend.send([{ kind: 'Q', body: Buffer.from(`${statements}\0`) }]);
+    while (!(await backend.isReadyWithin(5)))
+      if (await server.isWaiting(backend.pid)) server.machine.signal(backend.pid, 'SIGINT');
+    const messages = backend.take();
+    const error = messages.find(({ kind }) => kind === 'E');
+    if (error !== undefined) throw new Error(fieldOf(error.body, 'M'));
+    if (backend.isClosed) throw new Error('the session was terminated');
+    const row = messages.find(({ kind }) => kind === 'D')?.body;
+    const length = row?.readInt32BE(2) ?? -1;
+    return row === undefined || length < 0 ? null : row.toString('utf8', 6, 6 + length);
+  }
+}

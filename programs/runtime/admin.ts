@@ -1,0 +1,36 @@
+/**
+ * Direct access to the data of a database or a mock, without the simulated network. Its functions must be called in a step of that
+ * node.
+ */
+export type Admin = SqlAdmin | RedisAdmin | MockAdmin;
+
+/** A privileged session that never waits for a lock. */
+export interface SqlAdmin {
+  readonly kind: 'postgres' | 'mariadb';
+  /** The rows of a statement. PostgreSQL takes several statements, and returns only the first value, in the column `value`. */
+  query(statement: string): Promise<readonly Readonly<Record<string, unknown>>[]>;
+}
+
+/** A connection to Redis. */
+export interface RedisAdmin {
+  readonly kind: 'redis';
+  /** Runs a Lua script that returns a string. */
+  evaluate(script: string, argument: string): Promise<string>;
+}
+
+/** A webhook as its receiver would get it. */
+export interface SentWebhook {
+  readonly url: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string;
+}
+
+/** The state of a mock. */
+export interface MockAdmin {
+  readonly kind: 'http' | 'smtp';
+  state(): object;
+  /** Replaces the state, and forgets idempotency keys and the used quota. Generated ids are not reused. */
+  restore(state: object): void;
+  /** Passes webhooks to this function instead of delivering them. */
+  divertWebhooks?(receive: (webhook: SentWebhook) => void): void;
+}
