@@ -42,6 +42,11 @@ it.each<[tool: string, files: string, expected: string, contents?: Record<string
     '1.up.sql 2-x-up.sql 3.do.sql 4/up.sql 5_a.sql 6_down.sql',
   ],
   [
+    'tools with rollback folders and other suffixes',
+    '1.sql down/1.sql 2.sql 2.rollback.sql 3_a_up.sql 3_a_down.sql 4_shutdown.sql up/5.sql Rollback/5.sql',
+    '1.sql 2.sql 3_a_up.sql 4_shutdown.sql up/5.sql',
+  ],
+  [
     'Flyway',
     'afterMigrate.sql R__b.sql R__a.sql U2__b.sql V10__d.sql old/V2__b.sql V2_1__c.sql V1__a.sql V2.10__c.sql afterClean.sql',
     'V1__a.sql old/V2__b.sql V2_1__c.sql V2.10__c.sql V10__d.sql R__a.sql R__b.sql afterMigrate.sql',

@@ -97,12 +97,14 @@ function byName(folder: Folder): Migrations {
   return { names, isTransactional: names.every((name) => /^\d/.test(name)) };
 }
 
-/** Whether a file undoes a migration, as `1_items.down.sql` does. */
+/** Whether a file undoes a migration, as `1_items.down.sql` and `down/1_items.sql` do. */
 function isRollback(name: string, { sql }: Folder): boolean {
-  const [whole, before = '', word = '', after = ''] = /^(.*?)\b(down|undo)(\.[^/]*)$/i.exec(name) ?? [];
+  if (/(^|\/)(down|undo|revert|rollbacks?)\//i.test(name)) return true;
+  const [whole, before = '', word = '', after = ''] =
+    /^(.*?)(?<![a-z])(down|undo|rollback)(\.[^/]*)$/i.exec(name) ?? [];
   if (whole === undefined) return false;
   if (before.endsWith('.')) return true;
-  const forward = word.toLowerCase() === 'down' ? 'up' : 'do';
+  const forward = word.toLowerCase() === 'undo' ? 'do' : 'up';
   const counterparts = [
     `${before}${forward}${after}`,
     `${before.slice(0, -1)}${after}`,
