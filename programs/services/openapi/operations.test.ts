@@ -112,6 +112,15 @@ it.each([
   ['no responses', 'GET /a', { paths: { '/a': { get: {} } } }, ''],
   ['a relative server', 'GET /v1/a', { servers: [{ url: './v1/' }], paths: { '/a': { get: {} } } }, ''],
   ['a server at the document', 'GET /a', { servers: [{ url: '.' }], paths: { '/a': { get: {} } } }, ''],
+  [
+    'a server with a placeholder for its host',
+    'GET /v1/a',
+    {
+      servers: [{ url: 'https://{host}/v1', variables: { host: { default: '<yours>' } } }],
+      paths: { '/a': { get: {} } },
+    },
+    '',
+  ],
   ['the method QUERY', 'QUERY /a', { paths: { '/a': { query: returning({ example: [1] }) } } }, [1]],
   ['another method', 'PURGE /a', { paths: { '/a': { additionalOperations: { PURGE: {} } } } }, ''],
   [

@@ -128,12 +128,15 @@ function serverOf(server: Part): { host: string | null; base: string } {
       if (value.isAbsent) throw url.mistake(`the variable ${name} has no default`);
       return String(value.value);
     });
-  const [, host, base = ''] =
+  const [, named, base = ''] =
     /^(?:(?:[^/]*:)?\/\/([^/]*))?(.*?)\/*$/s.exec(
       filled(url.text().replace(/(?<=\/\/[^/]*)\{[^{}]*\}(?=[\w-]*\.)/g, '*')),
     ) ?? [];
+  // A host that differs for each customer is left out, or its variable has a placeholder such as `<your-host>`.
+  const isUnknown = named === '' || (url.text().includes('{') && /[{<]/.test(named ?? ''));
+  const host = isUnknown ? undefined : named;
   // `api.example.com/v1` is a relative URL, but nobody means it as one.
-  const lacksScheme = host === undefined && /^[\w-]+([.:][\w-]+)*([.][a-z]{2,}|:\d+)(\/|$)/i.test(base);
+  const lacksScheme = named === undefined && /^[\w-]+([.:][\w-]+)*([.][a-z]{2,}|:\d+)(\/|$)/i.test(base);
   if (lacksScheme || (host !== undefined && !/^[\w*-]+(\.[\w*-]+)*(:[1-9]\d{0,4})?$/.test(host)))
     throw url.expected("an address such as 'https://api.example.com/v1' or '/v1'");
   // A relative URL is resolved as if the document were at the root.
