@@ -79,7 +79,7 @@ describe('init', () => {
   it('names the examples where it is asked for another', async () => {
     expect(await run('init', 'postgress')).toBe(2);
     expect(sandbox.stderr).toContain(
-      "init takes tickets, postgres or nothing, not 'postgress'; did you mean postgres?",
+      "init takes tickets, postgres, service or nothing, not 'postgress'; did you mean postgres?",
     );
   });
 

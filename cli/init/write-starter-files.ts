@@ -10,6 +10,7 @@ import type { Show } from '../output/show.ts';
 import type { Host } from '../host.ts';
 import { packageManagerOf } from '../package-manager.ts';
 import { POSTGRES_FILES } from './postgres-files.ts';
+import { setUpService } from './service/set-up-service.ts';
 import { STARTER_FILES, workflowFile } from './starter-files.ts';
 import type { StarterFile } from './starter-files.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
@@ -20,11 +21,12 @@ import { oneOf } from '../options/values.ts';
 export type InitExample = 'tickets' | 'postgres';
 
 /** The examples of `init`, in the order in which they are shown. */
-const INIT_EXAMPLES: readonly InitExample[] = ['tickets', 'postgres'];
+const INIT_EXAMPLES: readonly InitRequest['example'][] = ['tickets', 'postgres', 'service'];
 
 /** A system to begin with. */
 export interface InitRequest extends Request {
-  readonly example: InitExample;
+  /** `service`: no example, but a system for the project itself. */
+  readonly example: InitExample | 'service';
 }
 
 interface Example {
@@ -61,7 +63,11 @@ const EXAMPLES: Readonly<Record<InitExample, Example>> = {
 };
 
 /** Writes a small system to begin with, its test and a workflow. Replaces nothing. */
-export function init({ example }: Pick<InitRequest, 'example'>, show: Show, { directory }: Host): ExitCode {
+export function init(
+  { example }: { readonly example: InitExample },
+  show: Show,
+  { directory }: Host,
+): ExitCode {
   const { system, seeds, remark, needs } = EXAMPLES[example];
   const manager = packageManagerOf(directory);
   const files = [...EXAMPLES[example].files, workflowFile(manager)];
@@ -119,12 +125,26 @@ function isInstalled(name: string, directory: string): boolean {
   }
 }
 
+async function initService(show: Show, host: Host): Promise<ExitCode> {
+  const { systemFile, guess, port } = await setUpService(show, host);
+  if (show.json)
+    show.document({
+      schema: 1,
+      files: guess === null ? [] : [systemFile],
+      port,
+      missing: guess?.missing ?? [],
+    });
+  else show.notes(['', `Next: ${asCalled('npm run sim -- check')} -- TEST COMMAND`]);
+  return EXIT.passed;
+}
+
 /** The command `init`. */
 export const INIT: Subcommand<InitRequest> = {
   name: 'init',
-  about: 'create an example: a small system with a bug, its test and a workflow',
-  words: [['[example]', 'tickets (the default), or postgres: a service with PostgreSQL']],
+  about: 'create an example with a bug, or a system for your own service',
+  words: [['[example]', 'tickets (the default); postgres: a service with PostgreSQL; service: this project']],
   accepts: SHOWING,
   read: ({ words: [example] }) => ({ example: oneOf('init', INIT_EXAMPLES, example) ?? 'tickets' }),
-  execute: init,
+  execute: ({ example }, show, host) =>
+    example === 'service' ? initService(show, host) : init({ example }, show, host),
 };

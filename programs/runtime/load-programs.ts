@@ -11,6 +11,8 @@ export interface Habits {
   readonly changesFiles?: boolean;
   /** The names of the functions that its module exports. Absent: it has not run to its end. */
   readonly functions?: readonly string[];
+  /** The first TCP port that it listens on; null: none. */
+  readonly port?: number | null;
 }
 
 /** A node that runs a program, a server or a mock: the result of `program`, `postgres`, `httpService` and the like. */

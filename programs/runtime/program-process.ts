@@ -141,6 +141,7 @@ export function processOf(
         delays: [...timerLists.delays],
         syncsFiles: kernel.hasSynced,
         changesFiles: kernel.hasChanged,
+        port: kernel.ports.first,
         ...(hasLoaded && { functions: functionsIn(exports) }),
       };
     },

@@ -55,6 +55,14 @@ export interface ProgramOptions {
   readonly mounts?: Readonly<Record<string, string>>;
 }
 
+/** The call of {@link program} that has made a node, for starting the same program on the real machine. */
+export interface ProgramCall {
+  readonly entry: string;
+  readonly options: ProgramOptions;
+  /** Of the calling module; known once the node is loaded. */
+  folder: string | undefined;
+}
+
 /**
  * A node that runs an ordinary Node program on a simulated machine, as `node FILE` would. `file` is relative to the
  * calling module. It can also be the project's start command, such as `'npm start'` or `'tsx src/server.ts'`, which
@@ -125,9 +133,15 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     restart,
     ...placement,
   };
+  const call: ProgramCall = { entry: file, options, folder: undefined };
   const load = (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> =>
-    programCode(file, options, folderOf(calledHere), earlier);
-  return { ...processOf(load, invocation, state === undefined ? null : seen), takesCalls: true };
+    programCode(file, options, (call.folder = folderOf(calledHere)), earlier);
+  const node = {
+    ...processOf(load, invocation, state === undefined ? null : seen),
+    takesCalls: true,
+    call,
+  } as const;
+  return node;
 }
 
 /**

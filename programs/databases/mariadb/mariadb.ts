@@ -15,7 +15,9 @@ import { schemaFiles } from '../shared/schema/schema-files.ts';
 import { MariaMachine, momentOf } from './machine.ts';
 import type { Database } from './machine.ts';
 import { Template, identifier } from './template.ts';
+import { MariadbTestServer } from './test-server.ts';
 import { WatchedRows } from './watched-rows.ts';
+import type { HasTestServer } from '../shared/contents/test-server.ts';
 
 /** Options of {@link mariadb}. */
 export interface MariadbOptions {
@@ -91,6 +93,7 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
     return new MariaMachine(database, program, own);
   };
 
+  let loaded: Template | undefined;
   let inSchema: readonly string[] = [];
   const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
     const paths = [schema].flat().map((path) => pathOf(path, folderOf(calledHere)));
@@ -103,6 +106,7 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
     const texts = JSON.stringify(files.map(({ text }) => text)) + script;
     const digest = createHash('sha256').update(texts).digest('hex').slice(0, 16);
     const template = await awake(() => Template.of({ database: name, schema: files, migration }, digest));
+    loaded = template;
     return {
       digest: digest + template.migrated,
       hasAssertions: false,
@@ -131,10 +135,12 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
   };
   const seen = (program: RunningProgram): unknown =>
     state === null ? {} : running.get(program.name)?.database.watched.rows;
-  return {
+  const node: ProgramProcess & HasTestServer = {
     ...processOf(load, { file: '/mariadb', args: [], env: {}, files: {} }, seen, () => undefined),
     properties: () => [],
+    testServer: () => loaded && MariadbTestServer.start(loaded.folder, name),
     schemaFiles: () => inSchema,
     invariants: Object.keys(invariants).map(invariant),
   };
+  return node;
 }

@@ -36,7 +36,7 @@ const SETTINGS = [
 const START_MICROS = 5_000_000;
 
 /** What starts the servers at this path, and leaves nothing of them. */
-export function supervisorOf(server: string): ServerSupervisor {
+export function supervisorOf(server: string, isSimulated = true): ServerSupervisor {
   const places = ['datadir="$PWD/$name"', 'tmpdir="$PWD/$name"', 'socket="$PWD/$name.machine.socket"'];
   const user = process.getuid?.() === 0 ? ['user=root'] : [];
   const options = [...places, ...user, ...SETTINGS].map((option) => `--${option}`);
@@ -44,7 +44,7 @@ export function supervisorOf(server: string): ServerSupervisor {
     name: 'mariadb',
     programs: server,
     user: null,
-    libraries: [SERVER_THREADS, MACHINE_CLOCK],
+    libraries: isSimulated ? [SERVER_THREADS, MACHINE_CLOCK] : [],
     prepare:
       'if [ -d "$name" ]; then :; elif [ -n "$source" ]; then cp -r "$source" "$name"; else mkdir "$name"; fi',
     // The template starts without any tables.

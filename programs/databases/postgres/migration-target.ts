@@ -1,7 +1,8 @@
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import type { MigrationTarget } from '../shared/migration/run-migration.ts';
-import { MessageReader, bytesOf, openingOf, startMessage } from './messages.ts';
+import { MessageReader, bytesOf, startMessage } from './messages.ts';
+import { onStartup } from './startup.ts';
 import { OWN } from './server.ts';
 import type { Server } from './server.ts';
 
@@ -41,22 +42,11 @@ export class PostgresTarget implements MigrationTarget {
   }
 
   accept(client: Socket, onRequest: (bytes: Buffer) => void): void {
-    let unread: Buffer = Buffer.alloc(0);
-    const read = (data: Buffer): void => {
-      unread = Buffer.concat([unread, data]);
-      const found = openingOf(unread);
-      if (found === null) return;
-      const { opening, rest } = found;
-      unread = rest;
-      if (opening.kind === 'tls' || opening.kind === 'gssapi') client.write('N');
-      else if (opening.kind === 'start') {
-        client.off('data', read).pause().unshift(rest);
-        this.logins = this.logins
-          .then(() => this.logIn(client, opening.settings, onRequest))
-          .catch(() => client.destroy());
-      } else client.destroy();
-    };
-    client.on('data', read);
+    onStartup(client, (settings) => {
+      this.logins = this.logins
+        .then(() => this.logIn(client, settings, onRequest))
+        .catch(() => client.destroy());
+    });
   }
 
   async finish(): Promise<boolean> {

@@ -18,6 +18,7 @@ import { SchemaError } from './load-schema.ts';
 import { Template } from './template.ts';
 import type { Beginning } from './template.ts';
 import { WatchedState } from './watched-state.ts';
+import type { HasTestServer } from '../shared/contents/test-server.ts';
 
 /** Options of {@link postgres}. */
 export interface PostgresOptions {
@@ -102,6 +103,7 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
     return machine;
   };
 
+  let loaded: Template | undefined;
   let inSchema: readonly string[] = [];
   const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
     const folder = folderOf(calledHere);
@@ -115,6 +117,7 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
     const template = await awake(() =>
       templateOf({ ...files, database, watched: { state, invariants } }, digest),
     );
+    loaded = template;
     return {
       digest: digest + template.migrated,
       hasAssertions: false,
@@ -142,12 +145,14 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
     };
   };
   const seen = ({ name }: RunningProgram): unknown => (state === null ? {} : running.get(name)?.watched.rows);
-  return {
+  const node: ProgramProcess & HasTestServer = {
     ...processOf(load, { file: '/postgres', args: [], env: {}, files: {} }, seen, () => undefined),
     properties: () => [],
+    testServer: () => loaded?.testServer(),
     schemaFiles: () => inSchema,
     invariants: Object.keys(invariants).map(invariant),
   };
+  return node;
 }
 
 async function templateOf(beginning: Beginning, digest: string): Promise<Template> {

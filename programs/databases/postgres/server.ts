@@ -265,7 +265,7 @@ export class Server {
 }
 
 /** Whether the server on this data takes clients, as it notes there itself. */
-function isReady(data: string): boolean {
+export function isReady(data: string): boolean {
   const file = join(data, 'postmaster.pid');
   return existsSync(file) && /^ready/m.test(readFileSync(file, 'latin1'));
 }

@@ -27,6 +27,8 @@ import type { Prerequisites } from './prerequisites.ts';
 import type { SchemaFile } from '../shared/schema/schema-files.ts';
 import { FIRST, OF_CLIENTS, OWN, Server, identifier } from './server.ts';
 import type { Data } from './server.ts';
+import type { TestServer } from '../shared/contents/test-server.ts';
+import { PostgresTestServer } from './test-server.ts';
 import { WatchedState } from './watched-state.ts';
 import type { Watched } from '../shared/invariants.ts';
 
@@ -160,6 +162,11 @@ export class Template {
   /** Digest of what a migration command has done; empty without one. */
   get migrated(): string {
     return this.made.migrated;
+  }
+
+  /** An ordinary server with a copy of these data. */
+  testServer(): Promise<TestServer> {
+    return PostgresTestServer.start(this.supervisor.kind, this.made.first);
   }
 
   /** Loads the SQL files, then runs the migration. `watched`: statements that are checked against the result. */

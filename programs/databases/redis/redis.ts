@@ -12,6 +12,8 @@ import { RedisMachine } from './machine.ts';
 import { Observer } from './observer.ts';
 import { Servers } from './server.ts';
 import { snapshotOn } from './snapshot.ts';
+import { RedisTestServer } from './test-server.ts';
+import type { HasTestServer } from '../shared/contents/test-server.ts';
 
 /** Options of {@link redis}. */
 export interface RedisOptions {
@@ -98,5 +100,9 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
     };
   };
   const seen = ({ name }: RunningProgram): unknown => running.get(name)?.observer.seen;
-  return processOf(load, { file: '/redis', args: [], env: {}, files: {} }, seen, () => undefined);
+  const node: ProgramProcess & HasTestServer = {
+    ...processOf(load, { file: '/redis', args: [], env: {}, files: {} }, seen, () => undefined),
+    testServer: () => RedisTestServer.start(),
+  };
+  return node;
 }

@@ -28,12 +28,13 @@ export interface ServerKind {
  */
 const scriptOf = ({ prepare, command }: ServerKind): string => `
 programs=$1
+folder=$2
 cd "$2" || exit
 preloaded=$3
 end() {
   # It may be about to start.
   until { read -r server <"$1.pid"; } 2>/dev/null; do
-    if [ -e "$1.over" ] || [ ! -e preloaded0.so ]; then return; fi
+    if [ -e "$1.over" ] || [ ! -d "$folder" ]; then return; fi
     sleep 0.01
   done
   if [ "$2" = KILL ]; then
@@ -153,6 +154,11 @@ export class ServerSupervisor {
   /** Ends a server at once, and removes its data. */
   end(name: string): void {
     this.shell.stdin?.write(`end ${name}\n`);
+  }
+
+  /** Ends all its servers, and removes the folder. */
+  close(): void {
+    this.shell.stdin?.end();
   }
 
   hasEnded(name: string): boolean {

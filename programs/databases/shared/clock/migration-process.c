@@ -1,6 +1,6 @@
 /* Preloaded into a migration command and all processes that it starts. Their connections go to Lockstep's temporary database,
    whatever address they name, and their time of day and random numbers are the same each time. LOCKSTEP_MIGRATION names the file that
-   is shared with Lockstep. */
+   is shared with Lockstep. A test command is confined too, but keeps the real clock and random numbers, and reaches its own servers. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
@@ -10,8 +10,10 @@
 #include <linux/seccomp.h>
 #include <netdb.h>
 #include <netinet/in.h>
+#include <sched.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -26,6 +28,7 @@
 __attribute__((used)) static const char source[] = SOURCE;
 
 #define PATH_BYTES sizeof(((struct sockaddr_un *)0)->sun_path)
+#define PORTS 65536
 
 /* migration/sandbox.ts writes the same. */
 static struct {
@@ -36,7 +39,15 @@ static struct {
   int32_t refused_port; /* set here: the last one */
   char socket[PATH_BYTES]; /* of the gateway */
   char temporary[PATH_BYTES]; /* TMPDIR, with a final slash */
+  int32_t runs_tests; /* what follows is only for a test command */
+  volatile uint8_t ports[PORTS]; /* set here: the flags below */
+  uint16_t routes[PORTS]; /* for each port, that of a gateway on 127.0.0.1, or 0 */
 } *shared;
+
+enum { LISTENS_V4 = 1, LISTENS_V6 = 2, WAS_REFUSED = 4 };
+
+static int runs_tests(void) { return shared && shared->runs_tests; }
+static int is_repeatable(void) { return shared && !shared->runs_tests; }
 
 /* Statically linked programs ignore this library, so the kernel confines them. Landlock (Linux 6.7) leaves them the gateway's port. */
 static int confine_by_landlock(void) {
@@ -78,7 +89,7 @@ static uint64_t next_random(void) {
 }
 
 ssize_t getrandom(void *out, size_t size, unsigned flags) {
-  if (!shared) return syscall(SYS_getrandom, out, size, flags);
+  if (!is_repeatable()) return syscall(SYS_getrandom, out, size, flags);
   uint64_t value = 0;
   for (size_t at = 0; at < size; at += 1) {
     value = at % 8 ? value >> 8 : next_random();
@@ -101,6 +112,14 @@ static const struct {
 int RAND_set_rand_method(const void *method);
 #pragma weak RAND_set_rand_method
 
+/* Scripts often replace NODE_OPTIONS, which would drop the recorder. */
+static void keep_node_options(void) {
+  const char *needed = getenv("LOCKSTEP_NODE_OPTIONS"), *given = getenv("NODE_OPTIONS");
+  char *both;
+  if (!needed || (given && strstr(given, needed))) return;
+  if (asprintf(&both, "%s %s", needed, given ? given : "") > 0) setenv("NODE_OPTIONS", both, 1);
+}
+
 __attribute__((constructor)) static void begin(void) {
   const char *path = getenv("LOCKSTEP_MIGRATION");
   int file = path ? open(path, O_RDWR | O_CLOEXEC) : -1;
@@ -109,7 +128,8 @@ __attribute__((constructor)) static void begin(void) {
   close(file);
   if (at == MAP_FAILED) return;
   shared = at;
-  if (RAND_set_rand_method) RAND_set_rand_method(&generator);
+  if (runs_tests()) keep_node_options();
+  else if (RAND_set_rand_method) RAND_set_rand_method(&generator);
   /* Only in the first process: the others inherit it. */
   if (shared->confinement) return;
   syscall(SYS_prctl, PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
@@ -122,7 +142,7 @@ __attribute__((constructor)) static void begin(void) {
 /* Only the time of day: timers and timeouts follow the real monotonic clock. */
 int clock_gettime(clockid_t clock, struct timespec *out) {
   static int64_t reads;
-  if (!shared || (clock != CLOCK_REALTIME && clock != CLOCK_REALTIME_COARSE))
+  if (!is_repeatable() || (clock != CLOCK_REALTIME && clock != CLOCK_REALTIME_COARSE))
     return (int)syscall(SYS_clock_gettime, clock, out);
   int64_t now = shared->now;
   out->tv_sec = now / 1000000 + ++reads / READS_PER_SECOND;
@@ -184,6 +204,74 @@ static int connect_local(int socket, const struct sockaddr_un *address, socklen_
   return checked_connect(socket, &named, sizeof named);
 }
 
+/* Notes the servers that the tests start on loopback or on all addresses. No other process has the same address meanwhile. */
+int listen(int socket, int backlog) {
+  int result = (int)syscall(SYS_listen, socket, backlog), v6_only = 0;
+  union {
+    struct sockaddr_in v4;
+    struct sockaddr_in6 v6;
+  } own = {0};
+  if (result != 0 || !runs_tests() || syscall(SYS_getsockname, socket, &own, &(socklen_t){sizeof own}) != 0) return result;
+  volatile uint8_t *flags = &shared->ports[ntohs(own.v4.sin_port)];
+  if (own.v4.sin_family == AF_INET) {
+    uint32_t address = ntohl(own.v4.sin_addr.s_addr);
+    if (address == INADDR_ANY || address == INADDR_LOOPBACK) *flags |= LISTENS_V4;
+  } else if (own.v6.sin6_family == AF_INET6) {
+    getsockopt(socket, IPPROTO_IPV6, IPV6_V6ONLY, &v6_only, &(socklen_t){sizeof v6_only});
+    if (IN6_IS_ADDR_LOOPBACK(&own.v6.sin6_addr)) *flags |= LISTENS_V6;
+    if (IN6_IS_ADDR_UNSPECIFIED(&own.v6.sin6_addr)) *flags |= v6_only ? LISTENS_V6 : LISTENS_V4;
+  }
+  return result;
+}
+
+/* Datagrams need no connection. They are dropped, as a network may do. */
+static int is_datagram_to_network(const struct sockaddr *to) {
+  return shared && to && (to->sa_family == AF_INET || to->sa_family == AF_INET6);
+}
+
+ssize_t sendto(int socket, const void *data, size_t size, int flags, __CONST_SOCKADDR_ARG to, socklen_t length) {
+  if (is_datagram_to_network(to.__sockaddr__)) return (ssize_t)size;
+  return syscall(SYS_sendto, socket, data, size, flags, to.__sockaddr__, length);
+}
+
+ssize_t sendmsg(int socket, const struct msghdr *message, int flags) {
+  if (!is_datagram_to_network(message->msg_name)) return syscall(SYS_sendmsg, socket, message, flags);
+  size_t size = 0;
+  for (size_t at = 0; at < message->msg_iovlen; at += 1) size += message->msg_iov[at].iov_len;
+  return (ssize_t)size;
+}
+
+int sendmmsg(int socket, struct mmsghdr *messages, unsigned count, int flags) {
+  unsigned sent = 0;
+  for (ssize_t size; sent < count && (size = sendmsg(socket, &messages[sent].msg_hdr, flags)) >= 0; sent += 1)
+    messages[sent].msg_len = (unsigned)size;
+  return sent > 0 || count == 0 ? (int)sent : -1;
+}
+
+/* Test runners start a worker for each processor, and the state before a request is only known if one runs at a time. */
+int sched_getaffinity(pid_t process, size_t size, cpu_set_t *set) {
+  memset(set, 0, size);
+  if (syscall(SYS_sched_getaffinity, process, size, set) < 0) return -1;
+  for (size_t at = 0, found = 0; runs_tests() && at < 8 * size; at += 1)
+    if (CPU_ISSET_S(at, size, set) && found++ > 0) CPU_CLR_S(at, size, set);
+  return 0;
+}
+
+/* The port on loopback that a connection to this port leads to; 0: it is refused. */
+static int destination_of(int port) {
+  if (!runs_tests()) return is_other_service(port) ? 0 : shared->port;
+  return shared->ports[port] & (LISTENS_V4 | LISTENS_V6) ? port : shared->routes[port];
+}
+
+/* For a server that listens only on ::1, since every name resolves to 127.0.0.1. Returns whether the socket is one of IPv6 now. */
+static int make_v6(int socket) {
+  int other = (int)syscall(SYS_socket, AF_INET6, SOCK_STREAM | (fcntl(socket, F_GETFL) & O_NONBLOCK), 0);
+  if (other < 0) return 0;
+  int done = dup3(other, socket, O_CLOEXEC) >= 0;
+  close(other);
+  return done;
+}
+
 int connect(int socket, __CONST_SOCKADDR_ARG given, socklen_t length) {
   const struct sockaddr *address = given.__sockaddr__;
   /* A process that has lost the shared file is left to the kernel's rules. */
@@ -193,11 +281,16 @@ int connect(int socket, __CONST_SOCKADDR_ARG given, socklen_t length) {
   getsockopt(socket, SOL_SOCKET, SO_TYPE, &type, &(socklen_t){sizeof type});
   if (type != SOCK_STREAM || (address->sa_family != AF_INET && address->sa_family != AF_INET6)) return refuse();
   int port = ntohs(given.__sockaddr_in__->sin_port);
-  if (is_other_service(port)) {
+  uint16_t gateway = htons((uint16_t)destination_of(port));
+  if (gateway == 0) {
+    shared->ports[port] |= WAS_REFUSED;
     shared->refused_port = port;
     return refuse();
   }
-  uint16_t gateway = htons((uint16_t)shared->port);
+  if (runs_tests() && (shared->ports[port] & (LISTENS_V4 | LISTENS_V6)) == LISTENS_V6) {
+    struct sockaddr_in6 own = {.sin6_family = AF_INET6, .sin6_port = gateway, .sin6_addr = IN6ADDR_LOOPBACK_INIT};
+    return address->sa_family == AF_INET6 || make_v6(socket) ? checked_connect(socket, &own, sizeof own) : refuse();
+  }
   struct sockaddr_in v4 = {.sin_family = AF_INET, .sin_port = gateway, .sin_addr = {htonl(INADDR_LOOPBACK)}};
   struct sockaddr_in6 v6 = {.sin6_family = AF_INET6, .sin6_port = gateway, .sin6_addr = {{{[10] = 255, 255, 127, 0, 0, 1}}}};
   return address->sa_family == AF_INET ? checked_connect(socket, &v4, sizeof v4) : checked_connect(socket, &v6, sizeof v6);

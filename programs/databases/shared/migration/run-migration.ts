@@ -8,7 +8,7 @@ import { ProgramError } from '../../../runtime/program-error.ts';
 import { openGateway } from './gateway.ts';
 import type { Migration } from './migration.ts';
 import { Sandbox } from './sandbox.ts';
-import type { Outcome } from './sandbox.ts';
+import type { Launch, Outcome } from './sandbox.ts';
 import { scriptLaunch } from './script.ts';
 
 /** A temporary database, as a migration reaches it. */
@@ -44,14 +44,16 @@ export async function runMigration(migration: Migration, target: MigrationTarget
     }),
   );
   const sandbox = new Sandbox(folder, gateway);
-  const inherited = Object.entries(process.env).filter(([name]) => !CONNECTION_VARIABLES.test(name));
-  const env = { ...Object.fromEntries(inherited), ...target.variables(gateway.port) };
+  const env = { ...inheritedEnv(), ...target.variables(gateway.port) };
   const [name, position] =
     migration.kind === 'script'
       ? ['the migration', { file: migration.file }]
       : [`the migration '${migration.command}'`, null];
   try {
-    const { failure, output } = await start(migration, sandbox, env).finally(() => gateway.close());
+    const { failure, output } = await runInSandbox(migration, sandbox, {
+      env,
+      timeoutMs: TIMEOUT_MS,
+    }).finally(() => gateway.close());
     const hasObjects = await target.finish();
     const shown = output === '' ? '' : `\n${stripVTControlCharacters(output)}`;
     if (failure !== null)
@@ -72,7 +74,17 @@ export async function runMigration(migration: Migration, target: MigrationTarget
   }
 }
 
-async function start(migration: Migration, sandbox: Sandbox, env: NodeJS.ProcessEnv): Promise<Outcome> {
+/** The environment of Lockstep's own process, as a process in the sandbox inherits it. */
+export function inheritedEnv(): NodeJS.ProcessEnv {
+  return Object.fromEntries(Object.entries(process.env).filter(([name]) => !CONNECTION_VARIABLES.test(name)));
+}
+
+/** Runs a shell command as a script of `package.json` would run, or a bundled script. */
+export async function runInSandbox(
+  migration: Migration,
+  sandbox: Sandbox,
+  { env, ...options }: Pick<Launch, 'env' | 'timeoutMs' | 'onOutput' | 'signal'>,
+): Promise<Outcome> {
   if (migration.kind === 'command') {
     const { command, cwd } = migration;
     const all = { ...env, TZ: 'UTC', ...migration.env } as NodeJS.ProcessEnv;
@@ -85,7 +97,7 @@ async function start(migration: Migration, sandbox: Sandbox, env: NodeJS.Process
       argv: ['/bin/sh', '-c', command],
       cwd,
       env: { ...all, PATH },
-      timeoutMs: TIMEOUT_MS,
+      ...options,
     });
   }
   const { file, code } = migration;
@@ -93,9 +105,9 @@ async function start(migration: Migration, sandbox: Sandbox, env: NodeJS.Process
   const bundle = join(dirname(file), `.${basename(file)}.${randomBytes(6).toString('hex')}.mjs`);
   writeFileSync(bundle, code);
   try {
-    const launch = { ...scriptLaunch(bundle, sandbox.folder), cwd: process.cwd(), timeoutMs: TIMEOUT_MS };
-    const { failure, output } = await sandbox.run({ ...launch, env: { ...env, TZ: 'UTC' } });
-    return { failure, output: output.replaceAll(bundle, file) };
+    const launch = { ...scriptLaunch(bundle, sandbox.folder), cwd: process.cwd(), ...options };
+    const outcome = await sandbox.run({ ...launch, env: { ...env, TZ: 'UTC' } });
+    return { ...outcome, output: outcome.output.replaceAll(bundle, file) };
   } finally {
     rmSync(bundle, { force: true });
   }

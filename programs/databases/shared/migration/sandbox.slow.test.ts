@@ -117,7 +117,7 @@ it('runs nothing if the library cannot be loaded', () =>
   inSandbox(async (sandbox) => {
     writeFileSync(join(sandbox.folder, 'preloaded.so'), 'broken');
     await expect(node(sandbox, greeting({ host: '127.0.0.1', port: decoyPort }))).rejects.toThrow(
-      'the migration was not run',
+      'the command was not run',
     );
   }));
 

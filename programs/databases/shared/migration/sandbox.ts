@@ -8,9 +8,13 @@ import { ProgramError } from '../../../runtime/program-error.ts';
 import { MIGRATION_PROCESS } from '../clock/migration-process.generated.ts';
 
 /** Offsets in the file that is shared with `clock/migration-process.c`. */
-const [NOW, PORT, USE_LANDLOCK, CONFINEMENT, REFUSED_PORT, SOCKET, TEMPORARY, SIZE] = [
-  0, 8, 12, 16, 20, 24, 132, 240,
+const [NOW, PORT, USE_LANDLOCK, CONFINEMENT, REFUSED_PORT, SOCKET, TEMPORARY, RUNS_TESTS, FLAGS] = [
+  0, 8, 12, 16, 20, 24, 132, 240, 244,
 ];
+const PORTS = 65_536;
+const [ROUTES, SIZE] = [FLAGS + PORTS, FLAGS + 3 * PORTS];
+/** Bits in the flags of a port. */
+const [LISTENS, WAS_REFUSED] = [3, 4];
 const CONFINEMENTS = [null, 'landlock', 'seccomp', 'library'] as const;
 
 /** A migration's clock starts an hour before the runs, so its timestamps lie in their past. */
@@ -41,12 +45,18 @@ export interface Launch {
   readonly timeoutMs: number;
   /** Receives the process's file descriptors 3 and 4. */
   readonly serve?: (channel: Duplex) => void;
+  /** Receives its standard output and error. */
+  readonly onOutput?: (text: string) => void;
+  /** Ends it. */
+  readonly signal?: AbortSignal;
 }
 
 /** How a process has ended. */
 export interface Outcome {
   /** Null: it succeeded. */
   readonly failure: string | null;
+  /** Null: a signal ended it. */
+  readonly exitCode: number | null;
   /** The end of its standard output and error. */
   readonly output: string;
 }
@@ -71,7 +81,7 @@ export class Sandbox {
     bytes.writeInt32LE(gateway.port, PORT);
     bytes.writeInt32LE(Number(useLandlock), USE_LANDLOCK);
     bytes.write(gateway.socket, SOCKET, TEMPORARY - SOCKET - 1);
-    bytes.write(`${temporary}/`, TEMPORARY, SIZE - TEMPORARY - 1);
+    bytes.write(`${temporary}/`, TEMPORARY, RUNS_TESTS - TEMPORARY - 1);
     writeFileSync(shared, bytes);
     this.folder = folder;
     this.file = openSync(shared, 'r+');
@@ -88,6 +98,31 @@ export class Sandbox {
     return this.read(REFUSED_PORT);
   }
 
+  /**
+   * Makes it a sandbox for tests: clock and random numbers are real, and its processes reach each other's servers. `routes`: the ports
+   * of gateways, by the port that a client names. All other connections are refused.
+   */
+  routeTests(routes: ReadonlyMap<number, number>): void {
+    const bytes = Buffer.alloc(SIZE - RUNS_TESTS);
+    bytes.writeInt32LE(1);
+    for (const [port, gateway] of routes) bytes.writeUInt16LE(gateway, ROUTES - RUNS_TESTS + 2 * port);
+    writeSync(this.file, bytes, 0, bytes.length, RUNS_TESTS);
+    // Landlock needs all ports in advance, and tests choose theirs as they run.
+    writeSync(this.file, Buffer.alloc(4), 0, 4, USE_LANDLOCK);
+  }
+
+  /** The ports on which tests have listened, and those to which a connection was refused, since {@link routeTests}. */
+  ports(): { readonly listening: readonly number[]; readonly refused: readonly number[] } {
+    const flags = Buffer.alloc(PORTS);
+    readSync(this.file, flags, 0, PORTS, FLAGS);
+    const [listening, refused]: [number[], number[]] = [[], []];
+    flags.forEach((flag, port) => {
+      if ((flag & LISTENS) !== 0) listening.push(port);
+      else if (flag === WAS_REFUSED) refused.push(port);
+    });
+    return { listening, refused };
+  }
+
   /** Advances the clock of its processes by one millisecond. */
   tick(): void {
     this.now += 1000;
@@ -97,7 +132,7 @@ export class Sandbox {
   }
 
   /** @throws {ProgramError} if the library cannot be loaded: then nothing was run */
-  async run({ argv, cwd, env, timeoutMs, serve }: Launch): Promise<Outcome> {
+  async run({ argv, cwd, env, timeoutMs, serve, onOutput, signal: abort }: Launch): Promise<Outcome> {
     // The library confines the first process that finds this unset.
     writeSync(this.file, Buffer.alloc(4), 0, 4, CONFINEMENT);
     const child = spawn('/bin/sh', ['-c', WRAPPER, 'lockstep-migrate', ...argv], {
@@ -110,6 +145,7 @@ export class Sandbox {
     for (const stream of [child.stdout, child.stderr])
       stream.setEncoding('utf8').on('data', (text: string) => {
         output = (output + text).slice(-MAX_OUTPUT_CHARS);
+        onOutput?.(text);
       });
     for (const channel of child.stdio.slice(3)) serve?.(channel as Duplex);
     let failure: string | null = null;
@@ -117,6 +153,7 @@ export class Sandbox {
       failure = `no exit within ${timeoutMs / 1000} s`;
       child.stdin.destroy();
     }, timeoutMs);
+    abort?.addEventListener('abort', () => child.stdin.destroy());
     child.once('exit', (code, signal) => {
       if (code !== 0) failure ??= code === null ? `killed by ${signal}` : `exit code ${code}`;
       child.stdin.destroy();
@@ -128,10 +165,10 @@ export class Sandbox {
     );
     if (this.confinement === null)
       throw new ProgramError(
-        `the migration was not run: the library that keeps it from other databases cannot be loaded from ${this.env['LD_PRELOAD']}. Set TMPDIR to a folder that allows executables. ${output.trim()}`,
+        `the command was not run: the library that keeps it from other databases cannot be loaded from ${this.env['LD_PRELOAD']}. Set TMPDIR to a folder that allows executables. ${output.trim()}`,
         null,
       );
-    return { failure, output: output.trim() };
+    return { failure, exitCode: child.exitCode, output: output.trim() };
   }
 
   close(): void {

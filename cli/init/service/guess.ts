@@ -1,0 +1,27 @@
+import type { Variables } from '../../project/env-file.ts';
+import type { ServerRole } from '../../project/server-variables.ts';
+
+/** What a project's files say about its service. Paths are from the project's folder. */
+export interface Guess {
+  readonly start: string;
+  readonly port: number;
+  readonly envFiles: readonly string[];
+  /** The variables that differ from those of the files. */
+  readonly env: Variables;
+  readonly servers: readonly ServerRole[];
+  /** The name of the SQL database. */
+  readonly database: string;
+  /** SQL files and folders. */
+  readonly schema: readonly string[];
+  readonly migrate: string | null;
+  /** What the user may have to add. Each is a sentence. */
+  readonly missing: readonly string[];
+}
+
+/** The node, and so the host name, of each server. */
+export const NODE_NAMES: Readonly<Record<ServerRole, string>> = {
+  postgres: 'db',
+  mariadb: 'db',
+  redis: 'redis',
+  mail: 'mail',
+};

@@ -1,0 +1,90 @@
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseDocument } from 'yaml';
+import { expand } from './env-file.ts';
+import type { Variables } from './env-file.ts';
+import { PORTS } from './server-variables.ts';
+import type { ServerRole } from './server-variables.ts';
+import { readProjectFile } from './text-file.ts';
+
+/** A service of a Compose file that runs a published image. */
+export interface ComposeService {
+  readonly file: string;
+  readonly name: string;
+  readonly image: string;
+  /** Null: Lockstep has no such server. */
+  readonly role: ServerRole | null;
+  /** The host's ports that lead to the server. */
+  readonly ports: readonly number[];
+  /** SQL files and folders that the image runs at its first start, from the project's folder. */
+  readonly initialSql: readonly string[];
+}
+
+const IMAGES: readonly (readonly [RegExp, ServerRole])[] = [
+  [/^(?:postgres(?:ql)?|postgis|pgvector|timescaledb.*)$/, 'postgres'],
+  [/^(?:mysql(?:-server)?|mariadb|percona.*)$/, 'mariadb'],
+  [/^(?:redis(?:-stack.*)?|valkey)$/, 'redis'],
+  [/^(?:maildev|mailhog|mailpit|mailcatcher|smtp4dev)$/, 'mail'],
+];
+
+/** The project's Compose files, the main one first. */
+export function composeFiles(directory: string): readonly string[] {
+  return ['.', 'docker', 'infra', 'test', 'tests']
+    .filter((folder) => statSync(join(directory, folder), { throwIfNoEntry: false })?.isDirectory() === true)
+    .flatMap((folder) => readdirSync(join(directory, folder)).map((name) => join(folder, name)))
+    .filter((file) => /(?:^|\/)(?:docker-)?compose[\w.-]*\.ya?ml$/.test(file))
+    .sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
+}
+
+/** Null if the file is no valid YAML. */
+export function composeServices(
+  directory: string,
+  file: string,
+  variables: Variables,
+): readonly ComposeService[] | null {
+  const document = parseDocument(readProjectFile(join(directory, file)) ?? '', {
+    merge: true,
+    uniqueKeys: false,
+  });
+  let content: unknown;
+  try {
+    content = document.toJS();
+  } catch {
+    return null; // an alias without an anchor
+  }
+  if (document.errors.length > 0) return null;
+  const text = (value: unknown): string =>
+    typeof value === 'string' || typeof value === 'number' ? expand(String(value), variables) : '';
+  /** `[source, target]` of each entry of `ports` or `volumes`. */
+  const pairs = (list: unknown): readonly (readonly string[])[] =>
+    (Array.isArray(list) ? list : []).map((entry: unknown) => {
+      const { source, published = source, target } = fieldsOf(entry);
+      return target === undefined
+        ? text(entry)
+            .replace(/:(?:r[ow]|[zZ])$|\/tcp$/, '')
+            .split(':')
+            .slice(-2)
+        : [text(published), text(target)];
+    });
+  return Object.entries(fieldsOf(fieldsOf(content)['services'])).flatMap(([name, service]) => {
+    const { image, ports, volumes } = fieldsOf(service);
+    const base = /([^/:@]+)(?:[:@][^/]*)?$/.exec(text(image))?.[1];
+    if (base === undefined) return [];
+    const role = IMAGES.find(([pattern]) => pattern.test(base))?.[1] ?? null;
+    const published = pairs(ports).filter(
+      ([, target]) => role !== null && PORTS[role].includes(Number(target)),
+    );
+    const initialSql = pairs(volumes)
+      .filter(
+        ([source = '', target = '']) =>
+          source.startsWith('.') && /^\/docker-entrypoint-initdb\.d(?:\/|\/.*\.sql)?$/.test(target),
+      )
+      .map(([source = '']) => join(file, '..', source))
+      .filter((path) => existsSync(join(directory, path)));
+    return [{ file, name, image: base, role, ports: published.map(([port]) => Number(port)), initialSql }];
+  });
+}
+
+function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
+}

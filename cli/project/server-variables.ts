@@ -1,0 +1,57 @@
+/** The servers that a service can have in a generated system. */
+export type ServerRole = 'postgres' | 'mariadb' | 'redis' | 'mail';
+
+/** The SQL servers. */
+export type SqlRole = 'postgres' | 'mariadb';
+
+/** The ports on which their nodes listen; the first is the usual one. */
+export const PORTS: Readonly<Record<ServerRole, readonly [number, ...number[]]>> = {
+  postgres: [5432],
+  mariadb: [3306],
+  redis: [6379],
+  mail: [1025, 25, 587, 2525],
+};
+
+/** What a variable says about a server. */
+export interface ServerVariable {
+  readonly role: ServerRole;
+  /** `address`: `host:port`. */
+  readonly part: 'url' | 'address' | 'host' | 'port' | 'database' | 'user' | 'password' | 'tls';
+}
+
+const SCHEMES: readonly (readonly [RegExp, ServerRole])[] = [
+  [/^postgres(?:ql)?:\/\//, 'postgres'],
+  [/^(?:mysql2?|mariadb):\/\//, 'mariadb'],
+  [/^rediss?:\/\//, 'redis'],
+  [/^smtps?:\/\//, 'mail'],
+];
+
+const PARTS: readonly (readonly [RegExp, ServerVariable['part']])[] = [
+  [/(?:URL|URI|CONNECTION_STRING)$/, 'url'],
+  [/HOST(?:NAME)?$/, 'host'],
+  [/(?<!CLIENT_|UI_|WEB_|HTTP_|SUP|RE|EX|IM|TRANS)PORT$/, 'port'],
+  [/USER(?:NAME)?$/, 'user'],
+  [/PASS(?:WORD)?$/, 'password'],
+  [/(?<!IGNORE_)(?:SSL|TLS|SECURE)(?:_ENABLED?)?$/, 'tls'],
+  [/(?:(?:DB|DATABASE)_?NAME|DATABASE|_DB)$/, 'database'],
+];
+
+/** Recognizes a variable by its URL scheme, or else by its name. `sql`: what a name such as `DB_HOST` means. */
+export function serverVariable(name: string, value: string, sql: SqlRole | null): ServerVariable | null {
+  const byScheme = SCHEMES.find(([scheme]) => scheme.test(value))?.[1];
+  if (byScheme !== undefined) return { role: byScheme, part: 'url' };
+  const role = roleInName(name, sql);
+  const part = PARTS.find(([ending]) => ending.test(name.replace(/_(?:TEST|DEV)$/, '')))?.[1];
+  if (role === null || part === undefined || value.includes('://')) return null;
+  if ((part === 'url' || part === 'host') && /^[\w.-]+:\d+$/.test(value)) return { role, part: 'address' };
+  return part === 'url' && value !== '' ? null : { role, part };
+}
+
+function roleInName(name: string, sql: SqlRole | null): ServerRole | null {
+  if (/MONGO|PGADMIN|DYNAMO/.test(name)) return null;
+  if (/REDIS|VALKEY/.test(name)) return 'redis';
+  if (/SMTP|(?:^|_)E?MAIL(?:ER)?_/.test(name)) return 'mail';
+  if (/POSTGRES|^PG|_PG_/.test(name)) return 'postgres';
+  if (/MYSQL|MARIA/.test(name)) return 'mariadb';
+  return /(?:^|_)(?:DB|DATABASE|TYPEORM|SQL)(?:_|$)/.test(name) ? sql : null;
+}

@@ -1,0 +1,175 @@
+import type * as Events from 'node:events';
+import type * as Fs from 'node:fs';
+import type * as Http from 'node:http';
+import type * as Module from 'node:module';
+import type * as Os from 'node:os';
+import type * as Stream from 'node:stream';
+import type * as Threads from 'node:worker_threads';
+
+/*
+ * The code in the processes of a test command. Its functions are written to a file as text, so they refer to nothing outside
+ * themselves. A process reports to Lockstep by writing a file, and blocks until Lockstep has read the databases and removed it: fake
+ * timers and mocked sockets cannot interfere with that.
+ */
+
+type Headers = Readonly<Record<string, unknown>>;
+
+/** What a process reports. `id` is unique among all processes; bodies are in Base64. */
+export type Report =
+  | {
+      readonly kind: 'begin';
+      readonly id: string;
+      readonly method: string;
+      readonly path: string;
+      readonly headers: Headers;
+    }
+  | {
+      readonly kind: 'end';
+      readonly id: string;
+      readonly body: string;
+      readonly response: { readonly status: number; readonly headers: Headers; readonly body: string };
+    };
+
+/** Reports a request, and returns the function that reports its end. */
+type Begin = (
+  method: string,
+  path: string,
+  headers: Headers,
+) => (body: Buffer, status: number, headers: Headers, response: Buffer) => void;
+
+type Method = (this: never, ...args: unknown[]) => unknown;
+
+function reporter(load: NodeJS.Require, folder: string): Begin {
+  const { existsSync, renameSync, writeFileSync } = load('node:fs') as typeof Fs;
+  const { threadId } = load('node:worker_threads') as typeof Threads;
+  const pause = new Int32Array(new SharedArrayBuffer(4));
+  let count = 0;
+  const send = (report: Report): void => {
+    const file = `${folder}/${report.id}-${report.kind}`;
+    try {
+      writeFileSync(file, JSON.stringify(report));
+      renameSync(file, `${file}.json`);
+    } catch {
+      return; // a daemon has outlived the recording
+    }
+    for (let ms = 0; ms < 30_000 && existsSync(`${file}.json`); ms += 1) Atomics.wait(pause, 0, 0, 1);
+  };
+  return (method, path, headers) => {
+    count += 1;
+    const id = `${process.pid}-${threadId}-${count}`;
+    send({ kind: 'begin', id, method, path, headers });
+    return (body, status, sent, bytes) => {
+      const response = { status, headers: sent, body: bytes.subarray(0, 65_536).toString('base64') };
+      send({ kind: 'end', id, body: body.toString('base64'), response });
+    };
+  };
+}
+
+/** Real servers, and the `inject` of Fastify and hapi, give each response a socket before the application runs. */
+function hookResponses(load: NodeJS.Require, begin: Begin): void {
+  const { prototype } = (load('node:http') as typeof Http).ServerResponse;
+  const { Readable } = load('node:stream') as typeof Stream;
+  const wrap = <T>(target: object, name: string, before: (self: T, args: unknown[]) => void): void => {
+    const original = Reflect.get(target, name) as Method;
+    Reflect.set(target, name, function (this: never, ...args: unknown[]) {
+      before(this, args);
+      return original.apply(this, args);
+    });
+  };
+  const bytesOf = ([chunk, encoding]: unknown[]): Buffer => {
+    if (typeof chunk === 'string')
+      return Buffer.from(chunk, typeof encoding === 'string' ? (encoding as BufferEncoding) : 'utf8');
+    return ArrayBuffer.isView(chunk) ? Buffer.from(chunk as Uint8Array) : Buffer.alloc(0);
+  };
+
+  // The response of hapi's inject does not refer to its request, which is the stream that was created last.
+  let lastReadable: unknown;
+  wrap(load('node:events') as typeof Events, 'init', (emitter) => {
+    if (emitter instanceof Readable) lastReadable = emitter;
+  });
+
+  const open = new WeakMap<object, (chunk: Buffer, isLast: boolean) => void>();
+  wrap<Http.ServerResponse>(prototype, 'assignSocket', (response) => {
+    const request = (response.req.url === undefined ? lastReadable : response.req) as
+      | Http.IncomingMessage
+      | undefined;
+    const { method, url = '', headers = {} } = request ?? {};
+    if (request === undefined || typeof method !== 'string' || !url.startsWith('/') || open.has(response))
+      return;
+    const end = begin(method, url, headers);
+    const [received, sent]: [Buffer[], Buffer[]] = [[], []];
+    let length = 0;
+    wrap(request, 'push', (_, args) => received.push(bytesOf(args)));
+    open.set(response, (chunk, isLast) => {
+      if (length < 65_536) sent.push(chunk);
+      length += chunk.length;
+      // With the last byte, the client may go on and reset the database.
+      if (!isLast && !(length >= Number(response.getHeader('content-length')))) return;
+      open.delete(response);
+      end(Buffer.concat(received), response.statusCode, response.getHeaders(), Buffer.concat(sent));
+    });
+  });
+  for (const name of ['write', 'end'])
+    wrap<object>(prototype, name, (response, args) => open.get(response)?.(bytesOf(args), name === 'end'));
+}
+
+/** Hono's `app.request` uses nothing of `node:http`, so its source is changed to pass the application to {@link hookHono}. */
+function patchHono(path: string, source: string): string {
+  if (!/\/hono\/dist\/(?:cjs\/)?hono-base\.js(?:\?|$)/.test(path)) return source;
+  return source.replaceAll(
+    'return this.fetch(',
+    'return (Request[Symbol.for("lockstep")]?.(this) ?? this).fetch(',
+  );
+}
+
+function hookHono(load: NodeJS.Require, begin: Begin, patch: typeof patchHono, hooks: string): void {
+  type Fetch = (request: Request, ...rest: unknown[]) => Promise<Response>;
+  const bodyOf = async (message: Request | Response): Promise<Buffer> =>
+    Buffer.from(await message.clone().arrayBuffer());
+  const recorded = (app: { fetch: Fetch }): { fetch: Fetch } => ({
+    async fetch(request, ...rest) {
+      const { pathname, search } = new URL(request.url);
+      const body = await bodyOf(request);
+      const end = begin(request.method, pathname + search, Object.fromEntries(request.headers));
+      const response = await app.fetch(request, ...rest);
+      const isJson = response.headers.get('content-type')?.includes('json') === true; // a stream may never end
+      const sent = isJson ? await bodyOf(response) : Buffer.alloc(0);
+      end(body, response.status, Object.fromEntries(response.headers), sent);
+      return response;
+    },
+  });
+  // Jest gives tests other globals, but the same Request.
+  Reflect.set(Request, Symbol.for('lockstep'), recorded);
+  const fs = load('node:fs') as typeof Fs;
+  const read = fs.readFileSync as (...args: unknown[]) => unknown;
+  Reflect.set(fs, 'readFileSync', (...args: unknown[]) => {
+    const content = read(...args);
+    return typeof content === 'string' && typeof args[0] === 'string' ? patch(args[0], content) : content;
+  });
+  if ((load('node:worker_threads') as typeof Threads).isMainThread)
+    (load('node:module') as typeof Module).register(`data:text/javascript,${encodeURIComponent(hooks)}`);
+}
+
+/** The sandbox hides the other processors from `availableParallelism`. Older test runners count these. */
+function showOneProcessor(load: NodeJS.Require): void {
+  const os = load('node:os') as typeof Os;
+  const { cpus } = os;
+  Reflect.set(os, 'cpus', () => cpus().slice(0, 1));
+}
+
+/** The CommonJS module that each Node process of the tests loads first. `folder`: for its reports. */
+export function preloadCode(folder: string, usesHono: boolean): string {
+  const hooks = `export async function load(url, context, next) {
+    const loaded = await next(url, context);
+    if (!url.includes('hono-base') || !loaded.source) return loaded;
+    return { ...loaded, source: (${patchHono.toString()})(url, Buffer.from(loaded.source).toString()) };
+  }`;
+  return [
+    `const begin = (${reporter.toString()})(require, ${JSON.stringify(folder)});`,
+    `(${hookResponses.toString()})(require, begin);`,
+    `(${showOneProcessor.toString()})(require);`,
+    usesHono
+      ? `(${hookHono.toString()})(require, begin, ${patchHono.toString()}, ${JSON.stringify(hooks)});`
+      : '',
+  ].join('\n');
+}

@@ -1,0 +1,44 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Migration } from '../../programs/databases/shared/migration/migration.ts';
+import { bundleScript } from '../../programs/databases/shared/migration/script.ts';
+import { packageRootOf } from '../../programs/runtime/modules/project-layout.ts';
+import { pathOf } from '../../programs/runtime/program.ts';
+import type { ProgramCall } from '../../programs/runtime/program.ts';
+import { isCommand } from '../../programs/runtime/start/program-code.ts';
+import { shellWord } from '../../reports/index.ts';
+import { readEnvFile } from '../project/env-file.ts';
+import type { Variables } from '../project/env-file.ts';
+
+function directoryOf({ options: { cwd }, folder }: ProgramCall): string {
+  return cwd === undefined ? packageRootOf(resolve(folder ?? '')) : pathOf(cwd, folder);
+}
+
+/** The variables that a node's program has in the simulation. */
+export function variablesOf(call: ProgramCall): Variables {
+  const { env, envFile = [] } = call.options;
+  const files = [envFile]
+    .flat()
+    .flatMap((file) => [resolve(directoryOf(call), file), pathOf(file, call.folder)].find(existsSync) ?? []);
+  return Object.assign({}, ...files.map(readEnvFile), env) as Variables;
+}
+
+/** How a node's program starts on the real machine. */
+export async function realStartOf(call: ProgramCall): Promise<Migration> {
+  const { entry, options, folder } = call;
+  const args = (options.args ?? []).map(shellWord);
+  const command = (words: readonly string[]): Migration => ({
+    kind: 'command',
+    command: [...words, ...args].join(' '),
+    cwd: directoryOf(call),
+    env: {},
+  });
+  if (isCommand(entry, folder)) return command([entry]);
+  const file = pathOf(entry, folder);
+  if (/\.[cm]?js$/.test(file)) return command(['node', shellWord(file)]);
+  return {
+    kind: 'script',
+    file,
+    code: `process.argv.push(...${JSON.stringify(options.args ?? [])}); ${await bundleScript(file)}`,
+  };
+}

@@ -1,0 +1,136 @@
+import { mkdirSync, readFileSync, readdirSync, rmSync, watch } from 'node:fs';
+import type { FSWatcher } from 'node:fs';
+import { join } from 'node:path';
+import type { Snapshot, TestServer } from '../../programs/databases/shared/contents/test-server.ts';
+import type { Report } from './preload.ts';
+import type { RecordedHeaders, RecordedRequest, RecordedState } from './test-recording.ts';
+
+const FRAMING = new Set([
+  'host',
+  'connection',
+  'keep-alive',
+  'content-length',
+  'transfer-encoding',
+  'expect',
+]);
+
+/** By node name; null: a table was locked. */
+type Snapshots = readonly (readonly [string, Snapshot])[] | null;
+
+interface Begun {
+  readonly report: Report & { readonly kind: 'begin' };
+  readonly time: number;
+  readonly before: Snapshots;
+  readonly inTransaction: boolean;
+  /** Its position among all reports. */
+  readonly from: number;
+}
+
+/** Receives the reports of the tests' processes, and reads the databases while these wait. */
+export class RequestCollector {
+  private readonly folder: string;
+  private readonly servers: ReadonlyMap<string, TestServer>;
+  private readonly watcher: FSWatcher;
+  private readonly open = new Map<string, Begun>();
+  private readonly ended: {
+    readonly from: number;
+    readonly to: number;
+    readonly request: Omit<RecordedRequest, 'overlaps'>;
+  }[] = [];
+  private work: Promise<void> = Promise.resolve();
+  private reports = 0;
+  private lastState: RecordedState = {};
+
+  /** `folder`: a new one for the reports. `servers`: by node name. */
+  constructor(folder: string, servers: ReadonlyMap<string, TestServer>) {
+    mkdirSync(folder);
+    this.folder = folder;
+    this.servers = servers;
+    this.watcher = watch(folder, () => {
+      this.work = this.work.then(() => this.drain());
+      this.work.catch(() => {}); // `requests` throws it
+    });
+  }
+
+  /** The requests that were answered, in the order of their arrival. */
+  async requests(): Promise<readonly RecordedRequest[]> {
+    await this.work;
+    const sorted = [...this.ended].sort((a, b) => a.from - b.from);
+    let busyUntil = 0;
+    return sorted.map(({ from, to, request }, at) => {
+      const overlaps = busyUntil > from || (sorted[at + 1]?.from ?? Infinity) < to;
+      busyUntil = Math.max(busyUntil, to);
+      return { ...request, overlaps };
+    });
+  }
+
+  async close(): Promise<void> {
+    this.watcher.close();
+    await this.work.catch(() => {});
+  }
+
+  private async drain(): Promise<void> {
+    for (const name of readdirSync(this.folder).filter((each) => each.endsWith('.json'))) {
+      const file = join(this.folder, name);
+      await this.take(JSON.parse(readFileSync(file, 'utf8')) as Report);
+      rmSync(file);
+    }
+  }
+
+  private async take(report: Report): Promise<void> {
+    this.reports += 1;
+    const snapshots = await Promise.all(
+      [...this.servers].map(async ([node, server]) => [node, await server.snapshot()] as const),
+    ).catch(() => null);
+    if (report.kind === 'begin') {
+      const inTransaction = [...this.servers.values()].some((server) => server.isInTransaction);
+      this.open.set(report.id, {
+        report,
+        time: Date.now(),
+        before: snapshots,
+        inTransaction,
+        from: this.reports,
+      });
+      return;
+    }
+    const begun = this.open.get(report.id);
+    if (begun === undefined) return;
+    this.open.delete(report.id);
+    const { time, inTransaction, from } = begun;
+    const { method, path, headers } = begun.report;
+    const response = { ...report.response, headers: headersOf(report.response.headers) };
+    // Only now is it known which database the request has used.
+    const [before, after] = [this.stateOf(begun.before), this.stateOf(snapshots)];
+    const request = {
+      time,
+      method,
+      path,
+      headers: headersOf(headers),
+      body: report.body,
+      response,
+      before,
+      after,
+      inTransaction,
+    };
+    this.ended.push({ from, to: this.reports, request });
+  }
+
+  private stateOf(snapshots: Snapshots): RecordedState | null {
+    if (snapshots === null) return null;
+    const nodes = snapshots.map(([node, snapshot]) => [node, snapshot()] as const);
+    if (nodes.some(([node, contents]) => this.lastState[node] !== contents))
+      this.lastState = Object.fromEntries(nodes);
+    return this.lastState;
+  }
+}
+
+function headersOf(headers: Readonly<Record<string, unknown>>): RecordedHeaders {
+  return Object.fromEntries(
+    Object.entries(headers)
+      .map(
+        ([name, value]) =>
+          [name.toLowerCase(), Array.isArray(value) ? value.map(String) : String(value)] as const,
+      )
+      .filter(([name]) => !FRAMING.has(name)),
+  );
+}

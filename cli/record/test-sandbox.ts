@@ -1,0 +1,81 @@
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import type { Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { HasTestServer, TestServer } from '../../programs/databases/shared/contents/test-server.ts';
+import { openGateway } from '../../programs/databases/shared/migration/gateway.ts';
+import type { Gateway } from '../../programs/databases/shared/migration/gateway.ts';
+import { Sandbox } from '../../programs/databases/shared/migration/sandbox.ts';
+import { ancestorsOf } from '../../programs/runtime/modules/project-layout.ts';
+import type { Variables } from '../project/env-file.ts';
+import { portsOfServers } from '../project/server-ports.ts';
+import type { ServerRole } from '../project/server-variables.ts';
+import { discardMail } from './mail-sink.ts';
+import { preloadCode } from './preload.ts';
+import { RequestCollector } from './request-collector.ts';
+
+/** A sandbox with temporary servers, whose Node processes report their requests. */
+export interface TestSandbox {
+  readonly sandbox: Sandbox;
+  /** The variables that load the recorder. */
+  readonly env: Variables;
+  readonly collector: RequestCollector;
+  /** The SQL servers that began without tables, by node name. */
+  readonly empty: readonly string[];
+}
+
+/** Starts a server for each database node, calls `work`, and removes all of it. `variables`: those of the service. */
+export async function inTestSandbox<T>(
+  databases: ReadonlyMap<string, HasTestServer>,
+  { directory, variables }: { readonly directory: string; readonly variables: Variables },
+  work: (sandbox: TestSandbox) => Promise<T>,
+): Promise<T> {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-'));
+  const opened: { close(): void | Promise<void> }[] = [];
+  const gatewayTo = async (accept: (client: Socket) => void): Promise<Gateway> => {
+    const gateway = await openGateway(mkdtempSync(join(folder, 'g')), accept);
+    opened.push(gateway);
+    return gateway;
+  };
+  try {
+    const servers = new Map<string, TestServer>();
+    const gateways = new Map<ServerRole, Gateway>();
+    const empty: string[] = [];
+    for (const [node, database] of databases) {
+      const server = await database.testServer();
+      if (server === undefined) continue;
+      opened.push(server);
+      // Connections are told apart by their port, not by their host.
+      if (gateways.has(server.kind)) continue;
+      servers.set(node, server);
+      gateways.set(server.kind, await gatewayTo((client) => server.accept(client)));
+      if (server.kind !== 'redis' && Object.keys((await server.snapshot())().tables).length === 0)
+        empty.push(node);
+    }
+    const sql = gateways.get('postgres') ?? gateways.get('mariadb');
+    gateways.set('mail', await gatewayTo(discardMail));
+    const routes = [
+      ...portsOfServers(directory, variables, gateways.has('postgres') ? 'postgres' : 'mariadb'),
+    ].flatMap(([port, role]) => {
+      const gateway = gateways.get(role);
+      return gateway === undefined ? [] : [[port, gateway.port] as const];
+    });
+    const sandbox = new Sandbox(folder, sql ?? { port: 0, socket: join(folder, 'none') });
+    opened.push(sandbox);
+    sandbox.routeTests(new Map(routes));
+    const [preload, reports] = [join(folder, 'recorder.cjs'), join(folder, 'reports')];
+    const usesHono = ancestorsOf(directory).some((each) => existsSync(join(each, 'node_modules/hono')));
+    writeFileSync(preload, preloadCode(reports, usesHono));
+    const collector = new RequestCollector(reports, servers);
+    opened.push(collector);
+    return await work({
+      sandbox,
+      env: { LOCKSTEP_NODE_OPTIONS: `--require ${JSON.stringify(preload)}` },
+      collector,
+      empty,
+    });
+  } finally {
+    for (const each of opened.reverse()) await each.close();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,147 @@
+import { connect } from 'node:net';
+import type { Socket } from 'node:net';
+import { join } from 'node:path';
+import type { DatabaseContents } from '../shared/contents/contents.ts';
+import {
+  TEST_SERVER,
+  backendFor,
+  exchange,
+  listensAt,
+  sharing,
+  startServer,
+} from '../shared/contents/test-server.ts';
+import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
+import type { ServerSupervisor } from '../shared/server-supervisor.ts';
+import { installedServer } from './installation.ts';
+import { answerIn, encoded, login, packetsIn, query, rowsOf, withDatabase } from './protocol.ts';
+import { supervisorOf } from './server.ts';
+import { identifier } from './template.ts';
+
+type Row = Readonly<Record<string, unknown>>;
+
+const COLUMNS = `
+  select table_name as tbl, column_name as name, data_type as type from information_schema.columns
+  where table_schema = database() and is_generated = 'NEVER'
+    and table_name in (select table_name from information_schema.tables where table_schema = database() and table_type = 'BASE TABLE')
+  order by table_name, ordinal_position`;
+const BINARY_TYPE = /blob|binary|^bit$|geometry|point|polygon|linestring/;
+/** The length of an OK packet with small numbers and no message, as after BEGIN and COMMIT. */
+const PLAIN_OK_BYTES = 11;
+
+/** MariaDB for a project's tests. Every database name in a login leads to the database of the node. */
+export class MariadbTestServer implements TestServer {
+  readonly kind = 'mariadb';
+  private readonly supervisor: ServerSupervisor;
+  private readonly socket: string;
+  private readonly database: string;
+  private readonly inTransaction = new Set<Socket>();
+  /** By the result of {@link COLUMNS}. */
+  private readonly schemas = new Map<string, string>();
+  private contents: DatabaseContents | undefined;
+  private isStale = true;
+
+  private constructor(database: string) {
+    this.supervisor = supervisorOf(installedServer().server, false);
+    this.socket = join(this.supervisor.folder, `${TEST_SERVER}.machine.socket`);
+    this.database = database;
+  }
+
+  /** `data`: the folder of a template. */
+  static async start(data: string, database: string): Promise<TestServer> {
+    const server = new MariadbTestServer(database);
+    await startServer(server.supervisor, data, () => listensAt(server.socket));
+    return server;
+  }
+
+  get isInTransaction(): boolean {
+    return this.inTransaction.size > 0;
+  }
+
+  accept(client: Socket): void {
+    const backend = backendFor(client, this.socket, (bytes) => {
+      this.isStale = true;
+      const answer = bytes.length === PLAIN_OK_BYTES ? answerIn(packetsIn(bytes).packets) : null;
+      if (answer?.kind === 'done') this.inTransaction[answer.isInTransaction ? 'add' : 'delete'](client);
+    });
+    backend.on('close', () => this.inTransaction.delete(client));
+    let unread: Buffer = Buffer.alloc(0);
+    const readLogin = (data: Buffer): void => {
+      unread = Buffer.concat([unread, data]);
+      const [first] = packetsIn(unread).packets;
+      if (first === undefined) return;
+      backend.write(encoded({ ...first, body: withDatabase(first.body, this.database) }));
+      backend.write(unread.subarray(encoded(first).length));
+      client.off('data', readLogin).pipe(backend);
+    };
+    client.on('data', readLogin);
+  }
+
+  async snapshot(): Promise<Snapshot> {
+    if (this.isStale) {
+      this.isStale = false;
+      const session = connect(this.socket).on('error', () => {});
+      try {
+        this.contents = sharing(this.contents, await this.read(session));
+      } catch (error) {
+        this.isStale = true;
+        throw error;
+      } finally {
+        session.end();
+      }
+    }
+    const contents = this.contents as DatabaseContents;
+    return () => contents;
+  }
+
+  close(): void {
+    this.supervisor.close();
+  }
+
+  private async read(session: Socket): Promise<DatabaseContents> {
+    const ask = async (request: Buffer): Promise<readonly Row[]> => {
+      const answer = await exchange(session, request, (bytes) => answerIn(packetsIn(bytes).packets));
+      if (answer.kind === 'error') throw new Error(answer.message);
+      return answer.kind === 'rows' ? rowsOf(answer) : [];
+    };
+    const { kind, database } = this;
+    await exchange(session, Buffer.alloc(0), (bytes) => packetsIn(bytes).packets[0] ?? null);
+    await ask(login('lockstep', 0));
+    for (const statement of [
+      `use ${identifier(database)}`,
+      'set lock_wait_timeout = 1',
+      'start transaction with consistent snapshot',
+    ])
+      await ask(query(statement));
+    const columns = await ask(query(COLUMNS));
+    const names = [...new Set(columns.map(({ tbl }) => String(tbl)))];
+    const tables: (readonly [string, string])[] = [];
+    for (const table of names) {
+      const own = columns
+        .filter(({ tbl }) => tbl === table)
+        .map(({ name, type }) => ({ name: String(name), isBinary: BINARY_TYPE.test(String(type)) }));
+      const values = own.map(({ name, isBinary }, at) =>
+        isBinary
+          ? `hex(cast(${identifier(name)} as binary)) as c${at}`
+          : `cast(${identifier(name)} as char) as c${at}`,
+      );
+      const rows = (await ask(query(`select ${values.join(', ')} from ${identifier(table)}`))).map((row) =>
+        Object.fromEntries(
+          own.map(({ name, isBinary }, at) => {
+            const value = row[`c${at}`];
+            return [name, isBinary && value !== null ? { hex: value } : value];
+          }),
+        ),
+      );
+      tables.push([table, JSON.stringify(rows)]);
+    }
+    const catalog = JSON.stringify(columns);
+    let schema = this.schemas.get(catalog);
+    if (schema === undefined) {
+      schema = 'set foreign_key_checks = 0;\n';
+      for (const table of names)
+        schema += `${String((await ask(query(`show create table ${identifier(table)}`)))[0]?.['Create Table'])};\n`;
+      this.schemas.set(catalog, schema);
+    }
+    return { kind, database, schema, tables: Object.fromEntries(tables), sequences: {} };
+  }
+}

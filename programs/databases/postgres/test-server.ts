@@ -1,0 +1,172 @@
+import { execFile } from 'node:child_process';
+import type { Socket } from 'node:net';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import type { DatabaseContents } from '../shared/contents/contents.ts';
+import { TEST_SERVER, backendFor, sharing, startServer } from '../shared/contents/test-server.ts';
+import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
+import { ServerSupervisor } from '../shared/server-supervisor.ts';
+import type { ServerKind } from '../shared/server-supervisor.ts';
+import { Backend } from './backend.ts';
+import { startMessage } from './messages.ts';
+import { OWN, identifier, isReady, literal } from './server.ts';
+import type { Data } from './server.ts';
+import { onStartup } from './startup.ts';
+
+/** An untouched copy of the migrated database. Each database that a client names begins as a copy of it. */
+const INITIAL = 'lockstep_initial';
+
+/** `[name, columns, types]` for each table of the user. */
+const CATALOG = `
+  select coalesce(json_agg(json_build_array(name, columns, types) order by name), '[]') from (
+    select c.oid::regclass::text as name, string_agg(quote_ident(attname), ',' order by attnum) as columns,
+      string_agg(format_type(atttypid, atttypmod), ',' order by attnum) as types
+    from pg_class c join pg_attribute on attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = ''
+    where relkind = 'r' and relpersistence <> 't' and c.oid >= 16384
+      and not exists (select from pg_depend where objid = c.oid and deptype = 'e')
+    group by 1) tables`;
+
+const SEQUENCES = `
+  select coalesce(json_object_agg(format('%I.%I', schemaname, sequencename), last_value::text order by schemaname, sequencename), '{}')
+  from pg_sequences where last_value is not null and schemaname !~ '^pg_temp'`;
+
+/** ReadyForQuery, without its status byte. */
+const READY = Buffer.from('Z\0\0\0\x05', 'latin1');
+const IDLE = 0x49;
+
+/** PostgreSQL for a project's tests, in which every user and every database exists. */
+export class PostgresTestServer implements TestServer {
+  readonly kind = 'postgres';
+  private readonly supervisor: ServerSupervisor;
+  private readonly folder: string;
+  private readonly contents = new Map<string, DatabaseContents>();
+  /** The databases that have answered a client since they were read. */
+  private readonly stale = new Set([INITIAL]);
+  private readonly inTransaction = new Set<Socket>();
+  /** Schema dumps, by the result of {@link CATALOG}. */
+  private readonly schemas = new Map<string, string>();
+  private lastUsed = INITIAL;
+  private logins: Promise<unknown> = Promise.resolve();
+
+  private constructor(supervisor: ServerSupervisor) {
+    this.supervisor = supervisor;
+    this.folder = join(supervisor.folder, TEST_SERVER);
+  }
+
+  /** `kind` and `data`: those of the simulated server. */
+  static async start(kind: ServerKind, data: Data): Promise<TestServer> {
+    const prepare = 'cp -rP "$source" "$name"; find "$name" -name pg_internal.init -exec rm {} +';
+    const server = new PostgresTestServer(new ServerSupervisor({ ...kind, libraries: [], prepare }));
+    await startServer(server.supervisor, data.folder, () => isReady(server.folder));
+    await server.inSession(OWN, (own) =>
+      own.ask(`create database ${INITIAL} template ${identifier(data.database)}`),
+    );
+    // Now, since a database with a session cannot be copied.
+    await server.snapshot();
+    return server;
+  }
+
+  get isInTransaction(): boolean {
+    return this.inTransaction.size > 0;
+  }
+
+  accept(client: Socket): void {
+    onStartup(client, (settings) => {
+      this.logins = this.logins.then(() => this.logIn(client, settings)).catch(() => client.destroy());
+    });
+  }
+
+  async snapshot(): Promise<Snapshot> {
+    for (const database of [...this.stale]) {
+      this.stale.delete(database);
+      try {
+        const now = await this.inSession(database, (session) => this.read(session, database));
+        this.contents.set(database, sharing(this.contents.get(database), now));
+      } catch (error) {
+        if (await this.inSession(OWN, (own) => has(own, 'pg_database', 'datname', database))) {
+          this.stale.add(database);
+          throw error;
+        }
+        this.contents.delete(database);
+      }
+    }
+    const all = new Map(this.contents);
+    return () => (all.get(this.lastUsed) ?? all.get(INITIAL)) as DatabaseContents;
+  }
+
+  close(): void {
+    this.supervisor.close();
+  }
+
+  private get socket(): string {
+    return join(this.folder, '.s.PGSQL.5432');
+  }
+
+  private async logIn(client: Socket, settings: Readonly<Record<string, string>>): Promise<void> {
+    const { user = 'postgres', database = user } = settings;
+    await this.inSession(OWN, async (own) => {
+      if (!(await has(own, 'pg_roles', 'rolname', user)))
+        await own.ask(`create role ${identifier(user)} login superuser`);
+      if (!(await has(own, 'pg_database', 'datname', database)))
+        await own.ask(`create database ${identifier(database)} template ${INITIAL}`);
+    });
+    if (client.destroyed) return;
+    const backend = backendFor(client, this.socket, (bytes) => {
+      this.stale.add((this.lastUsed = database));
+      if (bytes.subarray(-6, -1).equals(READY))
+        this.inTransaction[bytes.at(-1) === IDLE ? 'delete' : 'add'](client);
+    });
+    backend
+      .on('close', () => this.inTransaction.delete(client))
+      .write(startMessage({ ...settings, user, database }));
+    client.pipe(backend);
+  }
+
+  /** A lasting session would keep the tests from dropping or copying the database. */
+  private async inSession<T>(database: string, work: (session: Backend) => Promise<T>): Promise<T> {
+    const settings = { user: 'postgres', database, lock_timeout: '500ms', search_path: 'public' };
+    const session = await Backend.open(this.socket, settings);
+    try {
+      await session.ready();
+      session.take();
+      return await work(session);
+    } finally {
+      session.close();
+    }
+  }
+
+  private async read(session: Backend, database: string): Promise<DatabaseContents> {
+    await session.ask('begin isolation level repeatable read');
+    const catalog = String(await session.ask(CATALOG));
+    const selects = (JSON.parse(catalog) as readonly (readonly [string, string])[]).map(
+      ([name, columns]) =>
+        `select ${literal(name)}, coalesce(json_agg(t.*)::text, '[]') from (select ${columns} from only ${name}) t`,
+    );
+    const all = `select json_object_agg(name, rows) from (${selects.join(' union all ')}) tables (name, rows)`;
+    const tables = JSON.parse(selects.length === 0 ? '{}' : String(await session.ask(all))) as Record<
+      string,
+      string
+    >;
+    const sequences = JSON.parse(String(await session.ask(SEQUENCES))) as Record<string, string>;
+    const schema = this.schemas.get(catalog) ?? (selects.length === 0 ? '' : await this.dumpSchema(database));
+    this.schemas.set(catalog, schema);
+    return { kind: this.kind, database: database === INITIAL ? '' : database, schema, tables, sequences };
+  }
+
+  /** Empty if `pg_dump` is not installed. */
+  private dumpSchema(database: string): Promise<string> {
+    const env = { PGHOST: this.folder, PGUSER: 'postgres', PGDATABASE: database };
+    const options = ['--schema-only', '--no-owner', '--no-privileges', '--lock-wait-timeout=500'];
+    return promisify(execFile)(join(this.supervisor.kind.programs, 'pg_dump'), options, {
+      env,
+      maxBuffer: Infinity,
+    }).then(
+      ({ stdout }) => stdout.replace(/^\\(?:un)?restrict .*\n/gm, ''),
+      () => '',
+    );
+  }
+}
+
+async function has(session: Backend, catalog: string, column: string, name: string): Promise<boolean> {
+  return (await session.ask(`select 1 from ${catalog} where ${column} = ${literal(name)}`)) !== null;
+}

@@ -1,0 +1,94 @@
+import { readFileSync } from 'node:fs';
+import { connect } from 'node:net';
+import type { Socket } from 'node:net';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+import { ProgramError } from '../../../runtime/program-error.ts';
+import type { ServerSupervisor } from '../server-supervisor.ts';
+import type { DatabaseContents } from './contents.ts';
+
+/** The contents of a server's databases at one moment. It answers for the database that clients used last when it is called. */
+export type Snapshot = () => DatabaseContents;
+
+/** A temporary server outside the simulation, with the real clock, for a project's own tests. It accepts any user and password. */
+export interface TestServer {
+  readonly kind: DatabaseContents['kind'];
+  /** Whether a client has an open transaction. */
+  readonly isInTransaction: boolean;
+  accept(client: Socket): void;
+  /** Unchanged contents are the same object. Rejects if a table stays locked. */
+  snapshot(): Promise<Snapshot>;
+  close(): void;
+}
+
+/** A database node. */
+export interface HasTestServer {
+  /** Starts a server with the node's initial data; undefined until the node is loaded. */
+  testServer(): Promise<TestServer> | undefined;
+}
+
+/** The name of the one server of a supervisor. */
+export const TEST_SERVER = 'tests';
+
+/** Starts the server, and waits until it is ready. `source`: the folder with its initial data. */
+export async function startServer(
+  supervisor: ServerSupervisor,
+  source: string,
+  isReady: () => boolean | Promise<boolean>,
+): Promise<void> {
+  supervisor.start(TEST_SERVER, undefined, source);
+  while (!(await isReady())) {
+    if (supervisor.hasEnded(TEST_SERVER)) {
+      const log = readFileSync(join(supervisor.folder, `${TEST_SERVER}.log`), 'utf8').trim();
+      supervisor.close();
+      throw new ProgramError(`the temporary ${supervisor.kind.name} server does not start: ${log}`, null);
+    }
+    await sleep(20);
+  }
+}
+
+/** Whether a server listens on a Unix socket. */
+export function listensAt(path: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect(path, () => {
+      socket.destroy();
+      resolve(true);
+    }).on('error', () => resolve(false));
+  });
+}
+
+/** Connects to a server for a client, and passes the responses on. `onResponse` is called before the client receives them. */
+export function backendFor(client: Socket, path: string, onResponse: (bytes: Buffer) => void): Socket {
+  const backend = connect(path).on('error', () => client.destroy());
+  backend.on('data', onResponse).pipe(client);
+  client.on('close', () => backend.destroy());
+  return backend;
+}
+
+/** Sends a request, and reads until `parse` finds a whole response. */
+export function exchange<T>(socket: Socket, request: Buffer, parse: (bytes: Buffer) => T | null): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const chunks: Buffer[] = [];
+    const closed = (): void => reject(new Error('the database server has closed the connection'));
+    const read = (data: Buffer): void => {
+      chunks.push(data);
+      const response = parse(Buffer.concat(chunks));
+      if (response === null) return;
+      socket.off('data', read).off('close', closed);
+      resolve(response);
+    };
+    socket.on('data', read).on('close', closed).write(request);
+  });
+}
+
+/** The earlier contents if nothing has changed; otherwise the new ones, which share the text of unchanged tables. */
+export function sharing(before: DatabaseContents | undefined, now: DatabaseContents): DatabaseContents {
+  if (before === undefined) return now;
+  if (isDeepStrictEqual(before, now)) return before;
+  const tables = Object.entries(now.tables).map(([name, rows]) => {
+    const earlier = before.tables[name];
+    return [name, earlier === rows ? earlier : rows] as const;
+  });
+  return { ...now, tables: Object.fromEntries(tables) };
+}
