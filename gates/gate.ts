@@ -1,10 +1,9 @@
 import type * as fc from 'fast-check';
 import { useNeutralLocale } from '../programs/os/locale/neutral-locale.ts';
 import type { Vocabulary } from '../reports/index.ts';
-import { isDefinedSystem } from '../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, RunSpec } from '../sim/index.ts';
 import { arbitraryGate } from './run/arbitrary-gate.ts';
-import { systemGate } from './system/system-gate.ts';
+import { systemGate } from './runners/vitest.ts';
 import type { SystemGate } from './system/system-gate.ts';
 
 /** Options of a property-based {@link gate}, whose inputs fast-check generates. */
@@ -70,8 +69,6 @@ export function gate<D, T extends ProcessTypes>(
       end();
     }
   }
-  if (typeof system !== 'string' && !isDefinedSystem(system))
-    throw new TypeError(`gate('${given}', …) takes what defineSystem returns, or the path of a scenario`);
   systemGate(given, system, options, gate);
   return undefined;
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { commandOf, thisTest, timeLeft } from './test-location.ts';
+import { thisTest, timeLeft } from './runners/vitest.ts';
+import { commandOf } from './test-location.ts';
 
 describe('the place of a gate', () => {
   it('is the test that runs just now', () => {

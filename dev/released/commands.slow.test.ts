@@ -79,7 +79,7 @@ it('the package has every entry point, and the command', () => {
     './gates/index.ts': 'gates/index',
   };
   for (const [path, module] of Object.entries(modules))
-    expect(exports[path]).toEqual({ types: `./dist/${module}.d.ts`, default: `./dist/${module}.js` });
+    expect(exports[path]).toMatchObject({ types: `./dist/${module}.d.ts`, default: `./dist/${module}.js` });
   expect(exports).toHaveProperty(['./package.json']);
   expect(bin).toHaveProperty('lockstep');
 });

@@ -41,6 +41,7 @@ export function definedSubject(system: DefinedSystem, location: TestLocation): S
     },
     async replay(trace) {
       const { replayOfDefined } = await import('./module-of.ts');
+      await loadPrograms(system);
       return replayOfDefined(system, trace, location);
     },
   };

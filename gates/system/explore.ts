@@ -5,7 +5,7 @@ import type { DefinedSystem, SearchBounds } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
 import { readOverrides } from '../environment-overrides.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
-import { thisTest } from '../test-location.ts';
+import { thisTest } from '../runners/vitest.ts';
 import type { TestLocation } from '../test-location.ts';
 
 /** Options of {@link explore}, the same as those of the command `explore`. */

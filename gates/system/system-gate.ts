@@ -1,13 +1,11 @@
-import { test } from 'vitest';
 import { CommandError } from '../../cli/command-error.ts';
-import { PEERS, checkPeer } from '../../cli/peer-packages.ts';
 import { differenceOf, isSameRun } from '../../cli/run/nondeterminism.ts';
 import { independently } from '../../programs/os/locale/neutral-locale.ts';
 import { EvidenceTally, counted, neverRuns, nothingTested } from '../../reports/index.ts';
+import { isDefinedSystem } from '../../sim/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
 import { RunBudget, boundsOf } from '../run/run-budget.ts';
-import { thisTest } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
 import { readOverrides } from '../environment-overrides.ts';
 import type { EnvironmentOverrides } from '../environment-overrides.ts';
@@ -30,31 +28,28 @@ export interface SystemGate {
 }
 
 /**
- * Declares a test of vitest that runs a system, or a scenario by its name or path, with one seed after the other. It fails with
- * the report of the first run that violates a property, and has no time limit of vitest's.
+ * The body of a test that runs a system, or a scenario by its name or path, with one seed after the other. It rejects with the report
+ * of the first run that violates a property. `onReport` receives the path of its HTML page.
  *
  * @param from the function that the user has called
  */
-export function systemGate(
+export function gateTest(
   name: string,
-  system: DefinedSystem | string,
+  system: DefinedSystem | string | undefined,
   options: SystemGate,
   from: (...values: never[]) => unknown,
-): void {
-  checkPeer(PEERS.gates);
+): (location: TestLocation, onReport?: (page: string) => Promise<void>) => Promise<void> {
+  if (typeof system !== 'string' && !isDefinedSystem(system))
+    throw new TypeError(`gate('${name}', …) takes what defineSystem returns, or the path of a scenario`);
   const declared = new Counterexample([], from);
-  test(name, { timeout: 0 }, async (context) => {
+  return async (location, onReport) => {
     const overrides = readOverrides(process.env, () => Math.floor(Math.random() * 2 ** 31));
-    const problem = await complaintAbout(system, options, overrides, {
-      ...thisTest(),
-      id: context.task.id,
-    });
+    const problem = await complaintAbout(system, options, overrides, location);
     if (problem === null) return;
-    // Reporters show annotations beside the test, such as GitHub's beside the line. Vitest has them since 3.2.
     const page = /^ {2}html +(\S.*)$/m.exec(problem)?.[1];
-    if (page !== undefined && 'annotate' in context) await context.annotate(`HTML report: ${page}`);
+    if (page !== undefined) await onReport?.(page);
     throw declared.saying(problem.split('\n'));
-  });
+  };
 }
 
 /** Makes the runs, or the one that is to be replayed. Null if nothing is wrong; otherwise what the test's error says. */

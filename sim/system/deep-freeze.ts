@@ -1,3 +1,5 @@
+import { isMap, isSet } from '../trace/any-realm.ts';
+
 /**
  * Freezes values with all that they hold, so that writing to them throws. What it has frozen before is left out: a state
  * that shares most of its structure with the one before costs little.
@@ -16,7 +18,7 @@ export class DeepFreeze {
       this.frozen.add(next);
       if (ArrayBuffer.isView(next) || isValueObject(next)) continue;
       for (const part of partsOf(next)) if (isObject(part)) left.push(part);
-      if (next instanceof Map || next instanceof Set) refuseChanges(next);
+      if (isMap(next) || isSet(next)) refuseChanges(next);
       Object.freeze(next);
     }
     return value;
@@ -42,8 +44,8 @@ function isValueObject(value: object): boolean {
 }
 
 function partsOf(value: object): Iterable<unknown> {
-  if (value instanceof Map) return [...(value as Map<unknown, unknown>)].flat();
-  if (value instanceof Set || Array.isArray(value)) return value as Iterable<unknown>;
+  if (isMap(value)) return [...value].flat();
+  if (isSet(value) || Array.isArray(value)) return value as Iterable<unknown>;
   return Object.keys(value)
     .sort()
     .map((key): unknown => Reflect.get(value, key));
@@ -51,7 +53,7 @@ function partsOf(value: object): Iterable<unknown> {
 
 /** Object.freeze leaves the entries of a collection as they are. */
 export function refuseChanges(collection: Map<unknown, unknown> | Set<unknown>): void {
-  const name = collection instanceof Map ? 'Map' : 'Set';
+  const name = isMap(collection) ? 'Map' : 'Set';
   const refuse = (): never => {
     throw new TypeError(`Cannot change a ${name} that is in use`);
   };

@@ -1,3 +1,5 @@
+import { isPlainObject } from '../trace/any-realm.ts';
+
 /** Where a part of a state is: the keys of objects, and positions in lists. */
 export type StatePath = readonly string[];
 
@@ -51,8 +53,7 @@ type Part = readonly [key: string, value: unknown];
 /** The items of a list or the fields of a plain object; none for anything else. */
 function partsOf(value: unknown): readonly Part[] {
   if (typeof value !== 'object' || value === null) return [];
-  const prototype: unknown = Object.getPrototypeOf(value);
-  if (!Array.isArray(value) && prototype !== Object.prototype && prototype !== null) return [];
+  if (!Array.isArray(value) && !isPlainObject(value)) return [];
   return Object.entries(value).sort(([a], [b]) => a.length - b.length || (a < b ? -1 : 1));
 }
 

@@ -1,3 +1,4 @@
+import { isPlainObject } from '../trace/any-realm.ts';
 import { entriesAsWritten } from './as-written.ts';
 
 /** Where a value holds something that JSON cannot, and what that is. */
@@ -23,8 +24,7 @@ export function findNoJson(value: unknown, path = ''): NoJson | null {
   const prototype = Object.getPrototypeOf(value) as {
     readonly constructor?: { readonly name?: string };
   } | null;
-  if (prototype !== null && prototype !== Object.prototype)
-    return { path, found: `a ${prototype.constructor?.name ?? 'class'}` };
+  if (!isPlainObject(value)) return { path, found: `a ${prototype?.constructor?.name ?? 'class'}` };
   for (const [key, part] of entriesAsWritten<unknown>({ ...value })) {
     const found = findNoJson(part, `${path}.${key}`);
     if (found !== null) return found;

@@ -1,3 +1,5 @@
+import { isMap, isSet } from './any-realm.ts';
+
 /** What JSON can say. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
@@ -51,14 +53,13 @@ function encodeObject(value: object, depth: number): Json {
   }
   // Not `map`: that would skip the holes of a sparse list.
   if (Array.isArray(value)) return Array.from(value, (item: unknown) => encode(item, depth));
-  if (value instanceof Map) {
+  if (isMap(value)) {
     return {
       [MARK]: 'Map',
       of: Array.from(value, ([k, v]: [unknown, unknown]) => [encode(k, depth), encode(v, depth)]),
     };
   }
-  if (value instanceof Set)
-    return { [MARK]: 'Set', of: Array.from(value, (item: unknown) => encode(item, depth)) };
+  if (isSet(value)) return { [MARK]: 'Set', of: Array.from(value, (item: unknown) => encode(item, depth)) };
   for (const { name, type } of TYPED_ARRAYS) {
     if (value instanceof type) return { [MARK]: name, of: Array.from(value, (item) => encode(item, depth)) };
   }
