@@ -24,7 +24,8 @@ export function startOnce(system: DefinedSystem): Promise<FirstStart> {
     const spec = system.build({ ...input, span, plan: { ...plan, faults: [], requests: [] } }, true);
     const service = spec.system.nodes.findIndex(({ process }) => 'call' in process);
     const process = spec.system.nodes[service]?.process;
-    if (process === undefined || !isProgram(process)) return { port: null, problem: 'the system has no program', log: [] };
+    if (process === undefined || !isProgram(process))
+      return { port: null, problem: 'the system has no program', log: [] };
     const logs = new Logs();
     let port = null as number | null;
     const onStep = (node: NodeIndex, _before: unknown, state: unknown): void => {

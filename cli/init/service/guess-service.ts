@@ -10,7 +10,13 @@ import { readProjectFile } from '../../project/text-file.ts';
 import type { Guess } from './guess.ts';
 import { guessStart, guessTables } from './guess-scripts.ts';
 import type { Scripts } from './guess-scripts.ts';
-import { guessEnvFiles, guessOverrides, variablesInSources } from './guess-variables.ts';
+import {
+  DEFAULT_PORT,
+  PORT_VARIABLE,
+  guessEnvFiles,
+  guessOverrides,
+  variablesInSources,
+} from './guess-variables.ts';
 
 const CLIENTS: Readonly<Record<ServerRole, RegExp>> = {
   postgres:
@@ -21,7 +27,6 @@ const CLIENTS: Readonly<Record<ServerRole, RegExp>> = {
 };
 const UNSUPPORTED_IMAGE =
   /mongo(?:db)?$|rabbitmq|kafka|redpanda|elasticsearch|opensearch|nats|cassandra|clickhouse|memcached|mssql|minio|localstack|keycloak/;
-const PORT_VARIABLE = /^(?:(?:APP|API|SERVER|HTTP|NODE|BACKEND)_)?PORT$/;
 
 /** Reads a project's scripts, packages, env files and Compose file. Nothing is executed. @throws {CommandError} */
 export function guessService(directory: string): Guess {
@@ -62,7 +67,8 @@ export function guessService(directory: string): Guess {
   return {
     start,
     port: Number(
-      variables.find(([name, value]) => PORT_VARIABLE.test(name) && /^\d{1,5}$/.test(value))?.[1] ?? 3000,
+      variables.find(([name, value]) => PORT_VARIABLE.test(name) && /^\d{1,5}$/.test(value))?.[1] ??
+        DEFAULT_PORT,
     ),
     envFiles,
     env,

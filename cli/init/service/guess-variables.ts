@@ -7,11 +7,17 @@ import type { ServerRole, ServerVariable, SqlRole } from '../../project/server-v
 import { readProjectFile } from '../../project/text-file.ts';
 import { NODE_NAMES } from './guess.ts';
 
+/** The names for the port of the service itself. */
+export const PORT_VARIABLE = /^(?:(?:APP|API|SERVER|HTTP|NODE|BACKEND)_)?PORT$/;
+/** For a project that names none. */
+export const DEFAULT_PORT = 3000;
+
 const EXAMPLE = /^\.?(?:env.*(?:example|sample|template|dist|defaults?).*|(?:example|sample)[._-]env)$/;
 /** Secrets that the service itself signs with. Those of third parties stay empty, which usually switches them off. */
 const OWN_SECRET =
   /(?:COOKIE|SESSION|JWT|TOKEN|ENCRYPT|SIGNING).*(?:SECRET|KEY)$|^(?:APP_|AUTH_)?SECRET(?:_KEY)?$/;
-const SECRET = 'a-secret-only-for-lockstep-0123456789';
+/** Long enough for libraries that ask for 32 characters. */
+const SECRET_SUFFIX = '-is-only-for-lockstep-0123456789';
 const SCHEMES: Readonly<Record<ServerRole, string>> = {
   postgres: 'postgres',
   mariadb: 'mysql',
@@ -69,7 +75,8 @@ export function guessOverrides(
   const changed = all.flatMap(({ name, text, value, found }) => {
     let now = found === null ? value : valueFor(found, value);
     if (found?.part === 'url' && value === '' && has(found.role, 'host')) now = '';
-    if (value === '' && OWN_SECRET.test(name)) now = SECRET;
+    if (value === '' && OWN_SECRET.test(name)) now = name.toLowerCase() + SECRET_SUFFIX;
+    if (value === '' && PORT_VARIABLE.test(name)) now = String(DEFAULT_PORT);
     // Many services do not listen in a test environment.
     if (name === 'NODE_ENV' && value === 'test') now = 'development';
     return now === text ? [] : [[name, now] as const];

@@ -107,6 +107,7 @@ it('ends a busy wait, a command that hangs, and what a command leaves running', 
     ).toBe('done');
     expect(await run(sandbox, ['sleep', '600'], 200)).toEqual({
       failure: 'no exit within 0.2 s',
+      exitCode: null,
       output: '',
     });
     const { output } = await run(sandbox, ['sh', '-c', 'sleep 600 & echo $!']);

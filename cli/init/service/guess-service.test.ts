@@ -1,0 +1,134 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import fc from 'fast-check';
+import { afterAll, expect, it } from 'vitest';
+import { portsOfServers } from '../../project/server-ports.ts';
+import { guessService } from './guess-service.ts';
+import { guessOverrides } from './guess-variables.ts';
+import { systemText } from './system-text.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'lockstep-guess-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+function project(
+  scripts: object,
+  packages: readonly string[],
+  files: Readonly<Record<string, string>>,
+): string {
+  const directory = mkdtempSync(join(root, 'p'));
+  const dependencies = Object.fromEntries(packages.map((name) => [name, '*']));
+  const all = { 'package.json': JSON.stringify({ scripts, dependencies }), 'src/main.ts': '', ...files };
+  for (const [path, text] of Object.entries(all)) {
+    mkdirSync(dirname(join(directory, path)), { recursive: true });
+    writeFileSync(join(directory, path), text);
+  }
+  return directory;
+}
+
+const COMPOSE = `services:
+  db: { image: 'postgres:16-alpine', ports: ['127.0.0.1:\${HOST_PORT:-5433}:5432'] }
+  queue: { image: rabbitmq }
+`;
+
+it('writes a system from scripts, the example env file and the Compose file', () => {
+  const scripts = {
+    start: 'node dist/main.js',
+    dev: 'tsx watch src/main.ts',
+    'migration:revert': 'tool revert',
+    'migration:run': 'tool run',
+    seed: 'tool seed',
+  };
+  const directory = project(scripts, ['pg', 'nodemailer'], {
+    'dist/main.js': '',
+    '.env': 'DB_PORT=6543',
+    '.env.example':
+      'PORT=8000\nDB_HOST=localhost\nDB_PORT=5433\nDB_SSL=true\nMAIL_HOST=maildev\nMAIL_CLIENT_PORT=1080\nJWT_SECRET=\nSTRIPE_SECRET=',
+    'compose.yaml': COMPOSE,
+    '.github/workflows/ci.yml': 'run: npm run seed',
+  });
+  const guess = guessService(directory);
+  expect(systemText(guess))
+    .toBe(`import { answersInTheEnd, defineSystem, httpClient, postgres, program, smtpService } from 'lockstep';
+
+const envFile = '.env.example';
+// The name of a node is its host name. Recorded tests get these variables too.
+const env = {
+  DB_HOST: 'db',
+  DB_PORT: '5432',
+  DB_SSL: 'false',
+  JWT_SECRET: 'jwt_secret-is-only-for-lockstep-0123456789',
+  MAIL_HOST: 'mail',
+};
+
+export default defineSystem({
+  nodes: {
+    db: postgres({ migrate: { command: 'npm run migration:run && npm run seed', envFile, env } }),
+    mail: smtpService(),
+    service: program('npm run dev', { envFile, env, restart: '1s' }),
+    client: httpClient(),
+  },
+  requests: { client: [{ url: 'http://service:8000/' }] },
+  properties: [answersInTheEnd()],
+});
+`);
+  expect(guess.missing).toEqual([
+    'compose.yaml has the service queue (rabbitmq), for which the system has no node.',
+  ]);
+  expect([...portsOfServers(directory, {}, 'postgres')]).toEqual(
+    expect.arrayContaining([
+      [5433, 'postgres'],
+      [6543, 'postgres'],
+    ]),
+  );
+});
+
+it('takes the variables from the sources if there is no env file, and the SQL files of Prisma', () => {
+  const directory = project({ start: 'tsx src/main.ts', migrate: 'prisma migrate deploy' }, ['mysql2'], {
+    'src/main.ts': "process.env.DATABASE_URL, process.env['REGION']",
+    'prisma/migrations/1_init/migration.sql': '',
+  });
+  expect(guessService(directory)).toMatchObject({
+    servers: ['mariadb'],
+    env: { DATABASE_URL: 'mysql://app:app@db:3306/app' },
+    schema: ['prisma/migrations'],
+    migrate: null,
+    missing: [expect.stringContaining('also read REGION')],
+  });
+});
+
+it.each([
+  [
+    'postgresql://ann:p%40ss@example.com:6543/shop?sslmode=require&schema=a',
+    'postgres://ann:p%40ss@db:5432/shop?schema=a',
+  ],
+  ['postgres://${USER}@localhost', 'postgres://ann@db:5432/app'],
+  ['rediss://:secret@cache:6380/1', 'redis://:secret@redis:6379/1'],
+])('points %s at the node', (URL, expected) => {
+  expect(guessOverrides({ URL, USER: 'ann' }, ['postgres', 'redis'], 'postgres')['URL']).toBe(expected);
+});
+
+it('says why no script starts a service', () => {
+  expect(() => guessService(project({ start: 'node dist/main.js' }, [], {}))).toThrow(
+    'no script of package.json starts a service',
+  );
+});
+
+it('keeps any value a string in the written module, and accepts any env file and Compose file', () => {
+  const directory = project({ start: 'tsx src/main.ts' }, ['pg'], {});
+  const text = fc.string({
+    unit: fc.oneof(
+      fc.constantFrom("'", '"', '\\', '\n', '${', '}', ': ', '=', '*', '- '),
+      fc.string({ maxLength: 3 }),
+    ),
+  });
+  const property = fc.property(text, fc.nat(COMPOSE.length), (value, at) => {
+    writeFileSync(join(directory, '.env.example'), `DB_HOST=${value}\n${value}`);
+    writeFileSync(join(directory, 'compose.yaml'), COMPOSE.slice(0, at) + value + COMPOSE.slice(at));
+    const [, literal = ''] =
+      /^ {2}A: '(.*)',$/m.exec(systemText({ ...guessService(directory), env: { A: value } })) ?? [];
+    expect(literal.replace(/\\(.)/g, (_, escaped: string) => (escaped === 'n' ? '\n' : escaped))).toBe(value);
+    expect(literal.replace(/\\./g, '')).not.toContain("'");
+  });
+  fc.assert(property, { seed: 1, numRuns: 60 });
+});
