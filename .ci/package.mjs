@@ -32,6 +32,25 @@ const value = await member.read({ kind: 'get', key: 1 });
 if (value !== 42) throw new Error(\`the value is \${value}\`);
 await member.stop();
 `;
+/** Needs the loader's resolver, parser and compilers: an installed package, TypeScript, and syntax that has to be lowered. */
+const PROGRAM = `
+import fc from 'fast-check';
+using lock: Disposable | null = null;
+export const isLoaded: boolean = typeof fc.assert === 'function';
+`;
+const PROGRAM_SYSTEM = `
+import { always, defineSystem, program } from 'lockstep';
+export default defineSystem({
+  nodes: { app: program('./app.ts', { state: ({ isLoaded }) => ({ isLoaded }) }) },
+  faults: [],
+  properties: [always('it has loaded', (world) => world.state('app')?.isLoaded ?? null)],
+});
+`;
+const PROGRAM_SCRIPT = `
+import { runSystem } from 'lockstep';
+import system from './app-system.mjs';
+console.log((await runSystem(system, 1)).hash);
+`;
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-package-'));
 const project = join(folder, 'project');
 const started = performance.now();
@@ -76,6 +95,13 @@ try {
   assert.match(seeds.stdout, /^seed \d+: [abc] and [abc] hold the token\. /);
 
   called('npx', ['tsx', 'member.ts'], environment);
+
+  // The command and the library each have their own copy of the loader.
+  writeIn('app.ts', PROGRAM);
+  writeIn('app-system.mjs', PROGRAM_SYSTEM);
+  writeIn('app-script.mjs', PROGRAM_SCRIPT);
+  const app = called('npx', ['lockstep', '--system', 'app-system.mjs', '--seed', '1', '--json'], environment);
+  assert.equal(called('node', ['app-script.mjs'], environment).stdout.trim(), JSON.parse(app.stdout).hash);
 
   const gate = called('npx', ['vitest', 'run', 'ring.test.ts'], environment, 1);
   assert.match(gate.stdout + gate.stderr, /VIOLATED {2}one-holder/);
