@@ -3,6 +3,7 @@ import type * as Fs from 'node:fs';
 import type * as Http from 'node:http';
 import type * as Module from 'node:module';
 import type * as Os from 'node:os';
+import type * as PerfHooks from 'node:perf_hooks';
 import type * as Stream from 'node:stream';
 import type * as Threads from 'node:worker_threads';
 
@@ -157,6 +158,17 @@ function showOneProcessor(load: NodeJS.Require): void {
   Reflect.set(os, 'cpus', () => cpus().slice(0, 1));
 }
 
+/** Reports block the event loop, which services that shed load would answer with status 503. */
+function hideEventLoopDelay(load: NodeJS.Require): void {
+  const hooks = load('node:perf_hooks') as typeof PerfHooks;
+  Reflect.set(hooks.performance, 'eventLoopUtilization', () => ({ idle: 1, active: 0, utilization: 0 }));
+  Reflect.set(hooks, 'monitorEventLoopDelay', () => {
+    const histogram = hooks.createHistogram();
+    histogram.record(1);
+    return Object.assign(histogram, { enable: () => true, disable: () => true, reset() {} });
+  });
+}
+
 /** The CommonJS module that each Node process of the tests loads first. `folder`: for its reports. */
 export function preloadCode(folder: string, usesHono: boolean): string {
   const hooks = `export async function load(url, context, next) {
@@ -168,6 +180,7 @@ export function preloadCode(folder: string, usesHono: boolean): string {
     `const begin = (${reporter.toString()})(require, ${JSON.stringify(folder)});`,
     `(${hookResponses.toString()})(require, begin);`,
     `(${showOneProcessor.toString()})(require);`,
+    `(${hideEventLoopDelay.toString()})(require);`,
     usesHono
       ? `(${hookHono.toString()})(require, begin, ${patchHono.toString()}, ${JSON.stringify(hooks)});`
       : '',
