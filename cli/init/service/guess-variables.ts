@@ -65,7 +65,8 @@ export function guessOverrides(
 ): Variables {
   const all = Object.entries(given).map(([name, text]) => {
     const value = expand(text, given);
-    const found = serverVariable(name, value, sql);
+    // A published port is only for Docker.
+    const found = name.endsWith('HOST_PORT') ? null : serverVariable(name, value, sql);
     return { name, text, value, found: found !== null && servers.includes(found.role) ? found : null };
   });
   const has = (role: ServerRole, ...parts: readonly ServerVariable['part'][]): boolean =>

@@ -35,11 +35,13 @@ const SETTINGS = [
 /** A server begins so long before the time at which it is needed: its start takes some of its time. */
 const START_MICROS = 5_000_000;
 
-/** What starts the servers at this path, and leaves nothing of them. */
+/** Starts the servers at this path, and removes them. One that is not simulated has the real clock, and checks no privileges. */
 export function supervisorOf(server: string, isSimulated = true): ServerSupervisor {
   const places = ['datadir="$PWD/$name"', 'tmpdir="$PWD/$name"', 'socket="$PWD/$name.machine.socket"'];
   const user = process.getuid?.() === 0 ? ['user=root'] : [];
-  const options = [...places, ...user, ...SETTINGS].map((option) => `--${option}`);
+  const options = [...places, ...user, ...SETTINGS, ...(isSimulated ? [] : ['skip-grant-tables'])].map(
+    (option) => `--${option}`,
+  );
   return new ServerSupervisor({
     name: 'mariadb',
     programs: server,

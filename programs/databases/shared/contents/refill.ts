@@ -1,4 +1,4 @@
-import type { DatabaseContents, RedisRow } from './contents.ts';
+import type { DatabaseContents } from './contents.ts';
 
 type Row = Readonly<Record<string, string | null | { readonly hex: string }>>;
 
@@ -49,20 +49,4 @@ function mariadbValue(value: Row[string]): string {
   if (value === null) return 'null';
   if (typeof value === 'string') return `_utf8mb4 x'${Buffer.from(value).toString('hex')}'`;
   return `x'${Buffer.from(value.hex, 'hex').toString('hex')}'`;
-}
-
-/** Commands that give Redis these keys. `now`: the time of `contents`. Each word has one character for each byte. */
-export function refillCommands(contents: DatabaseContents, now: number): readonly (readonly string[])[] {
-  const restores = Object.entries(contents.tables).flatMap(([name, rows]) =>
-    (JSON.parse(rows) as readonly RedisRow[]).flatMap(({ dump, expiresAt }) => {
-      const colon = name.indexOf(':');
-      const ttl = expiresAt === null ? 0 : Math.max(1, expiresAt - now);
-      const bytes = Buffer.from(dump, 'base64').toString('latin1');
-      return [
-        ['SELECT', name.slice(0, colon)],
-        ['RESTORE', name.slice(colon + 1), String(ttl), bytes],
-      ];
-    }),
-  );
-  return [['FLUSHALL'], ...restores, ['SELECT', '0']];
 }
