@@ -33,7 +33,7 @@ const PARTS: readonly (readonly [RegExp, ServerVariable['part']])[] = [
   [/USER(?:NAME)?$/, 'user'],
   [/PASS(?:WORD)?$/, 'password'],
   [/(?<!IGNORE_)(?:SSL|TLS|SECURE)(?:_ENABLED?)?$/, 'tls'],
-  [/(?:(?:DB|DATABASE)_?NAME|DATABASE|_DB)$/, 'database'],
+  [/(?:DB|DATABASE)_?NAME$|(?:^|(?:SQL|POSTGRES|PG|DB|TYPEORM)_?)(?:DATABASE|DB)$/, 'database'],
 ];
 
 /** Recognizes a variable by its URL scheme, or else by its name. `sql`: what a name such as `DB_HOST` means. */

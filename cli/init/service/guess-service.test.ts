@@ -108,6 +108,11 @@ it.each([
   expect(guessOverrides({ URL, USER: 'ann' }, ['postgres', 'redis'], 'postgres')['URL']).toBe(expected);
 });
 
+it('takes the name of the database from the variable that has it', () => {
+  const files = { '.env.example': 'CAN_DROP_DATABASE=0\nMYSQL_DATABASE=shop' };
+  expect(guessService(project({ start: 'tsx src/main.ts' }, ['mysql2'], files)).database).toBe('shop');
+});
+
 it('says why no script starts a service', () => {
   expect(() => guessService(project({ start: 'node dist/main.js' }, [], {}))).toThrow(
     'no script of package.json starts a service',
