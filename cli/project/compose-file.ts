@@ -7,11 +7,13 @@ import { PORTS } from './server-variables.ts';
 import type { ServerRole } from './server-variables.ts';
 import { readProjectFile } from './text-file.ts';
 
-/** A service of a Compose file that runs a published image. */
+/** A service of a Compose file. */
 export interface ComposeService {
   readonly file: string;
   readonly name: string;
+  /** Without registry and tag; empty for one that is built from the project. */
   readonly image: string;
+  readonly environment: Variables;
   /** Null: Lockstep has no such server. */
   readonly role: ServerRole | null;
   /** The host's ports that lead to the server. */
@@ -54,7 +56,9 @@ export function composeServices(
   }
   if (document.errors.length > 0) return null;
   const text = (value: unknown): string =>
-    typeof value === 'string' || typeof value === 'number' ? expand(String(value), variables) : '';
+    typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
+      ? expand(String(value), variables)
+      : '';
   /** `[source, target]` of each entry of `ports` or `volumes`. */
   const pairs = (list: unknown): readonly (readonly string[])[] =>
     (Array.isArray(list) ? list : []).map((entry: unknown) => {
@@ -67,10 +71,14 @@ export function composeServices(
         : [text(published), text(target)];
     });
   return Object.entries(fieldsOf(fieldsOf(content)['services'])).flatMap(([name, service]) => {
-    const { image, ports, volumes } = fieldsOf(service);
-    const base = /([^/:@]+)(?:[:@][^/]*)?$/.exec(text(image))?.[1];
+    const { image, build, environment, ports, volumes } = fieldsOf(service);
+    const base = build === undefined ? /([^/:@]+)(?:[:@][^/]*)?$/.exec(text(image))?.[1] : '';
     if (base === undefined) return [];
     const role = IMAGES.find(([pattern]) => pattern.test(base))?.[1] ?? null;
+    const assignments = Array.isArray(environment)
+      ? environment.map((entry) => /^([^=]*)=?(.*)$/s.exec(text(entry))?.slice(1) ?? [])
+      : Object.entries(fieldsOf(environment)).map(([key, value]) => [key, text(value)]);
+    const own = Object.fromEntries(assignments.map(([key = '', value = '']) => [key, value]));
     const published = pairs(ports).filter(
       ([, target]) => role !== null && PORTS[role].includes(Number(target)),
     );
@@ -81,7 +89,17 @@ export function composeServices(
       )
       .map(([source = '']) => join(file, '..', source))
       .filter((path) => existsSync(join(directory, path)));
-    return [{ file, name, image: base, role, ports: published.map(([port]) => Number(port)), initialSql }];
+    return [
+      {
+        file,
+        name,
+        image: base,
+        environment: own,
+        role,
+        ports: published.map(([port]) => Number(port)),
+        initialSql,
+      },
+    ];
   });
 }
 

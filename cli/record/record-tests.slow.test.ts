@@ -41,7 +41,7 @@ beforeAll(async () => {
     dependencies: { pg: '*', ioredis: '*' },
   };
   writeFileSync(join(directory, 'package.json'), JSON.stringify(manifest));
-  const env = `PORT=${port}\nDATABASE_URL=postgres://ann:secret@127.0.0.1:${portOf(database)}/notes\nREDIS_URL=redis://:secret@localhost\n`;
+  const env = `PORT=${port}\nDATABASE_URL=postgres://ann:secret@127.0.0.1:${portOf(database)}/notes\n`;
   writeFileSync(join(directory, '.env.example'), env);
   ({ loaded } = await setUpService(show, host));
 }, 120_000);

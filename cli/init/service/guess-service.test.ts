@@ -108,6 +108,15 @@ it.each([
   expect(guessOverrides({ URL, USER: 'ann' }, ['postgres', 'redis'], 'postgres')['URL']).toBe(expected);
 });
 
+it('takes variables and ports from the Compose file if there is no env file', () => {
+  const files = {
+    'compose.yml': `${COMPOSE}  api: { build: ., environment: [REDIS_HOST=cache, REGION=a=b] }`,
+  };
+  const guess = guessService(project({ start: 'tsx src/main.ts' }, ['pg', 'redis'], files));
+  expect(guess.env).toMatchObject({ REDIS_HOST: 'redis', REGION: 'a=b' });
+  expect(systemText(guess)).toContain('db: postgres({ localhost: 5433 }),\n    redis: redis(),');
+});
+
 it('takes the name of the database from the variable that has it', () => {
   const files = { '.env.example': 'CAN_DROP_DATABASE=0\nMYSQL_DATABASE=shop' };
   expect(guessService(project({ start: 'tsx src/main.ts' }, ['mysql2'], files)).database).toBe('shop');

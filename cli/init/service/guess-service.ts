@@ -4,7 +4,7 @@ import { CommandError, messageOf } from '../../command-error.ts';
 import { composeFiles, composeServices } from '../../project/compose-file.ts';
 import { readEnvFile } from '../../project/env-file.ts';
 import type { Variables } from '../../project/env-file.ts';
-import { serverVariable } from '../../project/server-variables.ts';
+import { PORTS, serverVariable } from '../../project/server-variables.ts';
 import type { ServerRole, SqlRole } from '../../project/server-variables.ts';
 import { readProjectFile } from '../../project/text-file.ts';
 import type { Guess } from './guess.ts';
@@ -15,6 +15,7 @@ import {
   PORT_VARIABLE,
   guessEnvFiles,
   guessOverrides,
+  isNamedIn,
   variablesInSources,
 } from './guess-variables.ts';
 
@@ -33,12 +34,14 @@ export function guessService(directory: string): Guess {
   const { scripts, packages } = manifestOf(directory);
   const start = guessStart(directory, scripts);
   const envFiles = guessEnvFiles(directory);
-  const given: Variables =
-    envFiles.length === 0
-      ? variablesInSources(directory)
-      : (Object.assign({}, ...envFiles.map((file) => readEnvFile(join(directory, file)))) as Variables);
+  const inFiles = Object.assign(
+    {},
+    ...envFiles.map((file) => readEnvFile(join(directory, file))),
+  ) as Variables;
   const [composeFile] = composeFiles(directory);
-  const compose = composeFile === undefined ? [] : composeServices(directory, composeFile, given);
+  const compose = composeFile === undefined ? [] : composeServices(directory, composeFile, inFiles);
+  const ofContainer = envFiles.length === 0 ? compose?.find(({ image }) => image === '')?.environment : {};
+  const given = envFiles.length === 0 ? { ...variablesInSources(directory), ...ofContainer } : inFiles;
 
   const hasClient = (role: ServerRole): boolean => packages.some((name) => CLIENTS[role].test(name));
   const inCompose = (role: ServerRole): boolean => compose?.some((service) => service.role === role) === true;
@@ -53,7 +56,16 @@ export function guessService(directory: string): Guess {
   );
   const servers = sql === null ? others : ([sql, ...others] as const);
 
-  const env = guessOverrides(given, servers, sql);
+  const env = { ...ofContainer, ...guessOverrides(given, servers, sql) };
+  const localhost = servers
+    .filter((role) => role !== 'mail' && !isNamedIn(given, role, sql))
+    .map(
+      (role) =>
+        [
+          role,
+          compose?.find((service) => service.role === role)?.ports.find((port) => port > 0) ?? PORTS[role][0],
+        ] as const,
+    );
   const variables = Object.entries({ ...given, ...env });
   const initialSql = compose?.find(({ role }) => role === sql)?.initialSql ?? [];
   const tables =
@@ -73,6 +85,7 @@ export function guessService(directory: string): Guess {
     envFiles,
     env,
     servers,
+    localhost: Object.fromEntries(localhost),
     database: sql === null ? '' : databaseIn(variables, sql),
     ...tables,
     missing: [

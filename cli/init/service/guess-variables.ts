@@ -57,6 +57,19 @@ export function variablesInSources(directory: string): Variables {
   return Object.fromEntries([...names].sort().map((name) => [name, '']));
 }
 
+/** Whether a variable that is not only for tests says where a server is. */
+export function isNamedIn(
+  variables: Variables,
+  role: ServerRole,
+  sql: SqlRole | null,
+  parts: readonly ServerVariable['part'][] = ['url', 'address', 'host'],
+): boolean {
+  return Object.entries(variables).some(([name, value]) => {
+    const found = serverVariable(name, value, sql);
+    return found?.role === role && parts.includes(found.part) && !name.includes('TEST');
+  });
+}
+
 /** The variables to change, so that the service finds the nodes of these servers. */
 export function guessOverrides(
   given: Variables,
@@ -69,20 +82,16 @@ export function guessOverrides(
     const found = name.endsWith('HOST_PORT') ? null : serverVariable(name, value, sql);
     return { name, text, value, found: found !== null && servers.includes(found.role) ? found : null };
   });
-  const has = (role: ServerRole, ...parts: readonly ServerVariable['part'][]): boolean =>
-    all.some(
-      ({ name, found }) => found?.role === role && parts.includes(found.part) && !name.includes('TEST'),
-    );
   const changed = all.flatMap(({ name, text, value, found }) => {
     let now = found === null ? value : valueFor(found, value);
-    if (found?.part === 'url' && value === '' && has(found.role, 'host')) now = '';
+    if (found?.part === 'url' && value === '' && isNamedIn(given, found.role, sql, ['host'])) now = '';
     if (value === '' && OWN_SECRET.test(name)) now = name.toLowerCase() + SECRET_SUFFIX;
     if (value === '' && PORT_VARIABLE.test(name)) now = String(DEFAULT_PORT);
     // Many services do not listen in a test environment.
     if (name === 'NODE_ENV' && value === 'test') now = 'development';
     return now === text ? [] : [[name, now] as const];
   });
-  const isNamed = sql === null || has(sql, 'url', 'address', 'host');
+  const isNamed = sql === null || isNamedIn(given, sql, sql);
   const usual = isNamed ? {} : { DATABASE_URL: valueFor({ role: sql, part: 'url' }, '') };
   const forPg =
     isNamed || sql !== 'postgres' ? {} : { PGHOST: NODE_NAMES.postgres, PGUSER: 'app', PGDATABASE: 'app' };

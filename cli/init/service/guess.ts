@@ -9,6 +9,8 @@ export interface Guess {
   /** The variables that differ from those of the files. */
   readonly env: Variables;
   readonly servers: readonly ServerRole[];
+  /** For servers that no variable names, the port on which the code may expect them. */
+  readonly localhost: Readonly<Partial<Record<ServerRole, number>>>;
   /** The name of the SQL database. */
   readonly database: string;
   /** SQL files and folders. */

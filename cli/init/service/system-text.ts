@@ -18,6 +18,7 @@ const listed = (texts: readonly string[]): string =>
 export function systemText({
   start,
   port,
+  localhost,
   envFiles,
   env,
   servers,
@@ -27,12 +28,16 @@ export function systemText({
 }: Guess): string {
   const shared = envFiles.length === 0 ? 'env' : 'envFile, env';
   const optionsOf = (role: ServerRole): string => {
-    const options = [
+    const forSql = [
       role === 'mariadb' ? [`database: ${quoted(database)}`] : [],
       schema.length === 0 ? [] : [`schema: ${listed(schema.map((path) => `../${path}`))}`],
       migrate === null ? [] : [`migrate: { command: ${quoted(migrate)}, ${shared} }`],
     ].flat();
-    return NODE_NAMES[role] !== 'db' || options.length === 0 ? '' : `{ ${options.join(', ')} }`;
+    const options = [
+      ...(NODE_NAMES[role] === 'db' ? forSql : []),
+      ...(localhost[role] === undefined ? [] : [`localhost: ${localhost[role]}`]),
+    ];
+    return options.length === 0 ? '' : `{ ${options.join(', ')} }`;
   };
   const imported = [
     'answersInTheEnd',

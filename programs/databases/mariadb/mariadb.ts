@@ -4,6 +4,7 @@ import { program as current } from '../../runtime/current.ts';
 import type { Disk } from '../../os/disk/disk.ts';
 import type { EarlierRelease, FolderOf, ProgramProcess } from '../../runtime/load-programs.ts';
 import { Server as Listener } from '../../node/net/net.ts';
+import { onLocalhost } from '../../os/tcp/local-ports.ts';
 import { processOf } from '../../runtime/program-process.ts';
 import { expectKnown, folderInStack, pathOf } from '../../runtime/program.ts';
 import { awake, waitedFor } from '../../runtime/real-work.ts';
@@ -40,6 +41,8 @@ export interface MariadbOptions {
    * property.
    */
   readonly invariants?: Readonly<Record<string, string>>;
+  /** A port of `localhost` on which all programs also reach it, for an address in their code: `3306`. Default: none. */
+  readonly localhost?: number;
 }
 
 const PORT = 3306;
@@ -65,7 +68,7 @@ const OWN_SETTINGS = [
  */
 export function mariadb(options: MariadbOptions): ProgramProcess {
   const given: Partial<MariadbOptions> = { ...options };
-  expectKnown('mariadb', given, ['database', 'schema', 'migrate', 'state', 'invariants']);
+  expectKnown('mariadb', given, ['database', 'schema', 'migrate', 'state', 'invariants', 'localhost']);
   const { database: name, schema = [], migrate, state = null, invariants = {} } = given;
   if (typeof name !== 'string' || name === '')
     throw new TypeError("mariadb: name the database that clients use: mariadb({ database: 'shop' })");
@@ -138,6 +141,7 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
   const node: ProgramProcess & HasTestServer = {
     ...processOf(load, { file: '/mariadb', args: [], env: {}, files: {} }, seen, () => undefined),
     properties: () => [],
+    ...onLocalhost('mariadb', given.localhost, PORT),
     testServer: () => loaded && MariadbTestServer.start(loaded.folder, name),
     schemaFiles: () => inSchema,
     invariants: Object.keys(invariants).map(invariant),

@@ -5,6 +5,7 @@ import type { Disk } from '../../os/disk/disk.ts';
 import type { EarlierRelease, FolderOf, ProgramProcess } from '../../runtime/load-programs.ts';
 import { Server as Listener } from '../../node/net/net.ts';
 import { ProgramError } from '../../runtime/program-error.ts';
+import { onLocalhost } from '../../os/tcp/local-ports.ts';
 import { processOf } from '../../runtime/program-process.ts';
 import { expectKnown, folderInStack, pathOf } from '../../runtime/program.ts';
 import { awake, waitedFor } from '../../runtime/real-work.ts';
@@ -44,6 +45,8 @@ export interface PostgresOptions {
    * is below zero': 'select * from items where stock < 0' }`. Each becomes a property.
    */
   readonly invariants?: Readonly<Record<string, string>>;
+  /** A port of `localhost` on which all programs also reach it, for an address in their code: `5432`. Default: none. */
+  readonly localhost?: number;
 }
 
 const PORT = 5432;
@@ -71,7 +74,7 @@ interface Running {
  * ```
  */
 export function postgres(options: PostgresOptions = {}): ProgramProcess {
-  expectKnown('postgres', options, ['database', 'schema', 'migrate', 'state', 'invariants']);
+  expectKnown('postgres', options, ['database', 'schema', 'migrate', 'state', 'invariants', 'localhost']);
   const { database, schema, migrate, state = null, invariants = {} } = options;
   expectMigrate('postgres', migrate);
   if (database !== undefined && (typeof database !== 'string' || database === ''))
@@ -148,6 +151,7 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
   const node: ProgramProcess & HasTestServer = {
     ...processOf(load, { file: '/postgres', args: [], env: {}, files: {} }, seen, () => undefined),
     properties: () => [],
+    ...onLocalhost('postgres', options.localhost, PORT),
     testServer: () => loaded?.testServer(),
     schemaFiles: () => inSchema,
     invariants: Object.keys(invariants).map(invariant),

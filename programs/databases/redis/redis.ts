@@ -3,6 +3,7 @@ import type { Code } from '../../runtime/modules/code.ts';
 import { program as current } from '../../runtime/current.ts';
 import type { ProgramProcess } from '../../runtime/load-programs.ts';
 import { Server as Listener } from '../../node/net/net.ts';
+import { onLocalhost } from '../../os/tcp/local-ports.ts';
 import { processOf } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { awake, waitedFor } from '../../runtime/real-work.ts';
@@ -27,6 +28,8 @@ export interface RedisOptions {
    * `world.state(name)`. Default: none.
    */
   readonly state?: Readonly<Record<string, string>>;
+  /** A port of `localhost` on which all programs also reach it, for an address in their code: `6379`. Default: none. */
+  readonly localhost?: number;
 }
 
 const PORT = 6379;
@@ -43,7 +46,7 @@ const PORT = 6379;
  * ```
  */
 export function redis(options: RedisOptions = {}): ProgramProcess {
-  expectKnown('redis', options, ['appendOnly', 'state']);
+  expectKnown('redis', options, ['appendOnly', 'state', 'localhost']);
   const { appendOnly = false, state = {} } = options;
   if (![false, 'always', 'everysec'].includes(appendOnly)) {
     throw new TypeError(
@@ -102,6 +105,7 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
   const seen = ({ name }: RunningProgram): unknown => running.get(name)?.observer.seen;
   const node: ProgramProcess & HasTestServer = {
     ...processOf(load, { file: '/redis', args: [], env: {}, files: {} }, seen, () => undefined),
+    ...onLocalhost('redis', options.localhost, PORT),
     testServer: () => RedisTestServer.start(),
   };
   return node;

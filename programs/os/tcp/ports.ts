@@ -3,6 +3,7 @@ import type { Kernel } from '../../runtime/kernel.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { Connection } from './connection.ts';
 import type { Link, User } from './connection.ts';
+import { forwardedFrom } from './local-ports.ts';
 import type { Datagram, Segment, Side } from './segment.ts';
 
 /** A message to oneself does not leave the machine. */
@@ -205,7 +206,9 @@ export class Ports implements Link {
   }
 
   /** `own`: the port that the client asks for. Absent: it gets the next one. */
-  connect(node: NodeIndex, port: number | string, own?: number): Connection {
+  connect(target: NodeIndex, named: number | string, own?: number): Connection {
+    const isUnused = this.kernel.host.has(target) && !this.isTaken(named);
+    const [node, port] = (isUnused ? forwardedFrom(this.kernel.out, named) : null) ?? [target, named];
     const peer = this.listenerAt(node, port, 'tcp');
     const { incarnation } = this.kernel;
     this.opened += 1;

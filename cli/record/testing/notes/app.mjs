@@ -3,7 +3,7 @@ import { Redis } from 'ioredis';
 import pg from 'pg';
 
 export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL });
-const redis = new Redis(process.env.REDIS_URL);
+export const redis = new Redis('redis://:secret@localhost');
 
 export const server = createServer(async (request, response) => {
   if (request.method === 'GET') return response.end(String((await pool.query('select from notes')).rowCount));

@@ -1,3 +1,4 @@
-import { server } from './app.mjs';
+import { redis, server } from './app.mjs';
 
+await redis.ping();
 server.listen(process.env.PORT);

@@ -1,0 +1,26 @@
+import type { HostOutbox, NodeIndex, ProcessTypes } from '../../../sim/index.ts';
+
+/** A server that every machine also reaches on a port of its own loopback, as with a port that Docker publishes. */
+export interface OnLocalhost {
+  readonly localhost?: { readonly from: number; readonly to: number };
+}
+
+/** The part of a node for its option `localhost`. `to`: its own port. @throws {TypeError} if the option is no port */
+export function onLocalhost(caller: string, from: number | undefined, to: number): OnLocalhost {
+  if (from === undefined) return {};
+  if (!Number.isInteger(from) || from < 1 || from > 65_535)
+    throw new TypeError(`${caller}: localhost must be a port, such as ${to}`);
+  return { localhost: { from, to } };
+}
+
+/** The node and port to which a loopback port leads; null if none claims it. */
+export function forwardedFrom(
+  out: HostOutbox<ProcessTypes>,
+  port: number | string,
+): readonly [NodeIndex, number] | null {
+  for (const node of out.nodes.keys()) {
+    const { localhost } = (out.peer?.(node).process ?? {}) as OnLocalhost;
+    if (localhost?.from === port) return [node, localhost.to];
+  }
+  return null;
+}
