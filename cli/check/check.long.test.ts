@@ -141,7 +141,7 @@ describe('with one bug', { timeout: 0 }, () => {
       join(directory, file),
       readFileSync(join(directory, file), 'utf8').replace('"path": "/members"', '"path": "/gone"'),
     );
-    expect(await run()).toMatch(/^VIOLATED {2}experiment-applies[^]*responds with 404 on its own/);
+    expect(await run()).toMatch(/^VIOLATED {2}experiment-applies[^]*fails on its own \(404\)/);
   });
 
   it('passes once the finding is accepted, or its table is ignored', async () => {

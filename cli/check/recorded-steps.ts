@@ -1,4 +1,4 @@
-import { changedBetween } from '../../programs/check/flow/step.ts';
+import { changedBetween, statusOf } from '../../programs/check/flow/step.ts';
 import type { Snapshot, Step, StepRequest } from '../../programs/check/flow/step.ts';
 import type { RecordedRequest, RecordedState, TestRecording } from '../record/test-recording.ts';
 
@@ -21,7 +21,7 @@ export function stepsOf({ requests }: TestRecording): readonly Step[] {
       {
         request: requestOf(recorded),
         before: snapshotOf(before),
-        status: response.status,
+        status: statusOf(response.status, Buffer.from(response.body, 'base64').toString()),
         changed: changedBetween(snapshotOf(before), snapshotOf(after)),
         ...(caveat !== null && { caveat }),
       },

@@ -1,4 +1,4 @@
-import { isSuccess } from '../../../programs/check/flow/step.ts';
+import { formatStatus, isSuccess } from '../../../programs/check/flow/step.ts';
 import type { Step } from '../../../programs/check/flow/step.ts';
 import { PRIORITY, examplesOf, kindsOf, planProbes } from '../../../programs/check/plan/plan-probes.ts';
 import type {
@@ -91,7 +91,7 @@ export class Search {
         status !== 404 &&
         !examples.some((each) => each.route === route && isSuccess(each.status))
       )
-        this.skip(route, `none of its requests succeeded (${status === 0 ? 'no response' : status})`);
+        this.skip(route, `none of its requests succeeded (${formatStatus(status)})`);
     const [first] = kinds[0]?.examples ?? [];
     if (first === undefined) return;
     const surveyed = new Map<RequestKind, SurveyedKind>();
@@ -234,6 +234,6 @@ function expectDone<K extends keyof Tasks>({ done, failure }: TaskAnswer<K>): Ta
 function mismatchOf(example: Example, { status, body, crash }: Survey): string | null {
   if (crash !== null) return `its replay ends the service: ${crash}`;
   if (status === example.status) return null;
-  const now = status > 0 ? `${status} ${body.replace(/\s+/g, ' ')}`.trim() : 'no response';
+  const now = `${formatStatus(status)} ${body.replace(/\s+/g, ' ')}`.trim();
   return `recorded with ${example.status}, replayed with ${now}${example.caveat === undefined ? '' : `; ${example.caveat}`}`;
 }

@@ -8,7 +8,7 @@ import type { Lab } from '../lab/lab.ts';
 import { Trial } from '../lab/trial.ts';
 import { MAX_DELAYED_WORK } from '../probes/survey.ts';
 import type { Flow, FlowRequestOptions, FlowResponse } from './flow.ts';
-import { changedBetween } from './step.ts';
+import { changedBetween, statusOf } from './step.ts';
 import type { Step, StepRequest } from './step.ts';
 
 /** A service and a mock can keep causing each other's webhooks. */
@@ -55,7 +55,7 @@ export class FlowRecorder {
     this.steps.push({
       request,
       before,
-      status: response.status,
+      status: statusOf(response.status, response.body),
       changed: changedBetween(before, trial.state),
     });
     return response;

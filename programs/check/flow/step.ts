@@ -30,6 +30,30 @@ export interface Step {
   readonly caveat?: string;
 }
 
+/** The status of a request without a response, after a timeout. 0: its connection was closed. */
+export const NO_RESPONSE = -1;
+/** The status of a 200 whose body reports a failure. */
+export const OK_WITH_ERRORS = 1200;
+
+/** The status of a response, or {@link OK_WITH_ERRORS}: GraphQL and some REST APIs report failures only in the body. */
+export function statusOf(status: number, body: string): number {
+  if (status !== 200 || !/"(?:errors|success|ok|__typename)"/.test(body)) return status;
+  try {
+    const { errors, success, ok, data } = Object(JSON.parse(body)) as Readonly<Record<string, unknown>>;
+    const types = Object.values(Object(data) as object).map((result) => (result as { __typename?: unknown } | null)?.__typename);
+    const hasErrorType = types.some((type) => typeof type === 'string' && type.endsWith('Error'));
+    return (Array.isArray(errors) && errors.length > 0) || hasErrorType || success === false || ok === false ? OK_WITH_ERRORS : status;
+  } catch {
+    return status;
+  }
+}
+
+/** A status in a report. */
+export function formatStatus(status: number): string {
+  if (status === OK_WITH_ERRORS) return '200 with errors';
+  return status === NO_RESPONSE ? 'timeout' : status === 0 ? 'no response' : String(status);
+}
+
 /** Whether a status says that the request was carried out. */
 export function isSuccess(status: number | undefined): boolean {
   return status !== undefined && status >= 200 && status < 400;

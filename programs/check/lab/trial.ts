@@ -1,5 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
+import { NO_RESPONSE, statusOf } from '../flow/step.ts';
 import type { Snapshot, StepRequest } from '../flow/step.ts';
 import type { TableChange } from '../state/stores.ts';
 import { Actor } from './actor.ts';
@@ -9,9 +10,7 @@ import type { WholeResponse } from './http-client.ts';
 import type { Lab } from './lab.ts';
 
 /** A request without a response for this long hangs. */
-export const HANG_TIMEOUT = 30 * SECOND;
-/** The status of such a request. */
-export const NO_RESPONSE = -1;
+const HANG_TIMEOUT = 30 * SECOND;
 /** A server replies within this time, unless the call waits for a lock. */
 const LOCK_WAIT = 20 * MILLISECOND;
 /** A request may commit after its response, or go on working, for this long. */
@@ -78,7 +77,7 @@ export class Trial {
     const endpoint = services.endpoint(scheduler, request.host, instance);
     traffic.causes.current = { actor, sender: null, stack: [] };
     const close = sendRequest(scheduler.program.kernel, endpoint, request, (response) => {
-      actor.status ??= response.status;
+      actor.status ??= statusOf(response.status, response.body);
       actor.body = response.body;
       actor.move(this.lab.now);
       receive?.(response);

@@ -1,9 +1,8 @@
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { isIdempotent, isSuccess } from '../flow/step.ts';
+import { NO_RESPONSE, isIdempotent, isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { Call, CallFault } from '../lab/actor.ts';
-import { NO_RESPONSE } from '../lab/trial.ts';
 import { areSame } from '../verdict/effects.ts';
 import { judgeInterruption, judgeRepetition } from '../verdict/judge-interruption.ts';
 import type { Interrupted } from '../verdict/judge-interruption.ts';

@@ -1,4 +1,5 @@
 import { SECOND } from '../../../sim/index.ts';
+import { formatStatus } from '../flow/step.ts';
 import type { Snapshot, StepRequest } from '../flow/step.ts';
 import type { ActorName } from '../lab/actor.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -144,6 +145,6 @@ export class ProbeRun {
 /** Why a probe does not apply if a request fails without any interference. */
 export function failsAlone({ route }: Subject, status: number | undefined): ProbeEnd {
   return {
-    skipped: `${route} ${(status ?? 0) > 0 ? `responds with ${status}` : 'gets no response'} on its own`,
+    skipped: `${route} fails on its own (${formatStatus(status ?? 0)})`,
   };
 }

@@ -1,6 +1,6 @@
 import { shortStatements } from '../../databases/shared/short-statement.ts';
+import { formatStatus } from '../flow/step.ts';
 import type { ActorName, Call, CallFault, CallName, FaultKind } from '../lab/actor.ts';
-import { NO_RESPONSE } from '../lab/trial.ts';
 import type { Outcome } from '../lab/trial.ts';
 
 /** The kinds of finding. */
@@ -68,7 +68,7 @@ export function responsesOf(
 ): string {
   return names
     .flatMap((name) => statuses[name] ?? [])
-    .map((status) => (status === NO_RESPONSE ? 'timeout' : status === 0 ? 'no response' : String(status)))
+    .map(formatStatus)
     .join(', ');
 }
 

@@ -1,6 +1,5 @@
-import { isSuccess } from '../flow/step.ts';
+import { NO_RESPONSE, isSuccess } from '../flow/step.ts';
 import type { CallFault } from '../lab/actor.ts';
-import { NO_RESPONSE } from '../lab/trial.ts';
 import type { Outcome } from '../lab/trial.ts';
 import type { ProbeRun } from '../probes/probe.ts';
 import { describeAll, differencesOf } from './differences.ts';

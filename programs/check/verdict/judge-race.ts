@@ -1,7 +1,6 @@
-import { isSuccess } from '../flow/step.ts';
+import { NO_RESPONSE, isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
-import { NO_RESPONSE } from '../lab/trial.ts';
 import type { Outcome } from '../lab/trial.ts';
 import { resourceOf } from '../probes/footprint.ts';
 import type { ProbeRun } from '../probes/probe.ts';
