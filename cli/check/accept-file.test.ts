@@ -10,9 +10,9 @@ it.each([{}, { 'check.yaml': '' }, { 'check.yaml': 'accept:\n' }])(
   'reads back the ids that it adds to %j',
   (files) => {
     const directory = temporaryProject(files);
-    expect(readAcceptFile('check.yaml', directory)).toEqual({ accept: [], ignore: [] });
+    expect(readAcceptFile('check.yaml', directory)).toEqual({ accept: [], ignore: [], prefix: null });
     addToAcceptFile('check.yaml', directory, IDS);
-    expect(readAcceptFile('check.yaml', directory)).toEqual({ accept: IDS, ignore: [] });
+    expect(readAcceptFile('check.yaml', directory)).toEqual({ accept: IDS, ignore: [], prefix: null });
   },
 );
 
@@ -27,6 +27,7 @@ it.each([
   ['acept: []', "unknown key 'acept'"],
   ['accept: all', 'accept must be a list of strings'],
   ['accept:\n  - crash (Error: x)', 'put quotes around'],
+  ['prefix: api', 'prefix must be a path'],
   ['- a', 'it must be a map'],
   ['accept: [', 'Flow sequence'],
 ])('refuses %j', (text, message) => {

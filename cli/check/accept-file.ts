@@ -6,7 +6,7 @@ import { CommandError } from '../command-error.ts';
 import { writeFileWhole } from '../output/output-file.ts';
 import { textOf } from '../scenario-loader.ts';
 
-const KEYS = ['accept', 'ignore'] as const;
+const KEYS = ['accept', 'ignore', 'prefix'] as const;
 
 /** What a team has decided about the findings of `check`. */
 export interface Accepted {
@@ -14,6 +14,8 @@ export interface Accepted {
   readonly accept: readonly string[];
   /** Tables, and columns as `table.column`, that are not compared. */
   readonly ignore: readonly string[];
+  /** What the service has before the paths that the tests use; null: it is guessed. */
+  readonly prefix: string | null;
 }
 
 /** The file lies beside the system's module. */
@@ -33,7 +35,9 @@ export function readAcceptFile(file: string, directory: string): Accepted {
     if (Array.isArray(list) && list.every((item) => typeof item === 'string')) return list;
     throw fault(`${key} must be a list of strings; put quotes around one that contains ': '`);
   };
-  return { accept: listOf('accept'), ignore: listOf('ignore') };
+  const { prefix = null } = values;
+  if (prefix !== null && (typeof prefix !== 'string' || !/^(?:\/[\w.~-]+)+$/.test(prefix))) throw fault('prefix must be a path such as /api/v2');
+  return { accept: listOf('accept'), ignore: listOf('ignore'), prefix };
 }
 
 /** Adds ids to `accept`, and keeps the file's comments. */
@@ -56,7 +60,7 @@ function documentOf(file: string, directory: string): Document {
   }
   if (document.toJS() === null) document.contents = document.createNode({});
   if (isMap(document.contents)) return document;
-  throw new CommandError('configuration', `it must be a map with the keys ${KEYS.join(' and ')}`, {
+  throw new CommandError('configuration', `it must be a map with the keys ${KEYS.join(', ')}`, {
     position: { file },
   });
 }

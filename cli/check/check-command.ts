@@ -22,6 +22,7 @@ export const CHECK: Subcommand<CheckRequest> = {
   help: asCalled(`Also accepted: --system (default: ${USUAL_SYSTEM}), --for (default: 2m), --jobs, --out, --junit,
 --json, --quiet, --verbose (with minor findings).
 
+Writes ${USUAL_SYSTEM} from the project's scripts and configuration, if it is missing.
 Without a test command, the requests are those of the system's flow, of the last recording, or of
 the system's requests. See docs/check.md.
 

@@ -7,8 +7,8 @@ import { lockstep } from './testing/projects.ts';
 
 it("finds the shop's race without an invariant, as the README shows, and replays it in a new process", async () => {
   const directory = temporaryProject({});
-  const system = join(ROOT, 'examples/shop/system.ts');
-  const { code, stdout } = await lockstep(directory, 'check', '--system', system, '--junit', 'check.xml');
+  const outputs = ['--out', directory, '--junit', join(directory, 'check.xml')];
+  const { code, stdout } = await lockstep(ROOT, 'check', '--system', 'examples/shop/system.ts', ...outputs);
   const shown = transcript('check of the shop');
   expect(timeless(stdout).slice(0, shown.length)).toEqual(shown);
   expect(stdout).toContain('FAILED  1 finding in 1 route');
@@ -17,7 +17,7 @@ it("finds the shop's race without an invariant, as the README shows, and replays
     /name="race POST \/orders \(items\)"[^>]*>\s*<failure/,
   );
 
-  const replayed = await lockstep(directory, 'replay', /\S+trace\.jsonl/.exec(stdout)?.[0] ?? '');
+  const replayed = await lockstep(ROOT, 'replay', /\S+trace\.jsonl/.exec(stdout)?.[0] ?? '');
   expect(replayed.stdout).toMatch(/^Reproduced: every event matches the trace\.\n\nVIOLATED {2}no-race/);
   expect(replayed.code).toBe(1);
 }, 120_000);

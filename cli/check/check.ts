@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { totalmem } from 'node:os';
 import { resolve } from 'node:path';
 import { isService, serverNodes } from '../../programs/check/lab/lab-system.ts';
 import { isFetch } from '../../programs/runtime/requests/requests.ts';
@@ -7,6 +8,7 @@ import { isSettling } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
 import type { ExitCode } from '../exit-code.ts';
 import type { Host } from '../host.ts';
+import { setUpService } from '../init/service/set-up-service.ts';
 import { interruptible } from '../interrupt.ts';
 import type { Interrupt } from '../interrupt.ts';
 import type { JunitOptions } from '../options/command-request.ts';
@@ -14,6 +16,7 @@ import { expectWritable } from '../output/output-file.ts';
 import { progressOf } from '../output/progress.ts';
 import type { Show } from '../output/show.ts';
 import { addStepSummary } from '../output/step-summary.ts';
+import { recordTests } from '../record/record-tests.ts';
 import { readTestRecording, recordingPathOf } from '../record/recording-file.ts';
 import type { TestRecording } from '../record/test-recording.ts';
 import type { Request } from '../subcommand.ts';
@@ -46,6 +49,9 @@ export interface CheckRequest extends Request, JunitOptions {
 /** Where `init` writes a system. */
 export const USUAL_SYSTEM = 'lockstep/system.ts';
 
+/** Each worker runs its own copy of the service and its databases. */
+const BYTES_PER_WORKER = 1.5 * 2 ** 30;
+
 /** Where the requests of a check come from. */
 interface Source {
   readonly source: CheckReport['source'];
@@ -55,18 +61,19 @@ interface Source {
 /** Finds races and half-finished requests in a service, and shows them. */
 export async function check(request: CheckRequest, show: Show, host: Host): Promise<ExitCode> {
   show.suiteSoFar(() => emptySuite(CHECK_SUITE));
-  if (request.tests.length > 0) throw new CommandError('usage', 'check cannot record a test command yet');
   const path = request.system ?? USUAL_SYSTEM;
   const accepted = readAcceptFile(acceptFileOf(path), host.directory);
   expectWritable(resolve(host.directory, request.out));
-  const loaded = await loadChecked(path, host);
+  const isNew = request.system === null && !existsSync(resolve(host.directory, path));
+  const loaded = isNew ? (await setUpService(show, host)).loaded : await loadChecked(path, host);
   if (!serverNodes(loaded.system).some(isService))
     throw new CommandError(
       'system',
       'check needs a service: a node such as program(…) that listens for HTTP requests',
       { position: { file: path } },
     );
-  const source = sourceOf(loaded, host);
+  const { tests } = request;
+  const source: Source = tests.length === 0 ? sourceOf(loaded, host) : { source: 'tests', recording: await recordTests(tests, loaded, show, host) };
   const found = await interruptible(host, (interrupt) =>
     searched(request, { loaded, accepted, ...source }, host, interrupt),
   );
@@ -110,7 +117,7 @@ async function searched(
 ): Promise<CheckReport> {
   const began = host.clock();
   const { forMs, jobs, out, keeps } = request;
-  const size = jobs ?? host.processors;
+  const size = jobs ?? Math.min(host.processors, Math.ceil(totalmem() / BYTES_PER_WORKER));
   const workers =
     (size > 1 ? await host.startCheck?.(size, loaded.path) : undefined) ?? localWorker(loaded, host);
   interrupt.onPress(() => workers.stop());

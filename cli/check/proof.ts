@@ -1,4 +1,4 @@
-import { dirname, resolve } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import { LAB_SEED } from '../../programs/check/lab/warm-world.ts';
 import { proofs } from '../../programs/check/proof.ts';
 import type { ExperimentData } from '../../programs/check/proof.ts';
@@ -48,5 +48,7 @@ export async function prove(
     wantsFiles: () => true,
   });
   const finding = proofs.get(loaded.system) ?? null;
-  return finding === null ? null : { finding, files: report.files };
+  if (finding === null) return null;
+  const calls = finding.calls.map((call) => ({ ...call, source: call.source && relative(host.directory, call.source) }));
+  return { finding: { ...finding, calls }, files: report.files };
 }

@@ -52,8 +52,8 @@ export async function proveFindings(
       throw error;
     });
     const proof = answer?.done?.result ?? null;
-    if (proof === null) rmSync(resolve(host.directory, file), { force: true });
-    else
+    if (proof === null && keeps) rmSync(resolve(host.directory, file), { force: true });
+    if (proof !== null)
       proven.set(finding.id, {
         ...reported({ finding: proof.finding, probe }),
         id: finding.id,

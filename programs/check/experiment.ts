@@ -95,8 +95,6 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
   const made: DefinedSystem = {
     ...labSystem(system, options, { run, properties: [checked, APPLIES] }),
     definedAt: new Error('defined here').stack ?? '',
-    // With this, a first run shows which modules the service loads, and the digest of a trace covers them.
-    learn() {},
   };
   return made;
 }

@@ -1,12 +1,13 @@
-import { formatStatus, isSuccess } from '../../../programs/check/flow/step.ts';
+import { formatStatus } from '../../../programs/check/flow/step.ts';
 import type { Step } from '../../../programs/check/flow/step.ts';
-import { PRIORITY, examplesOf, kindsOf, planProbes } from '../../../programs/check/plan/plan-probes.ts';
+import { PRIORITY, examplesOf, kindsOf, neverSuccessful, planProbes } from '../../../programs/check/plan/plan-probes.ts';
 import type {
   Example,
   PlannedProbe,
   RequestKind,
   SurveyedKind,
 } from '../../../programs/check/plan/plan-probes.ts';
+import { PARAMETER } from '../../../programs/check/plan/routes.ts';
 import type { Probe } from '../../../programs/check/probes/probe.ts';
 import type { Survey } from '../../../programs/check/probes/survey.ts';
 import type { CheckFinding } from '../../../programs/check/verdict/finding.ts';
@@ -19,8 +20,10 @@ import type { CheckWorkers, TaskAnswer, Tasks } from './tasks.ts';
 
 /** So many examples of a kind are tried until one replays. */
 const MAX_REPLAYS = 3;
-/** A proof starts the service twice, and records a trace. */
-const STARTS_PER_PROOF = 2.5;
+const USUAL_PREFIXES = ['/api', '/api/v1', '/v1'];
+const NOT_FOUND = 404;
+/** A proof starts the service, and records a trace. */
+const STARTS_PER_PROOF = 1.5;
 
 /** What a search works with. */
 export interface SearchSetting {
@@ -60,6 +63,7 @@ export class Search {
   private readonly setting: SearchSetting;
   private readonly began: number;
   private startMs = 0;
+  private isRecorded = true;
 
   constructor(setting: SearchSetting) {
     this.setting = setting;
@@ -78,20 +82,16 @@ export class Search {
   async runFlow(requests: Tasks['flow']['given']['requests']): Promise<readonly Step[]> {
     const { steps = [], endsAt = 0 } = expectDone(await this.ask('flow', { requests }, Infinity)) ?? {};
     this.startsAt = endsAt;
+    this.isRecorded = false;
     return steps;
   }
 
   /** @throws {CommandError} of kind `system` if the service does not start */
-  async run(steps: readonly Step[]): Promise<void> {
-    const examples = examplesOf(steps);
+  async run(recorded: readonly Step[]): Promise<void> {
+    const examples = examplesOf(await this.withPrefix(recorded));
     const kinds = kindsOf(examples);
-    for (const { route, status } of examples)
-      if (
-        !/^(?:GET|HEAD|OPTIONS) /.test(route) &&
-        status !== 404 &&
-        !examples.some((each) => each.route === route && isSuccess(each.status))
-      )
-        this.skip(route, `none of its requests succeeded (${formatStatus(status)})`);
+    for (const { route, status } of neverSuccessful(examples))
+      this.skip(route, `none of its requests succeeded (${formatStatus(status)})`);
     const [first] = kinds[0]?.examples ?? [];
     if (first === undefined) return;
     const surveyed = new Map<RequestKind, SurveyedKind>();
@@ -167,6 +167,23 @@ export class Search {
 
   private skip(route: string, reason: string): void {
     if (!this.unchecked.has(route)) this.unchecked.set(route, { route, reason });
+  }
+
+  /** Tests often mount the routes without the prefix that the started service has. */
+  private async withPrefix(steps: readonly Step[]): Promise<readonly Step[]> {
+    const prefixed = (step: Step, prefix: string): Step => ({ ...step, request: { ...step.request, path: prefix + step.request.path } });
+    const { prefix: stated } = this.setting.accepted;
+    if (!this.isRecorded) return steps;
+    if (stated !== null) return steps.map((step) => prefixed(step, stated));
+    // A request without a parameter cannot fail to find a row.
+    const step = kindsOf(examplesOf(steps)).find(({ route }) => !route.includes(PARAMETER))?.examples[0];
+    if (step === undefined) return steps;
+    for (const prefix of ['', ...USUAL_PREFIXES]) {
+      const { request, before, status } = prefixed(step, prefix);
+      const { done } = await this.ask('survey', { step: { request, before, status }, ignore: [] }, Infinity);
+      if (done?.result.status !== NOT_FOUND) return steps.map((each) => prefixed(each, prefix));
+    }
+    return steps;
   }
 
   private async survey({ route, examples }: RequestKind): Promise<SurveyedKind | null> {

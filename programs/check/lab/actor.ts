@@ -18,7 +18,7 @@ export interface CallName {
 export interface Call extends Operation, CallName {
   readonly by: ActorName;
   readonly server: ServerKind;
-  /** Lines such as `src/store.ts:41`, the innermost first; empty if they are not known. */
+  /** Lines such as `/shop/src/store.ts:41`, the innermost first; empty if they are not known. */
   readonly stack: readonly string[];
   /** The number of the event in which the server got it. */
   readonly event: number;

@@ -60,6 +60,9 @@ export class Causes {
   }
 }
 
+/** Begins a stack trace. It is no frame of the program, so it stays only if the stack has none. */
+const UNMAPPED = 'Error\n    at unmapped';
+
 function ownLines(places: SourceLocations): readonly string[] {
   const format = Reflect.get(Error, 'prepareStackTrace');
   const limit = Error.stackTraceLimit;
@@ -67,13 +70,12 @@ function ownLines(places: SourceLocations): readonly string[] {
   Error.prepareStackTrace = (_error, frames) =>
     frames
       .filter((frame) => frame.getFileName()?.includes('node_modules') === false)
-      .map((frame) => `    at ${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`)
-      .join('\n');
+      .reduce((stack, frame) => `${stack}\n    at ${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`, UNMAPPED);
   try {
-    const frames = (new Error('called here').stack ?? '').split('\n');
-    return frames.flatMap(
-      (stack) => places.firstOwn({ name: '', message: '', stack })?.replace(/:\d+$/, '') ?? [],
-    );
+    const error = new Error('called here');
+    places.restore(error);
+    const { stack = UNMAPPED } = error;
+    return stack.startsWith(UNMAPPED) ? [] : Array.from(stack.matchAll(/^ +at (.*):\d+$/gm), ([, line = '']) => line);
   } finally {
     Error.prepareStackTrace = format;
     Error.stackTraceLimit = limit;

@@ -3,6 +3,7 @@ import type { NodeIndex } from '../../../sim/index.ts';
 import type { LogNote } from '../../node/process/console.ts';
 import { nodeOf } from '../../os/tcp/addresses.ts';
 import { readableLine } from '../../runtime/labels/log-lines.ts';
+import { short } from '../../runtime/labels/short-text.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { EndNote } from '../../runtime/termination.ts';
 import type { Endpoint } from './http-client.ts';
@@ -40,7 +41,9 @@ export class Services {
     if (told?.kind !== 'end' || told.signal !== null || told.exitCode === 0) return;
     const { error, exitCode } = told;
     const place = (error?.place ?? null) === null ? '' : ` at ${error?.place}`;
-    this.crashes.push(error === null ? `exit code ${exitCode}` : `${error.message}${place}`);
+    const logged = this.lines.at(-1)?.slice(program.name.length + 2);
+    const lastWords = logged === undefined ? '' : `, after logging "${short(logged)}"`;
+    this.crashes.push(error === null ? `exit code ${exitCode}${lastWords}` : `${error.message}${place}`);
   }
 
   /** The first crash since the last call; null if there was none. */

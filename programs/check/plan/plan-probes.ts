@@ -4,7 +4,7 @@ import { conflicts } from '../probes/footprint.ts';
 import type { Probe, Subject } from '../probes/probe.ts';
 import type { Survey } from '../probes/survey.ts';
 import { isLogTable } from '../verdict/harm.ts';
-import { Routes, segmentsOf } from './routes.ts';
+import { PARAMETER, Routes, segmentsOf } from './routes.ts';
 import { asUserOf, retargeted, userOf } from './variants.ts';
 
 /** A step with its route, and its position among all steps. */
@@ -43,6 +43,7 @@ export const PRIORITY = {
 } as const;
 /** Each further pair of examples for the same two kinds is this much less promising. */
 const PER_VARIANT = 18;
+const READ = /^(?:GET|HEAD|OPTIONS) /;
 const MAX_EXAMPLES = 30;
 
 /** Gives each step its route. */
@@ -58,7 +59,7 @@ export function kindsOf(examples: readonly Example[]): readonly RequestKind[] {
   const kinds = new Map<string, Example[]>();
   for (const example of successful) {
     const { route, changed } = example;
-    if (changed.length === 0 && (changing.has(route) || /^(?:GET|HEAD|OPTIONS) /.test(route))) continue;
+    if (changed.length === 0 && (changing.has(route) || READ.test(route))) continue;
     // Each key of Redis is a table.
     const key = [route, ...new Set(changed.map((table) => table.replace(/ \d+:.*/s, '')))].join('\n');
     kinds.set(key, [...(kinds.get(key) ?? []), example]);
@@ -67,6 +68,14 @@ export function kindsOf(examples: readonly Example[]): readonly RequestKind[] {
     route: all[0]?.route ?? '',
     examples: all.slice(0, MAX_EXAMPLES),
   }));
+}
+
+/** The requests that may change data, and whose route has never succeeded. An invalid id does not make a route of its own. */
+export function neverSuccessful(examples: readonly Example[]): readonly Example[] {
+  const served = [...new Set(examples.filter(({ status }) => isSuccess(status)).map(({ route }) => route))].map(segmentsOf);
+  const isServed = (segments: readonly string[]): boolean =>
+    served.some((each) => each.length === segments.length && each.every((segment, at) => segment === PARAMETER || segment === segments[at]));
+  return examples.filter(({ route }) => !READ.test(route) && !isServed(segmentsOf(route)));
 }
 
 /** All probes for these kinds, the most promising first. `all`: the steps from which other users are taken. */

@@ -4,6 +4,8 @@ import type { Step } from '../flow/step.ts';
 export const PARAMETER = ':id';
 
 const LOOKS_GENERATED = /^\d+$|^[\da-f-]{16,}$|^(?=.*\d)[\w.=:-]{16,}$|^[a-z]+_\w*\d\w*$|@/i;
+/** What follows these is the name of a resource, even if a user or a role has the same. */
+const PREFIX = /^(?:api|auth|v\d+)$/;
 const KEY_VALUE =
   /"(?:[^"]*_)?(?:id|uuid|name|slug|key|code|token|username|email|value|secret|sku|handle|[^"]*Id)":\s?"((?:[^"\\]|\\.){1,200})"/g;
 
@@ -20,9 +22,9 @@ export class Routes {
   /** `PATCH /features/:id` */
   of({ request, before }: Pick<Step, 'request' | 'before'>): string {
     const tables = Object.values(before).flatMap((each) => Object.values(each));
-    const segments = segmentsOf(request.path).map((segment, at) => {
+    const segments = segmentsOf(request.path).map((segment, at, all) => {
       const value = decoded(segment);
-      const isKey = at > 1 && !/^v\d+$/.test(value) && tables.some((text) => this.keysIn(text).has(value));
+      const isKey = at > 1 && !PREFIX.test(value) && !PREFIX.test(all[at - 1] ?? '') && tables.some((text) => this.keysIn(text).has(value));
       return LOOKS_GENERATED.test(value) || isKey ? PARAMETER : segment;
     });
     return `${request.method} ${segments.join('/')}${operationOf(request)}`;

@@ -3,11 +3,10 @@ import type { Micros } from '../../../sim/index.ts';
 import { NO_RESPONSE, isIdempotent, isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { Call, CallFault } from '../lab/actor.ts';
-import { areSame } from '../verdict/effects.ts';
 import { judgeInterruption, judgeRepetition } from '../verdict/judge-interruption.ts';
 import type { Interrupted } from '../verdict/judge-interruption.ts';
 import { isCommit } from './footprint.ts';
-import { failsAlone } from './probe.ts';
+import { failsAlone, isErratic } from './probe.ts';
 import type { ProbeEnd, ProbeRun } from './probe.ts';
 
 /** One more than the usual size of a connection pool: a leak then shows. */
@@ -25,15 +24,11 @@ interface Planned {
 /** Breaks the connection at each call of a request, or kills the service after each commit, and then retries the request. */
 export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
   const subject = run.subject('A');
-  const once = await run.sequence('A');
-  if (!isSuccess(once.statuses.A)) return failsAlone(subject, once.statuses.A);
-  const onceMore = await run.repeat(() => run.sequence('A'));
-  run.learn(once, onceMore);
-  if (!areSame(run.effects(once), run.effects(onceMore)))
-    return { skipped: `${subject.route} has other effects each time` };
-  const first = await run.sequence('A', 'B');
-  const twice = await run.repeat(() => run.sequence('A', 'B'), true);
-  run.learn(first, twice);
+  const alone = await run.sequence('A');
+  if (!isSuccess(alone.statuses.A)) return failsAlone(subject, alone.statuses.A);
+  const once = await run.confirmed(alone, ['A']);
+  const twice = once === null ? null : await run.confirmed(await run.sequence('A', 'B'), ['A', 'B'], true);
+  if (once === null || twice === null) return isErratic(subject);
   const undisturbed = { once, twice };
   const repeated =
     run.probe.kind === 'break' && isIdempotent(subject.request) ? judgeRepetition(run, undisturbed) : null;

@@ -5,10 +5,12 @@ import type { ActorName } from '../lab/actor.ts';
 import type { Lab } from '../lab/lab.ts';
 import { Trial } from '../lab/trial.ts';
 import type { Outcome, Timing } from '../lab/trial.ts';
+import { differencesOf } from '../verdict/differences.ts';
 import { effectsOf } from '../verdict/effects.ts';
 import type { Effects } from '../verdict/effects.ts';
 import type { CheckFinding, Trigger } from '../verdict/finding.ts';
 import { GeneratedValues } from '../verdict/generated-values.ts';
+import { significant } from '../verdict/harm.ts';
 
 /** A request under test. */
 export interface Subject {
@@ -53,6 +55,7 @@ export interface ProbeEnd {
 
 /** Tokens hold whole seconds, so a repetition must be at least one later. */
 const REPEAT_DELAY = 1.1 * SECOND;
+const MAX_REPEATS = 3;
 const RATE_LIMIT_WINDOW = 61 * SECOND;
 const TOO_MANY_REQUESTS = 429;
 
@@ -115,6 +118,21 @@ export class ProbeRun {
     }
   }
 
+  /**
+   * Repeats requests in sequence until two runs in a row agree, since a periodic job may have disturbed one. Returns the last, or null if
+   * they never do.
+   */
+  async confirmed(first: Outcome, names: readonly ActorName[], isShown = false): Promise<Outcome | null> {
+    let last = first;
+    for (let repeats = 0; repeats < MAX_REPEATS; repeats += 1) {
+      const next = await this.repeat(() => this.sequence(...names), isShown);
+      this.learn(last, next);
+      if (significant(differencesOf(this.effects(next), this.effects(last))).length === 0) return next;
+      last = next;
+    }
+    return null;
+  }
+
   /** Takes two outcomes of the same experiment. */
   learn(first: Outcome, second: Outcome): void {
     this.generated.learn(first.changes, second.changes);
@@ -140,6 +158,11 @@ export class ProbeRun {
     this.reported.set(finding.id, finding.harm);
     return this.listener.found(finding);
   }
+}
+
+/** Why a probe does not apply if its requests have no repeatable result. */
+export function isErratic({ route }: Subject): ProbeEnd {
+  return { skipped: `${route} has other effects each time` };
 }
 
 /** Why a probe does not apply if a request fails without any interference. */

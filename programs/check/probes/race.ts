@@ -2,13 +2,12 @@ import { isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
-import { areSame } from '../verdict/effects.ts';
 import type { Schedule } from '../verdict/finding.ts';
 import { judgeRace } from '../verdict/judge-race.ts';
 import type { SerialOutcomes } from '../verdict/judge-race.ts';
 import { conflicts, footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
-import { failsAlone } from './probe.ts';
+import { failsAlone, isErratic } from './probe.ts';
 import type { ProbeEnd, ProbeRun } from './probe.ts';
 
 const otherThan = (name: ActorName): ActorName => (name === 'A' ? 'B' : 'A');
@@ -21,7 +20,7 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   const B = isSelf ? mirrored(A) : await run.sequence('B');
   if (!isSuccess(B.statuses.B)) return failsAlone(run.subject('B'), B.statuses.B);
   const AB = await run.sequence('A', 'B');
-  const serial: SerialOutcomes = { A, B, AB, BA: isSelf ? mirrored(AB) : await run.sequence('B', 'A') };
+  let serial: SerialOutcomes = { A, B, AB, BA: isSelf ? mirrored(AB) : await run.sequence('B', 'A') };
 
   let hasLearnt = false;
   let needsTwoInstances = false;
@@ -31,19 +30,16 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
     if (!hasLearnt && judgeRace(run, outcome, serial, schedule) !== null) {
       hasLearnt = true;
       for (const order of isSelf ? (['AB'] as const) : (['AB', 'BA'] as const)) {
-        const again = await run.repeat(() =>
-          order === 'AB' ? run.sequence('A', 'B') : run.sequence('B', 'A'),
-        );
-        run.learn(serial[order], again);
-        if (!areSame(run.effects(serial[order]), run.effects(again)))
-          return { skipped: `${run.subject('A').route} has other effects each time` };
+        const again = await run.confirmed(serial[order], order === 'AB' ? ['A', 'B'] : ['B', 'A']);
+        if (again === null) return isErratic(run.subject('A'));
+        serial = { ...serial, [order]: again, ...(isSelf && { BA: mirrored(again) }) };
       }
     }
     const doubt = judgeRace(run, outcome, serial, schedule);
     if (doubt === null || run.isKnown(doubt)) continue;
     // A request that was refused in both orders has values that are not learnt yet.
     for (const name of (['A', 'B'] as const).filter((each) => !isSuccess(outcome.statuses[otherThan(each)])))
-      run.learn(serial[name], await run.repeat(() => run.sequence(name)));
+      serial = { ...serial, [name]: (await run.confirmed(serial[name], [name])) ?? serial[name] };
     const again = await run.repeat(() => interleave(run, schedule), true);
     run.learn(outcome, again);
     const finding = judgeRace(run, again, serial, schedule);

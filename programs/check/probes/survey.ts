@@ -4,6 +4,7 @@ import type { Lab } from '../lab/lab.ts';
 import { Trial } from '../lab/trial.ts';
 import type { Timing } from '../lab/trial.ts';
 import { isIgnored } from '../verdict/effects.ts';
+import { isLogTable } from '../verdict/harm.ts';
 import { footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
 
@@ -48,7 +49,7 @@ export async function survey(
   const counts = ({ table }: { readonly table: string }): boolean => !isIgnored(ignore, table);
   const changes = outcome.changes.filter(counts);
   // A job that a queue runs is not attributed to the request, and shows only in the data.
-  const isDelayed = lab.stores.changes(early, trial.state).some(counts);
+  const isDelayed = lab.stores.changes(early, trial.state).some((change) => counts(change) && !isLogTable(change.table));
   const { reads, writes } = footprintOf(outcome.calls, changes);
   return {
     status: actor.status ?? 0,

@@ -106,7 +106,7 @@ export function shownCalls(
     1;
   return fewer.map(({ by, text, stack, event, fault, wasBlocked, isError, result }) => ({
     by,
-    text: shortStatements([text]),
+    text: shortStatements([compact(text)]),
     source: stack.find((line) => !isWrapper(line)) ?? stack[0] ?? null,
     event,
     remark:
@@ -120,10 +120,15 @@ export function shownCalls(
   }));
 }
 
+/** A statement without what ORMs make long: qualified columns of its only table, and whole UUIDs. */
+function compact(text: string): string {
+  const short = text.replace(/\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{8}([\da-f]{4})\b/gi, '…$1');
+  const qualifier = /\bjoin\b/i.test(text) ? /"\w+"\.(?="\w+"\."\w+")/g : /(?:"\w+"\.)+(?=")/g;
+  return short.replace(qualifier, '');
+}
+
 /** The id of a crash, which is the same for all requests that it strikes. */
 export function crashId(crash: string): string {
-  return `crash (${crash
-    .replace(/:\d+:\d+$/, '')
-    .replace(/\b\w*\d\w*/g, 'N')
-    .slice(0, MAX_ERROR_LENGTH)})`;
+  const cause = crash.replace(/, after logging .*|:\d+:\d+$/s, '').replace(/(?<!exit code )\b\w*\d\w*/g, 'N');
+  return `crash (${cause.slice(0, MAX_ERROR_LENGTH)})`;
 }
