@@ -36,7 +36,8 @@ export function readAcceptFile(file: string, directory: string): Accepted {
     throw fault(`${key} must be a list of strings; put quotes around one that contains ': '`);
   };
   const { prefix = null } = values;
-  if (prefix !== null && (typeof prefix !== 'string' || !/^(?:\/[\w.~-]+)+$/.test(prefix))) throw fault('prefix must be a path such as /api/v2');
+  if (prefix !== null && (typeof prefix !== 'string' || !/^(?:\/[\w.~-]+)+$/.test(prefix)))
+    throw fault('prefix must be a path such as /api/v2');
   return { accept: listOf('accept'), ignore: listOf('ignore'), prefix };
 }
 

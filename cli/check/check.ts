@@ -73,7 +73,10 @@ export async function check(request: CheckRequest, show: Show, host: Host): Prom
       { position: { file: path } },
     );
   const { tests } = request;
-  const source: Source = tests.length === 0 ? sourceOf(loaded, host) : { source: 'tests', recording: await recordTests(tests, loaded, show, host) };
+  const source: Source =
+    tests.length === 0
+      ? sourceOf(loaded, host)
+      : { source: 'tests', recording: await recordTests(tests, loaded, show, host) };
   const found = await interruptible(host, (interrupt) =>
     searched(request, { loaded, accepted, ...source }, host, interrupt),
   );

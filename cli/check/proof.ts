@@ -49,6 +49,9 @@ export async function prove(
   });
   const finding = proofs.get(loaded.system) ?? null;
   if (finding === null) return null;
-  const calls = finding.calls.map((call) => ({ ...call, source: call.source && relative(host.directory, call.source) }));
+  const calls = finding.calls.map((call) => ({
+    ...call,
+    source: call.source && relative(host.directory, call.source),
+  }));
   return { finding: { ...finding, calls }, files: report.files };
 }

@@ -77,10 +77,12 @@ export function findingLines(finding: ReportedFinding | ProvenFinding, paint: Pa
 }
 
 function requestText({ request: { method, path, body } }: Subject): string {
+  const text = Buffer.from(body, 'latin1').toString();
+  const query = /"query":\s*"((?:mutation|query)\b(?:[^"\\]|\\.){0,300})/.exec(text)?.[1];
   const isBinary = /[\u0000-\u0008]/.test(body);
   const content = isBinary
     ? `(${counted(body.length, 'byte')})`
-    : shortContent(Buffer.from(body, 'latin1').toString());
+    : shortContent(query?.replace(/\\n/g, ' ').replace(/\\"/g, '"') ?? text);
   return `${method} ${path.length > MAX_PATH_LENGTH ? `${path.slice(0, MAX_PATH_LENGTH)}…` : path} ${content}`.trim();
 }
 

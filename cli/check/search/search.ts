@@ -1,6 +1,12 @@
 import { formatStatus } from '../../../programs/check/flow/step.ts';
 import type { Step } from '../../../programs/check/flow/step.ts';
-import { PRIORITY, examplesOf, kindsOf, neverSuccessful, planProbes } from '../../../programs/check/plan/plan-probes.ts';
+import {
+  PRIORITY,
+  examplesOf,
+  kindsOf,
+  neverSuccessful,
+  planProbes,
+} from '../../../programs/check/plan/plan-probes.ts';
 import type {
   Example,
   PlannedProbe,
@@ -171,7 +177,10 @@ export class Search {
 
   /** Tests often mount the routes without the prefix that the started service has. */
   private async withPrefix(steps: readonly Step[]): Promise<readonly Step[]> {
-    const prefixed = (step: Step, prefix: string): Step => ({ ...step, request: { ...step.request, path: prefix + step.request.path } });
+    const prefixed = (step: Step, prefix: string): Step => ({
+      ...step,
+      request: { ...step.request, path: prefix + step.request.path },
+    });
     const { prefix: stated } = this.setting.accepted;
     if (!this.isRecorded) return steps;
     if (stated !== null) return steps.map((step) => prefixed(step, stated));

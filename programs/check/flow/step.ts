@@ -40,9 +40,13 @@ export function statusOf(status: number, body: string): number {
   if (status !== 200 || !/"(?:errors|success|ok|__typename)"/.test(body)) return status;
   try {
     const { errors, success, ok, data } = Object(JSON.parse(body)) as Readonly<Record<string, unknown>>;
-    const types = Object.values(Object(data) as object).map((result) => (result as { __typename?: unknown } | null)?.__typename);
+    const types = Object.values(Object(data) as object).map(
+      (result) => (result as { __typename?: unknown } | null)?.__typename,
+    );
     const hasErrorType = types.some((type) => typeof type === 'string' && type.endsWith('Error'));
-    return (Array.isArray(errors) && errors.length > 0) || hasErrorType || success === false || ok === false ? OK_WITH_ERRORS : status;
+    return (Array.isArray(errors) && errors.length > 0) || hasErrorType || success === false || ok === false
+      ? OK_WITH_ERRORS
+      : status;
   } catch {
     return status;
   }

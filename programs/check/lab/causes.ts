@@ -70,12 +70,18 @@ function ownLines(places: SourceLocations): readonly string[] {
   Error.prepareStackTrace = (_error, frames) =>
     frames
       .filter((frame) => frame.getFileName()?.includes('node_modules') === false)
-      .reduce((stack, frame) => `${stack}\n    at ${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`, UNMAPPED);
+      .reduce(
+        (stack, frame) =>
+          `${stack}\n    at ${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`,
+        UNMAPPED,
+      );
   try {
     const error = new Error('called here');
     places.restore(error);
     const { stack = UNMAPPED } = error;
-    return stack.startsWith(UNMAPPED) ? [] : Array.from(stack.matchAll(/^ +at (.*):\d+$/gm), ([, line = '']) => line);
+    return stack.startsWith(UNMAPPED)
+      ? []
+      : Array.from(stack.matchAll(/^ +at (.*):\d+$/gm), ([, line = '']) => line);
   } finally {
     Error.prepareStackTrace = format;
     Error.stackTraceLimit = limit;

@@ -15,6 +15,9 @@ const MAX_START_WORK = 10 * SECOND;
 /** A background job may hold a lock for a moment. */
 const LOCK_RETRIES = [20, 100, 500].map((ms) => ms * MILLISECOND);
 
+/** A restart takes as long as hundreds of experiments. */
+const MAX_FUTILE_RESTARTS = 2;
+
 /** One world in which experiments run. Its asynchronous functions are for the script on the `check` node. */
 export class Lab {
   readonly services = new Services();
@@ -29,6 +32,7 @@ export class Lab {
   /** Whether the script has ended: then nothing else happens in the world. */
   isOver = false;
   private readonly programs = new Map<NodeIndex, RunningProgram>();
+  private futileRestarts = 0;
   private ownScheduler: Scheduler | null = null;
 
   constructor() {
@@ -93,6 +97,24 @@ export class Lab {
   async restart(): Promise<void> {
     await this.services.killAll(this.scheduler);
     await this.ready();
+  }
+
+  /**
+   * Runs a request that is known to succeed in a state. If it fails, the service may remember other data, such as settings that it has
+   * read at its start: it is restarted on this state, and the request runs again.
+   */
+  async despiteCaches<T>(
+    state: Snapshot,
+    attempt: () => Promise<T>,
+    isAsExpected: (result: T) => boolean,
+  ): Promise<T> {
+    const first = await attempt();
+    if (isAsExpected(first) || this.futileRestarts >= MAX_FUTILE_RESTARTS) return first;
+    await this.restore(state);
+    await this.restart();
+    const second = await attempt();
+    if (!isAsExpected(second)) this.futileRestarts += 1;
+    return second;
   }
 
   /** @throws {LabError} if the data cannot be read */

@@ -72,9 +72,15 @@ export function kindsOf(examples: readonly Example[]): readonly RequestKind[] {
 
 /** The requests that may change data, and whose route has never succeeded. An invalid id does not make a route of its own. */
 export function neverSuccessful(examples: readonly Example[]): readonly Example[] {
-  const served = [...new Set(examples.filter(({ status }) => isSuccess(status)).map(({ route }) => route))].map(segmentsOf);
+  const served = [
+    ...new Set(examples.filter(({ status }) => isSuccess(status)).map(({ route }) => route)),
+  ].map(segmentsOf);
   const isServed = (segments: readonly string[]): boolean =>
-    served.some((each) => each.length === segments.length && each.every((segment, at) => segment === PARAMETER || segment === segments[at]));
+    served.some(
+      (each) =>
+        each.length === segments.length &&
+        each.every((segment, at) => segment === PARAMETER || segment === segments[at]),
+    );
   return examples.filter(({ route }) => !READ.test(route) && !isServed(segmentsOf(route)));
 }
 
@@ -184,7 +190,10 @@ function pairingsOf(one: RequestKind, other: RequestKind): readonly Pairing[] {
       const variant = retargeted(subject, target);
       return variant === null ? [] : [{ state: target, subjects: [target, variant] }];
     };
-    const asRecorded = [earlier, later].map((state): Pairing => ({ state, subjects: [earlier, later] }));
+    const asRecorded: Pairing[] = [
+      { state: earlier, subjects: [earlier, later] },
+      { state: later, subjects: [later, earlier] },
+    ];
     return [...aimed(earlier, later), ...aimed(later, earlier), ...asRecorded];
   });
 }

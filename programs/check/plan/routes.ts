@@ -24,7 +24,11 @@ export class Routes {
     const tables = Object.values(before).flatMap((each) => Object.values(each));
     const segments = segmentsOf(request.path).map((segment, at, all) => {
       const value = decoded(segment);
-      const isKey = at > 1 && !PREFIX.test(value) && !PREFIX.test(all[at - 1] ?? '') && tables.some((text) => this.keysIn(text).has(value));
+      const isKey =
+        at > 1 &&
+        !PREFIX.test(value) &&
+        !PREFIX.test(all[at - 1] ?? '') &&
+        tables.some((text) => this.keysIn(text).has(value));
       return LOOKS_GENERATED.test(value) || isKey ? PARAMETER : segment;
     });
     return `${request.method} ${segments.join('/')}${operationOf(request)}`;

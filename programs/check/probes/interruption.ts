@@ -24,7 +24,7 @@ interface Planned {
 /** Breaks the connection at each call of a request, or kills the service after each commit, and then retries the request. */
 export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
   const subject = run.subject('A');
-  const alone = await run.sequence('A');
+  const alone = await run.alone('A');
   if (!isSuccess(alone.statuses.A)) return failsAlone(subject, alone.statuses.A);
   const once = await run.confirmed(alone, ['A']);
   const twice = once === null ? null : await run.confirmed(await run.sequence('A', 'B'), ['A', 'B'], true);

@@ -1,5 +1,5 @@
 import { SECOND } from '../../../sim/index.ts';
-import { formatStatus } from '../flow/step.ts';
+import { formatStatus, isSuccess } from '../flow/step.ts';
 import type { Snapshot, StepRequest } from '../flow/step.ts';
 import type { ActorName } from '../lab/actor.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -104,6 +104,13 @@ export class ProbeRun {
     if (outcome.statuses[names[0] ?? 'A'] !== TOO_MANY_REQUESTS) return outcome;
     await this.lab.scheduler.sleep(RATE_LIMIT_WINDOW);
     return run();
+  }
+
+  /** Sends one request on its own. `A` was recorded in this state; `B` may well fail in it, unless a finding says otherwise. */
+  alone(name: ActorName): Promise<Outcome> {
+    const isExpected = ({ statuses }: Outcome): boolean =>
+      isSuccess(statuses[name]) || (name === 'B' && this.probe.first === undefined);
+    return this.lab.despiteCaches(this.probe.state, () => this.sequence(name), isExpected);
   }
 
   /** Runs an experiment again. `isLast`: its calls may be shown. */

@@ -10,21 +10,26 @@ import type { Footprint } from './footprint.ts';
 import { failsAlone, isErratic } from './probe.ts';
 import type { ProbeEnd, ProbeRun } from './probe.ts';
 
+/** Once two requests have a major race, further interleavings mostly show the same, and the search has better things to try. */
+const SCHEDULES_AFTER_FINDING = 4;
+
 const otherThan = (name: ActorName): ActorName => (name === 'A' ? 'B' : 'A');
 
 /** Runs two requests in each interleaving with one pause that can matter, and compares the outcomes with the serial orders. */
 export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   const isSelf = run.probe.subjects[1] === undefined;
-  const A = await run.sequence('A');
+  const A = await run.alone('A');
   if (!isSuccess(A.statuses.A)) return failsAlone(run.subject('A'), A.statuses.A);
-  const B = isSelf ? mirrored(A) : await run.sequence('B');
+  const B = isSelf ? mirrored(A) : await run.alone('B');
   if (!isSuccess(B.statuses.B)) return failsAlone(run.subject('B'), B.statuses.B);
   const AB = await run.sequence('A', 'B');
   let serial: SerialOutcomes = { A, B, AB, BA: isSelf ? mirrored(AB) : await run.sequence('B', 'A') };
 
   let hasLearnt = false;
   let needsTwoInstances = false;
+  let left = Infinity;
   for (const schedule of schedulesOf(run, serial, isSelf)) {
+    if ((left -= 1) < 0) break;
     const outcome = await interleave(run, schedule);
     needsTwoInstances ||= outcome.wasSerialized;
     if (!hasLearnt && judgeRace(run, outcome, serial, schedule) !== null) {
@@ -36,6 +41,8 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
       }
     }
     const doubt = judgeRace(run, outcome, serial, schedule);
+    if (doubt !== null && doubt.harm > 0 && run.isKnown(doubt) && run.probe.first === undefined)
+      left = Math.min(left, SCHEDULES_AFTER_FINDING);
     if (doubt === null || run.isKnown(doubt)) continue;
     // A request that was refused in both orders has values that are not learnt yet.
     for (const name of (['A', 'B'] as const).filter((each) => !isSuccess(outcome.statuses[otherThan(each)])))
@@ -75,15 +82,21 @@ function schedulesOf(run: ProbeRun, serial: SerialOutcomes, isSelf: boolean): re
   return [...all.filter(isFirst), ...all.filter((each) => !isFirst(each))];
 }
 
-/** A later pause is something new only if the call before it matters to the other request. */
+/**
+ * A later pause is something new only if the call before it matters to the other request. Pauses right before a write come first: they
+ * make everything stale that the request has read.
+ */
 function pausesIn(calls: readonly Call[], other: Footprint): readonly Call[] {
-  return calls.filter((call, at) => {
-    const next = calls[at + 1];
-    if (next === undefined) return false;
+  const matters = (call: Call): boolean => conflicts(call, other).length > 0 || isCommit(call);
+  const pauses = calls.flatMap((call, at) => {
+    const later = calls.slice(at + 1);
+    const [next] = later;
     // On a shared connection, the other request can only get in between if it catches up before the read.
-    const precedesSharedRead = next.server === 'redis' && conflicts(next, other).length > 0;
-    return conflicts(call, other).length > 0 || isCommit(call) || precedesSharedRead;
+    const precedesSharedRead = next?.server === 'redis' && conflicts(next, other).length > 0;
+    if (next === undefined || !(matters(call) || precedesSharedRead)) return [];
+    return [{ call, precedesWrite: (later.find(matters)?.writes.length ?? 0) > 0 }];
   });
+  return pauses.sort((a, b) => Number(b.precedesWrite) - Number(a.precedesWrite)).map(({ call }) => call);
 }
 
 async function interleave(

@@ -30,7 +30,20 @@ const MAX_BODY_LENGTH = 120;
 const IDLE_TIME = 31 * SECOND;
 
 /** Replays one request in its state. */
-export async function survey(
+export function survey(
+  lab: Lab,
+  step: Pick<Step, 'request' | 'before' | 'status'>,
+  ignore: readonly string[],
+): Promise<Survey> {
+  // A 404 is more likely a missing prefix, and a 401 another secret.
+  return lab.despiteCaches(
+    step.before,
+    () => replayed(lab, step, ignore),
+    ({ status }) => [step.status, 401, 404].includes(status),
+  );
+}
+
+async function replayed(
   lab: Lab,
   { request, before }: Pick<Step, 'request' | 'before'>,
   ignore: readonly string[],
@@ -49,7 +62,9 @@ export async function survey(
   const counts = ({ table }: { readonly table: string }): boolean => !isIgnored(ignore, table);
   const changes = outcome.changes.filter(counts);
   // A job that a queue runs is not attributed to the request, and shows only in the data.
-  const isDelayed = lab.stores.changes(early, trial.state).some((change) => counts(change) && !isLogTable(change.table));
+  const isDelayed = lab.stores
+    .changes(early, trial.state)
+    .some((change) => counts(change) && !isLogTable(change.table));
   const { reads, writes } = footprintOf(outcome.calls, changes);
   return {
     status: actor.status ?? 0,

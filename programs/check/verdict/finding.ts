@@ -92,14 +92,24 @@ export function shownCalls(
   const shown = calls.filter(
     (call) => isWanted(call) || isRemarkable(call) || /^(?:commit|rollback)\b/i.test(call.text),
   );
-  // Of too many, the reads are left out that the same request repeats.
-  const isRepeatedRead = (call: Call, at: number): boolean =>
-    call.writes.length === 0 &&
-    call.reads.length > 0 &&
-    !isRemarkable(call) &&
-    shown.slice(0, at).some(({ by, reads }) => by === call.by && String(reads) === String(call.reads));
-  const fewer =
-    shown.length > MAX_SHOWN_CALLS ? shown.filter((call, at) => !isRepeatedRead(call, at)) : shown;
+  // Of too many, the reads after a request's first write are left out, and then those of a table that it has read already.
+  const without = (
+    list: readonly Call[],
+    isEarlier: (earlier: Call, read: Call) => boolean,
+  ): readonly Call[] =>
+    list.length <= MAX_SHOWN_CALLS
+      ? list
+      : list.filter(
+          (call, at) =>
+            call.writes.length > 0 ||
+            call.reads.length === 0 ||
+            isRemarkable(call) ||
+            !list.slice(0, at).some((earlier) => earlier.by === call.by && isEarlier(earlier, call)),
+        );
+  const fewer = without(
+    without(shown, ({ writes }) => writes.length > 0),
+    (earlier, { reads }) => earlier.reads.some((table) => reads.includes(table)),
+  );
   // A line through which different statements pass is in a wrapper around the driver.
   const isWrapper = (line: string): boolean =>
     new Set([...calls, ...others].flatMap(({ stack, shape }) => (stack.includes(line) ? [shape] : []))).size >
