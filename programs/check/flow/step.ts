@@ -32,6 +32,8 @@ export interface Step {
 
 /** The status of a request without a response, after a timeout. 0: its connection was closed. */
 export const NO_RESPONSE = -1;
+/** The status of a rate limit. */
+export const TOO_MANY_REQUESTS = 429;
 /** The status of a 200 whose body reports a failure. */
 export const OK_WITH_ERRORS = 1200;
 

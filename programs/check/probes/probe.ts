@@ -1,5 +1,5 @@
 import { SECOND } from '../../../sim/index.ts';
-import { formatStatus, isSuccess } from '../flow/step.ts';
+import { TOO_MANY_REQUESTS, formatStatus, isSuccess } from '../flow/step.ts';
 import type { Snapshot, StepRequest } from '../flow/step.ts';
 import type { ActorName } from '../lab/actor.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -57,7 +57,6 @@ export interface ProbeEnd {
 const REPEAT_DELAY = 1.1 * SECOND;
 const MAX_REPEATS = 3;
 const RATE_LIMIT_WINDOW = 61 * SECOND;
-const TOO_MANY_REQUESTS = 429;
 
 /** Runs the experiments of one probe, and learns generated values from their repetition. */
 export class ProbeRun {

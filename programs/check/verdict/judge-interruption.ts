@@ -1,4 +1,4 @@
-import { NO_RESPONSE, isSuccess } from '../flow/step.ts';
+import { NO_RESPONSE, TOO_MANY_REQUESTS, isSuccess } from '../flow/step.ts';
 import type { CallFault } from '../lab/actor.ts';
 import type { Outcome } from '../lab/trial.ts';
 import type { ProbeRun } from '../probes/probe.ts';
@@ -82,8 +82,10 @@ export function judgeInterruption(
 
   const [seen, done] = [run.effects(outcome), run.effects(once)];
   const isRetryServed = isSuccess(retried?.statuses.B);
-  if (seen.size === 0 && retried !== null && !isRetryServed && retried.statuses.B !== 429)
-    return [...found, unavailable('no-recovery')];
+  const retryStatus = retried?.statuses.B ?? 200;
+  // A change in an ignored table may be why the retry is refused.
+  const isRefusedInVain = outcome.changes.length === 0 && !isSuccess(retryStatus) && retryStatus !== TOO_MANY_REQUESTS;
+  if (isRefusedInVain || (seen.size === 0 && retryStatus <= 0)) return [...found, unavailable('no-recovery')];
   if (areSame(seen, done) || (seen.size === 0 && retried !== null) || times > 1) return found;
 
   const after = retried === null ? seen : run.effects(retried);
@@ -93,14 +95,14 @@ export function judgeInterruption(
   const major = significant(all).filter(({ expires }) => !expires);
   const shown = major.length > 0 ? major : all;
   const isOnlyMail = major.every(({ data }) => data === 'mail');
+  // A client of Redis sends a command again if its reply is lost, by default.
+  const isResent = retried === null && fault.kind === 'break-after' && major.every(({ data }) => data === 'redis');
   const isMinor =
     isHealed ||
-    (retried === null
+    isResent ||
+    (retried === null || isRetryServed
       ? isOnlyMail || areLeftovers(major)
-      : isRetryServed
-        ? areLeftovers(major)
-        : (isOnlyMail && fault.kind !== 'break-before') ||
-          [...seen.values()].every(({ table }) => holdsOneTimeSecrets(table)));
+      : (isOnlyMail && fault.kind !== 'break-before') || [...seen.values()].every(({ table }) => holdsOneTimeSecrets(table)));
   const harm = isMinor
     ? HARM.minor
     : harmOf(major, retried === null ? HARM.confirmedIncomplete : HARM.halfDone);
