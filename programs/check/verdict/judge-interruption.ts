@@ -84,7 +84,8 @@ export function judgeInterruption(
   const isRetryServed = isSuccess(retried?.statuses.B);
   const retryStatus = retried?.statuses.B ?? 200;
   // A change in an ignored table may be why the retry is refused.
-  const isRefusedInVain = outcome.changes.length === 0 && !isSuccess(retryStatus) && retryStatus !== TOO_MANY_REQUESTS;
+  const isRefusedInVain =
+    outcome.changes.length === 0 && !isSuccess(retryStatus) && retryStatus !== TOO_MANY_REQUESTS;
   if (isRefusedInVain || (seen.size === 0 && retryStatus <= 0)) return [...found, unavailable('no-recovery')];
   if (areSame(seen, done) || (seen.size === 0 && retried !== null) || times > 1) return found;
 
@@ -96,13 +97,15 @@ export function judgeInterruption(
   const shown = major.length > 0 ? major : all;
   const isOnlyMail = major.every(({ data }) => data === 'mail');
   // A client of Redis sends a command again if its reply is lost, by default.
-  const isResent = retried === null && fault.kind === 'break-after' && major.every(({ data }) => data === 'redis');
+  const isResent =
+    retried === null && fault.kind === 'break-after' && major.every(({ data }) => data === 'redis');
   const isMinor =
     isHealed ||
     isResent ||
     (retried === null || isRetryServed
       ? isOnlyMail || areLeftovers(major)
-      : (isOnlyMail && fault.kind !== 'break-before') || [...seen.values()].every(({ table }) => holdsOneTimeSecrets(table)));
+      : (isOnlyMail && fault.kind !== 'break-before') ||
+        [...seen.values()].every(({ table }) => holdsOneTimeSecrets(table)));
   const harm = isMinor
     ? HARM.minor
     : harmOf(major, retried === null ? HARM.confirmedIncomplete : HARM.halfDone);
