@@ -154,7 +154,7 @@ function ownCopy(module: object): object {
 
 /** The modules of which all programs get the same object. */
 const SHARED =
-  /^(?:buffer|events|path|perf_hooks|querystring|readline|stream|string_decoder|timers\/promises|url|v8)(?:\/|$)/;
+  /^(?:buffer|events|path|perf_hooks|punycode|querystring|readline|stream|string_decoder|timers\/promises|url|util\/types|v8)(?:\/|$)/;
 
 const PACKAGES: ReadonlySet<string> = new Set([
   ...ADDON_FINDERS,

@@ -159,6 +159,20 @@ function formsOfGlobals(own: readonly string[]): readonly GlobalForm[] {
     });
 }
 
+/** Built-in objects that no global names directly, and that polyfills change. */
+function nestedBuiltins(): readonly unknown[] {
+  const iterator: unknown = Object.getPrototypeOf([].values());
+  const generator = Object.getPrototypeOf(function* () {}) as object;
+  const asyncGenerator = Object.getPrototypeOf(async function* () {}) as object;
+  const generated = [generator, asyncGenerator].map((each): unknown => Reflect.get(each, 'prototype'));
+  const { DateTimeFormat, NumberFormat } = Intl;
+  const iterators = [iterator, ...generated].flatMap((each): unknown[] => [
+    each,
+    Object.getPrototypeOf(each),
+  ]);
+  return [...iterators, DateTimeFormat, NumberFormat, webCrypto.subtle];
+}
+
 /** `globalThis`, for one start of a program. `changed`: told when the program gives one of them another value. */
 export function globalObject(process: unknown, console: object, changed: (name: string) => void): object {
   const global = {};
@@ -174,7 +188,10 @@ export function globalObject(process: unknown, console: object, changed: (name: 
   };
   if (forms === undefined) {
     forms = formsOfGlobals(Object.keys(own));
-    watchInEveryRun(forms.flatMap(({ name, value }) => (name in own ? [] : [value])));
+    watchInEveryRun([
+      ...forms.flatMap(({ name, value }) => (name in own ? [] : [value])),
+      ...nestedBuiltins(),
+    ]);
   }
   for (const { name, value, form } of forms)
     Object.defineProperty(

@@ -13,6 +13,8 @@ import type { LogNote } from './console.ts';
 import { processReport } from './process-report.ts';
 import { emptyInput, itself, processCalls } from './process-calls.ts';
 
+const VERSIONS = Object.getOwnPropertyDescriptors(process.versions);
+
 /** The loader compiles TypeScript in every version of Node. */
 const FEATURES = { ...process.features, typescript: 'transform' };
 
@@ -209,7 +211,7 @@ export function processOf(
       platform: 'linux',
       arch: 'x64',
       version: process.version,
-      versions: process.versions,
+      versions: Object.defineProperties({}, VERSIONS) as typeof process.versions,
       release: process.release,
       features: FEATURES,
       config: CONFIG,

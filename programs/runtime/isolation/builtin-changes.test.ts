@@ -12,6 +12,9 @@ const CHANGES: Readonly<Record<string, readonly [change: string, probe: string]>
   defined: ["Object.defineProperty(String.prototype, 'added', { get: () => 1 })", "''.added"],
   replaced: ['Number.isSafeInteger = () => 1', "Number.isSafeInteger('a')"],
   assigned: ['Object.assign(BigInt.prototype, { added: 1 })', '1n.added'],
+  function: ['Function.prototype.added = 1', '(() => {}).added'],
+  intl: ['Intl.NumberFormat.added = 1', 'Intl.NumberFormat.added'],
+  versions: ['process.versions.added = 1', 'process.versions.added'],
   global: ['globalThis.added = 1', "typeof added === 'number'"],
   implicit: ['implicit = 1', "typeof implicit === 'number'"],
   limit: ['Error.stackTraceLimit = 77', 'Error.stackTraceLimit === 77'],
@@ -25,6 +28,8 @@ const OF_NODE: typeof CHANGES = {
     "require('node:events').defaultMaxListeners = 3",
     "require('node:events').defaultMaxListeners === 3",
   ],
+  status: ["require('node:http').STATUS_CODES[599] = 'a'", "require('node:http').STATUS_CODES[599]"],
+  iterator: ['Object.getPrototypeOf([].values()).added = 1', '[].values().added'],
   path: ["require('node:path').added = 1", "require('node:path').added"],
 };
 

@@ -100,12 +100,14 @@ export function expectBuiltinChanges(): void {
   run?.expect();
 }
 
+/** The exports of Node's modules that libraries add to: classes, tables, and two functions with settings. */
+const SHARED_EXPORT = /^[A-Z][a-z]|^URL|^(?:STATUS_CODES|METHODS|constants|types|inspect|promisify)$/;
+
 /** A program has loaded a module of Node. `isShared`: whether all get this very object, and not only its classes. */
 export function watchModule(module: object, isShared: boolean): void {
   if (isShared) run?.objects.watch(module);
   for (const name of Object.keys(module))
-    if (/^[A-Z][a-z]|^URL/.test(name))
-      run?.objects.watch(Reflect.getOwnPropertyDescriptor(module, name)?.value);
+    if (SHARED_EXPORT.test(name)) run?.objects.watch(Reflect.getOwnPropertyDescriptor(module, name)?.value);
 }
 
 /** The run is over: the built-in objects and the real global object are as they were before it. */

@@ -104,7 +104,8 @@ export class SharedObjects {
     this.snapshots.set(value, new Snapshot(value));
     if (typeof value !== 'function') return;
     let prototype: unknown = Reflect.get(value, 'prototype');
-    for (; typeof prototype === 'object' && prototype !== null; prototype = Object.getPrototypeOf(prototype))
+    // `Function.prototype` is a function.
+    for (; Object(prototype) === prototype; prototype = Object.getPrototypeOf(prototype))
       this.watch(prototype);
   }
 

@@ -1,5 +1,15 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { threadId } from 'node:worker_threads';
 import { allGlobalNames } from './global-names.ts';
@@ -7,6 +17,10 @@ import type { TransformedModule } from './transformed-module.ts';
 
 /** The entries of another version of Lockstep or Node are deleted once none has been added for so long. */
 const MAX_AGE_MS = 7 * 24 * 3600 * 1000;
+
+/** Most files need no rewriting. Their short entries are lines of one file, which is quicker to read than thousands. */
+const SHORT_ENTRIES = 'short-entries';
+const MAX_SHORT_CHARS = 1000;
 
 /** A hash for cache keys and digests, in hexadecimal. */
 export function sha1(text: string): string {
@@ -31,6 +45,8 @@ export class TransformCache {
   private readonly parent: string;
   private readonly folder: string;
   private isPrepared = false;
+  /** JSON by key. Null: not read yet. */
+  private shortEntries: ReadonlyMap<string, string> | null = null;
 
   /** `packageFolder`: a `node_modules` of the project. */
   constructor(packageFolder: string) {
@@ -40,7 +56,10 @@ export class TransformCache {
 
   get(key: string): TransformedModule | null {
     try {
-      return JSON.parse(readFileSync(join(this.folder, key), 'utf8')) as TransformedModule;
+      this.shortEntries ??= this.readShortEntries();
+      return JSON.parse(
+        this.shortEntries.get(key) ?? readFileSync(join(this.folder, key), 'utf8'),
+      ) as TransformedModule;
     } catch {
       return null;
     }
@@ -49,13 +68,27 @@ export class TransformCache {
   set(key: string, module: TransformedModule): void {
     try {
       if (!this.isPrepared) this.prepare();
+      const json = JSON.stringify(module);
+      if (json.length <= MAX_SHORT_CHARS) {
+        // A line that is cut short is no valid JSON, and does not spoil the next.
+        appendFileSync(join(this.folder, SHORT_ENTRIES), `\n${key} ${json}`);
+        return;
+      }
       // Other threads and processes must never read half an entry.
       const partial = join(this.folder, `${key}.${process.pid}.${threadId}`);
-      writeFileSync(partial, JSON.stringify(module));
+      writeFileSync(partial, json);
       renameSync(partial, join(this.folder, key));
     } catch {
       // The folder is read-only, or the disk is full.
     }
+  }
+
+  private readShortEntries(): ReadonlyMap<string, string> {
+    const file = join(this.folder, SHORT_ENTRIES);
+    const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
+    return new Map(
+      lines.map((line) => [line.slice(0, line.indexOf(' ')), line.slice(line.indexOf(' ') + 1)]),
+    );
   }
 
   private prepare(): void {
