@@ -18,8 +18,8 @@ const appWith = (own: string, packaged = ''): string =>
 
 it('a command that a package runs synchronously is not installed, and the report says so', async () => {
   const app = appWith(
-    "try { commands.execSync('git rev-parse HEAD') } catch (error) { console.log(error.message) }",
-    `console.log(commands.spawnSync('/bin/ffmpeg', ['-version']).error.code);
+    "try { commands.execSync('git rev-parse HEAD') } catch (error) { console.log(error.message) } commands.spawnSync('gs', ['--version'])",
+    `console.log(commands.spawnSync('/bin/ffmpeg', ['in.mp4']).error.code);
      try { commands.execFileSync('tput', ['cols']) } catch (error) { console.log(error.message) }`,
   );
   expect(await logsOf(app)).toEqual(['ENOENT', 'spawnSync tput ENOENT', 'spawnSync /bin/sh ENOENT']);
@@ -31,6 +31,7 @@ it('a command that a package runs synchronously is not installed, and the report
   await runToEnd(world);
   expect(observer.findings(world.result()).findings).toMatchObject([
     { kind: 'command-missing', text: 'app did not find the command ffmpeg (run by @a/tool)' },
+    { kind: 'command-missing', text: 'app did not find the command gs' },
   ]);
 });
 

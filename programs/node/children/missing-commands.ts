@@ -2,10 +2,10 @@ import { posix } from 'node:path';
 import { program } from '../../runtime/current.ts';
 import { callingPackage, unsupported } from '../unsupported/unsupported.ts';
 
-/** A trace note: a package has tried to run a command that the simulated machine does not have. */
+/** A trace note: a program has tried to run a command that the simulated machine does not have. */
 export interface CommandNote {
   readonly kind: 'command-missing';
-  /** The command, and the package that has run it. */
+  /** The command, with the package that has run it, if any. */
   readonly command: string;
 }
 
@@ -16,21 +16,29 @@ export const AS_NODE =
 /** Commands that only ask about the terminal, the machine or the checkout. Their callers expect that they may be missing. */
 const PROBE = /^(?:tput|resize|stty|ldd|getconf|uname|sysctl|which|git (?:rev-parse|describe))(?: |$)/;
 
+/** How programs ask whether an optional tool is installed. */
+const VERSION_QUERY = /^\S+ -{0,2}version$/;
+
 type Call = (command: unknown, args?: unknown) => unknown;
 
 /**
  * A synchronous function of `child_process`. Packages call these to probe their surroundings and have a fallback, so for them the command
- * is not installed, as in a minimal container. Any other call is refused.
+ * is not installed, as in a minimal container. The same goes for a version query. Any other call is refused.
  */
 function notInstalled(api: string, fail: (file: string, args: readonly string[]) => unknown): Call {
   const call: Call = (command, given) => {
     const args = Array.isArray(given) ? given.map(String) : [];
     const [file = '', ...rest] = String(command).trim().split(/\s+/);
     const name = posix.basename(file);
-    if (!PROBE.test([name, ...rest, ...args].join(' '))) {
+    const line = [name, ...rest, ...args].join(' ');
+    if (!PROBE.test(line)) {
       const caller = callingPackage(call);
-      if (caller === null || name === 'node') return unsupported(`child_process.${api}`, AS_NODE, call);
-      const note: CommandNote = { kind: 'command-missing', command: `${name} (run by ${caller})` };
+      if ((caller === null && !VERSION_QUERY.test(line)) || name === 'node')
+        return unsupported(`child_process.${api}`, AS_NODE, call);
+      const note: CommandNote = {
+        kind: 'command-missing',
+        command: caller === null ? name : `${name} (run by ${caller})`,
+      };
       program().kernel.note(note);
     }
     return fail(String(command), args);
