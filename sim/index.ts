@@ -38,7 +38,12 @@ export type {
   TimedFault,
   TimedRequest,
 } from './plan/fault-plan.ts';
-export { FAULT_KINDS, faultName, faultWord } from './plan/fault-name.ts';
+export { SESSION_PHASES } from './plan/fault-plan.ts';
+export type { SessionPhase } from './plan/fault-plan.ts';
+export type { FaultKey } from './plan/fault-name.ts';
+export type { Calibration } from './system/service-input.ts';
+export type { Clue } from './world/run-spec.ts';
+export { FAULT_KINDS, endsConnection, faultKey, faultName, faultWord, phaseOf } from './plan/fault-name.ts';
 export type { FaultName, FaultWord } from './plan/fault-name.ts';
 export type { Version } from './plan/fault-plan.ts';
 export type { NodeVersion } from './process/process.ts';
@@ -295,3 +300,5 @@ export { SearchWorker } from './search/search-worker.ts';
 export type { SearchSetup, SearchTask, TaskAnswer } from './search/search-worker.ts';
 export { wordsWithin } from './search/seen-states.ts';
 export { shortened } from './search/shortened.ts';
+
+export { OUT_OF_MEMORY, RunawayError } from './process/runaway-error.ts';

@@ -117,6 +117,8 @@ export { converges } from '../../programs/properties/ready-made/converges.ts';
 export type { ConvergesOptions } from '../../programs/properties/ready-made/converges.ts';
 export { doneAtLeastOnce, doneAtMostOnce } from '../../programs/properties/ready-made/jobs.ts';
 export type { JobOptions } from '../../programs/properties/ready-made/jobs.ts';
+export { noLeaks } from '../../programs/properties/ready-made/no-leaks.ts';
+export { noServerErrors } from '../../programs/properties/ready-made/no-server-errors.ts';
 export { oneOwner } from '../../programs/properties/ready-made/one-owner.ts';
 export type { OneOwnerOptions } from '../../programs/properties/ready-made/one-owner.ts';
 export type { Ask } from '../../programs/properties/ready-made/request-template.ts';
@@ -133,7 +135,7 @@ export type { FetchOptions, HttpAnswer, ScriptWorld } from '../../programs/scrip
 // Programs.
 export { timeOfDay } from '../../programs/runtime/time-of-day.ts';
 export type { ProgramProcess as ProgramNode } from '../../programs/runtime/load-programs.ts';
-export type { ProgramOptions } from '../../programs/runtime/program.ts';
+export type { HttpClientOptions, ProgramOptions } from '../../programs/runtime/program.ts';
 
 // Faults and plans.
 export type {

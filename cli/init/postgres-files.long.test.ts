@@ -27,6 +27,6 @@ it('writes a service with PostgreSQL, beside the other example, whose bug is fou
   expect(readFileSync(pathOf('lockstep/system.ts'), 'utf8')).toBe(block('lockstep/system.ts'));
   const file = pathOf('lockstep/shop.ts');
   writeFileSync(file, readFileSync(file, 'utf8').replace('where id = $1', 'where id = $1 for update'));
-  expect(await run(...argv.replace(/--seeds .*/, '--seed 5').split(' '))).toBe(0);
+  expect(await run(...argv.replace(/--seeds .*/, '--seed 2').split(' '))).toBe(0);
   sandbox.remove();
 });

@@ -105,6 +105,7 @@ export async function runOnce(
         alreadyShrunk,
       };
       showRun({ ...executed, report }, show);
+      if (violation === null && report.result.neverStarted !== undefined) return EXIT.vacuous;
       if (executed.context === null)
         return waits.explanation?.ending === 'interrupted' ? EXIT.interrupted : EXIT.passed;
       addStepSummary(failureSummary(report, executed.context, plainPaint), host, inputsOfRun(request));

@@ -35,11 +35,12 @@ export async function inSlices(
   shareOf?: (reach: RunPosition) => number,
 ): Promise<void> {
   const settling = new Settling(world);
+  const { hasPrograms = false } = world;
   try {
     for (;;) {
       let left = SLICE_EVENTS;
-      for (; left > 0 && !world.unsettled; left -= 1) if (!world.step()) return;
-      if (world.unsettled && !(await settling.advance(left))) return;
+      for (; left > 0 && !hasPrograms && !world.unsettled; left -= 1) if (!world.step()) return;
+      if ((hasPrograms || world.unsettled) && !(await settling.advance(left))) return;
       const { now, events } = world.view;
       const reach = { now, events };
       await yieldNow(shareOf === undefined ? reach : { ...reach, share: Math.min(1, shareOf(reach)) });

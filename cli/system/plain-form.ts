@@ -33,6 +33,7 @@ import {
   scenarioOf,
 } from './system-scenario.ts';
 import type { SystemScenario } from './system-scenario.ts';
+import { PROGRAMS_RESTART } from '../../programs/properties/programs-restart.ts';
 
 /** The form of scenarios that say what every system's can, and what its own keys come to. `directory`: where paths start from. */
 export function plainForm(
@@ -76,7 +77,7 @@ export function plainForm(
     propertiesOf: (scenario) => properties(objectivesIn(scenario, system)),
     propertiesIn: ({ objectives }) => properties(objectives),
     required(scenario) {
-      const notRequired = new Set([...BUILT_IN.map(({ id }) => id), ASSERTIONS_HOLD]);
+      const notRequired = new Set([...BUILT_IN.map(({ id }) => id), ASSERTIONS_HOLD, PROGRAMS_RESTART]);
       // A scenario that asks for nothing cannot ask in vain.
       const { requests = [], generate = [] } = scenario;
       if (scenario !== plainest && requests.length === 0 && !generate.includes('requests'))
@@ -106,6 +107,8 @@ export function plainForm(
         kindOfFailure(withCause(failure), system.build(input, true));
       const kind = kindOf(violation);
       const { objectives, ...others } = input;
+      // A scenario file has no calibration.
+      delete others.calibration;
       const missed = objectivesOf(objectives, {}, title.properties);
       return {
         name: title.name,
@@ -122,19 +125,21 @@ export function plainForm(
         },
       };
     },
-    configurationOf({ input: { profile, span, settings, objectives, order }, selected }) {
+    configurationOf({ input: { profile, span, settings, objectives, order, calibration }, selected }) {
       return {
         ...{ system: MODULE, module: path, moduleDigest: loaded.digest, profile, span, selected },
         ...upgraded,
         ...(order !== undefined && { order }),
+        ...(calibration !== undefined && { calibration }),
         ...(settings !== undefined && { settings }),
         ...(objectives !== undefined && { objectives }),
       };
     },
     inputIn({ seed, plan, configuration }) {
       if (!isSystemConfiguration(configuration)) return 'this is not the trace of a system';
-      const { profile, span, settings, objectives, order, selected } = configuration;
+      const { profile, span, settings, objectives, order, selected, calibration } = configuration;
       const stated = {
+        ...(calibration !== undefined && { calibration }),
         ...(order !== undefined && { order }),
         ...(settings !== undefined && { settings }),
         ...(objectives !== undefined && { objectives }),
@@ -162,6 +167,8 @@ export interface SystemConfiguration {
   readonly settings?: NonNullable<SystemInput['settings']>;
   /** Absent: the seed decides the order of events. */
   readonly order?: EventOrder;
+  /** What the load was generated from. Absent: it is not calibrated. */
+  readonly calibration?: NonNullable<SystemInput['calibration']>;
   /** Absent: clients are promised nothing. */
   readonly objectives?: Objectives;
 }

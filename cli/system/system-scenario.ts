@@ -32,7 +32,7 @@ import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
 import {
   SECOND,
   drawnFrom,
-  faultWord,
+  faultKey,
   isShrunk,
   objectiveProperties,
   objectivesOf,
@@ -47,6 +47,7 @@ import type {
   TimedFault,
 } from '../../sim/index.ts';
 import { isSystemPath } from './system-path.ts';
+import { serviceVariants } from '../../sim/format/faults/service-shapes.ts';
 
 const DOCUMENT = { noun: 'scenario', expected: 'a scenario: at least name, summary and system' };
 
@@ -99,9 +100,10 @@ const FIELDS = [
             message: line,
           }),
           ...versionVariants({ member: anyNode }),
+          ...serviceVariants({ member: anyNode }),
         ],
         common: ['at', 'for'],
-        wordOf: ({ fault }) => faultWord(fault),
+        wordOf: ({ fault }) => faultKey(fault),
       }),
       'faults',
     ),
@@ -129,7 +131,7 @@ const FIELDS = [
   optional(
     'generate',
     listOf(oneOf(GENERATED), 'parts of a run', { distinct: true }),
-    'What the seed generates, as it does without a file. Default: nothing but delays and timeouts.',
+    'What the seed generates, without the calibration of a service. Default: nothing but delays and timeouts.',
   ),
   SHRUNK_WITH,
 ] as const;
@@ -231,7 +233,9 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
   const chaos = drawn('duration', scenario.duration) || SCENARIO_DEFAULTS.duration;
   const objectives = objectivesIn(scenario, system);
   const isGenerated = generate.length > 0 || system.settings !== undefined;
-  const generated = isGenerated ? system.generate(seed, chaos, statedIn(scenario, system)) : null;
+  // A file keeps its plan when the service gets faster or slower.
+  const generator = system.service?.uncalibrated ?? system;
+  const generated = isGenerated ? generator.generate(seed, chaos, statedIn(scenario, system)) : null;
   const from = <P>(part: (typeof GENERATED)[number], of: (input: SystemInput) => P): P | null =>
     generated !== null && generate.includes(part) ? of(generated) : null;
   return {

@@ -174,7 +174,7 @@ it('names the cause everywhere', async () => {
 
   const backend = createBackend(sandbox.host());
   const run = ['--system', './system.ts', '--seed', '1', '--duration', '30s'];
-  expect(await sandbox.run(backend, ...run)).toBe(0);
+  expect(await sandbox.run(backend, ...run)).toBe(4);
   expect(sandbox.stdout).toMatch(/^VACUOUS {2}system, seed 1: 1 node, 1 client, /);
   expect(sandbox.stdout).toMatch(/^ {2}vacuous {4}none of \d+ requests succeeded: /m);
   expect(sandbox.stdout.match(/server exited/g)).toHaveLength(1);

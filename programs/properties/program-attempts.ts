@@ -19,6 +19,8 @@ export function programAttempts(): RunObserver<ProcessTypes> {
   const connections = new AttemptCounter('connections');
   /** What was asked for and is not answered yet. */
   const open = new Map<string, unknown>();
+  /** The credentials with which requests have succeeded, and those that have got 401. */
+  const [accepted, refused] = [new Set<string>(), new Set<string>()];
   /** By the function that was called: how often it was rejected, and what it said first. */
   const rejected = new Map<string, { readonly first: string; times: number }>();
   return {
@@ -35,6 +37,8 @@ export function programAttempts(): RunObserver<ProcessTypes> {
           const alike = requests.of(formatTarget(asked) ?? 'others');
           const { status, body, error, method = '', url = '' } = response as HttpResponse;
           if (status !== undefined) connections.succeed();
+          if (status !== undefined && (status === 401 || status < FIRST_REFUSAL))
+            (status === 401 ? refused : accepted).add(credentialsOf(node, asked));
           if (error === undefined && (status ?? 0) < FIRST_REFUSAL) {
             requests.succeed();
             alike.succeed();
@@ -60,6 +64,8 @@ export function programAttempts(): RunObserver<ProcessTypes> {
       }),
     ],
     findings() {
+      // A system may check that a stranger is refused, beside a user who is not.
+      requests.hasAuthenticated = [...accepted].some((each) => each !== '' && !refused.has(each));
       const attempts = [requests.attempts, connections.attempts].filter((each) => each !== null);
       const findings = [...rejected].map(([call, { first, times }]) => {
         const often = times === 1 ? '' : ` ${times} times, first`;
@@ -72,4 +78,11 @@ export function programAttempts(): RunObserver<ProcessTypes> {
       };
     },
   };
+}
+
+/** The client and the credentials that a request states; empty if it states none. */
+function credentialsOf(node: number, request: unknown): string {
+  const headers = Object.entries((isFetch(request) && request.headers) || {});
+  const stated = headers.filter(([name]) => /authorization|cookie|token|api-?key/i.test(name));
+  return stated.length === 0 ? '' : `${node} ${JSON.stringify(stated)}`;
 }

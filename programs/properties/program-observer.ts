@@ -5,6 +5,8 @@ import { caughtRefusals } from './caught-refusals.ts';
 import { serverErrors } from './server-errors.ts';
 import { uncheckedInvariants } from './unchecked-invariants.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
+import { backlogs } from './backlog.ts';
+import { programClues } from './clues.ts';
 
 /** Finds out what a report says of programs beside the verdict. */
 export function programObserver(): RunObserver<ProcessTypes> {
@@ -15,9 +17,10 @@ export function programObserver(): RunObserver<ProcessTypes> {
     uncheckedInvariants(),
     serverErrors(),
     unansweredRequests(),
+    backlogs(),
   ];
   return {
-    watches: observers.flatMap(({ watches }) => watches),
+    watches: [...observers.flatMap(({ watches }) => watches), programClues],
     findings(result) {
       const found = observers.map((each) => each.findings(result));
       const findings = found.flatMap((each) => each.findings ?? []);

@@ -2,6 +2,7 @@ import type { NodeIndex, ProcessTypes, ProgramRecord, RunObserver } from '../../
 import { readableLine } from '../runtime/labels/log-lines.ts';
 import type { LogNote } from '../node/process/console.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
+import { LogTail } from './log-tail.ts';
 
 type Changeable<T> = { -readonly [K in keyof T]: T[K] };
 
@@ -10,6 +11,7 @@ export function programRecords(): RunObserver<ProcessTypes> {
   const records = new Map<NodeIndex, Changeable<ProgramRecord>>();
   /** The last error that a program has logged since its start: many end themselves after it. */
   const logged = new Map<NodeIndex, string>();
+  const tail = new LogTail();
   return {
     watches: [
       (view) => {
@@ -20,6 +22,7 @@ export function programRecords(): RunObserver<ProcessTypes> {
           logged.delete(node);
         };
         return {
+          parts: [tail],
           onStart: started,
           onNote(node, observed) {
             const note = observed as LogNote | EndNote | StartNote | null;
@@ -36,8 +39,10 @@ export function programRecords(): RunObserver<ProcessTypes> {
         };
       },
     ],
-    findings({ violation }) {
-      const programs = [...records.values()];
+    findings({ violation, neverStarted }) {
+      const programs = Array.from(records, ([node, record]) =>
+        record.node === neverStarted ? { ...record, neverStarted: { log: tail.beforeExit(node) } } : record,
+      );
       // The report of a crash says this itself.
       const silent = violation?.property === 'no-crash' ? [] : programs;
       const findings = silent.flatMap(({ node, ends, lastError }) => {

@@ -88,5 +88,6 @@ export function responseKind(response: unknown): string {
     if (error === 'other side closed') return 'a closed connection';
     return /\bE[A-Z]{3,}\b/.exec(error)?.[0] ?? 'an error';
   }
+  if ('result' in response && response.result === false) return 'false';
   return 'status' in response ? String(response.status) : 'a result';
 }

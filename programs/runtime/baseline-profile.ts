@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND, createWorld } from '../../sim/index.ts';
-import type { DefinedSystem, ProgramHabits } from '../../sim/index.ts';
+import type { DefinedSystem, ProcessTypes, ProgramHabits, RunSpec, WorldView } from '../../sim/index.ts';
 import { isProgram } from './load-programs.ts';
 import { runToEnd } from './settle.ts';
 
@@ -24,12 +24,21 @@ export async function baselineProfileOf(system: DefinedSystem): Promise<ProgramH
   } catch {
     // Whatever is wrong with a program shows in the runs that follow.
   }
+  return habitsIn(spec, world.view, senders);
+}
+
+/** What the programs of a finished run have done. `senders`: the nodes that have sent anything. */
+export function habitsIn(
+  spec: RunSpec<ProcessTypes>,
+  view: WorldView<ProcessTypes>,
+  senders: ReadonlySet<number>,
+): ProgramHabits {
   const delays = new Set<number>();
   const syncing: string[] = [];
   const changing: string[] = [];
   const functions = new Map<string, readonly string[]>();
   for (const [node, { name, process }] of spec.system.nodes.entries()) {
-    const state = world.view.state(node);
+    const state = view.state(node);
     if (state === undefined || !isProgram(process)) continue;
     const habits = process.habits(state);
     for (const delay of habits.delays) delays.add(delay);

@@ -2,6 +2,7 @@ import { switchBuiltins } from './isolation/builtin-changes.ts';
 import { showConstructors } from './patches/constructor-property.ts';
 import { installStackTraces } from './patches/stack-traces.ts';
 import type { RunningProgram } from './running-program.ts';
+import { beat } from './watchdog/heartbeat.ts';
 
 /** What a client is told that still asks a program which has ended. */
 export const HAS_ENDED = 'the program has ended';
@@ -44,6 +45,7 @@ export function isStepOf(program: RunningProgram): boolean {
 /** A step of this program begins; null: it is over. */
 export function setProgram(next: RunningProgram | null): void {
   current = next;
+  beat(next !== null);
   installStackTraces(next);
   showConstructors(next !== null);
   switchBuiltins(next);

@@ -5,9 +5,10 @@ import type { Host } from '../os/machines/host.ts';
 import { Ports } from '../os/tcp/ports.ts';
 import type { Segment } from '../os/tcp/segment.ts';
 import { START_OF_RUN } from '../../sim/format/text/run-times.ts';
-import { isSignal } from './signals.ts';
+
 import { taps } from './tap.ts';
 import type { Tap } from './tap.ts';
+import { isFaultTimer } from './signals.ts';
 import { TimerQueue } from './timer-queue.ts';
 import type { Timer, TimerOwner } from './timer-queue.ts';
 
@@ -211,7 +212,7 @@ export class Kernel {
     }
     if (time >= this.busyUntil && postponed.length === 0 && held === null) return input;
     // The world wakes the program for a timer of its own, or because it is no longer busy.
-    const isWake = input.kind === 'timer' && !isSignal(input.name);
+    const isWake = input.kind === 'timer' && !isFaultTimer(input.name);
     const since = this.event;
     if (isWake) this.wakeAt = null;
     else if (input.kind === 'timer') postponed.unshift({ input, at: 0, since });

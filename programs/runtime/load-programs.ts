@@ -2,6 +2,8 @@ import { isSettling } from '../../sim/index.ts';
 import type { DefinedSystem, Process, ProcessTypes, SettlingProcess } from '../../sim/index.ts';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
 import { baselineProfileOf } from './baseline-profile.ts';
+import { calibrate } from './calibration.ts';
+import { setWatchdog } from './watchdog/watchdog.ts';
 
 /** What a program has done since it was started. */
 export interface Habits {
@@ -9,7 +11,7 @@ export interface Habits {
   readonly delays: readonly number[];
   readonly syncsFiles: boolean;
   readonly changesFiles?: boolean;
-  /** The names of the functions that its module exports. Absent: it has not run to its end. */
+  /** The names of the functions that its module exports. While it is loading, the names of all exports. Absent: it has failed before. */
   readonly functions?: readonly string[];
   /** The first TCP port that it listens on; null: none. */
   readonly port?: number | null;
@@ -46,6 +48,8 @@ export async function loadCode(
   folderOf?: FolderOf,
   earlier?: EarlierRelease,
 ): Promise<string> {
+  // Its thread starts while the code loads.
+  if (system.programs !== undefined) setWatchdog(false);
   const present = earlier === undefined ? [] : notDeployed(system);
   const digests = (system.programs ?? [])
     .filter(isProgram)
@@ -83,7 +87,11 @@ export async function loadPrograms(
 
 /** The digest covers the modules that this one run loads. It is the same run in every process, whatever seeds follow. */
 async function observe(system: DefinedSystem): Promise<string> {
-  if (system.learn !== undefined) system.learn(await baselineProfileOf(system));
+  if (system.learn !== undefined) {
+    const habits = await baselineProfileOf(system);
+    system.learn(habits);
+    system.service?.calibrate(await calibrate(system, habits));
+  }
   return loadCode(system);
 }
 

@@ -13,7 +13,7 @@ import { mounted } from '../os/machines/mounts.ts';
 import type { Mounts } from '../os/machines/mounts.ts';
 import type { Invocation } from '../node/process/process.ts';
 import { responsesTo, isServed } from '../properties/responses.ts';
-import { SIGNALS } from './signals.ts';
+import { CONNECTION_FAULTS, SIGNALS } from './signals.ts';
 import { assertionsHold } from '../properties/assertions.ts';
 import { functionsIn } from './requests/requests.ts';
 import { RunningProgram } from './running-program.ts';
@@ -22,6 +22,9 @@ import type { Segment } from '../os/tcp/segment.ts';
 import { runsAfter } from './termination.ts';
 import type { StartNote } from './termination.ts';
 import { programLabels } from './labels/labels.ts';
+import { sessionsOf } from '../databases/shared/client-sessions.ts';
+import { defaultProperties } from '../properties/default-properties.ts';
+import { programOf, programsByState } from './program-states.ts';
 
 /** In the place of the state of a program that has nothing left to do. */
 const FINISHED = 'finished';
@@ -45,8 +48,6 @@ export function processOf(
   seen: ((program: RunningProgram) => unknown) | null,
   seenAtEnd: (exitCode: number) => unknown = (exitCode) => ({ exitCode }),
 ): ProgramProcess {
-  /** The states that properties see are plain data: what runs is found by them. */
-  const running = new WeakMap<object, RunningProgram>();
   let code: Code | null = null;
   const { machine, mounts = {}, statedAt } = invocation;
 
@@ -66,12 +67,12 @@ export function processOf(
     return stateFor(program, state);
   };
   const stateFor = (program: RunningProgram, state: object): object => {
-    running.set(state, program);
+    programsByState.set(state, program);
     // Invariants are not checked again while it stays the same (`always`).
     return Object.freeze(state);
   };
   const runningOf = (state: unknown): RunningProgram => {
-    const found = isObject(state) ? running.get(state) : undefined;
+    const found = programOf(state);
     if (found === undefined) throw new Error('this is not the state of a program');
     return found;
   };
@@ -114,7 +115,7 @@ export function processOf(
   };
 
   return {
-    timers: ['wake', ...SIGNALS],
+    timers: ['wake', ...SIGNALS, ...CONNECTION_FAULTS],
     clock: 'synchronised',
     ...(machine !== undefined && { machine }),
     words: programLabels,
@@ -129,20 +130,24 @@ export function processOf(
     isServed,
     runsAfter,
     requestProperties: responsesTo,
+    defaultProperties,
     async load(folderOf, earlier) {
       code ??= await load(folderOf, earlier);
       code = { ...code, ...code.loaded?.() };
       return code.digest;
     },
     habits(state) {
-      const { timerLists, files, kernel, hasLoaded, exports } = runningOf(state);
+      const { timerLists, files, kernel, hasLoaded, exports, termination } = runningOf(state);
+      // A module that awaits at its top level has declared its exports, but has not given them values yet.
+      const declared = termination.exitCode === null && { functions: Object.keys(Object(exports) as object) };
       for (const each of [code, code?.next?.code]) each?.project?.leaveOut(files.written);
       return {
         delays: [...timerLists.delays],
         syncsFiles: kernel.hasSynced,
         changesFiles: kernel.hasChanged,
         port: kernel.ports.first,
-        ...(hasLoaded && { functions: functionsIn(exports) }),
+
+        ...(hasLoaded ? { functions: functionsIn(exports) } : declared),
       };
     },
     hasLoaded(state) {
@@ -175,6 +180,9 @@ export function processOf(
         if (handled === null) return;
         if (handled.kind === 'timer' && handled.name === 'SIGTERM' && isOutdated(version))
           program.termination.replace(program.process);
+        else if (handled.kind === 'timer' && handled.name === 'reset') kernel.ports.resetOne();
+        else if (handled.kind === 'timer' && handled.name === 'terminate')
+          sessionsOf(program)?.terminateOne();
         else if (handled.kind === 'timer') active.wake(handled.name);
         else if (handled.kind === 'request') active.answer(handled.id, handled.body);
         else program.takesPart = active.kernel.ports.take(handled.from, handled.message as Segment);
@@ -188,7 +196,7 @@ export function processOf(
         files.disk.begin(next);
         files.disk.handOver(kernel, next);
         next.note(started(version));
-        running.set(state as object, launched(next, files.disk));
+        programsByState.set(state as object, launched(next, files.disk));
       }
       return state;
     },

@@ -236,6 +236,7 @@ describe('assertions in programs', () => {
       'a-turn-comes',
       'linearizable',
       'assertions-hold',
+      'programs-restart',
     ]);
   });
 

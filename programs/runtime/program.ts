@@ -9,6 +9,11 @@ import { programCode } from './start/program-code.ts';
 import { restartDelay } from './restart.ts';
 import type { Duration } from './duration.ts';
 import type { RunningProgram } from './running-program.ts';
+import { programsRestart } from '../properties/programs-restart.ts';
+import { program as current } from './current.ts';
+import { expectKnown } from './expect-known.ts';
+import { checkedSession, httpSessionOf } from './requests/http-session.ts';
+import type { HttpRequest } from './requests/requests.ts';
 
 /** Options of {@link program}. */
 export interface ProgramOptions {
@@ -136,12 +141,27 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
   const call: ProgramCall = { entry: file, options, folder: undefined };
   const load = (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> =>
     programCode(file, options, (call.folder = folderOf(calledHere)), earlier);
+  const process = processOf(load, invocation, state === undefined ? null : seen);
   const node = {
-    ...processOf(load, invocation, state === undefined ? null : seen),
+    ...process,
     takesCalls: true,
+    properties: () => [...(process.properties?.() ?? []), programsRestart],
     call,
   } as const;
   return node;
+}
+
+/** Options of {@link httpClient}. */
+export interface HttpClientOptions extends Pick<ProgramOptions, 'env' | 'files'> {
+  /** Whether it keeps cookies as a browser does. A request's own `cookie` header takes precedence. Default: true. */
+  readonly cookies?: boolean;
+  /**
+   * A request that it sends before its first one, and again after a status 401. Unless `headers` are stated, a field
+   * such as `token` or `access_token` of the response is sent as a bearer token. Default: none.
+   */
+  readonly login?: HttpRequest;
+  /** Headers for all other requests, which can use fields of the login's response: `{ 'x-token': '{data.key}' }`. */
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 /**
@@ -153,10 +173,16 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
  * requests: { ann: [{ url: 'http://server:8080/lock', json: { client: 'ann' } }] },
  * ```
  */
-export function httpClient(options: Pick<ProgramOptions, 'env' | 'files'> = {}): ProgramProcess {
-  expectKnown('httpClient', options, ['env', 'files']);
+export function httpClient(options: HttpClientOptions = {}): ProgramProcess {
+  expectKnown('httpClient', options, ['env', 'files', 'cookies', 'login', 'headers']);
   const { env = {}, files = {} } = options;
-  const nothing: Code = { digest: '', hasAssertions: false, start: () => NOTHING };
+  const sessionOptions = checkedSession(options);
+  const start = (): object => {
+    const own = current();
+    own.httpSession = httpSessionOf(own.kernel, sessionOptions);
+    return NOTHING;
+  };
+  const nothing: Code = { digest: '', hasAssertions: false, start };
   const invocation = { file: '/client.js', args: [], env, files };
   const client = processOf(
     () => Promise.resolve(nothing),
@@ -168,16 +194,7 @@ export function httpClient(options: Pick<ProgramOptions, 'env' | 'files'> = {}):
 
 const NOTHING = {};
 
-/**
- * A misspelt option would be ignored, and the program tested otherwise than its caller thinks.
- *
- * @throws {TypeError} that names it
- */
-export function expectKnown(caller: string, options: object, names: readonly string[]): void {
-  const unknown = Object.keys(options).find((name) => !names.includes(name));
-  if (unknown !== undefined)
-    throw new TypeError(`${caller}: there is no option '${unknown}'; available: ${names.join(', ')}`);
-}
+export { expectKnown };
 
 /** The path of a file that a module in a folder names. */
 export function pathOf(path: string, folder = ''): string {

@@ -26,6 +26,7 @@ import { isSignal } from './signals.ts';
 import type { TimerOwner } from './timer-queue.ts';
 import type { StackSettings } from './patches/stack-traces.ts';
 import { Termination } from './termination.ts';
+import type { HttpSession } from './requests/http-session.ts';
 
 /** One start of a program: what its code can reach of the machine. */
 export class RunningProgram {
@@ -73,6 +74,12 @@ export class RunningProgram {
   lastAnswer: Answered | null = null;
   /** Null unless it is a database or a mock. */
   admin: Admin | null = null;
+  /** The cookies and the login of an `httpClient()`. */
+  httpSession: HttpSession | null = null;
+  /** Whether the plan has called one of its functions since it has loaded. */
+  wasCalled = false;
+  /** When it has last responded to an HTTP request whose client had given up. */
+  lateResponseAt = -Infinity;
   /** Gives back what it holds of the real machine when the run is over. */
   release: (() => void) | null = null;
   /** An error of which the program has been told already. */
@@ -158,6 +165,7 @@ export class RunningProgram {
 
   /** Carries out a request of the plan, which goes on for some steps. */
   answer(id: number, request: unknown): void {
+    this.wasCalled ||= this.hasLoaded && !this.isGone;
     void answered(request, earlierResponsesOf(this.kernel.nodes, this.name)).then((done) => {
       if (done.request !== null) this.lastAnswer = done;
       this.kernel.respond(id, done.answer);

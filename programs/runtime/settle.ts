@@ -6,6 +6,7 @@ import { keepTicksFast } from './patches/fast-ticks.ts';
 import { isWaitedFor, whenDone } from './real-work.ts';
 import { setWarnings } from './patches/warnings.ts';
 import { setStreamDefaults } from './patches/stream-defaults.ts';
+import { setWatchdog } from './watchdog/watchdog.ts';
 
 // As early as can be: by the first run of a program it may be too late.
 keepTicksFast();
@@ -16,6 +17,8 @@ export interface UnsettledRun {
   step(): boolean;
   /** Whether the step of a program goes on. */
   readonly unsettled: boolean;
+  /** Whether any node runs a program: then all steps are made by {@link Settling}. Absent: only those that follow one. */
+  readonly hasPrograms?: boolean;
   /** Ends it. */
   settle(): void;
 }
@@ -40,6 +43,7 @@ export class Settling {
    * Node calls back only after all promises and ticks have settled.
    */
   advance(events: number): Promise<boolean> {
+    setWatchdog(true);
     const errors = (this.errors ??= catchErrors());
     if (this.restore.length === 0)
       this.restore = [setStreamDefaults(), useVirtualReadlineClock(), setWarnings()];
@@ -50,6 +54,7 @@ export class Settling {
       const end = (finish: () => void): void => {
         for (const each of turns) clearImmediate(each);
         turns = [];
+        setWatchdog(false);
         finish();
       };
       const turn = (): void => {
@@ -60,15 +65,24 @@ export class Settling {
           whenDone(ask);
           return;
         }
+        guarded(() => {
+          if (run.unsettled) run.settle();
+          // The watchdog may discard the stack of a step, which Node's list of immediates would not survive.
+          process.nextTick(guarded, steps);
+        });
+      };
+      const steps = (): void => {
+        this.programs.push(...takeStarted());
+        for (; left > 0 && !run.unsettled; left -= 1) {
+          if (run.step()) continue;
+          end(() => resolve(false));
+          return;
+        }
+        if (!run.unsettled) end(() => resolve(true));
+      };
+      const guarded = (action: () => void): void => {
         try {
-          run.settle();
-          this.programs.push(...takeStarted());
-          for (; left > 0 && !run.unsettled; left -= 1) {
-            if (run.step()) continue;
-            end(() => resolve(false));
-            return;
-          }
-          if (!run.unsettled) end(() => resolve(true));
+          action();
         } catch (error) {
           end(() => reject(error instanceof Error ? error : new Error(String(error))));
         }
@@ -96,7 +110,7 @@ export class Settling {
 export async function runToEnd(run: UnsettledRun): Promise<void> {
   const settling = new Settling(run);
   try {
-    while (!run.unsettled) if (!run.step()) return;
+    while (!run.unsettled && run.hasPrograms !== true) if (!run.step()) return;
     while (await settling.advance(Infinity));
   } finally {
     settling.end();

@@ -24,3 +24,11 @@ export function isSignal(timer: string | undefined): timer is Signal {
 export function signalNamed(given: unknown): string | undefined {
   return Object.keys(SIGNAL_NUMBERS).find((name) => name === given || SIGNAL_NUMBERS[name] === given);
 }
+
+/** The faults that end one connection. Like signals, they arrive as timers of the process. */
+export const CONNECTION_FAULTS = ['reset', 'terminate'] as const;
+
+/** Whether a timer stands for a fault, and not for something that the program waits for. */
+export function isFaultTimer(timer: string | undefined): boolean {
+  return isSignal(timer) || timer === 'reset' || timer === 'terminate';
+}

@@ -68,7 +68,7 @@ export class EvidenceTally {
       programs: programs.map((program) => ({
         ...program,
         runs: 1,
-        endedRuns: endsAtEachStart(program) ? 1 : 0,
+        endedRuns: program.neverStarted !== undefined || endsAtEachStart(program) ? 1 : 0,
       })),
     });
   }
@@ -80,8 +80,9 @@ export class EvidenceTally {
       this.attempts.set(each.kind, counter);
       counter.add(each);
     }
-    for (const { node, starts, ends, runs, endedRuns, lastError } of programs) {
+    for (const { node, starts, ends, runs, endedRuns, lastError, ...rest } of programs) {
       const before = this.programs.get(node);
+      const neverStarted = rest.neverStarted ?? before?.neverStarted;
       this.programs.set(node, {
         node,
         starts: starts + (before?.starts ?? 0),
@@ -89,6 +90,7 @@ export class EvidenceTally {
         runs: runs + (before?.runs ?? 0),
         endedRuns: endedRuns + (before?.endedRuns ?? 0),
         lastError: lastError ?? before?.lastError ?? null,
+        ...(neverStarted && { neverStarted }),
       });
     }
   }

@@ -22,10 +22,13 @@ const NONE: Readonly<Record<AttemptKind, (tried: number) => string>> = {
  * nothing where all fails that clients, the plan or the programs try. Where there is nothing to try, programs at least have to run.
  */
 export function nothingTested({ attempts, programs }: Evidence): readonly string[] {
-  const ended = programs.filter(neverRuns).map(formatEnd);
+  const ended = programs.filter(neverRuns).flatMap(formatEnd);
+  const hasNeverStarted = programs.some(
+    (program) => neverRuns(program) && program.neverStarted !== undefined,
+  );
   const inVain = attempts.filter(({ succeeded }) => succeeded === 0);
   // That a program fails matters alone where nothing else was tried.
-  if (inVain.length === 0) return attempts.length === 0 ? ended : [];
+  if (inVain.length === 0) return attempts.length === 0 || hasNeverStarted ? ended : unauthorized(attempts);
   const [first] = inVain;
   if (first === undefined) return [];
   const luck = canBeBadLuck({ attempts, programs })
@@ -35,7 +38,8 @@ export function nothingTested({ attempts, programs }: Evidence): readonly string
 }
 
 /** Whether more runs can show something where these have tested nothing: too little was tried in them. */
-export function canBeBadLuck({ attempts }: Evidence): boolean {
+export function canBeBadLuck({ attempts, programs }: Evidence): boolean {
+  if (programs.some(({ neverStarted }) => neverStarted !== undefined)) return false;
   const [first] = attempts.filter(({ succeeded }) => succeeded === 0);
   return first !== undefined && first.tried < FEW;
 }
@@ -72,10 +76,29 @@ function inWords({ kind, tried, failures }: Attempts): string {
   return `${NONE[kind](tried)}: ${reasons.join(', ')}${more > 0 ? ` and ${counted(more, 'other reason')}` : ''}`;
 }
 
-function formatEnd({ node, starts, lastError }: ProgramEvidence): string {
+/** Requests that have got status 401 are protected. If none of them ever succeeded, what lies behind the login was not tested. */
+function unauthorized(attempts: readonly Attempts[]): readonly string[] {
+  const { alike = [], hasAuthenticated } = attempts.find(({ kind }) => kind === 'requests') ?? {};
+  const refused = alike.filter(({ failures }) => failures.some(({ reason }) => reason === '401'));
+  const [first] = refused;
+  const gotThrough = refused.some(
+    ({ succeeded, failures }) => succeeded > 0 || failures.some(({ reason }) => /^4(?!01)\d\d$/.test(reason)),
+  );
+  if (first === undefined || gotThrough || hasAuthenticated === true) return [];
+  return [
+    `every protected request got 401, such as ${first.what}`,
+    'log in first with httpClient({ login }), or send a header with httpClient({ headers })',
+  ];
+}
+
+function formatEnd({ node, starts, lastError, neverStarted }: ProgramEvidence): readonly string[] {
   const { message = '', place = null } = lastError ?? {};
   const times = starts === 1 ? 'its only start' : `each of ${count(starts)} starts`;
-  return `${node} exited at ${times}, last with: ${message}${place === null ? '' : ` (${place})`}`;
+  const log = (neverStarted?.log ?? []).filter((line) => !line.includes(message) && !message.includes(line));
+  return [
+    `${node} exited at ${times}, last with: ${message}${place === null ? '' : ` (${place})`}`,
+    ...log.map((line) => `${node} logged: ${line}`),
+  ];
 }
 
 /** A machine of its own has an address of its own: programs that shared one are apart here. */

@@ -9,6 +9,7 @@ import { describeEvent } from './described-event.ts';
 import type { DescribedEvent } from './described-event.ts';
 import { leftOfPlan, leftSteps } from './left-of-plan.ts';
 import { effectsOf, isNoted, isOfPlan, nodeOf, shapeOf } from './trace-fields.ts';
+import { withFiredFaults } from './fired-faults.ts';
 
 /** What led to a violation. */
 export interface FailureContext {
@@ -119,12 +120,13 @@ export class FailureTimeline {
       ...leftSteps(left, { events, chain, nodes }, this.vocabulary),
       ...lostSteps(losses, events, this.vocabulary),
       ...notedFaults(chain, isShrunk ? events : [], this.vocabulary),
-    ].sort((a, b) => a.n - b.n);
+    ];
+    const inOrder = withFiredFaults(told, events).toSorted((a, b) => a.n - b.n);
     const faults = this.faults.slice(-FAULTS_SHOWN).map((event) => describeEvent(event, this.vocabulary));
     const late = next === null ? [] : chainSteps([next], this.vocabulary);
     return {
       nodes,
-      chain: [...told, ...late.map((step) => ({ ...step, words: `later: ${step.words}` }))],
+      chain: [...inOrder, ...late.map((step) => ({ ...step, words: `later: ${step.words}` }))],
       events: this.lastEvents(nodes),
       faults,
       faultCount: this.faults.length,

@@ -1,3 +1,4 @@
+import { endsConnection } from '../../sim/index.ts';
 import type { Fault, LinkRef, Micros, NodeRef, TraceEvent } from '../../sim/index.ts';
 import { effectsOf } from './trace-fields.ts';
 
@@ -15,7 +16,7 @@ export function injectedFaults(events: readonly TraceEvent[]): readonly Injected
   return events.flatMap((event, at) => {
     if (event.e !== 'fault' || effectsOf(event).some((effect) => 'skipped' in effect)) return [];
     const fault = event['fault'] as Fault;
-    const lasting = 'for' in fault ? (fault.for ?? Infinity) : Infinity;
+    const lasting = endsConnection(fault) ? 0 : 'for' in fault ? (fault.for ?? Infinity) : Infinity;
     return [{ at, fault, from: event.t, until: event.t + lasting }];
   });
 }
@@ -37,6 +38,7 @@ export function delays(fault: Fault, from: NodeRef, to: NodeRef): boolean {
 
 /** Whether the fault can keep the messages of one node from another altogether, as long as it lasts. */
 export function silences(fault: Fault, from: NodeRef, to: NodeRef): boolean {
+  if (fault.kind === 'isolate' && fault.only !== undefined) return false;
   if (fault.kind === 'isolate' || fault.kind === 'pause') return fault.node === from || fault.node === to;
   if (fault.kind === 'partition') return separates(fault, from, to);
   if (fault.kind === 'cut') return isLink(fault.link, from, to);

@@ -91,6 +91,8 @@ export interface ViolationDocument {
   readonly node: string | null;
   readonly message: string;
   readonly versions?: NonNullable<Violation['versions']>;
+  /** What programs wait for, repeated errors, and last log lines. */
+  readonly clues?: NonNullable<Violation['clues']>;
 }
 
 /** The size of a fault plan: the plan itself stands in the trace's header. */
@@ -183,6 +185,14 @@ export function violationDocument({
   node,
   message,
   versions,
+  clues,
 }: Violation): ViolationDocument {
-  return { property, atMs: atMicros / 1000, node, message, ...(versions && { versions }) };
+  return {
+    property,
+    atMs: atMicros / 1000,
+    node,
+    message,
+    ...(versions && { versions }),
+    ...(clues && { clues }),
+  };
 }

@@ -1,4 +1,4 @@
-import { faultWord, nodesOfFault } from '../../sim/index.ts';
+import { endsConnection, faultKey, faultWord, nodesOfFault } from '../../sim/index.ts';
 import type { Fault, LinkRef, Micros, NodeRef, TraceEvent } from '../../sim/index.ts';
 import { formatFault } from '../../sim/format/text/fault.ts';
 import { effectsOf } from '../failure/trace-fields.ts';
@@ -18,6 +18,9 @@ const LABELS: ReadonlyMap<string, string> = new Map([
   ['diskFull', 'full disk'],
   ['diskWipe', 'disk wipe'],
   ['diskCorrupt', 'corrupt disk'],
+  ['reset', 'connection reset'],
+  ['terminate', 'terminated session'],
+  ['dns', 'DNS outage'],
 ]);
 
 const REPAIRS: readonly string[] = ['start', 'restart', 'heal'];
@@ -55,7 +58,8 @@ export class FaultSpans {
     }
     if (event.e === 'start') this.endAt(event['node'], 'crash');
     if (event.e === 'resume') this.endAt(event['node'], 'pause');
-    for (const { isolated, down, reason } of effects) {
+    for (const { isolated, down, reason, fired } of effects) {
+      if (fired !== undefined) this.fire(fired, event);
       if (isolated !== undefined) this.trigger('isolate', isolated, event);
       if (down === undefined) continue;
       if (reason === null && event.e !== 'fault') this.trigger('crash', down, event);
@@ -78,13 +82,20 @@ export class FaultSpans {
       from,
       until: Math.min(until, this.now),
       nodes: [...new Set(nodesOfFault(fault).map(positionOf))].filter((node) => node >= 0),
-      label: ('signal' in fault ? fault.signal : undefined) ?? LABELS.get(fault.kind) ?? faultWord(fault),
+      label:
+        ('signal' in fault ? fault.signal : undefined) ?? LABELS.get(faultKey(fault)) ?? faultWord(fault),
       description: formatFault(fault),
     }));
   }
 
   private start(planned: Planned, { n, t }: TraceEvent): void {
     this.spans.push({ ...planned, event: n, from: t, until: t + durationOf(planned.fault) });
+  }
+
+  private fire(fault: unknown, event: TraceEvent): void {
+    const planned = this.armed.find((each) => JSON.stringify(each.fault) === JSON.stringify(fault));
+    this.armed = this.armed.filter((each) => each !== planned);
+    if (planned !== undefined) this.start(planned, event);
   }
 
   private trigger(kind: Fault['kind'], node: unknown, event: TraceEvent): void {
@@ -110,7 +121,7 @@ function isAt(fault: Fault, node: unknown): boolean {
 /** A crash lasts until its node starts; a signal and a change of version take no time. */
 function durationOf(fault: Fault): Micros {
   if (fault.kind === 'crash') return fault.signal === undefined ? Infinity : 0;
-  if (fault.kind === 'restart') return 0;
+  if (fault.kind === 'restart' || endsConnection(fault)) return 0;
   return ('for' in fault ? fault.for : undefined) ?? Infinity;
 }
 

@@ -76,6 +76,9 @@ function matter(report: RunReport, violation: Violation, paint: Paint): string[]
     ...(skipped === null ? [] : [['skipped', skipped] satisfies Fact]),
     ...(stalled === true ? [['stuck', 'no progress: the run ended early'] satisfies Fact] : []),
     ...(waitingFor === null ? [] : [['waits for', waitingFor] satisfies Fact]),
+    ...(violation.clues ?? []).flatMap(({ label, lines }) =>
+      lines.map((line, at): Fact => [at === 0 ? label : '', line]),
+    ),
   ];
   return ['', ...facts(rows, paint.dim)];
 }

@@ -16,6 +16,9 @@ const LINES = 3;
 /** The same of what was found, and of the hint. */
 const LINES_FOUND = 5;
 
+/** Most entries of one clue. */
+const CLUE_LINES = 4;
+
 const ALREADY_SHRUNK = 'already; --shrink-for 60s looks for a smaller run';
 
 /** The last lines of a run that violated a property: what should be, what was, the way there, and how to replay it. */
@@ -76,6 +79,10 @@ export function violationLines(
         ['actual', text(seen)],
         ['versions', text(formatVersions(violation))],
         ['waits for', text(waitingFor)],
+
+        ...(violation.clues ?? []).map(
+          ({ label, lines }) => [label, lines.slice(0, CLUE_LINES).flatMap((line) => text(line))] as const,
+        ),
         ['hint', text(violation.remedy, LINES_FOUND)],
       ],
       paint.dim,

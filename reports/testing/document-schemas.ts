@@ -27,6 +27,7 @@ const violation = z.strictObject({
   node: z.string().nullable(),
   message: z.string(),
   versions: z.record(z.string(), z.enum(['old', 'next', 'unmigrated', 'migrating', 'migrated'])).optional(),
+  clues: z.array(z.strictObject({ label: z.string(), lines: z.array(z.string()) })).optional(),
 });
 const plan = z.strictObject({ faults: count, shrunkFaults: count.optional(), skipped: count.optional() });
 const files = z.strictObject({
@@ -110,6 +111,7 @@ const evidence = {
     .array(
       z.strictObject({
         kind: z.enum(['requests', 'operations', 'connections']),
+        hasAuthenticated: z.literal(true).optional(),
         ...outcomes,
         alike: z
           .array(z.strictObject({ what: z.string().min(1), ...outcomes }))
@@ -127,6 +129,7 @@ const evidence = {
         ends: count,
         runs: z.int().min(1),
         endedRuns: count,
+        neverStarted: z.strictObject({ log: z.array(z.string()) }).optional(),
         lastError: z.strictObject({ message: z.string(), place: z.string().nullable() }).nullable(),
       }),
     )

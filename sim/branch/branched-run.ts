@@ -31,6 +31,11 @@ export class BranchedRun<T extends ProcessTypes> {
     return this.world.view;
   }
 
+  /** See {@link World.hasPrograms}. */
+  get hasPrograms(): boolean {
+    return this.world.hasPrograms;
+  }
+
   /** See {@link World.unsettled}. */
   get unsettled(): boolean {
     return this.world.unsettled;

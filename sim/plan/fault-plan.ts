@@ -25,12 +25,21 @@ export type MicrosRange = readonly [min: Micros, max: Micros];
  *   after its program's n-th change to a file, even between two synchronous calls.
  * - `saved`: the n-th save from now becomes durable, before later effects take place.
  * - `send`: right after the n-th send of a message of that kind (default: any kind). An isolation also loses that
- *   message.
+ *   message. With `phase`: when a database session that the node serves or uses is in that phase for the n-th time.
  */
 export type StrikePoint =
   | { readonly on: 'save'; readonly n: number; readonly of?: 'change' }
   | { readonly on: 'saved'; readonly n: number }
-  | { readonly on: 'send'; readonly n: number; readonly message?: string };
+  | { readonly on: 'send'; readonly n: number; readonly message?: string; readonly phase?: SessionPhase };
+
+/**
+ * A moment in a database session. `connect`: the login arrives. `begin`, `commit`: that statement arrives. `statement`:
+ * any statement arrives. `transaction`: the server has responded within a transaction, and waits for the client.
+ */
+export type SessionPhase = 'connect' | 'begin' | 'transaction' | 'commit' | 'statement';
+
+/** All phases of a database session. */
+export const SESSION_PHASES = ['connect', 'begin', 'transaction', 'commit', 'statement'] as const;
 
 /**
  * A fault, or its repair. Durations are in microseconds, and rates are fractions from 0 to 1. A fault ends after `for`;
@@ -42,6 +51,11 @@ export type Fault =
       readonly kind: 'isolate';
       readonly node: NodeRef;
       readonly clients?: boolean;
+      /**
+       * Limits the fault, for a program. `connection`: one of its TCP connections is reset. `session`: a database
+       * terminates one session. `dns`: its name lookups fail with `EAI_AGAIN`.
+       */
+      readonly only?: 'connection' | 'session' | 'dns';
       readonly when?: StrikePoint;
       readonly for?: Micros;
     }

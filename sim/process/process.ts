@@ -1,5 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
-import type { MicrosRange, Version } from '../plan/fault-plan.ts';
+import type { MicrosRange, SessionPhase, Version } from '../plan/fault-plan.ts';
 import type { PropertyFamily } from '../property/property.ts';
 import type { SystemWords } from '../system/system-words.ts';
 
@@ -102,6 +102,13 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
   readonly isClient?: boolean;
   /** Whether it runs a module of the user's, whose functions a plan can call. Absent: no. */
   readonly takesCalls?: boolean;
+  /** Whether it is a database server. Absent: no. */
+  readonly isDatabase?: boolean;
+  /** The properties of a system that states none. */
+  defaultProperties?(
+    this: void,
+    system: { readonly requests: readonly unknown[]; readonly hasDatabase: boolean },
+  ): readonly PropertyFamily<ProcessTypes>[];
   /** What a deployment does with it, once its code is loaded: see {@link HostOutbox.version}. Null or absent: nothing. */
   change?(this: void): 'upgrade' | 'migration' | null;
   /** What reports say of its messages and notes, and what is checked of every system that has such a process. */
@@ -189,6 +196,8 @@ export interface PeerCondition<T extends ProcessTypes> {
   readonly process: Process<T>;
   /** Whether it runs, and messages get through in both directions. */
   readonly isReached: boolean;
+  /** Whether its machine has lost power. Absent: no. */
+  readonly isPoweredOff?: boolean;
   /** Of the worse direction. */
   readonly latency: MicrosRange;
   readonly loss: number;
@@ -242,6 +251,13 @@ export interface HostOutbox<T extends ProcessTypes> extends NamedOutbox<T> {
    * then, in the middle of its step. `handled`: signals that do not end it, and arrive after the step.
    */
   takeCrash?(moment: DiskMoment, handled: readonly string[]): { readonly signal?: string } | null;
+  /**
+   * A database session with a client has reached a phase. A kill that waits for it strikes after the step. Returns what the
+   * process has to end itself; null if nothing.
+   */
+  reach?(phase: SessionPhase, client: NodeIndex): 'connection' | 'session' | null;
+  /** Whether a fault makes its name lookups fail. */
+  isDnsDown?(): boolean;
   /** The number of the event that the process handles. Absent: events have none. */
   readonly event?: number;
   /**

@@ -18,6 +18,7 @@ import type {
 } from './property.ts';
 import { summarise } from './summary.ts';
 import { WakeList } from './wake-list.ts';
+import { RunawayError } from '../process/runaway-error.ts';
 
 class Tally implements Counter {
   readonly info: PropertyInfo;
@@ -46,6 +47,8 @@ export class PropertyChecker<T extends ProcessTypes> {
   private readonly shares = new Map<string, { right: number; n: number }>();
   private readonly wakes = new WakeList();
   private found: Violation | null = null;
+  /** See {@link Reporter.neverStarts}. */
+  neverStarted: string | null = null;
 
   /**
    * `selected`: ids of the properties to check; undefined: all. An id that no family has is an error. `watch` makes
@@ -89,6 +92,16 @@ export class PropertyChecker<T extends ProcessTypes> {
     return this.found;
   }
 
+  /** Whether a monitor has ended the run. */
+  get endsRun(): boolean {
+    return this.found !== null || this.neverStarted !== null;
+  }
+
+  /** The end of the run that the monitors need, at the earliest this one. */
+  overtime(end: Micros): Micros {
+    return Math.max(end, ...this.monitors.map((monitor) => monitor.overtime?.(end) ?? end));
+  }
+
   /** True time of the next wake-up that a monitor has asked for; infinite when there is none. */
   get nextWake(): Micros {
     return this.wakes.next;
@@ -120,6 +133,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       seen: places === undefined ? `it threw: ${message}` : `it threw at ${places}`,
       ...(remedy !== undefined && { remedy }),
       ...(pattern !== undefined && { pattern }),
+      ...(error instanceof RunawayError && error.detail),
     });
   }
 
@@ -160,7 +174,11 @@ export class PropertyChecker<T extends ProcessTypes> {
 
   private violated(property: string, found: ViolationDetail): void {
     if (this.found !== null || this.unselected.has(property)) return;
-    const { id } = this.tallyOf(property).info;
+    const { info } = this.tallyOf(property);
+    // A monitor can report a violation while it is created, before there is a list of them.
+    const monitors = this.monitors as readonly Monitor<T>[] | undefined;
+    const observed = monitors?.flatMap((monitor) => monitor.clues?.(info, found.node) ?? []) ?? [];
+    const clues = [...(found.clues ?? []), ...observed];
     const { view } = this;
     const detail = { ...found, ...found.more?.() };
     const versions = Array.from({ length: view.nodeCount }, (_, node) => node).flatMap((node) => {
@@ -168,7 +186,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       return version === undefined ? [] : [[view.name(node), version] as const];
     });
     this.found = {
-      property: id,
+      property: info.id,
       atMicros: view.now,
       node: detail.node === null ? null : view.name(detail.node),
       others: (detail.others ?? []).map((node) => view.name(node)),
@@ -182,6 +200,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       ...(detail.pattern === undefined ? {} : { pattern: detail.pattern }),
       ...(detail.evidence === undefined ? {} : { evidence: detail.evidence }),
       ...(versions.length === 0 ? {} : { versions: Object.fromEntries(versions) }),
+      ...(clues.length > 0 && { clues }),
     };
   }
 
@@ -213,6 +232,9 @@ export class PropertyChecker<T extends ProcessTypes> {
           counted.right += right;
           counted.n += n;
         }
+      },
+      neverStarts: (node) => {
+        this.neverStarted ??= this.view.name(node);
       },
       wakeAt: (at) => {
         this.wakes.add(Math.max(at, this.view.now), monitor);

@@ -4,6 +4,7 @@ import type { Disk, Input, NodeIndex, ProcessTypes } from '../process/process.ts
 import type { WorldView } from '../world/world-view.ts';
 import type { HeadlineRole } from './headline.ts';
 import type { Measure } from './measure.ts';
+import type { Clue } from '../world/run-spec.ts';
 
 /**
  * - `always`: an invariant, which holds after every event.
@@ -89,6 +90,10 @@ export interface Monitor<T extends ProcessTypes> {
   onConditions?(): void;
   /** A time requested with {@link Reporter.wakeAt} has come. */
   onWake?(): void;
+  /** The run is about to end at this time. Returns a later one if the monitor needs that for its verdict. */
+  overtime?(end: Micros): Micros;
+  /** A property is violated, by any monitor. Returns observations that may explain it. */
+  clues?(property: PropertyInfo, node: NodeIndex | null): readonly Clue[];
   /** The run has ended without a violation. Final checks go here. */
   onEnd?(): void;
 }
@@ -107,6 +112,8 @@ export interface Reporter {
   share(name: string, right: number, n: number): void;
   /** Schedules {@link Monitor.onWake} at this true time, or now if it has passed. Several times can be pending. */
   wakeAt(at: Micros): void;
+  /** Ends the run without a violation, because the program of this node fails at every start. */
+  neverStarts?(node: NodeIndex): void;
 }
 
 /** Counts how often one property is exercised. */
@@ -154,6 +161,8 @@ export interface ViolationDetail {
   readonly pattern?: string;
   /** Numbers of earlier events that prove it. */
   readonly evidence?: readonly number[];
+  /** Observations that may explain it. A replay does not compare them. */
+  readonly clues?: readonly Clue[];
   /** Computes expensive details. Called only for the violation that counts. */
   readonly more?: () => Pick<ViolationDetail, 'remedy' | 'pattern' | 'evidence'>;
   /**

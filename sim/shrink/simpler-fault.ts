@@ -74,7 +74,8 @@ function* simplerMoments(fault: ArmableFault): Generator<Fault> {
   const { when, ...now } = fault;
   if (when === undefined) return;
   yield now;
-  if (when.on === 'send' && when.message !== undefined) yield { ...fault, when: { on: 'send', n: when.n } };
+  if (when.on === 'send' && when.message !== undefined && when.phase === undefined)
+    yield { ...fault, when: { on: 'send', n: when.n } };
   for (const n of smallerNumbers(when.n, 1)) yield { ...fault, when: { ...when, n } };
 }
 

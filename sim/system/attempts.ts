@@ -14,6 +14,8 @@ export interface Attempts extends Outcomes {
   readonly kind: AttemptKind;
   /** The same for each thing that was asked for; absent: these are not told apart. */
   readonly alike?: readonly AlikeAttempts[];
+  /** Set if a request with credentials that were never refused has succeeded. */
+  readonly hasAuthenticated?: true;
 }
 
 /** Attempts to do the same. */
@@ -73,6 +75,8 @@ export class AttemptCounter {
   private readonly alike = new Map<string, OutcomeCounter>();
   /** Whether something was added that does not tell them apart: then it is not known of any whether it has succeeded. */
   private isMixed = false;
+  /** See {@link Attempts.hasAuthenticated}. */
+  hasAuthenticated = false;
 
   constructor(kind: AttemptKind) {
     this.kind = kind;
@@ -97,6 +101,7 @@ export class AttemptCounter {
   /** Adds what was counted elsewhere. */
   add(attempts: Attempts): void {
     this.all.add(attempts);
+    this.hasAuthenticated ||= attempts.hasAuthenticated === true;
     if (attempts.alike === undefined) this.isMixed = true;
     for (const each of attempts.alike ?? []) this.of(each.what).add(each);
   }
@@ -111,6 +116,7 @@ export class AttemptCounter {
       kind,
       ...outcomes,
       alike: [...alike].map(([what, counter]) => ({ what, ...counter.outcomes })),
+      ...(this.hasAuthenticated && { hasAuthenticated: true }),
     };
   }
 }

@@ -47,6 +47,10 @@ const FAULTS: Readonly<Record<DrawnFault, true>> = {
   start: true,
   upgrade: true,
   downgrade: true,
+  reset: true,
+  terminate: true,
+  dns: true,
+  startup: true,
 };
 
 const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
@@ -134,6 +138,7 @@ function complaintAbout(definition: SettledDefinition): string | null {
     if (ofNext !== null) return ofNext;
     for (const timer of process['timers']) timers.add(String(timer));
     machines.set(name, process['machine']);
+    if (typeof process['defaultProperties'] === 'function') stated += 1;
     if (Array.isArray(process['invariants'])) stated += process['invariants'].length;
   }
   for (const [name, machine] of machines)

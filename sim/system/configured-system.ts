@@ -27,6 +27,8 @@ export interface ConfiguredSystem {
   readonly clients: readonly string[];
   /** The nodes that run programs and are no clients. */
   readonly servers: readonly string[];
+  /** The servers that are databases. */
+  readonly databases: readonly string[];
   readonly programs: readonly SettlingProcess<ProcessTypes>[];
   readonly requests: Readonly<Record<string, readonly unknown[]>>;
   readonly properties: readonly PropertyFamily<ProcessTypes>[];
@@ -58,9 +60,16 @@ export function configuring(definition: SystemTemplate): (values?: SettingValues
 
 function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
   checkDefinition(definition);
-  const { requests = {}, properties, messageKinds = [] } = definition;
+  const { requests = {}, messageKinds = [] } = definition;
   const nodes = nodesOf(definition);
   const programs = nodes.map(({ process }) => process).filter((process) => isSettling(process));
+  const databases = nodes
+    .filter(({ process }) => isSettling(process) && process.isDatabase === true)
+    .map(({ name }) => name);
+  const asked = entriesAsWritten(requests).flatMap(([, bodies]) => bodies);
+  const properties = statesNothing(definition, programs)
+    ? (programs[0]?.defaultProperties?.({ requests: asked, hasDatabase: databases.length > 0 }) ?? [])
+    : definition.properties;
   const deployment = (definition.deployment ?? []).map((step) => [step].flat());
   const digestOf = programs[0]?.digestOf ?? digestOfPayload;
   return {
@@ -76,6 +85,7 @@ function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
     servers: nodes
       .filter(({ group, process }) => group !== 'client' && isSettling(process) && process.isClient !== true)
       .map(({ name }) => name),
+    databases,
     programs,
     requests,
     properties,
@@ -87,6 +97,17 @@ function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
     }),
     searchSubject: () => searchSubjectOf(definition, nodes),
   };
+}
+
+/** Whether a system has neither properties, objectives nor invariants of its nodes. */
+function statesNothing(
+  { properties, objectives = {} }: SettledDefinition,
+  programs: readonly SettlingProcess<ProcessTypes>[],
+): boolean {
+  return (
+    properties.length + Object.keys(objectives).length === 0 &&
+    programs.every(({ invariants = [] }) => invariants.length === 0)
+  );
 }
 
 function faultModelOf({ atMost, isRecovering }: SettledDefinition): FaultModel {

@@ -28,7 +28,7 @@ import { deliveryOfRequests } from './delivery.ts';
 import { completionOfDeployment } from './deployment-steps.ts';
 import type { DeploymentSteps } from './deployment-steps.ts';
 import { withDeployment } from './generate-deployment.ts';
-import { drawnFaults, sparesClients } from './drawn-faults.ts';
+import { drawnFaults, serviceFaults, sparesClients } from './drawn-faults.ts';
 import type { StatedFaults } from './drawn-faults.ts';
 import { withEpisodes } from './generate-episodes.ts';
 import { generateInput } from './generate-input.ts';
@@ -47,6 +47,9 @@ import type { SystemWords } from './system-words.ts';
 import { recoveryNeededBy, withWorkloads } from './workload.ts';
 import { configuring } from './configured-system.ts';
 import type { ConfiguredSystem } from './configured-system.ts';
+import { withConnectionFaults, withStartupFaults } from './generate-service-faults.ts';
+import { SLOWEST_DATA_CENTER, afterStartup, asService } from './service-input.ts';
+import type { Calibration } from './service-input.ts';
 
 /**
  * A node with options.
@@ -195,6 +198,15 @@ export interface DefinedSystem {
   readonly requests?: Readonly<Record<string, readonly unknown[]>>;
   /** Adapts generated faults to the programs' behaviour. Called after they are loaded, before any run. */
   learn?(habits: ProgramHabits): void;
+  /** Present for a service: a system with a database or an HTTP client. */
+  readonly service?: {
+    /** The input from which the fault-free run for the calibration takes its network and its requests. */
+    sample(): SystemInput;
+    /** Adapts generated runs to the service. Called after its programs are loaded, before any run. */
+    calibrate(calibration: Calibration): void;
+    /** Generates as for a system that is no service. */
+    readonly uncalibrated: Pick<DefinedSystem, 'generate'>;
+  };
   /** See {@link SystemTemplate.settings}. */
   readonly settings?: Settings;
   /** See {@link SystemTemplate.scenarios}. */
@@ -234,8 +246,8 @@ export interface DefinedSystem {
 }
 
 /**
- * The argument of {@link defineSystem}. `properties` is optional if a node brings its own, as
- * `postgres({ invariants })` does.
+ * The argument of {@link defineSystem}. `properties` is optional for programs: without any property, invariant or
+ * objective, they get the default ones.
  */
 export type SystemParts<S extends Settings = Settings> = Omit<SystemTemplate<S>, 'properties'> &
   Partial<Pick<SystemTemplate<S>, 'properties'>>;
@@ -275,14 +287,21 @@ export function defineSystem(
   const [program] = programs;
   let habits: ProgramHabits = { delays: [], syncing: [] };
   const own = new OwnInputs(definition, (input) => configured(input.settings).systemFor(input));
-  const generate = (seed: number | string, length = chaos, stated: StatedSettings = {}): SystemInput => {
+  const isService = standard.databases.length > 0 || programs.some(({ isClient }) => isClient === true);
+  let learned: Calibration | null = null;
+  const draw = (
+    calibration: Calibration | null,
+    seed: number | string,
+    length = chaos,
+    stated: StatedSettings = {},
+  ): SystemInput => {
     const random = streams(seed);
     const values = settingsOf(settings, stated, (name) => random.stream(`generate/settings/${name}`));
     const system = configured(values);
     const { names: nodes, members, clients, requests, properties } = system;
     const recovery = Math.max(definition.recovery ?? 10 * SECOND, recoveryNeededBy(properties));
     const span = { chaos: length, recovery };
-    const habitsOrNone = programs.length > 0 ? habits : null;
+    const known = calibration?.habits ?? habits;
     const choices = {
       nodes,
       members,
@@ -291,17 +310,29 @@ export function defineSystem(
       faults,
       requests,
       span,
-      programs: habitsOrNone,
+      programs: programs.length > 0 ? known : null,
     };
-    const deployed = withDeployment(generateInput(seed, choices), system, faults);
-    const asked = withWorkloads(deployed, properties, { nodes: system.nodes, habits });
-    const input = {
-      ...withEpisodes(asked, { servers: system.servers, faults, habits }),
+    const drawn = generateInput(seed, choices);
+    const deployed = withDeployment(
+      calibration === null ? drawn : asService(drawn, system, calibration),
+      system,
+      faults,
+    );
+    const asked = withWorkloads(deployed, properties, { nodes: system.nodes, habits: known });
+    const { servers, databases } = system;
+    const ofService = {
+      ...{ servers, databases, calibration, general: faults },
+      kinds: serviceFaults(definition.faults, calibration !== null),
+      repeatable: nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body }))),
+    };
+    const faulty = withConnectionFaults(withEpisodes(asked, { servers, faults, habits: known }), ofService);
+    return {
+      ...(calibration === null ? faulty : withStartupFaults(afterStartup(faulty, calibration), ofService)),
       ...(definition.settings !== undefined && { settings: values }),
       ...(objectives !== undefined && { objectives }),
     };
-    return own.generated(input);
   };
+  const generate: DefinedSystem['generate'] = (...given) => own.generated(draw(learned, ...given));
   const asked = FIRST_SEEDS.flatMap((seed) => generate(seed).plan.requests.map(({ body }) => body));
   const ofRequests =
     asked.length > 0 ? [...(program?.requestProperties?.(asked) ?? []), deliveryOfRequests] : [];
@@ -349,6 +380,15 @@ export function defineSystem(
       requests: standard.requests,
       learn: (known) => {
         habits = known;
+      },
+    }),
+    ...(isService && {
+      service: {
+        sample: () => own.generated({ ...draw(null, 'calibration', MINUTE), profile: SLOWEST_DATA_CENTER }),
+        calibrate: (calibration) => {
+          learned = calibration;
+        },
+        uncalibrated: { generate: (...given) => own.generated(draw(null, ...given)) },
       },
     }),
     ...(definition.settings !== undefined && {

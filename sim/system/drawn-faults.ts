@@ -1,5 +1,5 @@
-import { FAULT_KINDS } from '../plan/fault-name.ts';
-import type { DrawnFault } from '../plan/fault-name.ts';
+import { FAULT_KINDS, SERVICE_FAULTS } from '../plan/fault-name.ts';
+import type { DrawnFault, ServiceFault } from '../plan/fault-name.ts';
 import type { FaultLimits } from '../world/fault-model.ts';
 
 /**
@@ -19,11 +19,28 @@ export interface FaultSelection {
 /** The kinds of fault of a system: a list, or changes to the default. */
 export type StatedFaults = readonly DrawnFault[] | FaultSelection;
 
-/** The kinds that seeds draw from. */
+/** A kind of fault that any system can get. */
+export type GeneralFault = Exclude<DrawnFault, ServiceFault>;
+
+/** The kinds of fault for connections and start-up. Services have them by default, and other programs on request. */
+export function serviceFaults(
+  stated: StatedFaults = {},
+  isService: boolean,
+): readonly (ServiceFault | 'kill')[] {
+  const { except = [], also = [] } = isList(stated) ? { also: stated } : stated;
+  const byDefault = isService && !isList(stated);
+  return [...SERVICE_FAULTS, 'kill' as const].filter(
+    (kind) =>
+      !except.includes(kind) &&
+      (also.includes(kind) || (byDefault && !(kind === 'kill' && except.includes('crash')))),
+  );
+}
+
+/** The general kinds that seeds draw from. */
 export function drawnFaults(
   stated: StatedFaults = {},
   { clientsDown = 0 }: FaultLimits = {},
-): readonly DrawnFault[] {
+): readonly GeneralFault[] {
   const { except = [], also = [] } = isList(stated) ? {} : stated;
   // A list that names the upgrade alone is one without the way back.
   const forward = except.includes('downgrade') ? (['upgrade'] as const) : [];
@@ -31,7 +48,8 @@ export function drawnFaults(
     ? stated
     : [...new Set([...FAULT_KINDS, ...also, ...forward])].filter((kind) => !except.includes(kind));
   const addsClients = clientsDown > 0 && ![...kinds, ...except].includes('clientCrash');
-  return addsClients ? [...kinds, 'clientCrash'] : kinds;
+  const general = kinds.filter((kind): kind is GeneralFault => !SERVICE_FAULTS.some((each) => each === kind));
+  return addsClients ? [...general, 'clientCrash'] : general;
 }
 
 /** Whether crashes, and the faults of disks that lead to them, leave clients alone. The kinds of a list strike any node. */

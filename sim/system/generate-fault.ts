@@ -1,6 +1,6 @@
 import { MILLISECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
-import type { DrawnFault } from '../plan/fault-name.ts';
+import type { GeneralFault } from './drawn-faults.ts';
 import type { Fault, LinkRef, NodeRef, StrikePoint } from '../plan/fault-plan.ts';
 import type { Stream } from '../random/stream.ts';
 import { canStop } from '../world/fault-model.ts';
@@ -24,7 +24,7 @@ export interface FaultTargets {
 const MAX_DRIFT = 500;
 
 /** A fault of a kind, drawn from a stream; null if it makes no sense among so few nodes. */
-export function generateFault(kind: DrawnFault, targets: FaultTargets, stream: Stream): Fault | null {
+export function generateFault(kind: GeneralFault, targets: FaultTargets, stream: Stream): Fault | null {
   const { nodes, clients } = targets;
   if (kind === 'clientCrash')
     return clients.length === 0
@@ -40,7 +40,7 @@ export function generateFault(kind: DrawnFault, targets: FaultTargets, stream: S
 }
 
 function faultOf(
-  kind: Exclude<DrawnFault, 'clientCrash'>,
+  kind: Exclude<GeneralFault, 'clientCrash'>,
   { nodes, members, programs }: FaultTargets,
   stream: Stream,
 ): Fault | null {

@@ -3,6 +3,7 @@ import type { FaultPlan } from '../plan/fault-plan.ts';
 import type { Objectives } from '../service/objectives.ts';
 import type { RunSpan, WorldProfile } from '../world/system.ts';
 import type { SettingValues } from './settings.ts';
+import type { Calibration } from './service-input.ts';
 
 /**
  * The input of a run, as JSON. With the code, it determines the run. A seed generates it, a trace stores it, and
@@ -22,6 +23,8 @@ export interface SystemInput {
   readonly span: RunSpan;
   /** An explicit order of all events, as found by the model checker. Default: the seed decides. */
   readonly order?: EventOrder;
+  /** For a service: the measurements that the plan was generated from. They do not affect the run. */
+  readonly calibration?: Pick<Calibration, 'start' | 'serviceTime'>;
   /** Values of the system's settings, if it has any. */
   readonly settings?: SettingValues;
   /** Service-level objectives. Default: none. */

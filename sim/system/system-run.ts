@@ -71,4 +71,6 @@ export interface ProgramRecord {
   readonly ends: number;
   /** Why it ended last, if by an error. `place`: the innermost line of its own files, `server.ts:3:7`; null: not known. */
   readonly lastError: { readonly message: string; readonly place: string | null } | null;
+  /** Set if the run ended because every start failed. `log`: the last lines before the last exit. */
+  readonly neverStarted?: { readonly log: readonly string[] };
 }

@@ -60,5 +60,7 @@ export type TracedResult = Pick<RunResult, 'verdict' | 'events' | 'hash' | 'meas
 /** What a run's result puts in the footer. */
 export function footerOf(result: TracedResult, headerDigest: string): TraceFooter {
   const { verdict, events, hash, measures, violation } = result;
-  return { verdict, events, hash, measures, violation, headerDigest };
+  // Clues depend on who observes the run, so a replay does not compare them.
+  const withoutClues = ({ clues: _, ...found }: Violation): Violation => found;
+  return { verdict, events, hash, measures, violation: violation && withoutClues(violation), headerDigest };
 }

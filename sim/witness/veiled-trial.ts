@@ -128,7 +128,7 @@ const HOOKS = {
   onWake: null,
   onEnd: null,
 } as const satisfies Record<
-  Exclude<keyof Monitor<ProcessTypes>, 'parts' | 'stepsOf' | 'sendsOf' | 'deliversOf'>,
+  Exclude<keyof Monitor<ProcessTypes>, 'parts' | 'stepsOf' | 'sendsOf' | 'deliversOf' | 'overtime' | 'clues'>,
   number | null
 >;
 
@@ -152,5 +152,10 @@ function veiled<T extends ProcessTypes>(monitor: Monitor<T>, sight: Sight<T>): M
     monitor[name] === undefined ? [] : [[name, monitor[name]] as const],
   );
   const parts = monitor.parts?.map((part) => veiled(part, sight));
-  return { ...Object.fromEntries<unknown>([...lists, ...hooks]), ...(parts && { parts }) };
+  const overtime = monitor.overtime?.bind(monitor);
+  return {
+    ...Object.fromEntries<unknown>([...lists, ...hooks]),
+    ...(parts && { parts }),
+    ...(overtime && { overtime }),
+  };
 }

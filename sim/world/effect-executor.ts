@@ -6,6 +6,7 @@ import {
   HALT,
   KEEP,
   NOTE,
+  PHASE,
   RESPOND,
   SAVE,
   SAVE_BEGINS,
@@ -26,6 +27,7 @@ import { scheduleSaved } from './save-end.ts';
 import { armTimer, disarmTimer, sendSignal } from './timer-slot.ts';
 import { DURABLE } from './world-event.ts';
 import type { WorldEvent } from './world-event.ts';
+import { faultKey } from '../plan/fault-name.ts';
 
 /** What an {@link EffectExecutor} works with. */
 export interface EffectExecutorParts<T extends ProcessTypes> {
@@ -182,6 +184,9 @@ export class EffectExecutor<T extends ProcessTypes> {
         case CHANGED:
           if (machine.armed.length > 0) this.strikeArmed(machine, 'change', -1);
           break;
+        case PHASE:
+          this.strikeInPhase(world.machine(target));
+          break;
         case WAKE:
           if (world.machine(target).up) armTimer(world, world.machine(target), 0, 0, 0);
           break;
@@ -288,6 +293,20 @@ export class EffectExecutor<T extends ProcessTypes> {
     if (orphan === undefined || orphan.node === machine.index) return undefined;
     orphans.delete(id);
     return orphan.origin;
+  }
+
+  /** Completes the faults whose phase a database has reached. It has ended connections itself; a kill is still to be sent. */
+  private strikeInPhase(machine: Machine<T>): void {
+    const { world } = this;
+    const due = machine.armed.filter(({ left }) => left === 0);
+    machine.armed = machine.armed.filter(({ left }) => left > 0);
+    for (const { fault } of due) {
+      const name = fault.kind === 'crash' ? 'crash' : faultKey(fault);
+      world.counts.faults.set(name, (world.counts.faults.get(name) ?? 0) + 1);
+      world.recorder?.effect({ fired: fault });
+      if (fault.kind === 'crash') sendSignal(world, machine, fault.signal);
+      world.hooks.fault(fault, false);
+    }
   }
 
   /** Lets armed faults see what the node does. Returns whether one of them brought it down. */

@@ -10,6 +10,7 @@ import type {
   ToldAction,
 } from '../process/process.ts';
 import type { ArmedFault } from './machine.ts';
+import type { SessionPhase } from '../plan/fault-plan.ts';
 
 /** What an effect is: small integers, for the switch that performs them. */
 export const SEND = 1;
@@ -23,6 +24,8 @@ export const KEEP = 8;
 export const TELL = 9;
 export const CHANGED = 10;
 export const WAKE = 11;
+/** A fault that is armed at the target has reached its phase of a session. */
+export const PHASE = 12;
 
 /** What a {@link KEEP} stands for, as its target. */
 export const SAVE_BEGINS = 1;
@@ -115,6 +118,9 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   /** What one node finds at another; null: nothing is known of that. */
   peers: ((node: NodeIndex, other: NodeIndex) => PeerCondition<T>) | null = null;
   isRecovering = (): boolean => false;
+  isDnsDown = (): boolean => false;
+  /** The faults that are armed at any node. */
+  armedAt = (_node: NodeIndex): readonly ArmedFault[] => [];
   private readonly isTraced: boolean;
 
   constructor(list: EffectList<T>, nodes: readonly string[], isTraced = false) {
@@ -152,6 +158,21 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
 
   changed(): void {
     this.list.add(CHANGED, 0, undefined);
+  }
+
+  reach(phase: SessionPhase, client: NodeIndex): 'connection' | 'session' | null {
+    let ended: 'connection' | 'session' | null = null;
+    for (const node of client === this.node ? [client] : [this.node, client]) {
+      // A session can be ended only once: further faults wait for the next one.
+      for (const armed of this.armedAt(node)) {
+        if (ended !== null || armed.on !== phase || armed.left === 0) continue;
+        armed.left -= 1;
+        if (armed.left > 0) continue;
+        this.list.add(PHASE, node, undefined);
+        if (armed.fault.kind === 'isolate') ended = armed.fault.only === 'session' ? 'session' : 'connection';
+      }
+    }
+    return ended;
   }
 
   takeCrash(moment: DiskMoment, handled: readonly string[]): { readonly signal?: string } | null {

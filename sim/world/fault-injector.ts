@@ -1,6 +1,6 @@
 import type { Micros } from '../clock/micros.ts';
 import type { ArmableFault, Fault, StrikePoint } from '../plan/fault-plan.ts';
-import { faultWord } from '../plan/fault-name.ts';
+import { endsConnection, faultKey } from '../plan/fault-name.ts';
 import type { Disk, ProcessTypes } from '../process/process.ts';
 import { Deployment } from './deployment.ts';
 import { DiskFaults } from './disk-faults.ts';
@@ -82,7 +82,7 @@ export class FaultInjector<T extends ProcessTypes> {
       world.hooks.armed(fault, planned);
       return;
     }
-    const name = faultWord(fault);
+    const name = faultKey(fault);
     world.counts.faults.set(name, (world.counts.faults.get(name) ?? 0) + 1);
     world.hooks.fault(fault, false);
     world.conditionsChanged();
@@ -178,6 +178,11 @@ export class FaultInjector<T extends ProcessTypes> {
   /** Lets a resolved fault act; false when it changes nothing. */
   private apply(fault: Fault): boolean {
     if (isArmed(fault)) return this.arm(this.machine(fault.node), fault);
+    if (fault.kind === 'isolate' && fault.only !== undefined) {
+      const machine = this.machine(fault.node);
+      if (machine.program === null) return false;
+      if (endsConnection(fault)) return machine.up && sendSignal(this.world, machine, faultKey(fault));
+    }
     switch (fault.kind) {
       case 'isolate':
       case 'partition':
@@ -263,7 +268,7 @@ export class FaultInjector<T extends ProcessTypes> {
   private arm(machine: Machine<T>, fault: Armed): boolean {
     if (!machine.up) return false;
     const { when } = fault;
-    const on = when.on === 'save' ? (when.of ?? when.on) : when.on;
+    const on = (when.on === 'save' ? when.of : when.on === 'send' ? when.phase : undefined) ?? when.on;
     machine.armed.push({ fault, on, messageKind: this.messageKind(when), left: when.n });
     return true;
   }

@@ -26,6 +26,7 @@ export function peerOf<T extends ProcessTypes>(
   return {
     process: peer.process,
     isReached: runs && loss < 1 && !links.some(({ cut, clogged }) => cut || clogged),
+    isPoweredOff: !peer.up && peer.starts > 0,
     latency: [most((link) => link.latencyMin), most((link) => link.latencyMax)],
     loss,
     clock: peer.clock.read(world.now),

@@ -110,6 +110,8 @@ export class LinkFaults<T extends ProcessTypes> {
     switch (fault.kind) {
       case 'isolate': {
         const node = this.indexOf(fault.node);
+        // A program sends nothing on the link to itself, which stands for the way to its resolver.
+        if (fault.only === 'dns') return [this.network.link(node, node)];
         const { member } = this.world.machine(node);
         const everyone = fault.clients === true;
         return this.touching(node, (other) => everyone || this.world.machine(other).member === member);

@@ -18,6 +18,7 @@ import type { Host } from './host.ts';
 import { slower } from './link.ts';
 import type { NodeSpec } from './system.ts';
 import type { WorldEvent } from './world-event.ts';
+import type { SessionPhase } from '../plan/fault-plan.ts';
 
 /** A timer of a node. At most one live event stands for it in the queue, however often it is armed again. */
 export class TimerSlot<T extends ProcessTypes> {
@@ -40,7 +41,7 @@ export class TimerSlot<T extends ProcessTypes> {
 /** A fault that waits for the node to do something. */
 export interface ArmedFault {
   readonly fault: ArmableFault;
-  readonly on: StrikePoint['on'] | 'change';
+  readonly on: StrikePoint['on'] | 'change' | SessionPhase;
   /** Position of the kind of message, or -1 for any. */
   readonly messageKind: number;
   left: number;

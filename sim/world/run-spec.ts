@@ -75,6 +75,15 @@ export interface Violation {
   readonly evidence?: readonly number[];
   /** The version that each upgradable node was running, by name. */
   readonly versions?: Readonly<Record<string, VersionState>>;
+  /** What else was observed that may explain it. */
+  readonly clues?: readonly Clue[];
+}
+
+/** An observation that reports show beside a violation, such as the holder of a lock. */
+export interface Clue {
+  /** At most 9 characters, such as `waits for`. */
+  readonly label: string;
+  readonly lines: readonly string[];
 }
 
 /** Event counts of a run. */
@@ -107,6 +116,8 @@ export interface RunResult {
   readonly counts: WorldCounts;
   /** Set if the run ended early for lack of progress; see {@link RunSpan.stall}. */
   readonly stalled?: true;
+  /** The node whose program failed at every start, if the run ended for that reason. It has tested nothing. */
+  readonly neverStarted?: string;
   /** Numbers of the steps of {@link RunSpec.order} that could not occur, from 1. */
   readonly skippedSteps?: readonly number[];
   /** What the system was still waiting for at the end; null if nothing, or unknown. */

@@ -2,6 +2,8 @@ import type { ArmableFault, Fault, LinkRef, MicrosRange, NodeRef } from '../plan
 import { isSettling } from '../process/process.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { RunSpec } from './run-spec.ts';
+import { endsConnection, phaseOf } from '../plan/fault-name.ts';
+import { SESSION_PHASES } from '../plan/fault-plan.ts';
 
 /** Thrown by `run` for an invalid {@link RunSpec}. */
 export class SpecError extends Error {
@@ -78,6 +80,7 @@ export function checkFault(path: string, fault: Fault, known: Known): void {
   // A plan may come from a file, where anything can stand.
   if (typeof fault !== 'object' || fault === null) throw new SpecError(path, 'must be a fault');
   if ('for' in fault && fault.for !== undefined) duration(`${path}.for`, fault.for, 1);
+  checkLimits(path, fault);
   switch (fault.kind) {
     case 'restart':
       node(`${path}.node`, fault.node, known);
@@ -148,6 +151,27 @@ export function checkFault(path: string, fault: Fault, known: Known): void {
       throw new SpecError(path, `unknown fault ${JSON.stringify(never)}`);
     }
   }
+}
+
+/** Checks the parts of a fault that only programs have. */
+function checkLimits(path: string, fault: Fault): void {
+  const only = fault.kind === 'isolate' ? fault.only : undefined;
+  if (only !== undefined && !['connection', 'session', 'dns'].includes(only))
+    throw new SpecError(
+      `${path}.only`,
+      `must be "connection", "session", "dns" or absent, found ${JSON.stringify(only)}`,
+    );
+  if (endsConnection(fault) && 'for' in fault)
+    throw new SpecError(`${path}.for`, 'has no effect on one connection');
+  const phase = phaseOf(fault);
+  if (phase === undefined) {
+    if (only !== undefined && 'when' in fault) throw new SpecError(`${path}.when`, 'must have a phase');
+    return;
+  }
+  if (!SESSION_PHASES.includes(phase))
+    throw new SpecError(`${path}.when.phase`, unknown('phase', phase, SESSION_PHASES));
+  if (!endsConnection(fault) && !(fault.kind === 'crash' && fault.signal === 'SIGKILL'))
+    throw new SpecError(`${path}.when.phase`, 'is only for a SIGKILL, a reset or a terminated session');
 }
 
 function moment(path: string, when: ArmableFault['when'], known: Known): void {

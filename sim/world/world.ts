@@ -54,7 +54,7 @@ export class World<T extends ProcessTypes> {
   readonly view: WorldView<T>;
   readonly additions: Additions<T>;
   private readonly spec: RunSpec<T>;
-  private readonly end: Micros;
+  private end: Micros;
   private readonly world: WorldState<T>;
   private readonly checker: PropertyChecker<T>;
   private readonly dispatcher: EventDispatcher<T>;
@@ -92,6 +92,8 @@ export class World<T extends ProcessTypes> {
     const outbox = new RecordingOutbox<T>(lists.take(), names, recorder !== null);
     outbox.peers = (node, other) => peerOf(world, network, node, other);
     outbox.isRecovering = () => world.now >= spec.span.chaos;
+    outbox.armedAt = (node) => world.machine(node).armed;
+    outbox.isDnsDown = () => network.link(outbox.node, outbox.node).cut;
     const readyList = new ReadyList<T>();
     const power = new NodePower<T>(world, lists);
     const isolate = (fault: ArmableFault & { readonly kind: 'isolate' }): void => {
@@ -134,6 +136,11 @@ export class World<T extends ProcessTypes> {
     return this.dispatcher.isUnsettled;
   }
 
+  /** Whether any node runs a program. */
+  get hasPrograms(): boolean {
+    return this.world.machines.some(({ program }) => program !== null);
+  }
+
   /** Handles one event. Returns false, having done nothing, when the run is over. */
   step(): boolean {
     const { world, checker } = this;
@@ -141,6 +148,7 @@ export class World<T extends ProcessTypes> {
     while (!this.over) {
       if (!this.dispatcher.takeWaiting()) {
         const event = world.queue.pop();
+        if (event === null || event.time > this.end) this.prolong(event?.time ?? Infinity);
         if (event === null || event.time > this.end) {
           this.finish(this.order === undefined ? this.end : world.now);
           return false;
@@ -179,7 +187,7 @@ export class World<T extends ProcessTypes> {
     const { world, checker } = this;
     if (world.events >= this.stormWatch.dueAt) this.lookForStorm();
     const stopped = world.recorder !== null && !world.recorder.end();
-    if (stopped || checker.violation !== null) this.over = true;
+    if (stopped || checker.endsRun) this.over = true;
   }
 
   /** The outcome so far; final once {@link World.step} has returned false. */
@@ -197,6 +205,7 @@ export class World<T extends ProcessTypes> {
       violation,
       counts: { ...counts, faults: Object.fromEntries([...faults].sort(([a], [b]) => (a < b ? -1 : 1))) },
       ...(this.stalled ? { stalled: true } : {}),
+      ...(checker.neverStarted !== null && { neverStarted: checker.neverStarted }),
       ...(this.order?.skipped[0] !== undefined && { skippedSteps: this.order.skipped }),
       waitingFor: this.spec.system.pending?.(this.view) ?? null,
     };
@@ -275,7 +284,7 @@ export class World<T extends ProcessTypes> {
     while (this.checker.nextWake <= until) {
       this.world.now = Math.max(this.world.now, this.checker.nextWake);
       this.checker.wake();
-      if (this.checker.violation !== null) {
+      if (this.checker.endsRun) {
         this.over = true;
         return false;
       }
@@ -295,6 +304,15 @@ export class World<T extends ProcessTypes> {
       }
     }
     return false;
+  }
+
+  /** Moves the end of the run towards the next event, as far as a monitor needs for its verdict. */
+  private prolong(next: Micros): void {
+    while (this.end < next) {
+      const end = this.checker.overtime(this.end);
+      if (end === this.end) return;
+      this.end = end;
+    }
   }
 
   private lookForStorm(): void {

@@ -24,12 +24,26 @@ export class Conversation {
   private unread: Buffer = Buffer.alloc(0);
   private answered: Buffer = Buffer.alloc(0);
   private readonly prepared = new Map<number, string>();
-  private asked: { readonly text: string; readonly prepares: boolean; waits: boolean } | null = null;
+  private asked: {
+    readonly text: string;
+    readonly prepares: boolean;
+    readonly isPrepared: boolean;
+    waits: boolean;
+  } | null = null;
   private transaction: number | null = null;
   private readonly nextTransaction: () => number;
 
   constructor(nextTransaction: () => number) {
     this.nextTransaction = nextTransaction;
+  }
+
+  /** The statement that the server is to execute and has not answered; null if there is none. */
+  get statement(): string | null {
+    return this.asked === null || this.asked.prepares ? null : this.asked.text;
+  }
+
+  get isInTransaction(): boolean {
+    return this.transaction !== null;
   }
 
   /** `passed` goes on to the server, and logs `user` in, if any. `encrypted`: the client's first bytes of TLS, if it has begun that. */
@@ -79,11 +93,10 @@ export class Conversation {
     const text = unquoted(asked.text);
     const result = formatResult(response, text);
     tell(() =>
-      tracedStatement(
-        text,
-        result,
-        transaction === null ? {} : { transaction, ...(!goesOn && { then: 'ends' }) },
-      ),
+      tracedStatement(text, result, {
+        isPrepared: asked.isPrepared,
+        ...(transaction !== null && { transaction, ...(!goesOn && { then: 'ends' }) }),
+      }),
     );
     return data;
   }
@@ -101,7 +114,7 @@ export class Conversation {
     const hasText = kind === COMMAND.query || kind === COMMAND.prepare;
     const text = hasText ? body.toString('utf8', 1) : this.prepared.get(id ?? -1);
     if (sequence === 0 && text !== undefined) {
-      this.asked = { text, prepares: kind === COMMAND.prepare, waits: false };
+      this.asked = { text, prepares: kind === COMMAND.prepare, isPrepared: !hasText, waits: false };
       this.answered = Buffer.alloc(0);
     }
     return packet;

@@ -11,6 +11,9 @@ import { COMMAND, encoded, rowsOf } from './protocol.ts';
 import type { MariaServer, Moment } from './server.ts';
 import type { Connection } from './server-threads.ts';
 import type { WatchedRows } from './watched-rows.ts';
+import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
+import { ClientSessions } from '../shared/client-sessions.ts';
+import type { ClientSession } from '../shared/client-sessions.ts';
 
 /** How long the server takes for what arrives at once, in microseconds of the run. */
 const SERVICE_MICROS = [100, 1000] as const;
@@ -20,6 +23,7 @@ interface Client {
   /** Where it is answered. */
   socket: Socket;
   readonly conversation: Conversation;
+  readonly session: ClientSession;
   /** Null: it is about to be made. */
   connection: Connection | null;
   /** When the last answer leaves. */
@@ -46,6 +50,7 @@ export class MariaMachine {
   private readonly own: AdminSession;
   private readonly tasks: RealTasks;
   private readonly clients = new Set<Client>();
+  private readonly sessions: ClientSessions;
   private alarm: Timer | null = null;
   /** Whether what is watched may have changed. */
   private isStale = true;
@@ -55,6 +60,7 @@ export class MariaMachine {
     this.program = program;
     this.own = own;
     this.tasks = new RealTasks(program);
+    this.sessions = new ClientSessions(program);
     this.enqueue(() => database.server.threads.run());
     program.admin = {
       kind: 'mariadb',
@@ -72,7 +78,9 @@ export class MariaMachine {
     const { database } = this;
     const { threads } = database.server;
     const conversation = new Conversation(() => (database.transactions += 1));
-    const client: Client = { socket, conversation, connection: null, answersAt: 0 };
+    const session = this.sessions.open(socket);
+    socket._keepAlive(SYSTEM_KEEP_ALIVE);
+    const client: Client = { socket, session, conversation, connection: null, answersAt: 0 };
     this.clients.add(client);
     this.enqueue(async () => {
       client.connection = await threads.connect();
@@ -86,6 +94,9 @@ export class MariaMachine {
         });
         if (encrypted.length > 0) socket.emit('data', encrypted);
       } else if (passed.length > 0) {
+        const { statement, isLoggedIn } = conversation;
+        if (!isLoggedIn && !this.sessions.logsIn(session)) return;
+        if (statement !== null && !this.sessions.receives(session, statement)) return;
         this.enqueue(async () => {
           if (user !== undefined) await admit(this.own, user);
           if (client.connection !== null) await threads.send(client.connection, passed);
@@ -131,11 +142,15 @@ export class MariaMachine {
     );
     if (!isLoggedIn && conversation.isLoggedIn) await this.seed(connection);
     const isOver = connection.isClosed;
+    const { statement } = conversation;
+    if (statement !== null && !/\bsleep\s*\(/i.test(statement)) client.session.activity = 'waits for a lock';
     if (bytes.length === 0 && !isOver) return;
     this.isStale = true;
     if (isOver) this.clients.delete(client);
     // Answers on a connection stay in order.
     client.answersAt = Math.max(kernel.now + kernel.random.int(...SERVICE_MICROS), client.answersAt + 1);
+    if (statement === null)
+      this.sessions.responds(client.session, conversation.isInTransaction, client.answersAt);
     kernel.after(client.answersAt - kernel.now, () => {
       if (socket.destroyed) return;
       if (bytes.length > 0) socket.write(bytes);

@@ -140,6 +140,7 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
     state === null ? {} : running.get(program.name)?.database.watched.rows;
   const node: ProgramProcess & HasTestServer = {
     ...processOf(load, { file: '/mariadb', args: [], env: {}, files: {} }, seen, () => undefined),
+    isDatabase: true,
     properties: () => [],
     ...onLocalhost('mariadb', given.localhost, PORT),
     testServer: () => loaded && MariadbTestServer.start(loaded.folder, name),

@@ -16,7 +16,10 @@ import { Session } from './session.ts';
 import type { Template } from './template.ts';
 import type { WatchedState } from './watched-state.ts';
 import { tracedStatement, toldWait } from '../shared/statement-action.ts';
-import { beginsTransaction, endsTransaction, resultsIn, statementsIn } from './statements.ts';
+import { beginsTransaction, endsTransaction, fieldOf, resultsIn, statementsIn } from './statements.ts';
+import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
+import { ClientSessions } from '../shared/client-sessions.ts';
+import { MENTIONS_KEEP_ALIVE, storedAssignments, withAssignments } from './keep-alive-settings.ts';
 
 /** How long the server takes for an exchange, in microseconds of the run. */
 const SERVICE_MICROS = [50, 2000] as const;
@@ -37,6 +40,8 @@ interface Seen {
 /** The data of a node in one run, and the server on them, which starts when the first client names the database. */
 export class DatabaseData {
   server: Server | null = null;
+  /** Whether a role, a database or the server may have settings for dead connections. */
+  mayStoreKeepAlive = false;
   private readonly template: Template;
 
   constructor(template: Template) {
@@ -62,6 +67,7 @@ export class DatabaseMachine {
   private transactions = 0;
   private readonly tasks: RealTasks;
   private readonly late: AsyncCommits;
+  private readonly clients: ClientSessions;
   private alarm: Timer | null = null;
   /** Whether a transaction may have committed since the last check. One step can have several. */
   private hasUncheckedCommit = false;
@@ -71,6 +77,7 @@ export class DatabaseMachine {
     this.program = program;
     this.watched = watched;
     this.tasks = new RealTasks(program);
+    this.clients = new ClientSessions(program);
     this.late = new AsyncCommits(data, program);
     const session = new AdminSession();
     program.admin = {
@@ -86,7 +93,9 @@ export class DatabaseMachine {
 
   accept(socket: Socket): void {
     this.opened += 1;
-    const session = new Session(this.opened, socket);
+    const terminate = (): void => this.enqueue(() => this.terminate(session));
+    const session: Session = new Session(this.opened, this.clients.open(socket, terminate));
+    socket._keepAlive(SYSTEM_KEEP_ALIVE);
     this.sessions.push(session);
     socket.on('close', () => {
       this.enqueue(() => this.disconnect(session));
@@ -162,6 +171,10 @@ export class DatabaseMachine {
         await this.end(session);
         return;
       }
+      if (
+        !statementsIn(exchange, session.prepared).every((each) => this.clients.receives(session.client, each))
+      )
+        return;
       if (this.hasUncheckedCommit) await this.check();
       await this.late.expect(exchange);
       backend.send(exchange);
@@ -202,7 +215,29 @@ export class DatabaseMachine {
     if (isDone && session.refusal === UNKNOWN_DATABASE && (await server.provide(database)))
       isDone = await isOpen();
     if (isDone && session.refusal === null) await server.connected(database);
+    const stored = this.data.mayStoreKeepAlive ? await storedAssignments(server, user, database) : '';
+    this.setKeepAlive(
+      session,
+      [stored, ...Object.entries(settings).map((entry) => entry.join('='))].join(' '),
+    );
+    if (isDone && !this.clients.logsIn(session.client)) return;
     if (isDone) this.forwardResponse(session);
+  }
+
+  /** Applies the assignments in a text to the client's socket. */
+  private setKeepAlive(session: Session, text: string): void {
+    if (!MENTIONS_KEEP_ALIVE.test(text.replaceAll('-', '_'))) return;
+    session.keepAlive = withAssignments(session.keepAlive ?? SYSTEM_KEEP_ALIVE, text);
+    session.client.socket._keepAlive(session.keepAlive);
+  }
+
+  /** As `pg_terminate_backend`: the client gets the server's FATAL error, and the end of the connection. */
+  private async terminate(session: Session): Promise<void> {
+    const { backend } = session;
+    if (backend === null) session.socket.end();
+    if (backend === null || backend.isClosed) return;
+    this.data.server?.machine.signal(backend.pid, 'SIGTERM', 'SIGCONT');
+    await backend.closed();
   }
 
   private async answer(session: Session): Promise<void> {
@@ -228,6 +263,7 @@ export class DatabaseMachine {
       if (session.waitsSince === null && waitsFor === 'others') {
         this.program.files.disk.tell(() => toldWait(session.transaction));
       }
+      if (waitsFor === 'others') session.client.activity = 'waits for a lock';
       session.waitsSince ??= this.now;
       return false;
     }
@@ -240,7 +276,16 @@ export class DatabaseMachine {
     this.traceStatements(session);
     this.hasUncheckedCommit ||=
       session.backend?.isReady === true && String(session.backend.heard.at(-1)?.body) === 'I';
-    this.reply(session, session.backend?.take() ?? []);
+    const messages = session.backend?.take() ?? [];
+    this.reply(session, messages);
+    const [error, last] = [messages.find(({ kind }) => kind === 'E'), messages.at(-1)];
+    const { client } = session;
+    if (error !== undefined) this.clients.rejects(client, fieldOf(error.body, 'M'));
+    else if (MENTIONS_KEEP_ALIVE.test(client.statement)) {
+      if (/\balter\s/i.test(client.statement)) this.data.mayStoreKeepAlive = true;
+      else this.setKeepAlive(session, client.statement);
+    }
+    if (last?.kind === 'Z') this.clients.responds(client, String(last.body) !== 'I', session.answersAt);
   }
 
   /** What was done stands in the trace. */
@@ -253,6 +298,7 @@ export class DatabaseMachine {
       const { transaction } = session;
       this.program.files.disk.tell(() =>
         tracedStatement(statement, resultsIn(heard)[at] ?? '', {
+          ...(session.asked.every(({ kind }) => kind !== 'P' && kind !== 'Q') && { isPrepared: true }),
           ...(transaction === null ? {} : { transaction }),
           ...(transaction !== null && endsTransaction(statement) ? { then: 'ends' } : {}),
         }),

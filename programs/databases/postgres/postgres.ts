@@ -21,6 +21,8 @@ import type { Beginning } from './template.ts';
 import { WatchedState } from './watched-state.ts';
 import type { HasTestServer } from '../shared/contents/test-server.ts';
 
+import { MENTIONS_KEEP_ALIVE } from './keep-alive-settings.ts';
+
 /** Options of {@link postgres}. */
 export interface PostgresOptions {
   /** The name of the database that has the schema. Default: the first name other than `postgres` that a client uses. */
@@ -100,6 +102,7 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
     }
     before?.data.server?.end();
     const data = new DatabaseData(template);
+    data.mayStoreKeepAlive = mayStoreKeepAlive;
     const watched = new WatchedState({ state, invariants });
     const machine = new DatabaseMachine(data, program, watched);
     running.set(program.name, { data, watched, disk, machine });
@@ -108,6 +111,7 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
 
   let loaded: Template | undefined;
   let inSchema: readonly string[] = [];
+  let mayStoreKeepAlive = false;
   const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
     const folder = folderOf(calledHere);
     const paths = [schema ?? []].flat().map((path) => pathOf(path, folder));
@@ -116,6 +120,8 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
       migrate: await resolveMigration(migrate, folder, earlier),
     };
     inSchema = files.schema.map(({ file }) => file);
+    mayStoreKeepAlive =
+      files.migrate !== null || files.schema.some(({ text }) => MENTIONS_KEEP_ALIVE.test(text));
     const digest = digestOf(files);
     const template = await awake(() =>
       templateOf({ ...files, database, watched: { state, invariants } }, digest),
@@ -150,6 +156,7 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
   const seen = ({ name }: RunningProgram): unknown => (state === null ? {} : running.get(name)?.watched.rows);
   const node: ProgramProcess & HasTestServer = {
     ...processOf(load, { file: '/postgres', args: [], env: {}, files: {} }, seen, () => undefined),
+    isDatabase: true,
     properties: () => [],
     ...onLocalhost('postgres', options.localhost, PORT),
     testServer: () => loaded?.testServer(),

@@ -3,6 +3,8 @@ import type { Backend } from './backend.ts';
 import { MessageReader, openingOf } from './messages.ts';
 import type { Message, Opening } from './messages.ts';
 import { fieldOf } from './statements.ts';
+import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
+import type { ClientSession } from '../shared/client-sessions.ts';
 
 /** After these, the server says that it is ready. */
 const ENDING = new Set(['Q', 'S', 'F']);
@@ -39,9 +41,15 @@ export class Session {
   /** After an error, the server ignores everything up to the end of the exchange. */
   private hasFailed = false;
 
-  constructor(id: number, socket: Socket) {
+  /** What faults and reports know of it. */
+  readonly client: ClientSession;
+  /** Null: it has the system's defaults. */
+  keepAlive: KeepAliveSettings | null = null;
+
+  constructor(id: number, client: ClientSession) {
     this.id = id;
-    this.socket = socket;
+    this.client = client;
+    this.socket = client.socket;
   }
 
   /** The client has sent data. */

@@ -19,6 +19,11 @@ export class Conversation {
   /** The commands of a transaction that is not carried out yet. */
   private queued: (readonly string[])[] = [];
 
+  /** Whether commands are queued for `EXEC`. */
+  get isInTransaction(): boolean {
+    return this.queued.length > 0;
+  }
+
   /** The client has sent data. Returns the commands that are whole now. */
   ask(data: Buffer): readonly (readonly string[])[] {
     const commands = this.asked.take(data);

@@ -16,6 +16,9 @@ import { refuseCommand } from './refused.ts';
 import type { RedisServer } from './server.ts';
 import { keepSnapshot } from './snapshot.ts';
 import { Users } from './users.ts';
+import { SECOND } from '../../../sim/index.ts';
+import { ClientSessions } from '../shared/client-sessions.ts';
+import type { ClientSession } from '../shared/client-sessions.ts';
 
 /** How long the server takes for what arrives at once, in microseconds of the run. */
 const SERVICE_MICROS = [20, 300] as const;
@@ -32,6 +35,7 @@ interface Client {
   socket: Socket;
   readonly connection: Connection;
   readonly conversation: Conversation;
+  readonly session: ClientSession;
   /** When the last answer leaves. */
   answersAt: number;
 }
@@ -61,6 +65,9 @@ export class RedisMachine {
   private readonly tasks: RealTasks;
   private readonly clients = new Set<Client>();
   private adminConnection: Connection | null = null;
+  private readonly sessions: ClientSessions;
+  /** Its `tcp-keepalive` for new connections, in seconds; 0: off. */
+  private keepAliveSeconds = 300;
   private alarm: Timer | null = null;
   /** When its disk was last seen full. */
   private fullAt = -Infinity;
@@ -75,24 +82,36 @@ export class RedisMachine {
     this.users = new Users(server);
     this.tasks = new RealTasks(program);
     program.admin = { kind: 'redis', evaluate: (...call) => this.tasks.result(() => this.evaluate(...call)) };
+    this.sessions = new ClientSessions(program);
     program.process.on('SIGTERM', () => this.shutDown());
     this.setAlarm();
   }
 
   accept(socket: Socket): void {
     let client: Client | null = null;
+    const session = this.sessions.open(socket);
+    const idle = this.keepAliveSeconds;
+    // As Redis sets them: a dead client is dropped after twice that time.
+    if (idle > 0)
+      socket._keepAlive({
+        idle: idle * SECOND,
+        interval: Math.max(1, Math.floor(idle / 3)) * SECOND,
+        count: 3,
+        userTimeout: 0,
+      });
     this.enqueue(async () => {
       const connection = await this.server.connect();
-      client = { socket, connection, conversation: new Conversation(), answersAt: 0 };
+      client = { socket, session, connection, conversation: new Conversation(), answersAt: 0 };
       this.clients.add(client);
     });
     whenItSpeaks(socket, (end) => {
       if (client !== null) client.socket = end;
       end.on('data', (data: Buffer) => {
         this.enqueue(async () => {
-          if (client === null) return;
+          if (client === null || (session.statement === '' && !this.sessions.logsIn(session))) return;
           for (const command of client.conversation.ask(data)) {
             refuseCommand(this.program.name, command);
+            if (!this.sessions.receives(session, command.slice(0, 2).join(' '))) return;
             await this.users.admit(command);
           }
           client.connection.send(data);
@@ -177,10 +196,14 @@ export class RedisMachine {
     const isOver = connection.isClosed;
     const bytes = masked(connection.take(), this.server.folder);
     if (bytes.length === 0 && !isOver) return;
-    for (const done of conversation.answer(bytes)) files.disk.tell(() => tracedCommand(done, this.commands));
+    for (const done of conversation.answer(bytes)) {
+      files.disk.tell(() => tracedCommand(done, this.commands));
+      if (done.answer === 'OK') this.keepAliveSeconds = keepAliveSetBy(done.command) ?? this.keepAliveSeconds;
+    }
     if (isOver) this.clients.delete(client);
     // Answers on a connection stay in order.
     client.answersAt = Math.max(kernel.now + kernel.random.int(...SERVICE_MICROS), client.answersAt + 1);
+    this.sessions.responds(client.session, conversation.isInTransaction, client.answersAt);
     kernel.after(client.answersAt - kernel.now, () => {
       if (socket.destroyed) return;
       if (bytes.length > 0) socket.write(bytes);
@@ -203,4 +226,11 @@ export class RedisMachine {
       this.enqueue(() => {});
     });
   }
+}
+
+/** The value of `CONFIG SET tcp-keepalive`; null for any other command. */
+function keepAliveSetBy(command: readonly string[]): number | null {
+  if (command[0]?.toLowerCase() !== 'config') return null;
+  const at = command.findIndex((word) => word.toLowerCase() === 'tcp-keepalive');
+  return at < 0 ? null : Number(command[at + 1]);
 }

@@ -107,6 +107,7 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
     ...processOf(load, { file: '/redis', args: [], env: {}, files: {} }, seen, () => undefined),
     ...onLocalhost('redis', options.localhost, PORT),
     testServer: () => RedisTestServer.start(),
+    isDatabase: true,
   };
   return node;
 }

@@ -16,6 +16,8 @@ export interface StatementAction {
   readonly transaction?: number;
   /** What becomes of the transaction with it. Absent: it goes on. */
   readonly then?: 'waits' | 'ends';
+  /** Its text, if it was prepared earlier: the client's message has only a name and values. */
+  readonly prepared?: string;
 }
 
 /** The transaction that a statement belongs to. */
@@ -35,13 +37,24 @@ export function isRejected(action: object): boolean {
 const UNCHANGED = /^(?:INSERT 0|UPDATE|DELETE|MERGE) 0$/;
 
 /** A statement as the trace has it, with the rows that it depends on, and those that it changes. */
-export function tracedStatement(statement: string, result: string, within: Surrounding = {}): ToldAction {
+export function tracedStatement(
+  statement: string,
+  result: string,
+  { isPrepared = false, ...within }: Surrounding & { readonly isPrepared?: boolean } = {},
+): ToldAction {
+  const text = isPrepared && { prepared: shortStatements([statement]) };
   const touched = touchedBy(statement);
   const done = ({ reads, changes }: typeof touched.rows): typeof touched.rows =>
     UNCHANGED.test(result)
       ? { reads: [...new Set([...reads, ...changes])], changes: [] }
       : { reads, changes };
-  const did = { kind: 'statement', ...done(touched.tables), result, ...within } satisfies StatementAction;
+  const did = {
+    kind: 'statement',
+    ...done(touched.tables),
+    result,
+    ...within,
+    ...text,
+  } satisfies StatementAction;
   return { did, ...partOf(within), ...(within.then !== 'ends' && done(touched.rows)) };
 }
 
@@ -74,6 +87,7 @@ export function formatStatement(action: StatementAction): string | undefined {
     ...(changes.length > 0 ? [`changes ${changes.join(', ')}`] : []),
     ...(reads.length > 0 ? [`reads ${reads.join(', ')}`] : []),
   ];
+  if (action.prepared !== undefined) return `${subject}executes ${action.prepared}: ${short(result)}`;
   return parts.length === 0 ? undefined : short(`${subject}${parts.join(' and ')}: ${result}`);
 }
 

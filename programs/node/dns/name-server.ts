@@ -8,6 +8,7 @@ import { typeOf } from './messages.ts';
 import type { Answer } from './messages.ts';
 import { queryServers } from './query.ts';
 import { inContextOf } from '../timers/timers.ts';
+import { dnsFailure } from '../../os/tcp/failures.ts';
 
 /** An address, as `dns.lookup` gives it. */
 export interface Address {
@@ -38,6 +39,8 @@ function failure(code: string, syscall: string, hostname: string, isOfNodes = tr
 /** What `getaddrinfo` finds. @throws if no node has the name */
 export function addressesOf(kernel: Kernel, host: string, isSix: boolean): Address[] {
   if (isIP(host) !== 0) return [{ address: host, family: isIP(host) }];
+  const outage = dnsFailure(kernel, host);
+  if (outage !== null) throw outage;
   const node = nodeOf(kernel, host);
   if (node === null) throw failure('ENOTFOUND', 'getaddrinfo', host);
   const address = addressOf(kernel, node);
@@ -157,7 +160,8 @@ export class NameServer {
       if (!this.#open.delete(request)) return;
       const node = nodeOf(program().kernel, host);
       const answer = node === null ? null : found(node);
-      if (answer === null) fail('ENOTFOUND');
+      if (program().kernel.out.isDnsDown?.() === true) fail('ESERVFAIL');
+      else if (answer === null) fail('ENOTFOUND');
       else if (answer === undefined) fail('ENODATA');
       else request.oncomplete(null, answer, [AGE]);
     });

@@ -7,6 +7,7 @@ import { headerOf } from './client/header-of.ts';
 import { FetchResponse } from './fetch-response.ts';
 import { rememberResponse, timeOfRequest } from '../diagnostics/resource-timing.ts';
 import { setTimeout } from '../timers/timers.ts';
+import type { CookieJar } from '../../runtime/requests/cookie-jar.ts';
 
 type Options = RequestInit & { readonly signal?: AbortSignal | null };
 
@@ -34,7 +35,16 @@ const USUAL_LINES: ReadonlyMap<object, string> = new Map(
 );
 
 /** `fetch`, over the simulated network. */
-export async function fetch(input: string | URL | Request, options: Options = {}): Promise<Response> {
+export function fetch(input: string | URL | Request, options: Options = {}): Promise<Response> {
+  return fetchWithCookies(null, input, options);
+}
+
+/** The same for a client that keeps cookies, also those of redirects. */
+export async function fetchWithCookies(
+  jar: CookieJar | null,
+  input: string | URL | Request,
+  options: Options,
+): Promise<Response> {
   const signal = options.signal ?? (input instanceof Request ? input.signal : null);
   signal?.throwIfAborted();
   const redirect = options.redirect ?? (input instanceof Request ? input.redirect : 'follow');
@@ -42,8 +52,9 @@ export async function fetch(input: string | URL | Request, options: Options = {}
   check(sent);
   for (let redirects = 0; ; redirects += 1) {
     signal?.throwIfAborted();
-    const response = await answered(sent, signal);
+    const response = await answered(jar === null ? sent : withCookies(sent, jar), signal);
     const { status, headers } = response;
+    if (jar !== null) storeCookies(jar, headers, sent.url);
     const location = REDIRECTS.has(status) ? headerOf(headers, 'location') : undefined;
     if (location === undefined || redirect === 'manual')
       return new FetchResponse(response, { url: sent.url.href, redirected: redirects > 0 });
@@ -52,6 +63,17 @@ export async function fetch(input: string | URL | Request, options: Options = {}
     if (redirects === MAX_REDIRECTS) throw failed(new Error('redirect count exceeded'));
     sent = redirected(sent, status, new URL(location, sent.url));
   }
+}
+
+function withCookies(sent: Sent, jar: CookieJar): Sent {
+  const cookie = jar.headerFor(sent.url, program().kernel.milliseconds);
+  return cookie === '' ? sent : { ...sent, headers: { cookie, ...sent.headers } };
+}
+
+function storeCookies(jar: CookieJar, headers: readonly string[], url: URL): void {
+  for (let at = 0; at < headers.length; at += 2)
+    if (headers[at]?.toLowerCase() === 'set-cookie')
+      jar.store(headers[at + 1] ?? '', url, program().kernel.milliseconds);
 }
 
 /** The request, if it is given in one of the forms that need no conversion: most are. Null otherwise. */

@@ -45,6 +45,7 @@ const DATE = '\r\nDate: ';
 /** `http.ServerResponse`, dated by the program's clock. */
 class ServerResponse extends http.ServerResponse {
   _storeHeader(firstLine: string, head: Head): void {
+    if (this.statusCode < 500 && this.req?.socket?.destroyed) program().lateResponseAt = program().kernel.now;
     const isDated = this.sendDate && !hasDate(head);
     Reflect.apply(storeHeader, this, [firstLine, head]);
     if (!isDated) return;

@@ -22,6 +22,7 @@ interface ListenOptions {
   readonly host?: string;
   /** Of something that is open already. */
   readonly fd?: number;
+  readonly backlog?: number;
   readonly signal?: AbortSignal;
   readonly readableAll?: boolean;
   readonly writableAll?: boolean;
@@ -157,6 +158,8 @@ class ServerHandle {
 /** The part of a server that listens on a port: in the place of that of `net.Server`, whose other methods are Node's own. */
 export class Listener {
   private readonly server: Noted;
+  /** 0: the default. */
+  private backlog = 0;
 
   constructor(server: EventEmitter) {
     this.server = server as Noted;
@@ -175,6 +178,7 @@ export class Listener {
     publishTo('tracing:net.server.listen:asyncStart', { server, options: normalised(given)[0] });
     const listener = given.find((value) => typeof value === 'function');
     if (listener !== undefined) server.once('listening', listener as () => void);
+    this.backlog = options.backlog ?? given.slice(1, 3).find((value) => typeof value === 'number') ?? 0;
     const { signal } = options;
     const close = (): void => void server.close();
     if (signal?.aborted === true) process.nextTick(close);
@@ -208,6 +212,7 @@ export class Listener {
       process.nextTick(() => server.emit('error', error));
       return;
     }
+    program().kernel.ports.setBacklog(port, this.backlog);
     server._handle = new ServerHandle(port, address, () => this.closed(port));
     if (typeof port === 'string') server._pipeName = host;
     else server._connectionKey = `${isIP(address)}:${address}:${Number(wanted)}`;

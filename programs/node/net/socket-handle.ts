@@ -1,4 +1,5 @@
 import type { Socket } from './socket.ts';
+import { nodeKeepAlive } from '../../os/tcp/keep-alive.ts';
 
 /** What the system calls a socket, for those who look whether it is open. */
 const DESCRIPTOR = 20;
@@ -75,6 +76,7 @@ export class Handle {
   /** Nothing is held back in any case. */
   setNoDelay(_isWanted: boolean): void {}
 
-  /** The system sends no probes. */
-  setKeepAlive(_isWanted: boolean, _seconds: number): void {}
+  setKeepAlive(isWanted: boolean, seconds: number): void {
+    this.#socket._keepAlive(isWanted ? nodeKeepAlive(seconds) : null);
+  }
 }

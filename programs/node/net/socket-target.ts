@@ -5,7 +5,7 @@ import type { LookupFunction } from 'node:net';
 import { addressOf, nodeOf } from '../../os/tcp/addresses.ts';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
-import { hostNotFound } from '../../os/tcp/failures.ts';
+import { dnsFailure, hostNotFound } from '../../os/tcp/failures.ts';
 import {
   coded,
   expectBoolean,
@@ -111,9 +111,9 @@ export function findTarget(socket: EventEmitter, target: Target, found: Found): 
   }
   const peer = nodeOf(own.kernel, host);
   process.nextTick(() => {
-    const failure = peer === null ? hostNotFound(host, port) : null;
-    const address = peer === null ? undefined : addressOf(own.kernel, peer);
-    socket.emit('lookup', failure, address, peer === null ? undefined : 4, host);
+    const failure = dnsFailure(own.kernel, host) ?? (peer === null ? hostNotFound(host, port) : null);
+    const address = peer === null || failure !== null ? undefined : addressOf(own.kernel, peer);
+    socket.emit('lookup', failure, address, address === undefined ? undefined : 4, host);
     found(failure, address === undefined ? [] : [address]);
   });
 }

@@ -29,6 +29,8 @@ import { expectTarget } from './socket-target.ts';
 import type { Target } from './socket-target.ts';
 import { pathIn } from './unix-socket.ts';
 import { bytesOf } from './written-bytes.ts';
+import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
+import { watchPools } from '../../properties/pools.ts';
 
 type Done = (error?: Error | null) => void;
 
@@ -230,6 +232,7 @@ export class Socket extends SocketDetails implements User {
     const { localAddress = '', localPort } = target;
     inContextOf(typeof port === 'string' ? 'PIPECONNECTWRAP' : 'TCPCONNECTWRAP');
     this.#connection?.close();
+    watchPools(this.#program, port);
     const connection = kernel.ports.connect(peer, port, localPort ?? undefined);
     this.#connection = connection;
     const ends = endsOf(kernel, connection, address);
@@ -365,6 +368,11 @@ export class Socket extends SocketDetails implements User {
     return this._reset();
   }
 
+  /** Sets the keep-alive options of the connection; null turns probes off. */
+  _keepAlive(settings: KeepAliveSettings | null): void {
+    this.#connection?.keepAlive?.(settings);
+  }
+
   _reset(): this {
     if (this.connecting) this.once('connect', () => this._reset());
     else if (this._handle === null) this.destroy(notOpen());
@@ -460,6 +468,7 @@ export class Socket extends SocketDetails implements User {
     this.#hasPath = typeof connection.port === 'string';
     this.ends = endsOf(program().kernel, connection, host);
     transport.use(inSocketContext(this, 'TCPWRAP', inContext));
+    this.tune();
     this.begin();
   }
 

@@ -3,6 +3,7 @@ import { Socket } from '../net/socket.ts';
 import type { Bytes, Transport, User } from '../../os/tcp/connection.ts';
 import { decoded, encoded, isHandshake } from './handshake.ts';
 import type { Handshake } from './handshake.ts';
+import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 
 /** Who agrees with the other end on a secure connection. */
 export interface Negotiator {
@@ -62,6 +63,10 @@ export class Channel implements Transport {
 
   get queued(): number {
     return this.stream instanceof Socket ? this.stream.queued : 0;
+  }
+
+  keepAlive(settings: KeepAliveSettings | null): void {
+    (this.stream as { _keepAlive?(settings: KeepAliveSettings | null): void })._keepAlive?.(settings);
   }
 
   use(user: User): void {

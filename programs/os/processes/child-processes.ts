@@ -1,7 +1,7 @@
 import type { ProgramInput } from '../../runtime/kernel.ts';
 import type { BroadcastChannel } from '../../node/children/broadcast-channel.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
-import { isSignal } from '../../runtime/signals.ts';
+import { isFaultTimer } from '../../runtime/signals.ts';
 import type { Segment } from '../tcp/segment.ts';
 
 /** How a thread or a child process has ended. */
@@ -37,7 +37,7 @@ export class ChildProcesses {
       const ports = main.kernel.ports.receiverOf(input.message as Segment);
       return programs.find(({ kernel }) => kernel.ports === ports) ?? main;
     }
-    if (input.kind !== 'timer' || isSignal(input.name)) return main;
+    if (input.kind !== 'timer' || isFaultTimer(input.name)) return main;
     let [next, due] = [main, main.kernel.ownWake ?? Infinity];
     for (const each of programs) {
       const own = each.kernel.ownWake ?? Infinity;

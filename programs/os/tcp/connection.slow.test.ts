@@ -107,6 +107,22 @@ describe('a connection', () => {
     );
   });
 
+  it("delivers a server's greeting although the last segment of the handshake is lost", () => {
+    const wire = new Wire(1);
+    const client = new Listener();
+    wire.ends.client.use(client);
+    wire.ends.server.awaitHandshake();
+    wire.loss = 100;
+    wire.ends.client.take({ kind: 'syn-ack', connection: 'c', to: 'client' });
+    wire.ends.client.settle();
+    wire.loss = 0;
+    wire.ends.server.write('220 ready');
+    wire.run(SECOND / 2);
+    expect(client.text).toBe('');
+    wire.run(2 * SECOND);
+    expect(client.text).toBe('220 ready');
+  });
+
   it('tells a user that has closed it nothing more, not even that the other end has, too', () => {
     const wire = new Wire(1);
     const client = new Listener();

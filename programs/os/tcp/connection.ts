@@ -8,6 +8,8 @@ import type { Reader } from './receiver.ts';
 import type { Segment, Side } from './segment.ts';
 import { Sender } from './sender.ts';
 import type { Path } from './sender.ts';
+import { KeepAlive } from './keep-alive.ts';
+import type { KeepAliveSettings } from './keep-alive.ts';
 
 /** Between whom a connection is, and which end of it this is. */
 export interface ConnectionEnd {
@@ -29,6 +31,8 @@ export interface Link {
   random(most: number): number;
   /** Whether that is the machine itself. */
   isOwn(node: NodeIndex): boolean;
+  /** Whether the machine of a node has no power, and so does not answer ARP. Absent: that is not known. */
+  isPoweredOff?(node: NodeIndex): boolean;
   /** Has {@link Connection.settle} called at the end of the step. */
   settleLater(connection: Connection): void;
   /** The connection is broken: whatever still comes for it is answered as if there had been none. */
@@ -61,6 +65,8 @@ export interface Transport {
   resume(): void;
   /** Nobody reads until then. Absent: what comes waits in the socket. */
   hold?(): void;
+  /** Sets the keep-alive options; null turns probes off. Absent: it has none of its own. */
+  keepAlive?(settings: KeepAliveSettings | null): void;
   /** Nobody uses it any more. What was written still arrives. */
   close(): void;
   /** Ends it at once, and tells the other end. */
@@ -68,11 +74,13 @@ export interface Transport {
 }
 
 /** Why a connection has failed, as the system calls it. */
-export type FailureCode = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT';
+export type FailureCode = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT' | 'EHOSTUNREACH';
 
 /** The first wait for an answer to the opening, and how often it is repeated with twice the wait, as Linux has them. */
 const FIRST_OPENING_WAIT = SECOND;
 const MAX_OPENINGS = 7;
+/** Linux's `tcp_synack_retries`. */
+const SYN_ACK_RETRIES = 5;
 
 /**
  * One end of a TCP connection over a network that loses, repeats and reorders: what was written arrives whole and in order, or the
@@ -98,6 +106,10 @@ export class Connection implements Transport, Path {
   private askedAt: Micros | null;
   private owesAcknowledgement = false;
   private hasDrained = false;
+  private keepAliveSettings: KeepAliveSettings | null = null;
+  private prober: KeepAlive | null = null;
+  /** Whether this end has written since it last received data. */
+  awaitsResponse = false;
 
   constructor(link: Link, end: ConnectionEnd) {
     this.link = link;
@@ -142,13 +154,29 @@ export class Connection implements Transport, Path {
   }
 
   /** Opens it from the client's end. */
-  open(attempt = 1): void {
+  open(attempt = 1, wasOff = false): void {
     if (attempt > 1) this.askedAgain();
     const { id: connection, port, sender } = this;
     this.link.send(this.peer, { kind: 'syn', connection, port, sender });
     this.openingTimer = this.link.after(FIRST_OPENING_WAIT * 2 ** (attempt - 1), () => {
-      if (attempt === MAX_OPENINGS) this.fail('ETIMEDOUT');
-      else this.open(attempt + 1);
+      const isOff = this.link.isPoweredOff?.(this.peer) === true;
+      // ARP gives up after 3 s, which is the time of the second retransmission.
+      if (isOff && wasOff) this.fail('EHOSTUNREACH');
+      else if (attempt === MAX_OPENINGS) this.fail('ETIMEDOUT');
+      else this.open(attempt + 1, isOff);
+    });
+  }
+
+  /**
+   * Retransmits the SYN-ACK until the client's acknowledgement arrives. A client that waits for a greeting sends nothing else,
+   * so it would hang if that one were lost.
+   */
+  awaitHandshake(retries = 0): void {
+    this.openingTimer = this.link.after(FIRST_OPENING_WAIT * 2 ** retries, () => {
+      if (retries === SYN_ACK_RETRIES) return this.break();
+      this.askedAgain();
+      this.link.send(this.peer, { kind: 'syn-ack', connection: this.id, to: 'client' });
+      this.awaitHandshake(retries + 1);
     });
   }
 
@@ -165,6 +193,8 @@ export class Connection implements Transport, Path {
 
   /** Sends bytes. Returns whether there is room for more; otherwise the user is told later. */
   write(data: Bytes): boolean {
+    this.prober?.writes();
+    this.awaitsResponse = true;
     const hasRoom = this.sending.write(data);
     this.transmit();
     return hasRoom;
@@ -196,6 +226,7 @@ export class Connection implements Transport, Path {
   close(): void {
     if (this.isOver || this.isClosed) return;
     this.isClosed = true;
+    this.keepAlive(null);
     this.user = null;
     // It may be that of a program that has ended, whose code must not go on in the next one.
     this.receiving.reader = null;
@@ -224,6 +255,32 @@ export class Connection implements Transport, Path {
     this.break();
   }
 
+  /** Resets it for both ends, as a firewall or a load balancer does. */
+  abort(code: FailureCode = 'ECONNRESET'): void {
+    const { user } = this;
+    this.reset();
+    user?.failed(code);
+  }
+
+  /** Whether it is established, and its program has not closed it. */
+  get isOpen(): boolean {
+    return this.phase === 'open' && !this.isClosed;
+  }
+
+  keepAlive(settings: KeepAliveSettings | null): void {
+    this.keepAliveSettings = settings;
+    this.prober?.stop();
+    this.prober = settings !== null && this.isOpen && !this.isLocal ? new KeepAlive(this, settings) : null;
+  }
+
+  probe(): void {
+    this.link.send(this.peer, { kind: 'keep-alive', connection: this.id, to: this.otherSide });
+  }
+
+  timedOut(): void {
+    this.abort('ETIMEDOUT');
+  }
+
   /** Handles a segment from the other end. Returns whether its user may have been told of it. */
   take(segment: Exclude<Segment, { kind: 'syn' | 'datagram' }>): boolean {
     if (this.isOver) {
@@ -234,6 +291,11 @@ export class Connection implements Transport, Path {
     if (segment.kind === 'rst') {
       this.fail(this.phase === 'opening' ? 'ECONNREFUSED' : 'ECONNRESET');
       return true;
+    }
+    this.prober?.heard();
+    if (segment.kind === 'keep-alive') {
+      this.owe();
+      return false;
     }
     const wasOpen = this.phase === 'open';
     this.hasDrained = false;
@@ -307,6 +369,7 @@ export class Connection implements Transport, Path {
     this.phase = 'open';
     if (this.askedAt !== null) this.sending.measure(this.now - this.askedAt);
     cancel(this.openingTimer);
+    if (this.keepAliveSettings !== null) this.keepAlive(this.keepAliveSettings);
     this.user?.connected();
     this.sending.transmit();
   }
@@ -318,6 +381,7 @@ export class Connection implements Transport, Path {
     if (segment.kind === 'fin') receiving.acceptEnd(segment.at);
     else {
       if (this.side === 'server' && segment.at >= before) this.asked.received(segment.data);
+      if (segment.at + segment.data.length > before) this.awaitsResponse = false;
       receiving.accept(segment.at, segment.data);
     }
     const isNew = receiving.count > before;
@@ -367,6 +431,7 @@ export class Connection implements Transport, Path {
   }
 
   private stop(): void {
+    this.prober?.stop();
     this.sending.stop();
     cancel(this.openingTimer);
   }

@@ -13,7 +13,7 @@ export function digestOfSegment(payload: unknown): number {
   if (kind === 'datagram')
     return withText(withNumber(withNumber(about, payload.port), payload.sender), payload.data);
   const to = withText(about, payload.to);
-  if (kind === 'syn-ack' || kind === 'rst') return to;
+  if (kind === 'syn-ack' || kind === 'rst' || kind === 'keep-alive') return to;
   const received = withNumber(withNumber(to, payload.received), payload.room);
   if (kind === 'ack') return received;
   return withText(withNumber(received, payload.at), kind === 'data' ? payload.data : '');

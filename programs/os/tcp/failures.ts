@@ -1,3 +1,6 @@
+import { isIP } from 'node:net';
+import type { Kernel } from '../../runtime/kernel.ts';
+import { nodeOf } from './addresses.ts';
 import { running } from '../../runtime/current.ts';
 import { missingHost, missingServer } from '../../node/net/missing-server.ts';
 import type { FailureCode } from './connection.ts';
@@ -6,6 +9,7 @@ const ERRNO: Readonly<Record<FailureCode, number>> = {
   ECONNREFUSED: -111,
   ECONNRESET: -104,
   ETIMEDOUT: -110,
+  EHOSTUNREACH: -113,
 };
 
 /** A connection has not come about. */
@@ -39,6 +43,14 @@ export function hostNotFound(host: string, port: number): Error {
   return unreached(
     Object.assign(new Error(`getaddrinfo ENOTFOUND ${host}: ${missingHost(host, port)}`), details),
   );
+}
+
+/** The error with which `getaddrinfo` fails while DNS is down; null if it is not, or the host needs no DNS. */
+export function dnsFailure(kernel: Kernel, host: string): Error | null {
+  if (kernel.out.isDnsDown?.() !== true || isIP(host) !== 0 || nodeOf(kernel, host) === kernel.self)
+    return null;
+  const details = { errno: -3001, code: 'EAI_AGAIN', syscall: 'getaddrinfo', hostname: host };
+  return unreached(Object.assign(new Error(`getaddrinfo EAI_AGAIN ${host}`), details));
 }
 
 /** Notes it even if the program ignores the error. */

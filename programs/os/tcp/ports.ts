@@ -8,6 +8,9 @@ import type { Datagram, Segment, Side } from './segment.ts';
 
 /** A message to oneself does not leave the machine. */
 const LOOPBACK_MICROS = 20;
+/** Node's default for the `backlog` of `listen`. */
+const DEFAULT_BACKLOG = 511;
+
 const FIRST_PORT = 32_768;
 const LAST_PORT = 60_999;
 
@@ -32,6 +35,12 @@ export class Ports implements Link {
   /** Those on which messages are expected that travel alone. */
   private readonly datagrams = new Map<number, (from: NodeIndex, message: Datagram) => void>();
   private opened = 0;
+  /** Whether the program has ever listened, and has ever accepted a connection. */
+  private readonly history = { hasListened: false, hasAccepted: false };
+  /** By port, the length of its accept queue, if it is not the default. */
+  private readonly backlogs = new Map<number | string, number>();
+  /** The connection requests that have arrived before the program could accept any of them. */
+  private queue = { at: -1, lengths: new Map<number | string, number>() };
   /** Those of all programs on the machine. */
   private family: Ports[] = [this];
 
@@ -49,6 +58,41 @@ export class Ports implements Link {
 
   isOwn(node: NodeIndex): boolean {
     return node === this.kernel.self;
+  }
+
+  isPoweredOff(node: NodeIndex): boolean {
+    return this.kernel.out.peer?.(node).isPoweredOff === true;
+  }
+
+  /** What the programs of this start of the node have done on the network. */
+  get activity(): {
+    readonly hasListened: boolean;
+    readonly hasAccepted: boolean;
+    readonly hasConnected: boolean;
+  } {
+    const { family } = this;
+    return {
+      hasListened: family.some(({ history }) => history.hasListened),
+      hasAccepted: family.some(({ history }) => history.hasAccepted),
+      hasConnected: family.some(({ opened }) => opened > 0),
+    };
+  }
+
+  /** The established connections of all programs of the node. */
+  get established(): readonly Connection[] {
+    return this.family.flatMap(({ connections }) => [...connections].filter(({ isOpen }) => isOpen));
+  }
+
+  /** Resets one of the program's connections to other machines, if it has any. */
+  resetOne(): void {
+    const open = [...this.connections].filter(({ isOpen, isLocal }) => isOpen && !isLocal);
+    if (open.length > 0) this.kernel.random.pick(open).abort();
+  }
+
+  /** Sets the `backlog` of a port; 0 is the default. */
+  setBacklog(port: number | string, backlog: number): void {
+    if (backlog > 0) this.backlogs.set(port, backlog);
+    else this.backlogs.delete(port);
   }
 
   random(most: number): number {
@@ -129,6 +173,7 @@ export class Ports implements Link {
     if ((this.kernel.host.listenerOn(chosen, 'tcp') ?? this.kernel.self) !== this.kernel.self) return null;
     if (isShared) this.shared.add(chosen);
     this.listeners.set(chosen, accept);
+    this.history.hasListened = true;
     return chosen;
   }
 
@@ -279,14 +324,28 @@ export class Ports implements Link {
     // A repeated one means that the answer was lost.
     const opened = this.byId.server.get(id);
     if (opened !== undefined) opened.askedAgain();
+    else if (this.overflows(port)) return;
     else {
+      this.history.hasAccepted = true;
       const connection = new Connection(this, { id, side: 'server', peer: from, port, sender });
       this.add(connection);
       connection.use({ ...NOBODY, connected: () => listener(connection) });
+      if (from !== this.kernel.self) connection.awaitHandshake();
     }
     this.send(from, { kind: 'syn-ack', connection: id, to: 'client' });
     // Within a machine, the system has them agree by itself, and a server hears of it first.
     if (from === this.kernel.self && opened === undefined) this.byId.server.get(id)?.agreed();
+  }
+
+  /**
+   * Counts a connection request, and returns whether Linux would drop it. Requests that wait for a busy or paused program are all
+   * handled at one instant, and the accept queue has room for one more than its backlog.
+   */
+  private overflows(port: number | string): boolean {
+    if (this.queue.at !== this.now) this.queue = { at: this.now, lengths: new Map() };
+    const length = this.queue.lengths.get(port) ?? 0;
+    this.queue.lengths.set(port, length + 1);
+    return length > (this.backlogs.get(port) ?? DEFAULT_BACKLOG);
   }
 
   private refuse(from: NodeIndex, id: string, to: 'client' | 'server'): void {

@@ -12,6 +12,7 @@ export type Segment =
     }
   | (End & { readonly kind: 'syn-ack' })
   | (End & { readonly kind: 'rst' })
+  | (End & { readonly kind: 'keep-alive' })
   | (End & Received & { readonly kind: 'ack' })
   /** `at`: how many bytes went before it. `request`: what an HTTP response answers, for reports. */
   | (End &

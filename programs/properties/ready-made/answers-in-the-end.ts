@@ -1,6 +1,7 @@
 import { SECOND } from '../../../sim/index.ts';
 import type { PropertyWithWorkload, Workload } from '../../../sim/index.ts';
-import { expectKnown } from '../../runtime/program.ts';
+import { expectKnown } from '../../runtime/expect-known.ts';
+import { PROGRESS_WINDOW, nodesWithBacklog } from '../backlog.ts';
 import { isServed } from '../responses.ts';
 import { formatTarget } from '../../runtime/requests/requests.ts';
 import { runsAfter } from '../../runtime/termination.ts';
@@ -83,6 +84,10 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
       const last = new Map<string, Operation[]>();
       const ended = new Set<number>();
       let judgedAt = Infinity;
+      /** Whether a server was still working off old requests when the quiet time ended. */
+      let hadBacklog: boolean | undefined;
+      /** When a call from before the quiet time has last succeeded. */
+      let progressAt = -Infinity;
       const forget = (node: number): void => {
         for (const operation of open) if (operation.node === node) open.delete(operation);
       };
@@ -101,6 +106,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
           remedy: quiet.remedy,
         });
       const judgeLater = (): void => {
+        hadBacklog ??= nodesWithBacklog(view).length > 0;
         judgedAt = view.now + DEFAULT_TIMEOUT;
         report.wakeAt(judgedAt);
       };
@@ -116,9 +122,12 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
             ]);
             judgeLater();
           } else time.disturb();
+          const isOld = !time.isOver;
           return () => {
             open.delete(operation);
-            if (hasSucceeded(operation)) served.set(kind, operation);
+            if (!hasSucceeded(operation)) return;
+            served.set(kind, operation);
+            if (isOld) progressAt = view.now;
           };
         }),
         onNote(node, note) {
@@ -133,6 +142,8 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
         onWake() {
           if (time.isOver && judgedAt === Infinity) judgeLater();
           if (view.now < judgedAt) return;
+          // A backlog that is still shrinking shows nothing either way.
+          if (hadBacklog === true || view.now - progressAt < PROGRESS_WINDOW) return;
           const [hanging] = open;
           if (hanging !== undefined) {
             report.exercise(ID);

@@ -44,6 +44,7 @@ describe('confirmedIsKept', () => {
     ['unsynced-name', 'kill', 'passes'],
     ['unsynced-name', 'crash', 'An acknowledged write is lost.'],
     ['reorders', 'kill', 'passes'],
+    ['fragile', 'crash', 'A program can never start again.'],
   ] as const)('a store that is %s, with %s: %s', async (way, fault, verdict) => {
     const properties = [confirmedIsKept(calls)];
     expect(await verdictOf({ nodes: { app: store(way) }, faults: [fault], properties })).toBe(verdict);

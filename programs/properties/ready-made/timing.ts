@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../sim/index.ts';
+import { MILLISECOND, MINUTE, SECOND } from '../../../sim/index.ts';
 import type { Micros, ProcessTypes, Reporter, Stream, WorkloadRun, WorldView } from '../../../sim/index.ts';
 import { microsOf } from '../../runtime/duration.ts';
 import type { Duration } from '../../runtime/duration.ts';
@@ -51,7 +51,8 @@ export class Quiet {
 
   /** What to say where a system may only have been slow. */
   get remedy(): string {
-    return `If the system may take longer than ${this.words} to recover, give the property more time, as with quiet: '2min'.`;
+    const minutes = Math.max(2, Math.ceil((4 * this.length) / MINUTE));
+    return `If the system may take longer than ${this.words} to recover, give the property more time, as with quiet: '${minutes}min'.`;
   }
 }
 

@@ -24,7 +24,7 @@ import { formatResponse, formatRequest, isFetch } from '../requests/requests.ts'
 import { isServiceFault } from '../../services/service-faults.ts';
 import type { ServiceNote } from '../../services/service-faults.ts';
 import { short, shortContent } from './short-text.ts';
-import { isSignal } from '../signals.ts';
+import { isFaultTimer, isSignal } from '../signals.ts';
 import type { EndNote, StartNote } from '../termination.ts';
 import type { UnreachedNote } from '../../os/tcp/failures.ts';
 import { isSegment } from '../../os/tcp/segment.ts';
@@ -37,6 +37,7 @@ const SEGMENTS: Readonly<Record<Exclude<Segment['kind'], 'data' | 'datagram'>, s
   ack: 'an acknowledgement',
   fin: 'a connection close',
   rst: 'a connection reset',
+  'keep-alive': 'a keep-alive probe',
 };
 
 /** Words for what programs send, and for what they say of themselves. */
@@ -69,7 +70,8 @@ export const programLabels: SystemWords = {
       : formatFileAction(action as FileAction),
   hasFailed: (action) => isRejected(action as FileAction | StatementAction),
   // The machine has one timer for all that a program waits for.
-  timer: (name) => (isSignal(name) ? `receives ${name}` : 'resumes after a wait'),
+  timer: (name) =>
+    isSignal(name) ? `receives ${name}` : isFaultTimer(name) ? 'loses a connection' : 'resumes after a wait',
   note(note: unknown) {
     const told = note as
       | LogNote

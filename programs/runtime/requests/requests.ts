@@ -1,6 +1,6 @@
 import { program } from '../current.ts';
 import type { EarlierResponses } from './earlier-responses.ts';
-import { fetch } from '../../node/http/fetch.ts';
+import { fetchWithCookies } from '../../node/http/fetch.ts';
 import { setTimeout } from '../../node/timers/timers.ts';
 import { withoutFields } from '../../properties/ready-made/request-template.ts';
 
@@ -108,7 +108,7 @@ async function outcomeOf(request: unknown): Promise<Outcome> {
   if (!isOfScript(request)) expectMeant(request);
   try {
     if (isCall(request)) return { result: await called(request) };
-    if (isFetch(request)) return await fetched(request);
+    if (isFetch(request)) return await (program().httpSession?.send(request, fetched) ?? fetched(request));
   } catch (error) {
     return { error: reasonOf(error) };
   }
@@ -157,18 +157,22 @@ function exported(call: string): AnyFunction {
   throw new TypeError(`the program exports no function '${call}'; it exports: ${names.join(', ') || 'none'}`);
 }
 
-async function fetched(request: HttpRequest): Promise<Outcome> {
+async function fetched(request: HttpRequest): Promise<{ status: number; body: unknown }> {
   const { url, headers = {}, json, body, timeout = DEFAULT_TIMEOUT_MS } = request;
   const controller = new AbortController();
   const timer = setTimeout(() => controller.abort(new Error(`no answer within ${timeout} ms`)), timeout);
   try {
     const own = `http://localhost:${program().kernel.ports.first ?? 80}`;
-    const response = await fetch(url.startsWith('/') ? `${own}${url}` : url, {
-      method: methodOf(request),
-      headers: json === undefined ? headers : { 'content-type': 'application/json', ...headers },
-      ...(json === undefined ? (body === undefined ? {} : { body }) : { body: JSON.stringify(json) }),
-      signal: controller.signal,
-    });
+    const response = await fetchWithCookies(
+      program().httpSession?.jar ?? null,
+      url.startsWith('/') ? `${own}${url}` : url,
+      {
+        method: methodOf(request),
+        headers: json === undefined ? headers : { 'content-type': 'application/json', ...headers },
+        ...(json === undefined ? (body === undefined ? {} : { body }) : { body: JSON.stringify(json) }),
+        signal: controller.signal,
+      },
+    );
     return { status: response.status, body: readable(await response.text()) };
   } finally {
     timer.close();

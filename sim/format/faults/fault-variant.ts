@@ -1,5 +1,5 @@
-import { MILLISECOND, faultWord } from '../../index.ts';
-import type { Fault, FaultWord, Micros, TimedFault } from '../../index.ts';
+import { MILLISECOND, faultKey } from '../../index.ts';
+import type { Fault, FaultKey, Micros, TimedFault } from '../../index.ts';
 import type { Variant } from '../yaml/keyed-union.ts';
 import { durationRange, durations, single } from '../yaml/quantity.ts';
 import { optional, required } from '../yaml/record.ts';
@@ -35,16 +35,21 @@ export const lasting: Field<'for', Micros, true> = optional(
 export const limited: Field<'for', Micros, false> = required('for', span, 'How long it lasts.');
 
 /** A fault that goes by this word. */
-type FaultOf<W extends FaultWord> = Extract<Fault, { readonly kind: KindOf<W> }>;
+type FaultOf<W extends FaultKey> = Extract<Fault, { readonly kind: W extends keyof Kinds ? Kinds[W] : W }>;
 
-type KindOf<W extends FaultWord> = W extends 'suspend'
-  ? 'pause'
-  : W extends 'upgrade' | 'downgrade'
-    ? 'restart'
-    : W;
+/** The kinds of the faults whose key is another word. */
+interface Kinds {
+  suspend: 'pause';
+  upgrade: 'restart';
+  downgrade: 'restart';
+  reset: 'isolate';
+  terminate: 'isolate';
+  dns: 'isolate';
+  kill: 'crash';
+}
 
 /** One kind of fault: how it is written, and what it is in a plan. */
-export function variant<K extends FaultWord, R extends { readonly at: Micros }>(
+export function variant<K extends FaultKey, R extends { readonly at: Micros }>(
   word: K,
   shape: Shape<R>,
   to: (record: R) => FaultOf<K>,
@@ -63,8 +68,8 @@ export function variant<K extends FaultWord, R extends { readonly at: Micros }>(
   };
 }
 
-function isOf<K extends FaultWord>(fault: Fault, word: K): fault is FaultOf<K> {
-  return faultWord(fault) === word;
+function isOf<K extends FaultKey>(fault: Fault, word: K): fault is FaultOf<K> {
+  return faultKey(fault) === word;
 }
 
 /** `{ key: value }`, or nothing at all where there is no value. */

@@ -6,6 +6,9 @@ import { durationOfMicros, percentage } from './number-format.ts';
 export function formatFault(fault: Fault): string {
   switch (fault.kind) {
     case 'isolate':
+      if (fault.only === 'dns') return `fail the DNS lookups of ${fault.node}${forTime(fault.for)}`;
+      if (fault.only === 'connection') return `reset a connection of ${fault.node}${formatWhen(fault.when)}`;
+      if (fault.only === 'session') return `terminate a session of ${fault.node}${formatWhen(fault.when)}`;
       return `isolate ${fault.node}${fault.clients === true ? ' (from clients too)' : ''}${formatWhen(fault.when)}${forTime(fault.for)}`;
     case 'partition': {
       const groups = fault.groups.map((group) => group.join(' ')).join(' | ');
@@ -49,6 +52,21 @@ export function formatFault(fault: Fault): string {
   }
 }
 
+/** An armed fault in words, at the time when it fires: `reset a connection of db at COMMIT`. */
+export function formatFired(fault: Extract<Fault, { readonly kind: 'crash' | 'isolate' }>): string {
+  const { when, ...now } = fault;
+  const phase = when?.on === 'send' ? when.phase : undefined;
+  return `${formatFault(now)}${phase === undefined ? '' : ` at a ${PHASES[phase]}`}`;
+}
+
+const PHASES = {
+  connect: 'login',
+  begin: 'BEGIN',
+  transaction: 'wait inside a transaction',
+  commit: 'COMMIT',
+  statement: 'statement',
+} as const;
+
 function formatTarget(target: NodeRef | LinkRef): string {
   if (typeof target !== 'string') return formatLink(target);
   return target === 'all' ? 'everything' : target;
@@ -72,6 +90,7 @@ function formatWhen(when: StrikePoint | undefined): string {
     case 'saved':
       return ` as its ${nth(when.n, 'save')} becomes durable`;
     case 'send':
+      if (when.phase !== undefined) return ` at its ${nth(when.n, PHASES[when.phase])}`;
       return ` right after its ${nth(when.n, when.message === undefined ? 'send' : `send of ${when.message}`)}`;
   }
 }

@@ -2,7 +2,8 @@ import { isIP } from 'node:net';
 import { SECOND } from '../../../../sim/index.ts';
 import type { Kernel } from '../../../runtime/kernel.ts';
 import { addressOf, nodeOf } from '../../../os/tcp/addresses.ts';
-import { hostNotFound, systemFailure } from '../../../os/tcp/failures.ts';
+import { nodeKeepAlive } from '../../../os/tcp/keep-alive.ts';
+import { dnsFailure, hostNotFound, systemFailure } from '../../../os/tcp/failures.ts';
 import { connect as connectSecurely } from '../../tls/tls.ts';
 import { ClientConnection } from './client-connection.ts';
 import { StreamTransport } from './stream-transport.ts';
@@ -11,6 +12,9 @@ import type { ConnectionOwner, Exchange } from './client-connection.ts';
 /** How long `fetch` keeps a connection that it does not use, and how much sooner than the server it closes one, in seconds. */
 const KEPT_FOR = 4;
 const SOONER = 1;
+
+/** What undici sets for its sockets. */
+const FETCH_KEEP_ALIVE = nodeKeepAlive(60);
 
 interface Target {
   readonly host: string;
@@ -41,8 +45,10 @@ export class ClientPool {
     const server = `${protocol}//${host}:${port}`;
     const kept = this.idle.get(server)?.pop();
     if (kept !== undefined) kept.timer.callback = null;
-    const connection = kept?.connection ?? this.connect(server, { host, port, isSecure });
-    if (connection === null) exchange.failed(hostNotFound(host, port));
+    const outage = kept === undefined ? dnsFailure(this.kernel, host) : null;
+    const connection =
+      kept?.connection ?? (outage === null ? this.connect(server, { host, port, isSecure }) : null);
+    if (connection === null) exchange.failed(outage ?? hostNotFound(host, port));
     else connection.send(exchange);
     return connection;
   }
@@ -56,9 +62,14 @@ export class ClientPool {
       gone: (connection) => this.forget(server, connection),
       failure: (code, isConnecting) => systemFailure(code, isConnecting, addressOf(kernel, peer), port),
     };
-    if (!isSecure) return new ClientConnection(owner, kernel.ports.connect(peer, port));
+    if (!isSecure) {
+      const plain = kernel.ports.connect(peer, port);
+      plain.keepAlive(FETCH_KEEP_ALIVE);
+      return new ClientConnection(owner, plain);
+    }
     const socket = connectSecurely({ host, port, servername: isIP(host) === 0 ? host : '' });
     const connection = new ClientConnection(owner, new StreamTransport(socket));
+    socket.setKeepAlive(true, FETCH_KEEP_ALIVE.idle / 1000);
     socket.on('error', (error: Error) => connection.fail(error));
     return connection;
   }

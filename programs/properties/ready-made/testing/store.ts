@@ -9,16 +9,22 @@ const [, , way] = process.argv;
 
 // Calls that came before this is over would find no values.
 await setTimeout(200);
-const values = (existsSync('store') ? JSON.parse(readFileSync('store', 'utf8')) : {}) as Record<
-  string,
-  string
->;
+const values = load();
 let saving = Promise.resolve();
 
+function load(): Record<string, string> {
+  try {
+    return (existsSync('store') ? JSON.parse(readFileSync('store', 'utf8')) : {}) as Record<string, string>;
+  } catch (error) {
+    if (way === 'unsynced') return {};
+    throw error;
+  }
+}
+
 async function save(): Promise<void> {
-  await writeFile('next', JSON.stringify(values), { flush: way !== 'unsynced' });
+  await writeFile('next', JSON.stringify(values), { flush: way !== 'unsynced' && way !== 'fragile' });
   await rename('next', 'store');
-  if (way === 'unsynced' || way === 'unsynced-name') return;
+  if (way === 'fragile' || way === 'unsynced' || way === 'unsynced-name') return;
   const folder = await open('.');
   await folder.sync();
   await folder.close();

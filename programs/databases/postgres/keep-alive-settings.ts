@@ -1,0 +1,49 @@
+import { MILLISECOND, SECOND } from '../../../sim/index.ts';
+import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
+import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
+import type { Server } from './server.ts';
+
+/** Whether SQL may change a setting for dead connections. */
+export const MENTIONS_KEEP_ALIVE = /tcp_(?:keepalives_|user_timeout)/i;
+
+/** An assignment in `SET`, `set_config`, startup options or a catalog. */
+const ASSIGNMENT =
+  /tcp[_-](keepalives[_-](?:idle|interval|count)|user[_-]timeout)["']?\s*(?:=|to\b|,)\s*'?(?:(\d+)\s*(ms|s|min|h|d)?\b|default)/gi;
+
+const UNITS = { ms: MILLISECOND, s: SECOND, min: 60 * SECOND, h: 3600 * SECOND, d: 86_400 * SECOND } as const;
+
+/** Each setting's socket option and default unit. */
+const OPTIONS = {
+  idle: ['idle', SECOND],
+  interval: ['interval', SECOND],
+  count: ['count', 1],
+  timeout: ['userTimeout', MILLISECOND],
+} as const;
+
+/**
+ * The settings after the assignments in a text. The real server is reached by a Unix socket, where it ignores these settings and
+ * shows them as 0.
+ */
+export function withAssignments(before: KeepAliveSettings, text: string): KeepAliveSettings {
+  let settings = before;
+  for (const [, name = '', digits = '0', unit] of text.matchAll(ASSIGNMENT)) {
+    const [option, usualUnit] = OPTIONS[name.toLowerCase().replace(/.*[_-]/, '') as keyof typeof OPTIONS];
+    const value =
+      Math.min(Number(digits), 2 ** 31) *
+      (unit === undefined ? usualUnit : UNITS[unit.toLowerCase() as keyof typeof UNITS]);
+    settings = { ...settings, [option]: value || SYSTEM_KEEP_ALIVE[option] };
+  }
+  return settings;
+}
+
+/** The assignments of `ALTER SYSTEM`, `ALTER DATABASE` and `ALTER ROLE` for a new session, the strongest last. */
+export async function storedAssignments(server: Server, user: string, database: string): Promise<string> {
+  const literal = (name: string): string =>
+    `convert_from(decode('${Buffer.from(name).toString('hex')}', 'hex'), 'utf8')`;
+  const query = `select string_agg(assignment, ' ' order by rank) from (
+    select name || '=' || setting, -1 from pg_file_settings where applied
+    union all select array_to_string(setconfig, ' '), 2 * (setrole <> 0)::int + (setdatabase <> 0)::int from pg_db_role_setting
+    where setrole in (0, (select oid from pg_roles where rolname = ${literal(user)}))
+    and setdatabase in (0, (select oid from pg_database where datname = ${literal(database)}))) stored (assignment, rank)`;
+  return (await server.ask(query)) ?? '';
+}

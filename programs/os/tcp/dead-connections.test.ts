@@ -1,0 +1,97 @@
+import { describe, expect, it } from 'vitest';
+import { simulate } from '../../script/simulate.ts';
+import { programWith } from '../../testing/observed-run.ts';
+
+type World = Parameters<Parameters<typeof simulate>[1]>[0];
+
+const CLIENT = `
+  import { connect } from 'node:net';
+  export function open(options, count = 1) {
+    const from = Date.now();
+    const log = (what) => console.log(what, Math.round((Date.now() - from) / 1000));
+    for (let i = 0; i < count; i += 1)
+      connect({ host: 'server', port: 80, ...options }).on('connect', () => log('connect')).on('error', ({ code }) => log(code));
+  }`;
+
+/** What the client logs, each with its time in seconds. */
+async function logsAfter(script: (world: World) => Promise<unknown>): Promise<readonly string[]> {
+  const server = programWith(
+    `(await import('node:net')).createServer((socket) => socket.on('error', () => {})).listen({ port: 80, backlog: 2 });`,
+  );
+  const client = programWith(CLIENT);
+  let logs: readonly string[] = [];
+  await simulate(1, async (world) => {
+    await world.start('server', server);
+    await world.start('client', client);
+    await script(world);
+    await world.sleep('40s');
+    logs = world.logs('client');
+  });
+  return logs;
+}
+
+const opened = async (world: World, options: object): Promise<void> => {
+  await world.call('client', 'open', options);
+  await world.sleep('200ms');
+};
+
+describe('keep-alive', () => {
+  const keepAlive = { keepAlive: true, keepAliveInitialDelay: 5000 };
+
+  it('leaves a live connection open', async () => {
+    expect(await logsAfter((world) => opened(world, keepAlive))).toEqual(['connect 0']);
+  });
+
+  it('ends a connection after ten unanswered probes, one second apart', async () => {
+    const logs = await logsAfter((world) =>
+      opened(world, keepAlive).then(() => world.partition('client', 'server')),
+    );
+    expect(logs).toEqual(['connect 0', 'ETIMEDOUT 15']);
+  });
+
+  it.each([
+    [keepAlive, ['connect 0', 'ECONNRESET 5']],
+    [{}, ['connect 0']],
+  ])('finds out that the peer has rebooted with %j: %j', async (options, expected) => {
+    const logs = await logsAfter(async (world) => {
+      await opened(world, options);
+      await world.crash('server');
+      await world.restart('server');
+    });
+    expect(logs).toEqual(expected);
+  });
+});
+
+it('a machine without power is unreachable after 3 s', async () => {
+  expect(await logsAfter((world) => world.crash('server').then(() => opened(world, {})))).toEqual([
+    'EHOSTUNREACH 3',
+  ]);
+});
+
+it('connection requests beyond the backlog of a stalled server are dropped, and sent again', async () => {
+  const logs = await logsAfter(async (world) => {
+    await world.inject({ kind: 'pause', node: 'server', for: 200_000 });
+    await world.call('client', 'open', {}, 4);
+  });
+  expect(logs).toEqual(['connect 0', 'connect 0', 'connect 0', 'connect 1']);
+});
+
+it('names do not resolve during a DNS outage, and addresses need not', async () => {
+  const logs = await logsAfter(async (world) => {
+    await world.inject({ kind: 'isolate', node: 'client', only: 'dns', for: 1_000_000 });
+    await opened(world, {});
+    await opened(world, { host: '10.0.0.2' });
+    await world.sleep('1s');
+    await opened(world, {});
+  });
+  expect(logs).toEqual(['EAI_AGAIN 0', 'connect 0', 'connect 0']);
+});
+
+it('a reset ends one connection', async () => {
+  const logs = await logsAfter(async (world) => {
+    await opened(world, {});
+    await opened(world, {});
+    await world.inject({ kind: 'isolate', node: 'server', only: 'connection' });
+  });
+  expect(logs).toEqual(['connect 0', 'connect 0', 'ECONNRESET 0']);
+});

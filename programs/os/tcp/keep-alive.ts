@@ -1,0 +1,103 @@
+import { SECOND } from '../../../sim/index.ts';
+import type { Micros } from '../../../sim/index.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+
+/** The socket options by which Linux detects a dead peer, as in tcp(7). Times are in microseconds. */
+export interface KeepAliveSettings {
+  /** `TCP_KEEPIDLE`: silence before the first probe. */
+  readonly idle: Micros;
+  /** `TCP_KEEPINTVL`: time between probes. */
+  readonly interval: Micros;
+  /** `TCP_KEEPCNT`: unanswered probes after which the connection fails. */
+  readonly count: number;
+  /** `TCP_USER_TIMEOUT`: max time for which data or probes stay unacknowledged. 0: not set. */
+  readonly userTimeout: Micros;
+}
+
+/** The defaults of Linux. */
+export const SYSTEM_KEEP_ALIVE: KeepAliveSettings = {
+  idle: 7200 * SECOND,
+  interval: 75 * SECOND,
+  count: 9,
+  userTimeout: 0,
+};
+
+/** What `socket.setKeepAlive(true, delay)` sets. A delay below one second leaves the defaults. */
+export function nodeKeepAlive(seconds: number): KeepAliveSettings {
+  return seconds >= 1
+    ? { idle: seconds * SECOND, interval: SECOND, count: 10, userTimeout: 0 }
+    : SYSTEM_KEEP_ALIVE;
+}
+
+/** What keep-alive needs of its connection. */
+interface Probed {
+  readonly now: Micros;
+  /** Bytes that are not acknowledged yet. */
+  readonly queued: number;
+  after(delay: Micros, callback: () => void): Timer;
+  probe(): void;
+  timedOut(): void;
+}
+
+/** Probes an idle connection, and ends it if the peer stays silent. */
+export class KeepAlive {
+  private readonly connection: Probed;
+  private readonly settings: KeepAliveSettings;
+  private heardAt: Micros;
+  /** When the oldest unacknowledged data was written. */
+  private writtenAt: Micros;
+  private probes = 0;
+  private timer: Timer | null = null;
+
+  constructor(connection: Probed, settings: KeepAliveSettings) {
+    this.connection = connection;
+    this.settings = settings;
+    this.heardAt = connection.now;
+    this.writtenAt = connection.now;
+    this.checkAfter(Math.min(settings.idle, settings.userTimeout || Infinity));
+  }
+
+  /** A segment has arrived. */
+  heard(): void {
+    this.heardAt = this.connection.now;
+    this.probes = 0;
+  }
+
+  /** Data is about to be written. */
+  writes(): void {
+    const { now, queued } = this.connection;
+    if (queued > 0) return;
+    this.writtenAt = now;
+    const { userTimeout } = this.settings;
+    if (userTimeout > 0 && now + userTimeout < (this.timer?.due ?? 0)) this.checkAfter(userTimeout);
+  }
+
+  stop(): void {
+    if (this.timer !== null) this.timer.callback = null;
+    this.timer = null;
+  }
+
+  private check(): void {
+    const { connection } = this;
+    const { idle, interval, count, userTimeout } = this.settings;
+    const silence = connection.now - this.heardAt;
+    if (connection.queued > 0) {
+      // Retransmissions take the place of probes.
+      const left = (userTimeout || Infinity) - Math.min(silence, connection.now - this.writtenAt);
+      if (left <= 0) connection.timedOut();
+      else this.checkAfter(Math.min(left, idle));
+    } else if (silence < idle) this.checkAfter(idle - silence);
+    else if (userTimeout > 0 ? this.probes > 0 && silence >= userTimeout : this.probes >= count)
+      connection.timedOut();
+    else {
+      this.probes += 1;
+      connection.probe();
+      this.checkAfter(interval);
+    }
+  }
+
+  private checkAfter(delay: Micros): void {
+    this.stop();
+    this.timer = this.connection.after(delay, () => this.check());
+  }
+}

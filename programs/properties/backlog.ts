@@ -1,0 +1,31 @@
+import { SECOND } from '../../sim/index.ts';
+import type { Micros, ProcessTypes, RunObserver, WorldView } from '../../sim/index.ts';
+import { runningPrograms } from './running-nodes.ts';
+
+/** A backlog counts as shrinking if old work was completed within this time. */
+export const PROGRESS_WINDOW: Micros = 10 * SECOND;
+
+/** The nodes that still complete HTTP requests whose clients have given up. */
+export function nodesWithBacklog(view: WorldView<ProcessTypes>): readonly string[] {
+  return runningPrograms(view)
+    .filter(({ kernel, lateResponseAt }) => view.localClock(kernel.self) - lateResponseAt < PROGRESS_WINDOW)
+    .map(({ name }) => name);
+}
+
+/** Reports a backlog at the end of a run, which violates nothing, but keeps the last requests from showing anything. */
+export function backlogs(): RunObserver<ProcessTypes> {
+  let nodes: readonly string[] = [];
+  return {
+    watches: [
+      (view) => ({
+        onEnd() {
+          nodes = nodesWithBacklog(view);
+        },
+      }),
+    ],
+    findings() {
+      const text = `${nodes.join(', ')} still worked off a backlog of requests when the run ended`;
+      return nodes.length === 0 ? {} : { findings: [{ kind: 'backlog', subjects: nodes, text }] };
+    },
+  };
+}

@@ -1,0 +1,94 @@
+import { count } from '../../sim/format/text/number-format.ts';
+import { SECOND } from '../../sim/index.ts';
+import type { Clue, Micros, NodeIndex, ProcessTypes, Watch, WorldView } from '../../sim/index.ts';
+import { sessionsOf } from '../databases/shared/client-sessions.ts';
+import { shortStatements } from '../databases/shared/short-statement.ts';
+import type { LogNote } from '../node/process/console.ts';
+import { short } from '../runtime/labels/short-text.ts';
+import type { EndNote } from '../runtime/termination.ts';
+import { LogTail, linesOf } from './log-tail.ts';
+import { runningPrograms } from './running-nodes.ts';
+import { waitsIn } from './waits.ts';
+
+/** An error repeats if it has occurred so often, and within this time before the violation. */
+const MIN_REPEATS = 3;
+const RECENT = 30 * SECOND;
+
+/** Distinct errors that are counted; the oldest is forgotten first. */
+const MAX_ERRORS = 100;
+
+/** What is compared of a logged error. */
+const PREFIX = 200;
+
+interface Repeated {
+  readonly node: NodeIndex;
+  readonly text: string;
+  readonly times: number;
+  readonly lastAt: Micros;
+}
+
+/** Adds to a violation what programs wait for, the error that keeps repeating, and the last log lines before an exit. */
+export const programClues: Watch<ProcessTypes> = (view) => {
+  const tail = new LogTail();
+  const logged = new Map<string, Repeated>();
+  let lastExit: { readonly node: NodeIndex; readonly at: Micros } | null = null;
+  return {
+    parts: [tail],
+    onNote(node, observed) {
+      const note = observed as LogNote | EndNote | null;
+      if (note?.kind === 'end' && note.signal === null && note.exitCode !== 0)
+        lastExit = { node, at: view.now };
+      if (note?.kind !== 'log' || (note.level !== 'error' && note.level !== 'warn')) return;
+      const key = `${node} ${note.text.slice(0, PREFIX).replace(/[\da-f-]*\d[\da-f-]*/g, '')}`;
+      const times = (logged.get(key)?.times ?? 0) + 1;
+      logged.delete(key);
+      logged.set(key, { node, text: note.text, times, lastAt: view.now });
+      if (logged.size > MAX_ERRORS) logged.delete(logged.keys().next().value ?? '');
+    },
+    clues({ kind }, culprit) {
+      const exit =
+        lastExit !== null && (lastExit.node === culprit || view.now - lastExit.at < RECENT)
+          ? lastExit.node
+          : null;
+      const lastLines = exit === null ? [] : tail.beforeExit(exit);
+      const clues: Clue[] = [
+        { label: 'waits for', lines: kind === 'eventually' ? waitsIn(view) : [] },
+        {
+          label: 'repeats',
+          lines: [
+            ...rejections(view),
+            ...(lastLines.length > 0 ? [] : repeatedLogs(view, [...logged.values()])),
+          ],
+        },
+        { label: 'last log', lines: lastLines.map((line) => `${view.name(exit ?? 0)}: ${line}`) },
+      ];
+      return clues.filter(({ lines }) => lines.length > 0);
+    },
+  };
+};
+
+function mostFrequent<E extends Pick<Repeated, 'times' | 'lastAt'>>(
+  errors: readonly E[],
+  now: Micros,
+): readonly E[] {
+  return errors
+    .filter(({ times, lastAt }) => times >= MIN_REPEATS && now - lastAt < RECENT)
+    .sort((a, b) => b.times - a.times)
+    .slice(0, 1);
+}
+
+function repeatedLogs(view: WorldView<ProcessTypes>, logged: readonly Repeated[]): readonly string[] {
+  return mostFrequent(logged, view.now).map(
+    ({ node, text, times }) => `${count(times)} × ${view.name(node)} logs: ${linesOf(text)[0] ?? ''}`,
+  );
+}
+
+/** Libraries often swallow the errors of their database. */
+function rejections(view: WorldView<ProcessTypes>): readonly string[] {
+  return runningPrograms(view).flatMap((program) =>
+    mostFrequent([...(sessionsOf(program)?.errors.values() ?? [])], view.localClock(program.kernel.self)).map(
+      ({ message, statement, times }) =>
+        `${count(times)} × ${program.name}: ${short(message)}, in ${shortStatements([statement])}`,
+    ),
+  );
+}

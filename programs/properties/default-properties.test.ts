@@ -1,0 +1,92 @@
+import { describe, expect, it } from 'vitest';
+import { SECOND, always, defineSystem } from '../../sim/index.ts';
+import { httpClient } from '../runtime/program.ts';
+import { observedRun, programWith } from '../testing/observed-run.ts';
+import { answersInTheEnd } from './ready-made/answers-in-the-end.ts';
+
+const ASK = { url: 'http://app/' };
+const serving = (handler: string) => ({
+  nodes: {
+    app: programWith(`let n = 0, turn = Promise.resolve();
+      const sleep = (ms) => new Promise((done) => setTimeout(done, ms));
+      (await import('node:http')).createServer((_, response) => { n += 1; ${handler} }).listen(80);`),
+    ann: httpClient(),
+  },
+  requests: { ann: [ASK] },
+  faults: [],
+});
+
+describe('a system without properties', () => {
+  const failing = 'response.writeHead(n % 4 === 0 ? 500 : 200).end();';
+
+  it('fails on a server error without a fault', async () => {
+    const { violation } = await observedRun(defineSystem(serving(failing)));
+    expect(violation).toMatchObject({
+      property: 'no-server-errors',
+      seen: expect.stringContaining('500') as string,
+    });
+  });
+
+  it('tolerates server errors after a fault', async () => {
+    const faults = [{ at: 0, fault: { kind: 'drift', node: 'app', ppm: 1 } } as const];
+    const run = await observedRun(defineSystem(serving(failing)), {
+      faults,
+      span: { chaos: 5 * SECOND, recovery: 0 },
+    });
+    expect(run.responses).toContainEqual(expect.objectContaining({ status: 500 }));
+    expect(run.violation).toBeNull();
+  });
+
+  it('is the only one that gets the defaults', () => {
+    const ids = (properties: object): string[] =>
+      defineSystem({ ...serving(failing), ...properties }).properties.map(({ id }) => id);
+    expect(ids({})).toEqual(expect.arrayContaining(['no-server-errors', 'answers-in-the-end']));
+    expect(ids({ properties: [always('true', () => true)] })).not.toContain('no-server-errors');
+  });
+});
+
+describe('answersInTheEnd', () => {
+  const requests = [...Array.from({ length: 80 }, () => SECOND), 32 * SECOND, 33 * SECOND].map((at) => ({
+    at,
+    node: 'ann',
+    body: ASK,
+  }));
+  const plan = { requests, span: { chaos: 2 * SECOND, recovery: 60 * SECOND } };
+
+  it('reports a backlog that still shrinks, and no violation', async () => {
+    const system = defineSystem({
+      ...serving('turn = turn.then(() => sleep(1000)).then(() => response.end());'),
+      properties: [answersInTheEnd()],
+    });
+    const { violation, findings } = await observedRun(system, plan);
+    expect(violation).toBeNull();
+    expect(findings?.map(({ kind }) => kind)).toContain('backlog');
+  });
+
+  it('names the error that keeps repeating where there is no progress', async () => {
+    const handler = 'if (n < 3) response.end(); else console.error(new Error(`queue ${n} is stuck`));';
+    const late = [20, 21, 22].map((more) => ({ at: (12 + more) * SECOND, node: 'ann', body: ASK }));
+    const { violation } = await observedRun(defineSystem(serving(handler)), {
+      ...plan,
+      requests: [...requests.slice(0, 2), ...late],
+    });
+    expect(violation).toMatchObject({
+      property: 'answers-in-the-end',
+      clues: [{ label: 'repeats', lines: ['3 × app logs: Error: queue 5 is stuck'] }],
+    });
+  });
+
+  it('calls only the programs that export the function, also while others are loading', async () => {
+    const system = defineSystem({
+      nodes: {
+        app: programWith(`export const ask = () => 'fine';`),
+        loop: programWith('for (;;) await new Promise((done) => setTimeout(done, 5000));'),
+      },
+      faults: [],
+      properties: [answersInTheEnd({ ask: 'ask' })],
+    });
+    const { violation, responses } = await observedRun(system);
+    expect(violation).toBeNull();
+    expect(responses).toContainEqual({ result: 'fine' });
+  });
+});

@@ -1,0 +1,41 @@
+import type { NodeIndex } from '../../sim/index.ts';
+import type { LogNote } from '../node/process/console.ts';
+import { readableLine } from '../runtime/labels/log-lines.ts';
+import { short } from '../runtime/labels/short-text.ts';
+import type { EndNote, StartNote } from '../runtime/termination.ts';
+
+const LINES = 4;
+
+/** Keeps what each program has logged last before it exited with an error. */
+export class LogTail {
+  private readonly recent = new Map<NodeIndex, string[]>();
+  private readonly atExit = new Map<NodeIndex, readonly string[]>();
+
+  onStart(node: NodeIndex): void {
+    this.recent.delete(node);
+  }
+
+  onNote(node: NodeIndex, observed: unknown): void {
+    const note = observed as LogNote | EndNote | StartNote | null;
+    if (note?.kind === 'start') this.onStart(node);
+    if (note?.kind === 'end' && note.signal === null && note.exitCode !== 0)
+      this.atExit.set(node, this.recent.get(node) ?? []);
+    if (note?.kind !== 'log') return;
+    const texts = this.recent.get(node) ?? [];
+    if (texts.push(note.text) > LINES) texts.shift();
+    this.recent.set(node, texts);
+  }
+
+  /** The last lines before the node's last failed exit, without stack frames. */
+  beforeExit(node: NodeIndex): readonly string[] {
+    return (this.atExit.get(node) ?? []).flatMap((text) => linesOf(text).slice(0, 2)).slice(-LINES);
+  }
+}
+
+/** The lines of a log entry that say something, without stack frames. */
+export function linesOf(text: string): readonly string[] {
+  return readableLine(text)
+    .split('\n')
+    .filter((line) => /\w/.test(line) && !/^\s+at /.test(line))
+    .map((line) => short(line.trim()));
+}

@@ -1,0 +1,81 @@
+import { describe, expect, it } from 'vitest';
+import { SECOND, defineSystem } from '../../sim/index.ts';
+import type { TimedFault } from '../../sim/index.ts';
+import { httpClient } from '../runtime/program.ts';
+import type { ProgramOptions } from '../runtime/program.ts';
+import { observedRun, programWith } from '../testing/observed-run.ts';
+import { noServerErrors } from './ready-made/no-server-errors.ts';
+
+const LISTEN = `(await import('node:http')).createServer((_, response) => response.end()).listen(80);`;
+const KILL: TimedFault[] = [{ at: 3 * SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGKILL' } }];
+const span = { chaos: 4 * SECOND, recovery: 2 * SECOND };
+
+function service(text: string, options?: ProgramOptions) {
+  return defineSystem({
+    nodes: { app: programWith(text, options), ann: httpClient() },
+    requests: { ann: [{ url: 'http://app/' }] },
+    faults: [],
+    properties: [noServerErrors()],
+  });
+}
+
+/** A service that refuses to start while its lock file is younger than this. */
+const locking = (staleMs: number, code = 1): string => `
+  import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+  if (existsSync('lock') && Date.now() - readFileSync('lock', 'utf8') < ${staleMs}) {
+    console.log('already running');
+    process.exit(${code});
+  }
+  writeFileSync('lock', String(Date.now()));
+  ${LISTEN}`;
+
+describe('a service that has run', () => {
+  it('violates programs-restart if it can never start again, and its last log line is shown', async () => {
+    const { violation } = await observedRun(service(locking(1e9)), { faults: KILL, span });
+    expect(violation).toMatchObject({
+      property: 'programs-restart',
+      node: 'app',
+      clues: [{ label: 'last log', lines: ['app: already running'] }],
+    });
+  });
+
+  it('gets time beyond the end of the run for a lock to become stale', async () => {
+    const { violation, virtualMicros } = await observedRun(service(locking(30_000)), { faults: KILL, span });
+    expect(violation).toBeNull();
+    expect(virtualMicros).toBeGreaterThan(30 * SECOND);
+    // The run ends soon after the start has succeeded, and not at the deadline of 64 s.
+    expect(virtualMicros).toBeLessThan(45 * SECOND);
+  });
+
+  it.each([
+    ['restart: false', locking(1e9), { restart: false }],
+    ['a clean exit', locking(1e9, 0), {}],
+  ] as const)('violates nothing with %s', async (_, text, options) => {
+    const run = await observedRun(service(text, options), { faults: KILL, span });
+    expect(run).toMatchObject({ violation: null, virtualMicros: 6 * SECOND });
+  });
+});
+
+describe('a service that has not run', () => {
+  it('ends the run early if every start fails', async () => {
+    const run = await observedRun(service(`console.log('PORT is missing'); process.exit(1);`));
+    expect(run).toMatchObject({ violation: null, neverStarted: 'app' });
+    expect(run.virtualMicros).toBeLessThan(5 * SECOND);
+    expect(run.programs?.[0]).toMatchObject({ starts: 5, neverStarted: { log: ['PORT is missing'] } });
+  });
+
+  it('may fail for a while if it waits for another node', async () => {
+    const system = defineSystem({
+      nodes: {
+        app: programWith(`await fetch('http://late/'); ${LISTEN}`, { restart: '1s' }),
+        late: programWith(`await new Promise((done) => setTimeout(done, 8000)); ${LISTEN}`),
+        ann: httpClient(),
+      },
+      requests: { ann: [{ url: 'http://app/' }] },
+      faults: [],
+    });
+    const run = await observedRun(system, { span: { chaos: 15 * SECOND, recovery: 0 } });
+    expect(run.neverStarted).toBeUndefined();
+    expect(run.responses[0]).toMatchObject({ status: 200 });
+  });
+});

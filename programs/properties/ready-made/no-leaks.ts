@@ -1,0 +1,128 @@
+import { counted } from '../../../sim/format/text/number-format.ts';
+import type { PropertyWithWorkload } from '../../../sim/index.ts';
+import { expectKnown } from '../../runtime/expect-known.ts';
+import { poolsOf, socketOf } from '../pools.ts';
+import { formatIdle, openSessions, runningPrograms } from '../running-nodes.ts';
+import type { OpenSession } from '../running-nodes.ts';
+import { DEFAULT_TIMEOUT, Quiet, QuietTime } from './timing.ts';
+import type { QuietOptions } from './timing.ts';
+
+const TRANSACTION = 'no-leaked-transaction';
+const CONNECTION = 'no-leaked-connection';
+
+/**
+ * After the faults and a quiet time, no running client is idle in a database transaction, and every connection is back in
+ * its pool. Knows the pools of pg, mysql2, knex and Sequelize, and so those of the ORMs that use them.
+ *
+ * ```ts
+ * properties: [noLeaks()],
+ * ```
+ *
+ * @throws {TypeError} if the options are invalid
+ */
+export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWithWorkload {
+  expectKnown('noLeaks', options, ['quiet']);
+  const quiet = new Quiet('noLeaks', options.quiet);
+  return {
+    name: 'no-leaks',
+    properties: [
+      {
+        id: TRANSACTION,
+        sentence: 'Each transaction ends once the system is quiet.',
+        requirements: [],
+        kind: 'eventually',
+      },
+      {
+        id: CONNECTION,
+        sentence: 'Each connection returns to its pool once the system is quiet.',
+        requirements: [],
+        kind: 'eventually',
+      },
+    ],
+    recovery: quiet.recovery,
+    monitor(view, report) {
+      const time = new QuietTime(view, report, quiet);
+      let judgedAt = Infinity;
+      /** The connections that were checked out and closed when the quiet time ended. */
+      let closedBefore: ReadonlySet<object> = new Set();
+      const isClosed = (connection: object): boolean => socketOf(connection)?.destroyed === true;
+
+      const judgeTransactions = (idle: readonly OpenSession[]): void => {
+        report.exercise(TRANSACTION);
+        const open = idle.find(({ session }) => session.isInTransaction);
+        if (open === undefined) return;
+        report.violate(TRANSACTION, {
+          node: open.session.client,
+          others: [open.database],
+          message: 'A transaction is neither committed nor rolled back.',
+          expected: `no open transaction after ${quiet.words} without faults and requests`,
+          seen: `a session of ${view.name(open.session.client)} is ${formatIdle(open)}`,
+        });
+      };
+
+      const judgePools = (idle: readonly OpenSession[]): void => {
+        report.exercise(CONNECTION);
+        for (const program of runningPrograms(view)) {
+          const node = program.kernel.self;
+          for (const { name, lent, waiting } of poolsOf(program)) {
+            const closed = lent.filter((each) => closedBefore.has(each));
+            const ports = lent.map((each) => socketOf(each)?.localPort);
+            const unused = idle.filter(
+              ({ session }) =>
+                session.client === node && ports.includes(session.clientPort) && !session.hasSessionState,
+            );
+            const [first] = unused;
+            // A program may keep one connection for itself.
+            const isLeak = first !== undefined && (unused.length > 1 || waiting > 0);
+            if (closed.length === 0 && !isLeak) continue;
+            const what =
+              first !== undefined && isLeak
+                ? `${counted(unused.length, 'connection')} checked out, one ${formatIdle(first)}`
+                : `${counted(closed.length, 'closed connection')} checked out`;
+            report.violate(CONNECTION, {
+              node,
+              message: 'A connection is never released to its pool.',
+              expected: `all released after ${quiet.words} without faults and requests`,
+              seen: `the ${name} pool of ${view.name(node)} has ${what}`,
+              remedy: 'Release the connection on every path, also if BEGIN or ROLLBACK fails.',
+            });
+          }
+        }
+      };
+
+      return {
+        onRequest(_node, _id, _body, origin) {
+          if (origin < 0 && !time.isOver) time.disturb();
+        },
+        onWake() {
+          if (time.isOver && judgedAt === Infinity) {
+            closedBefore = new Set(
+              runningPrograms(view)
+                .flatMap(poolsOf)
+                .flatMap(({ lent }) => lent.filter(isClosed)),
+            );
+            judgedAt = view.now + DEFAULT_TIMEOUT;
+            report.wakeAt(judgedAt);
+          }
+          if (view.now !== judgedAt) return;
+          const idle = openSessions(view).filter(
+            ({ session, age, isOrphaned }) =>
+              session.activity === 'idle' &&
+              age >= quiet.length &&
+              !isOrphaned &&
+              !awaitsResponse(session.client, session.clientPort),
+          );
+          judgeTransactions(idle);
+          judgePools(idle);
+        },
+      };
+
+      /** TCP retransmits for minutes after a long partition, so a statement may still be on its way. */
+      function awaitsResponse(client: number, port: number): boolean {
+        const ends =
+          runningPrograms(view).find(({ kernel }) => kernel.self === client)?.kernel.ports.established ?? [];
+        return ends.some((end) => end.sender === port && end.awaitsResponse);
+      }
+    },
+  };
+}

@@ -1,0 +1,53 @@
+import type { PropertyWithWorkload } from '../../../sim/index.ts';
+import type { HttpResponse } from '../../runtime/requests/requests.ts';
+import { isServiceFault } from '../../services/service-faults.ts';
+import { eventsOf, inWords, operations } from './operations.ts';
+
+const ID = 'no-server-errors';
+
+/**
+ * No request gets a status of 500 or more before the first fault. A server may respond with 503 until it is ready.
+ *
+ * ```ts
+ * properties: [noServerErrors()],
+ * ```
+ */
+export function noServerErrors(): PropertyWithWorkload {
+  return {
+    name: ID,
+    properties: [
+      {
+        id: ID,
+        sentence: 'No request gets a server error while there has been no fault.',
+        requirements: [],
+        kind: 'always',
+      },
+    ],
+    monitor(view, report) {
+      let hasFault = false;
+      let isReady = false;
+      return {
+        onFault() {
+          hasFault = true;
+        },
+        onNote(_node, note) {
+          hasFault ||= isServiceFault(note);
+        },
+        ...operations(view, (operation) => () => {
+          const { status } = Object(operation.answer) as HttpResponse;
+          if (status === undefined) return;
+          report.exercise(ID);
+          isReady ||= status < 500;
+          if (hasFault || status < 500 || (status === 503 && !isReady)) return;
+          report.violate(ID, {
+            node: operation.node,
+            message: 'A request gets a server error without any fault.',
+            expected: 'a status below 500',
+            seen: inWords(operation),
+            evidence: eventsOf(operation),
+          });
+        }),
+      };
+    },
+  };
+}

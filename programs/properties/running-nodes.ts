@@ -1,0 +1,41 @@
+import { durationOfMicros } from '../../sim/format/text/number-format.ts';
+import type { Micros, NodeIndex, ProcessTypes, WorldView } from '../../sim/index.ts';
+import { sessionsOf } from '../databases/shared/client-sessions.ts';
+import type { ClientSession } from '../databases/shared/client-sessions.ts';
+import { shortStatements } from '../databases/shared/short-statement.ts';
+import { programOf } from '../runtime/program-states.ts';
+import type { RunningProgram } from '../runtime/running-program.ts';
+
+/** A database session as monitors see it. */
+export interface OpenSession {
+  readonly session: ClientSession;
+  readonly database: NodeIndex;
+  /** Time since its last statement arrived or was answered. */
+  readonly age: Micros;
+  /** Whether the client no longer has the connection, and the server has not noticed. */
+  readonly isOrphaned: boolean;
+}
+
+/** The programs that run at present. */
+export function runningPrograms(view: WorldView<ProcessTypes>): readonly RunningProgram[] {
+  return Array.from({ length: view.nodeCount }, (_, node) => programOf(view.state(node)) ?? [])
+    .flat()
+    .filter(({ isGone }) => !isGone);
+}
+
+/** The sessions of all databases. */
+export function openSessions(view: WorldView<ProcessTypes>): readonly OpenSession[] {
+  return runningPrograms(view).flatMap((server) => {
+    const database = server.kernel.self;
+    return Array.from(sessionsOf(server)?.all ?? [], (session) => {
+      const ends = programOf(view.state(session.client))?.kernel.ports.established ?? [];
+      const isOrphaned = !ends.some(({ side, sender }) => side === 'client' && sender === session.clientPort);
+      return { session, database, age: view.localClock(database) - session.since, isOrphaned };
+    });
+  });
+}
+
+/** `idle for 31 s after update items set …` */
+export function formatIdle({ session, age }: OpenSession): string {
+  return `idle for ${durationOfMicros(age)} after ${shortStatements([session.statement])}`;
+}

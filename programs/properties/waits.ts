@@ -1,0 +1,75 @@
+import { counted } from '../../sim/format/text/number-format.ts';
+import type { ProcessTypes, WorldView } from '../../sim/index.ts';
+import { shortStatements } from '../databases/shared/short-statement.ts';
+import { programOf } from '../runtime/program-states.ts';
+import { poolsOf } from './pools.ts';
+import { formatIdle, openSessions, runningPrograms } from './running-nodes.ts';
+import type { OpenSession } from './running-nodes.ts';
+
+type View = WorldView<ProcessTypes>;
+
+/** What the programs of a run wait for at present, causes before their effects. */
+export function waitsIn(view: View): readonly string[] {
+  return [...locks(view), ...halfOpenSockets(view), ...emptyPools(view)];
+}
+
+/** The longest wait for a lock, and the session that has kept locks for longest without waiting itself. */
+function locks(view: View): readonly string[] {
+  const sessions = openSessions(view).toSorted((a, b) => b.age - a.age);
+  const waiter = sessions.find(({ session }) => session.activity === 'waits for a lock');
+  if (waiter === undefined) return [];
+  const holders = sessions.filter(
+    ({ database, session }) =>
+      database === waiter.database &&
+      session.activity !== 'waits for a lock' &&
+      (session.isInTransaction || session.hasSessionState),
+  );
+  const holder = holders.find(({ session }) => session.isInTransaction) ?? holders[0];
+  const statement = shortStatements([waiter.session.statement]);
+  return [
+    `a lock in ${view.name(waiter.database)}: ${view.name(waiter.session.client)} is blocked in ${statement}`,
+    ...(holder === undefined ? [] : formatHolder(view, holder, holders.length === 1)),
+  ];
+}
+
+function formatHolder(view: View, holder: OpenSession, isCertain: boolean): readonly string[] {
+  const { session, isOrphaned } = holder;
+  const client = view.name(session.client);
+  const held = `${isCertain ? 'held' : 'probably held'} by a ${session.isInTransaction ? 'transaction' : 'session'} of ${client}, ${formatIdle(holder)}`;
+  if (!isOrphaned) return [held];
+  const why = view.starts(session.client) > 1 ? 'has lost power' : 'has lost that connection';
+  return [
+    held,
+    `${client} ${why}, which the server has not noticed: give it a timeout for idle transactions, or TCP keep-alive`,
+  ];
+}
+
+/** Connections that clients still have, and servers do not. */
+function halfOpenSockets(view: View): readonly string[] {
+  return runningPrograms(view).flatMap(({ name, kernel }) => {
+    const dead = kernel.ports.established.filter(({ side, id, peer }) => {
+      const ends = programOf(view.state(peer))?.kernel.ports;
+      return (
+        side === 'client' &&
+        ends?.receiverOf({ kind: 'keep-alive', connection: id, to: 'server' }) === undefined
+      );
+    });
+    const socket = dead.find(({ awaitsResponse }) => awaitsResponse) ?? dead[0];
+    if (socket === undefined) return [];
+    const use = socket.awaitsResponse ? 'awaits a response' : 'listens';
+    return [
+      `a half-open socket: ${name} ${use} on a connection that ${view.name(socket.peer)}:${socket.port} no longer has; only a timeout or TCP keep-alive would end it`,
+    ];
+  });
+}
+
+function emptyPools(view: View): readonly string[] {
+  return runningPrograms(view).flatMap((program) =>
+    poolsOf(program)
+      .filter(({ waiting }) => waiting > 0)
+      .map(
+        ({ name, lent, waiting }) =>
+          `an empty pool: the ${name} pool of ${program.name} has ${counted(lent.length, 'connection')} checked out, and ${counted(waiting, 'caller')} waiting`,
+      ),
+  );
+}

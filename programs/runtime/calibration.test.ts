@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest';
+import { SECOND, defineSystem, faultKey } from '../../sim/index.ts';
+import type { DefinedSystem } from '../../sim/index.ts';
+import { observedRun, programWith } from '../testing/observed-run.ts';
+import { loadPrograms } from './load-programs.ts';
+import { httpClient } from './program.ts';
+
+/** A server that responds with 503 for 7 s, and then takes 300 ms for each request. */
+function slowService(isSerial: boolean): DefinedSystem {
+  const app = programWith(`
+    import { createServer } from 'node:http';
+    import { setTimeout as sleep } from 'node:timers/promises';
+    let turn = null;
+    createServer(async (_, response) => {
+      if (process.uptime() < 7) return response.writeHead(503).end();
+      await (turn = ${isSerial} && turn ? turn.then(() => sleep(300)) : sleep(300));
+      response.end();
+    }).listen(80);`);
+  return defineSystem({ nodes: { app, ann: httpClient() }, requests: { ann: [{ url: 'http://app/' }] } });
+}
+
+const SEEDS = Array.from({ length: 30 }, (_, index) => index + 1);
+
+it('starts requests and faults when the service is ready, apart from faults during start-up', async () => {
+  const system = slowService(true);
+  const before = system.generate(1);
+  await loadPrograms(system);
+  const inputs = SEEDS.map((seed) => system.generate(seed));
+  const { start = 0 } = inputs[0]?.calibration ?? {};
+  expect(start).toBeGreaterThan(7 * SECOND);
+  expect(start).toBeLessThan(10 * SECOND);
+  for (const { plan, span, profile } of inputs) {
+    expect(span.chaos).toBe(start + 60 * SECOND);
+    expect(profile.network.latency[1]).toBeLessThanOrEqual(2000);
+    const [first = 0, second = Infinity] = plan.requests.map(({ at }) => at);
+    expect(first).toBeGreaterThanOrEqual(start);
+    expect(second - first).toBeLessThan(300_000);
+  }
+  const early = inputs.filter(({ plan }) => plan.faults.some(({ at }) => at < start));
+  expect(early.length).toBeGreaterThan(1);
+  expect(early.length).toBeLessThan(SEEDS.length / 2);
+  expect(inputs.flatMap(({ plan }) => plan.faults.map(({ fault }) => faultKey(fault)))).toEqual(
+    expect.arrayContaining(['reset', 'dns']),
+  );
+  // Scenario files with `generate` use this.
+  expect(system.service?.uncalibrated.generate(1).plan.requests).toEqual(before.plan.requests);
+});
+
+it('sends no more than a serial service can serve, and more to a concurrent one', async () => {
+  const [serial, concurrent] = [slowService(true), slowService(false)];
+  const run = await observedRun(serial, { faults: [] });
+  expect(run.violation).toBeNull();
+  expect(run.attempts?.[0]?.failures).toEqual([]);
+  expect(run.attempts?.[0]?.succeeded).toBeGreaterThan(20);
+  await loadPrograms(concurrent);
+  expect(concurrent.generate(1).plan.requests.length).toBeGreaterThanOrEqual(
+    serial.generate(1).plan.requests.length,
+  );
+  expect(serial.generate(1).calibration?.serviceTime).toBeGreaterThanOrEqual(300_000);
+});

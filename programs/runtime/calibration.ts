@@ -1,0 +1,193 @@
+import { MILLISECOND, SECOND, createWorld } from '../../sim/index.ts';
+import type {
+  Calibration,
+  DefinedSystem,
+  Micros,
+  Monitor,
+  NodeIndex,
+  ProcessTypes,
+  ProgramHabits,
+  SessionPhase,
+  TimedRequest,
+  WorldView,
+} from '../../sim/index.ts';
+import { sessionsOf } from '../databases/shared/client-sessions.ts';
+import { PROGRAMS_RESTART } from '../properties/programs-restart.ts';
+import { operations } from '../properties/ready-made/operations.ts';
+import { isServed } from '../properties/responses.ts';
+import { habitsIn } from './baseline-profile.ts';
+import { programOf } from './program-states.ts';
+import { formatTarget, isFetch } from './requests/requests.ts';
+import { runToEnd } from './settle.ts';
+
+/** How long a service may take to get ready; and a part of it, once another one has responded. */
+const MAX_STARTUP = 120 * SECOND;
+const MAX_STRAGGLING = 15 * SECOND;
+
+/** Served requests from which the service time is taken, and the longest wait for them. */
+const SAMPLES = 12;
+const MAX_SAMPLING = 10 * SECOND;
+
+/** Start-up takes longer with some seeds. */
+const MARGIN = 1.25;
+const GRAIN = 100 * MILLISECOND;
+
+/** The service time where no request was served. */
+const DEFAULT_SERVICE_TIME = 10 * MILLISECOND;
+
+/**
+ * Probes a service in a run without faults: when it is ready, and how much load it takes. The result depends on the code alone.
+ * `baseline`: what its programs have done in their first seconds.
+ */
+export async function calibrate(system: DefinedSystem, baseline: ProgramHabits): Promise<Calibration> {
+  const sample = system.service?.sample() ?? system.generate('calibration');
+  const targets = byTarget(sample.plan.requests);
+  const span = { chaos: targets.size === 0 ? SECOND : MAX_STARTUP + MAX_SAMPLING, recovery: 0 };
+  const spec = system.build({ ...sample, span, plan: { faults: [], requests: probesOf(targets) } }, true);
+  const properties = spec.families.map(({ name }) => name).filter((name) => name === PROGRAMS_RESTART);
+  const probe = new Probe([...targets.keys()]);
+  const world = createWorld({ ...spec, properties, watch: (view) => probe.monitor(view) });
+  const { view } = world;
+  try {
+    await runToEnd({
+      hasPrograms: true,
+      step: () => !probe.isDone(view.now) && world.step(),
+      settle: () => world.settle(),
+      get unsettled() {
+        return world.unsettled;
+      },
+    });
+  } catch {
+    // Whatever is wrong with a program shows in the runs that follow.
+  }
+  const phases = new Map<string, readonly SessionPhase[]>();
+  for (const [node, { name }] of spec.system.nodes.entries())
+    phases.set(name, [...(sessionsOf(programOf(view.state(node)))?.phases ?? [])]);
+  const { readyAt, serviceTime } = probe;
+  return {
+    start: readyAt < GRAIN ? 0 : Math.ceil((readyAt * MARGIN) / GRAIN) * GRAIN,
+    serviceTime,
+    starts: world.result().neverStarted === undefined,
+    phases,
+    habits: merged(baseline, habitsIn(spec, view, probe.senders)),
+  };
+}
+
+/** What must be ready for a request: the server in its URL, or else the program that it is given to. */
+function targetOf(node: string, request: unknown): string {
+  if (!isFetch(request)) return node;
+  return /^https?:\/\/[^/?#]+/.exec(request.url)?.[0] ?? `${node}/`;
+}
+
+/** The requests by their target, with each kind once before any is repeated. */
+function byTarget(requests: readonly TimedRequest[]): ReadonlyMap<string, readonly TimedRequest[]> {
+  const seen = new Set<string>();
+  const isFirst = ({ node, body }: TimedRequest): boolean =>
+    seen.size < seen.add(`${node} ${formatTarget(body)}`).size;
+  const targets = new Map<string, TimedRequest[]>();
+  for (const request of new Set([...requests.filter(isFirst), ...requests])) {
+    // The target of a link from an earlier response is not known.
+    if (isFetch(request.body) && request.body.url.startsWith('{')) continue;
+    const target = targetOf(request.node, request.body);
+    targets.set(target, targets.get(target) ?? []);
+    targets.get(target)?.push(request);
+  }
+  return targets;
+}
+
+/** One request to each target every 100 ms at first, and less often later. */
+function probesOf(targets: ReadonlyMap<string, readonly TimedRequest[]>): readonly TimedRequest[] {
+  const probes: TimedRequest[] = [];
+  for (let [at, round] = [0, 0]; at < MAX_STARTUP + MAX_SAMPLING; round += 1) {
+    for (const requests of targets.values()) {
+      const request = requests[round % requests.length];
+      if (request !== undefined) probes.push({ ...request, at });
+    }
+    at += at < 5 * SECOND ? GRAIN : 5 * GRAIN;
+  }
+  return probes;
+}
+
+/** Observes the responses to the probes. */
+class Probe {
+  readonly senders = new Set<NodeIndex>();
+  private readonly targets: readonly string[];
+  /** When each target has first served a request, or has loaded its module. */
+  private readonly ready = new Map<string, Micros>();
+  /** When each has first responded with a server error. */
+  private readonly failing = new Map<string, Micros>();
+  private readonly served: { readonly target: string; readonly askedAt: Micros; readonly at: Micros }[] = [];
+  private firstSign = Infinity;
+
+  constructor(targets: readonly string[]) {
+    this.targets = targets;
+  }
+
+  monitor(view: WorldView<ProcessTypes>): Monitor<ProcessTypes> {
+    const mark = (times: Map<string, Micros>, target: string): void => {
+      if (times.has(target) || !this.targets.includes(target)) return;
+      times.set(target, view.now);
+      this.firstSign = Math.min(this.firstSign, view.now);
+    };
+    return {
+      onSend: (from) => void this.senders.add(from),
+      onStep: (node, _before, state) => {
+        if (programOf(state)?.hasLoaded === true) mark(this.ready, view.name(node));
+      },
+      ...operations(view, (operation) => () => {
+        const { node, request, answer, askedAt } = operation;
+        const target = targetOf(view.name(node), request);
+        if (isServed(answer) === true) {
+          mark(this.ready, target);
+          this.served.push({ target, askedAt, at: view.now });
+        } else if ('status' in Object(answer)) mark(this.failing, target);
+      }),
+    };
+  }
+
+  get readyAt(): Micros {
+    return Math.max(
+      0,
+      ...this.targets.map((target) => this.ready.get(target) ?? this.failing.get(target) ?? 0),
+    );
+  }
+
+  isDone(now: Micros): boolean {
+    if (this.targets.length === 0) return false;
+    if (this.ready.size < this.targets.length) return now > this.firstSign + MAX_STRAGGLING;
+    const { readyAt } = this;
+    return (
+      now > readyAt + MAX_SAMPLING ||
+      this.served.filter(({ askedAt }) => askedAt >= readyAt).length >= SAMPLES
+    );
+  }
+
+  /** The mean latency; or the time between responses, if that is less: the service handles slow requests concurrently. */
+  get serviceTime(): Micros {
+    const times = this.targets.flatMap((target) => {
+      const all = this.served.filter((each) => each.target === target);
+      // Requests that have waited for the start-up say nothing of later ones.
+      const later = all.filter(({ askedAt }) => askedAt >= (this.ready.get(target) ?? 0));
+      const served = later.length > 0 ? later : all;
+      if (served.length === 0) return [];
+      const latency = served.reduce((sum, { askedAt, at }) => sum + at - askedAt, 0) / served.length;
+      const interval = ((all.at(-1)?.at ?? 0) - (all[0]?.at ?? 0)) / (all.length - 1);
+      return [Math.ceil(all.length > 2 ? Math.min(latency, interval) : latency)];
+    });
+    return times.length === 0 ? DEFAULT_SERVICE_TIME : Math.max(...times);
+  }
+}
+
+/** What the programs have done in either run. */
+function merged(a: ProgramHabits, b: ProgramHabits): ProgramHabits {
+  const union = <V>(one: readonly V[] = [], other: readonly V[] = []): V[] => [
+    ...new Set([...one, ...other]),
+  ];
+  return {
+    delays: union(a.delays, b.delays).sort((x, y) => x - y),
+    syncing: union(a.syncing, b.syncing),
+    changing: union(a.changing, b.changing),
+    silent: (a.silent ?? []).filter((node) => b.silent?.includes(node)),
+    functions: new Map([...(b.functions ?? []), ...(a.functions ?? [])]),
+  };
+}

@@ -1,0 +1,65 @@
+interface Cookie {
+  readonly name: string;
+  readonly value: string;
+  readonly domain: string;
+  /** Whether subdomains get it, too. */
+  readonly hasSubdomains: boolean;
+  readonly path: string;
+  readonly isSecure: boolean;
+  /** In milliseconds since 1970. */
+  readonly expires: number;
+}
+
+/** The cookies of one client, by the rules of RFC 6265, on the simulated clock. */
+export class CookieJar {
+  private readonly cookies = new Map<string, Cookie>();
+
+  /** Takes the value of a `Set-Cookie` header. `now`: in milliseconds since 1970. */
+  store(header: string, url: URL, now: number): void {
+    const [pair = '', ...rest] = header.split(';');
+    const [name, value] = split(pair);
+    if (name === '' || !pair.includes('=')) return;
+    const attributes = new Map(rest.map(split).map(([key, text]) => [key.toLowerCase(), text]));
+    const domain = attributes.get('domain')?.replace(/^\./, '').toLowerCase() ?? '';
+    if (domain !== '' && !isWithin(url.hostname, domain)) return;
+    const stated = attributes.get('path') ?? '';
+    const cookie = {
+      ...{ name, value, domain: domain || url.hostname, hasSubdomains: domain !== '' },
+      path: stated.startsWith('/') ? stated : url.pathname.replace(/\/[^/]*$/, '') || '/',
+      isSecure: attributes.has('secure'),
+      expires: expiryOf(attributes, now),
+    };
+    this.cookies.set(JSON.stringify([cookie.domain, cookie.path, name]), cookie);
+  }
+
+  /** The `Cookie` header for a request; empty if it gets none. */
+  headerFor({ hostname, pathname, protocol }: URL, now: number): string {
+    if (this.cookies.size === 0) return '';
+    return [...this.cookies.values()]
+      .filter(({ domain, hasSubdomains }) =>
+        hasSubdomains ? isWithin(hostname, domain) : hostname === domain,
+      )
+      .filter(({ path }) => pathname === path || pathname.startsWith(path.endsWith('/') ? path : `${path}/`))
+      .filter(({ isSecure, expires }) => expires > now && (!isSecure || protocol === 'https:'))
+      .sort((a, b) => b.path.length - a.path.length)
+      .map(({ name, value }) => `${name}=${value}`)
+      .join('; ');
+  }
+}
+
+function split(pair: string): readonly [string, string] {
+  const [name = '', ...value] = pair.split('=');
+  return [name.trim(), value.join('=').trim()];
+}
+
+function isWithin(host: string, domain: string): boolean {
+  return host === domain || host.endsWith(`.${domain}`);
+}
+
+function expiryOf(attributes: ReadonlyMap<string, string>, now: number): number {
+  const maxAge = attributes.get('max-age') ?? '';
+  if (/^-?\d+$/.test(maxAge)) return now + 1000 * Number(maxAge);
+  // Without a zone, the date would be read in that of the real machine.
+  const expires = Date.parse(`${attributes.get('expires')?.replace(/\s*(?:GMT|UTC)$/, '') ?? ''} GMT`);
+  return Number.isNaN(expires) ? Infinity : expires;
+}

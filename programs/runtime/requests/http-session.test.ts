@@ -1,0 +1,109 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { evidenceOf } from '../../../reports/campaign/evidence.ts';
+import { nothingTested } from '../../../reports/campaign/nothing-tested.ts';
+import { SECOND, defineSystem } from '../../../sim/index.ts';
+import { observedRun, programWith } from '../../testing/observed-run.ts';
+import { httpClient } from '../program.ts';
+import type { HttpClientOptions } from '../program.ts';
+import { CookieJar } from './cookie-jar.ts';
+import type { HttpRequest, HttpResponse } from './requests.ts';
+
+const SERVER = `
+  let logins = 0;
+  (await import('node:http')).createServer(({ url, headers }, response) => {
+    if (url === '/form') return response.writeHead(302, { location: '/echo', 'set-cookie': ['sid=7; HttpOnly', 'a=1'] }).end();
+    if (url === '/login') return response.end(JSON.stringify({ data: { access_token: 't' + (logins += 1) } }));
+    if (url === '/admin' && headers.authorization !== 'root') response.statusCode = 401;
+    response.end(headers.cookie ?? headers.authorization ?? headers['x-key'] ?? 'nothing');
+  }).listen(80);`;
+
+async function session(options: HttpClientOptions, ...sent: readonly (string | HttpRequest)[]) {
+  const system = defineSystem({ nodes: { api: programWith(SERVER), ann: httpClient(options) }, faults: [] });
+  const requests = sent.map((each, at) => ({
+    at: at * SECOND,
+    node: 'ann',
+    body: typeof each === 'string' ? { url: `http://api${each}` } : each,
+  }));
+  const run = await observedRun(system, { requests, span: { chaos: 5 * SECOND, recovery: 0 } });
+  return {
+    said: (run.responses as HttpResponse[]).map(({ body, error }) => error ?? body),
+    vacuous: nothingTested(evidenceOf(run)),
+  };
+}
+
+describe('httpClient', () => {
+  const login = { url: 'http://api/login', json: {} };
+
+  it('keeps cookies, also from a redirect, unless a request states its own or the jar is off', async () => {
+    const own = { url: 'http://api/echo', headers: { Cookie: 'mine=1' } };
+    expect((await session({}, '/form', '/echo', own)).said).toEqual(['sid=7; a=1', 'sid=7; a=1', 'mine=1']);
+    expect((await session({ cookies: false }, '/form', '/echo')).said).toEqual(['nothing', 'nothing']);
+  });
+
+  it('logs in first, and again after a 401', async () => {
+    expect((await session({ login }, '/echo', '/admin', '/echo')).said).toEqual([
+      'Bearer t1',
+      'Bearer t1',
+      'Bearer t2',
+    ]);
+  });
+
+  it('fills stated headers from the login, and names a field that is missing', async () => {
+    expect((await session({ login, headers: { 'x-key': '{data.access_token}' } }, '/echo')).said).toEqual([
+      't1',
+    ]);
+    expect((await session({ login, headers: { 'x-key': '{key}' } }, '/echo')).said).toEqual([
+      "the response of the login has no field 'key'",
+    ]);
+  });
+
+  it('has tested nothing if every protected request got 401', async () => {
+    const asRoot = (path: string): HttpRequest => ({
+      url: `http://api${path}`,
+      headers: { authorization: 'root' },
+    });
+    expect((await session({}, '/echo', '/admin')).vacuous[0]).toMatch(/^every protected request got 401/);
+    expect((await session({}, '/admin', asRoot('/admin'))).vacuous).toEqual([]);
+    expect((await session({}, '/admin', asRoot('/echo'))).vacuous).toEqual([]);
+  });
+
+  it('rejects options of the wrong type', () => {
+    expect(() => httpClient({ login: '/login' as never })).toThrow('login must be a request');
+    expect(() => httpClient({ cookies: 'no' as never })).toThrow('cookies must be true or false');
+    expect(() => httpClient({ headers: { a: 1 as never } })).toThrow('headers must map names to strings');
+  });
+});
+
+describe('CookieJar', () => {
+  const now = Date.UTC(2026, 0, 1);
+  const sentTo = (url: string, ...headers: readonly string[]): string => {
+    const jar = new CookieJar();
+    for (const header of headers) jar.store(header, new URL('http://a.shop/auth/login'), now);
+    return jar.headerFor(new URL(url), now + 10_000);
+  };
+
+  it.each([
+    ['a=1', 'http://a.shop/auth/me', 'a=1'],
+    ['a=1', 'http://a.shop/authors', ''],
+    ['a=x=y; Path=/', 'http://a.shop:81/', 'a=x=y'],
+    ['a=1; Path=/', 'http://b.a.shop/', ''],
+    ['a=1; Path=/; Domain=.shop', 'http://b.shop/', 'a=1'],
+    ['a=1; Path=/; Domain=bank', 'http://bank/', ''],
+    ['a=1; Path=/; Secure', 'http://a.shop/', ''],
+    ['a=1; Path=/; Max-Age=5; Expires=Fri, 01 Jan 2027 00:00:00 GMT', 'http://a.shop/', ''],
+    ['a=1; Path=/; Expires=Thu, 01 Jan 2026 00:00:11 GMT', 'http://a.shop/', 'a=1'],
+    ['a=1; Path=/; Expires=Thu, 01 Jan 1970 00:00:00 GMT', 'http://a.shop/', ''],
+  ])('%s at %s gives %j', (header, url, expected) => {
+    expect(sentTo(url, header)).toBe(expected);
+  });
+
+  it('takes any text, and sends nothing to an unrelated host', () => {
+    const part = fc.oneof(
+      fc.string(),
+      fc.constantFrom('a=1', 'Domain=', 'Domain=.', 'Path=/', 'Max-Age=9e9'),
+    );
+    const property = fc.property(fc.array(part), (parts) => sentTo('http://bank/', parts.join(';')) === '');
+    expect(fc.check(property, { seed: 1 }).counterexample).toBeNull();
+  });
+});

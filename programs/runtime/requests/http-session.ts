@@ -1,0 +1,99 @@
+import type { Kernel } from '../kernel.ts';
+import { CookieJar } from './cookie-jar.ts';
+import { EarlierResponses, fieldOf } from './earlier-responses.ts';
+import type { HttpRequest, HttpResponse } from './requests.ts';
+
+/** See the options of `httpClient`. */
+export interface SessionOptions {
+  readonly cookies?: boolean;
+  readonly login?: HttpRequest;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+type Send = (request: HttpRequest) => Promise<Required<Pick<HttpResponse, 'status' | 'body'>>>;
+type HeaderMap = Readonly<Record<string, string>>;
+
+/** Where the responses of common login endpoints have their token. */
+const TOKEN_FIELDS = ['', 'data.', 'user.'].flatMap((within) =>
+  ['access_token', 'accessToken', 'token', 'jwt'].map((name) => within + name),
+);
+
+/** @throws {TypeError} if an option has the wrong type */
+export function checkedSession({ cookies = true, login, headers }: SessionOptions): SessionOptions {
+  if (typeof cookies !== 'boolean') throw new TypeError('httpClient: cookies must be true or false');
+  if (login !== undefined && typeof (Object(login) as HttpRequest).url !== 'string')
+    throw new TypeError(
+      "httpClient: login must be a request, such as { url: 'http://api:8080/login', json: { … } }",
+    );
+  if (
+    headers !== undefined &&
+    (Object(headers) !== headers || Object.values(headers).some((value) => typeof value !== 'string'))
+  )
+    throw new TypeError(
+      "httpClient: headers must map names to strings, such as { authorization: 'Bearer {token}' }",
+    );
+  return { cookies, ...(login && { login }), ...(headers && { headers }) };
+}
+
+/** By the list of a world's nodes, the jar of each: a browser keeps its cookies through a crash. */
+const jars = new WeakMap<readonly string[], Map<number, CookieJar>>();
+
+/** The session for one start of a client. */
+export function httpSessionOf({ nodes, self }: Kernel, options: SessionOptions): HttpSession {
+  const known = jars.get(nodes) ?? new Map<number, CookieJar>();
+  const jar = known.get(self) ?? new CookieJar();
+  jars.set(nodes, known.set(self, jar));
+  return new HttpSession(options, options.cookies === false ? null : jar);
+}
+
+/** The cookies and the login of a client. */
+export class HttpSession {
+  readonly jar: CookieJar | null;
+  private readonly options: SessionOptions;
+  /** The headers from the login, which concurrent requests share; null if it has to log in. */
+  private login: Promise<HeaderMap> | null = null;
+
+  constructor(options: SessionOptions, jar: CookieJar | null) {
+    this.options = options;
+    this.jar = jar;
+  }
+
+  /** Sends a request with the session's headers, after a login if one is due. */
+  send(request: HttpRequest, send: Send): ReturnType<Send> {
+    const { login, headers } = this.options;
+    if (login !== undefined) return this.sendLoggedIn(login, request, send);
+    return send(headers === undefined ? request : withHeaders(request, headers));
+  }
+
+  private async sendLoggedIn(login: HttpRequest, request: HttpRequest, send: Send): ReturnType<Send> {
+    const attempt = (this.login ??= this.logIn(login, send));
+    const forget = (): void => {
+      if (this.login === attempt) this.login = null;
+    };
+    const headers = await attempt.catch((error: unknown) => {
+      forget();
+      throw error;
+    });
+    const response = await send(withHeaders(request, headers));
+    if (response.status === 401) forget();
+    return response;
+  }
+
+  private async logIn(login: HttpRequest, send: Send): Promise<HeaderMap> {
+    const { status, body } = await send(login);
+    if (status >= 400) throw new Error(`the login at ${login.url} got status ${status}`);
+    const field = TOKEN_FIELDS.find((each) => typeof fieldOf(body, each) === 'string');
+    const headers =
+      this.options.headers ?? (field === undefined ? {} : { authorization: `Bearer {${field}}` });
+    const fields = new EarlierResponses();
+    fields.add(body);
+    const missing = [...fields.valuesFor({ url: '', headers })].find(([, value]) => value === undefined);
+    if (missing !== undefined) throw new Error(`the response of the login has no field '${missing[0]}'`);
+    return fields.fill({ url: '', headers }).headers ?? {};
+  }
+}
+
+/** The request's own headers take precedence: `fetch` keeps the last of each name. */
+function withHeaders(request: HttpRequest, headers: HeaderMap): HttpRequest {
+  return { ...request, headers: { ...headers, ...request.headers } };
+}

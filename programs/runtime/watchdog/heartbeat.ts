@@ -1,0 +1,19 @@
+/** What the watchdog's thread shares with the thread that it watches. */
+export const shared = new Int32Array(new SharedArrayBuffer(3 * Int32Array.BYTES_PER_ELEMENT));
+
+/** Index of a number that is 0 between steps, and changes with each step and each compiled module. */
+export const HEARTBEAT = 0;
+
+/** Index of a flag that is set while an inspection is pending. */
+export const PENDING = 1;
+
+/** Index of a flag that is set while steps may be stopped. */
+export const WATCHING = 2;
+
+let beats = 0;
+
+/** Code of a program starts or stops running. */
+export function beat(isRunning: boolean): void {
+  beats = (beats % 1_000_000_000) + 1;
+  shared[HEARTBEAT] = isRunning ? beats : 0;
+}

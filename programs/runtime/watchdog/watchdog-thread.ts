@@ -1,0 +1,69 @@
+import { Worker, threadId } from 'node:worker_threads';
+import { HEARTBEAT, PENDING, WATCHING, shared } from './heartbeat.ts';
+
+const TICK_MS = 100;
+
+/** Ticks without a heartbeat, and growth of the process in bytes, after which the watched thread is inspected. */
+const PATIENCE = 3;
+const GROWTH = 128 * 2 ** 20;
+
+/** Ticks after which an inspection is given up, and tried again. */
+const MAX_WAIT = 100;
+
+/** The inspector can run code on a thread that is in an endless loop. It reaches other threads only through the main one. */
+const SOURCE = `
+const { workerData: { shared, expression, isMainThread } } = require('node:worker_threads');
+let [last, stuck, size, session, waited] = [0, 0, Infinity, null, 0];
+const attached = [];
+const disconnectIfDone = () => {
+  if (Atomics.load(shared, ${PENDING}) !== 0 && (waited += 1) < ${MAX_WAIT}) return;
+  waited = 0;
+  // Sessions with workers would outlive this one, and keep a debugger from closing.
+  for (const sessionId of attached.splice(0)) session.post('NodeWorker.detach', { sessionId });
+  session?.disconnect();
+  session = null;
+};
+setInterval(() => {
+  disconnectIfDone();
+  const [beat, rss] = [Atomics.load(shared, ${HEARTBEAT}), process.memoryUsage.rss()];
+  [last, stuck, size] = [beat, beat === last ? stuck + 1 : 0, Math.min(size, rss)];
+  if (session !== null || beat === 0 || Atomics.load(shared, ${WATCHING}) === 0) return;
+  if (stuck < ${PATIENCE} && rss - size < ${GROWTH}) return;
+  size = rss;
+  Atomics.store(shared, ${PENDING}, 1);
+  session = new (require('node:inspector').Session)();
+  session.connectToMainThread();
+  const done = () => setImmediate(disconnectIfDone);
+  if (isMainThread) return session.post('Runtime.evaluate', { expression }, done);
+  const message = JSON.stringify({ id: 1, method: 'Runtime.evaluate', params: { expression } });
+  session.on('NodeWorker.attachedToWorker', ({ params: { sessionId } }) => {
+    if (session === null) return;
+    attached.push(sessionId);
+    session.post('NodeWorker.sendMessageToWorker', { sessionId, message });
+  });
+  session.on('NodeWorker.receivedMessageFromWorker', done);
+  session.post('NodeWorker.enable', { waitForDebuggerOnStart: false });
+}, ${TICK_MS});`;
+
+/** Starts a thread that interrupts this one with `inspect` during long steps, and when the process grows. That may return a function that stops the step. */
+export function startWatchdogThread(inspect: () => (() => void) | null): void {
+  const key = `lockstep.watchdog.${threadId}`;
+  Object.defineProperty(globalThis, Symbol.for(key), {
+    configurable: true,
+    value() {
+      const done = (): void => void Atomics.store(shared, PENDING, 0);
+      const stop = inspect();
+      if (stop === null) return done();
+      // Another message of the inspector would be terminated in the place of the program.
+      setTimeout(done);
+      stop();
+    },
+  });
+  const workerData = {
+    shared,
+    expression: `globalThis[Symbol.for('${key}')]?.()`,
+    isMainThread: threadId === 0,
+  };
+  // Without it, runs go on unwatched.
+  new Worker(SOURCE, { eval: true, workerData, execArgv: [], env: {} }).on('error', () => {}).unref();
+}

@@ -1,0 +1,64 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, it } from 'vitest';
+import { temporaryProject } from '../../testing/temporary-project.ts';
+
+const SYSTEM = `
+  import { defineSystem, httpClient, program } from 'lockstep';
+  export default defineSystem({
+    nodes: { app: program('./app.mjs'), ann: httpClient() },
+    requests: { ann: [{ url: 'http://app/' }] },
+    faults: [],
+    chaos: 5_000_000,
+  });`;
+
+/** A campaign over a server whose handler, on line 2, runs this. */
+function campaign(handler: string, jobs: number) {
+  const cwd = temporaryProject({
+    'system.mjs': SYSTEM,
+    'app.mjs': `const kept = [];\n(await import('node:http')).createServer(async (_, response) => { ${handler}; response.end(); }).listen(80);`,
+  });
+  const options = [
+    '--system',
+    './system.mjs',
+    '--seeds',
+    '1..2',
+    '--no-shrink',
+    '--junit',
+    'junit.xml',
+    '--jobs',
+    String(jobs),
+  ];
+  const command = ['--max-old-space-size=512', resolve('cli/launch.mjs'), 'sim', ...options];
+  const env = { ...process.env, LOCKSTEP_STEP_LIMIT: '1', NO_COLOR: '1' };
+  const { status, stdout, stderr } = spawnSync(process.execPath, command, {
+    cwd,
+    env,
+    encoding: 'utf8',
+    timeout: 120_000,
+    killSignal: 'SIGKILL',
+  });
+  expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
+  expect(stdout).toContain('no-crash in 2 runs');
+  expect(readFileSync(join(cwd, 'junit.xml'), 'utf8')).toContain('<failure');
+  return stdout;
+}
+
+it.each([
+  ['a loop that catches everything', 'for (;;) try { for (;;); } catch {}', 1],
+  ['a loop in a thread of the campaign', 'for (;;);', 2],
+])('%s fails its run with its line', { timeout: 130_000 }, (_, handler, jobs) => {
+  expect(campaign(handler, jobs)).toMatch(/blocks its event loop[^]*running +at app\.mjs:2:/);
+});
+
+it('endless promises fail their run', { timeout: 130_000 }, () => {
+  expect(campaign('for (;;) await null', 1)).toContain('blocks its event loop');
+});
+
+it.each([
+  ['in one step', 'for (;;) kept.push(new Array(1e4).fill(1))'],
+  ['over many steps', 'setInterval(() => kept.push(new Array(1e5).fill(1)), 1)'],
+])('memory that is exhausted %s fails its run', { timeout: 130_000 }, (_, handler) => {
+  expect(campaign(handler, 1)).toContain('exhausts the memory');
+});

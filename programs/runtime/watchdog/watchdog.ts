@@ -1,0 +1,156 @@
+import { readFileSync } from 'node:fs';
+import { Session, url as debuggerUrl } from 'node:inspector';
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { OUT_OF_MEMORY, RunawayError } from '../../../sim/index.ts';
+import { ExitError, running } from '../current.ts';
+import { isWaitedFor } from '../real-work.ts';
+import type { RunningProgram } from '../running-program.ts';
+import { HEARTBEAT, WATCHING, shared } from './heartbeat.ts';
+import { startWatchdogThread } from './watchdog-thread.ts';
+
+/** CPU time of one step, in seconds, unless `LOCKSTEP_STEP_LIMIT` states another. */
+const DEFAULT_LIMIT = 10;
+
+/** What one step may allocate and keep, in bytes; and the share of V8's heap beyond which it would soon abort. */
+const MAX_STEP_BYTES = 2 ** 30;
+const MAX_HEAP_SHARE = 0.75;
+
+/** The limits are divided by this in a function that has run away before: reports and shrinking repeat the run many times. */
+const REPEAT_DIVISOR = 20;
+
+/** Node's bookkeeping of callbacks, which must not be left half done. */
+const CRITICAL = /^node:internal\/(?:async_hooks|timers|fixed_queue|process\/execution)/;
+
+const SHOWN_FRAMES = 3;
+
+let limitSeconds: number | null = null;
+
+/** The step that was inspected last, with the CPU time and the memory at its first inspection. */
+let step = { beat: 0, seconds: 0, bytes: 0 };
+const runawayFunctions = new Set<string>();
+
+/**
+ * Turns the watchdog on or off. It stops a step that never ends or exhausts the memory, and fails its program. While it is on,
+ * programs must run only in ticks and microtasks of their own: their whole stack is discarded.
+ *
+ * @throws {TypeError} if `LOCKSTEP_STEP_LIMIT` is no number
+ */
+export function setWatchdog(isOn: boolean): void {
+  if (limitSeconds === null) {
+    const stated = process.env['LOCKSTEP_STEP_LIMIT'] ?? '';
+    if (!/^(?:\d+(?:\.\d+)?)?$/.test(stated))
+      throw new TypeError(
+        `LOCKSTEP_STEP_LIMIT must be a number of seconds, or 0 for no limit, and is '${stated}'`,
+      );
+    limitSeconds = stated === '' ? DEFAULT_LIMIT : Number(stated);
+    if (limitSeconds > 0) startWatchdogThread(inspect);
+  }
+  // A debugger has the inspector to itself.
+  shared[WATCHING] = Number(isOn && debuggerUrl() === undefined);
+}
+
+/** Runs on top of the interrupted stack. */
+function inspect(): (() => void) | null {
+  const program = running();
+  if (shared[WATCHING] === 0 || program === null || program.kernel.isObserved || isWaitedFor()) return null;
+  const beat = shared[HEARTBEAT] ?? 0;
+  if (beat !== step.beat) step = { beat, seconds: cpuSeconds(), bytes: usedBytes() };
+  const frames = interruptedFrames();
+  if (CRITICAL.test(frames[0]?.getFileName() ?? '')) return null;
+  const own = frames.filter((frame) =>
+    program.places?.onMachine(frame.getFileName() ?? '', frame.getLineNumber() ?? 0, 1),
+  );
+  const name = `${own[0]?.getFileName()} ${own[0]?.getFunctionName()}`;
+  const error = runawayError(runawayFunctions.has(name) ? REPEAT_DIVISOR : 1, placesOf(program, own));
+  if (error === null) return null;
+  if (own.length > 0) runawayFunctions.add(name);
+  program.termination.refuse(error);
+  return discardStack;
+}
+
+function runawayError(divisor: number, lines: readonly string[]): RunawayError | null {
+  const clues = lines.length === 0 ? [] : [{ label: 'running', lines }];
+  if (isOutOfMemory(divisor) && collectGarbage() && isOutOfMemory(divisor))
+    return new RunawayError('A program exhausts the memory.', {
+      ...{ cause: OUT_OF_MEMORY, clues },
+      expected: "a step keeps less than 1 GB, and all programs fit into 75 % of Node's heap",
+      seen: 'it was stopped while allocating more',
+      remedy: 'If the programs need a larger heap, give Node one with --max-old-space-size.',
+    });
+  if (cpuSeconds() - step.seconds < (limitSeconds ?? Infinity) / divisor) return null;
+  return new RunawayError('A program blocks its event loop for ever.', {
+    ...{ cause: 'endless loop', clues },
+    expected: 'every step returns',
+    seen: 'it was stopped at the limit of CPU time for one step',
+    remedy: `The limit is ${DEFAULT_LIMIT} s by default; LOCKSTEP_STEP_LIMIT sets another, in seconds.`,
+  });
+}
+
+function isOutOfMemory(divisor: number): boolean {
+  const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
+  return used > MAX_HEAP_SHARE * limit || usedBytes() - step.bytes > MAX_STEP_BYTES / Math.sqrt(divisor);
+}
+
+/** With buffers, which are outside the heap. */
+function usedBytes(): number {
+  const { used_heap_size: used, external_memory: external } = getHeapStatistics();
+  return used + external;
+}
+
+function collectGarbage(): true {
+  setFlagsFromString('--expose-gc');
+  (runInNewContext('gc') as () => void)();
+  return true;
+}
+
+/** The CPU time of this thread on Linux, and of the process elsewhere. It does not pass while others have the processor. */
+function cpuSeconds(): number {
+  try {
+    // utime, in hundredths of a second, is the twelfth field after the command's name.
+    return (
+      Number(
+        readFileSync('/proc/thread-self/stat', 'latin1')
+          .replace(/^.*\) /, '')
+          .split(' ')[11],
+      ) / 100
+    );
+  } catch {
+    return process.cpuUsage().user / 1e6;
+  }
+}
+
+/** The frames below the code that the inspector evaluates, which has no file. */
+function interruptedFrames(): readonly NodeJS.CallSite[] {
+  const format = Reflect.get(Error, 'prepareStackTrace');
+  const limit = Error.stackTraceLimit;
+  Error.prepareStackTrace = (_error, frames) => frames;
+  Error.stackTraceLimit = 50;
+  const holder: { readonly stack: readonly NodeJS.CallSite[] } = { stack: [] };
+  Error.captureStackTrace(holder);
+  const frames = holder.stack;
+  Error.prepareStackTrace = format;
+  Error.stackTraceLimit = limit;
+  return frames.slice(frames.findIndex((frame) => !frame.getFileName()) + 1);
+}
+
+function placesOf({ places }: RunningProgram, frames: readonly NodeJS.CallSite[]): readonly string[] {
+  return frames
+    .slice(0, SHOWN_FRAMES)
+    .map(
+      (frame) =>
+        places
+          ?.inLog(`\n at ${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`)
+          .trim() ?? '',
+    )
+    .filter((line) => line !== '');
+}
+
+/** Ends the interrupted code, without running its `catch` or `finally`. */
+function discardStack(): void {
+  // As after any uncaught error, Node forgets the callbacks that were running: otherwise it would abort.
+  (Reflect.get(process, '_fatalException') as (error: Error) => void)(new ExitError());
+  const session = new Session();
+  session.connect();
+  session.post('Runtime.terminateExecution');
+}

@@ -1,0 +1,30 @@
+import { isDeepStrictEqual } from 'node:util';
+import { formatFired } from '../../sim/format/text/fault.ts';
+import { phaseOf } from '../../sim/index.ts';
+import type { Fault, TraceEvent } from '../../sim/index.ts';
+import type { ChainStep } from './chain-steps.ts';
+import { effectsOf } from './trace-fields.ts';
+
+/** The steps with each armed fault of a program at the time when it fires, which can be long after it was armed. */
+export function withFiredFaults(
+  steps: readonly ChainStep[],
+  events: readonly TraceEvent[],
+): readonly ChainStep[] {
+  return steps.map((step) => {
+    const armed = step.node === null ? events.find(({ n, e }) => n === step.n && e === 'fault') : undefined;
+    const fault = armed?.['fault'] as Fault | undefined;
+    if ((fault?.kind !== 'crash' && fault?.kind !== 'isolate') || fault.when === undefined) return step;
+    const fired = events.find((event) => event.n > step.n && fires(fault, event));
+
+    return fired === undefined ? step : { ...step, n: fired.n, at: fired.t, words: formatFired(fault) };
+  });
+}
+
+/** Only for the triggers that programs get: the steps of pure processes show theirs. */
+function fires(fault: Extract<Fault, { readonly kind: 'crash' | 'isolate' }>, event: TraceEvent): boolean {
+  if (phaseOf(fault) !== undefined)
+    return effectsOf(event).some(({ fired }) => isDeepStrictEqual(fired, fault));
+  if (fault.kind !== 'crash' || fault.when?.on !== 'send') return false;
+  if (fault.signal !== undefined) return event['node'] === fault.node && event['timer'] === fault.signal;
+  return fault.when.message === 'data' && effectsOf(event).some(({ down }) => down === fault.node);
+}
