@@ -1,7 +1,9 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { writeTree } from '../../programs/testing/temporary-project.ts';
+import { LaunchedCommand } from '../campaign/queue/testing/launched-command.ts';
 import { ROOT } from '../testing/readme.ts';
 import {
   BANK_FLOW,
@@ -142,6 +144,30 @@ describe('with one bug', { timeout: 0 }, () => {
       readFileSync(join(directory, file), 'utf8').replace('"path": "/members"', '"path": "/gone"'),
     );
     expect(await run()).toMatch(/^VIOLATED {2}experiment-applies[^]*fails on its own \(404\)/);
+  });
+
+  it('keeps a regression test that a gate runs', async () => {
+    const directory = project();
+    const file = (await checked(directory, '--keep')).findings[0]?.files.experiment ?? '';
+    const gated = (): string => {
+      const test = `import { gate } from 'lockstep/vitest'; import kept from './${file}'; gate('members', kept, { runs: 1 });`;
+      const alias = { 'lockstep/vitest': join(ROOT, 'gates/index.ts'), lockstep: join(ROOT, 'cli/exports/index.ts') };
+      writeTree(directory, { 'kept.test.mjs': test, 'vitest.config.mjs': `export default ${JSON.stringify({ resolve: { alias } })};` });
+      const options = { cwd: directory, encoding: 'utf8', env: { PATH: process.env['PATH'], NO_COLOR: '1' } } as const;
+      const { stdout, stderr } = spawnSync(process.execPath, [join(ROOT, 'node_modules/vitest/vitest.mjs'), 'run', 'kept.test'], options);
+      return stdout + stderr;
+    };
+    expect(gated()).toMatch(/no-race[^]*2 new rows in members/);
+    fix(directory);
+    expect(gated()).toMatch(/Tests {2}1 passed/);
+  });
+
+  it('stops at Ctrl-C', async () => {
+    const command = new LaunchedCommand(project(`console.error('ready'); ${BANK_FLOW}`), ['check', '--jobs', '2']);
+    await command.says('ready');
+    command.signal('SIGINT');
+    expect(await command.ended).toBe(130);
+    expect(command.stdout).toContain('INTERRUPTED');
   });
 
   it('passes once the finding is accepted, or its table is ignored', async () => {

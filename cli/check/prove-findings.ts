@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import { rmSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Subject } from '../../programs/check/probes/probe.ts';
+import type { ExperimentData } from '../../programs/check/proof.ts';
 import { CommandError } from '../command-error.ts';
 import type { Host } from '../host.ts';
 import { writeExperiment } from './proof.ts';
@@ -36,30 +36,21 @@ export async function proveFindings(
   const prove = async ({ finding, probe }: Candidate): Promise<boolean> => {
     const name = nameOf(finding.id);
     const directory = join(out, 'check', name);
-    const file = keeps
-      ? join(dirname(system), 'experiments', `${name}.mjs`)
-      : join(directory, 'experiment.mjs');
+    const file = join(directory, 'experiment.mjs');
     const { state, ...rest } = probe;
     const first = finding.trigger === null ? {} : { first: finding.trigger };
-    writeExperiment(
-      file,
-      system,
-      { version: 1, finds: finding.kind, startsAt: search.startsAt, probe: { ...rest, ...first, state } },
-      host,
-    );
+    const data: ExperimentData = { version: 1, finds: finding.kind, startsAt: search.startsAt, probe: { ...rest, ...first, state } };
+    writeExperiment(file, system, data, host);
     const answer = await search.ask('proof', { file, directory }, Infinity).catch((error: unknown) => {
       if (error instanceof CommandError && error.kind === 'interrupted') return null;
       throw error;
     });
     const proof = answer?.done?.result ?? null;
-    if (proof === null && keeps) rmSync(resolve(host.directory, file), { force: true });
-    if (proof !== null)
-      proven.set(finding.id, {
-        ...reported({ finding: proof.finding, probe }),
-        id: finding.id,
-        files: { ...proof.files, experiment: file },
-      });
-    return proof !== null;
+    if (proof === null) return false;
+    const experiment = keeps ? join(dirname(system), 'experiments', `${name}.mjs`) : file;
+    if (keeps) writeExperiment(experiment, system, data, host);
+    proven.set(finding.id, { ...reported({ finding: proof.finding, probe }), id: finding.id, files: { ...proof.files, experiment } });
+    return true;
   };
   const { major } = search;
   await search.inParallel(
