@@ -151,10 +151,24 @@ describe('with one bug', { timeout: 0 }, () => {
     const file = (await checked(directory, '--keep')).findings[0]?.files.experiment ?? '';
     const gated = (): string => {
       const test = `import { gate } from 'lockstep/vitest'; import kept from './${file}'; gate('members', kept, { runs: 1 });`;
-      const alias = { 'lockstep/vitest': join(ROOT, 'gates/index.ts'), lockstep: join(ROOT, 'cli/exports/index.ts') };
-      writeTree(directory, { 'kept.test.mjs': test, 'vitest.config.mjs': `export default ${JSON.stringify({ resolve: { alias } })};` });
-      const options = { cwd: directory, encoding: 'utf8', env: { PATH: process.env['PATH'], NO_COLOR: '1' } } as const;
-      const { stdout, stderr } = spawnSync(process.execPath, [join(ROOT, 'node_modules/vitest/vitest.mjs'), 'run', 'kept.test'], options);
+      const alias = {
+        'lockstep/vitest': join(ROOT, 'gates/index.ts'),
+        lockstep: join(ROOT, 'cli/exports/index.ts'),
+      };
+      writeTree(directory, {
+        'kept.test.mjs': test,
+        'vitest.config.mjs': `export default ${JSON.stringify({ resolve: { alias } })};`,
+      });
+      const options = {
+        cwd: directory,
+        encoding: 'utf8',
+        env: { PATH: process.env['PATH'], NO_COLOR: '1' },
+      } as const;
+      const { stdout, stderr } = spawnSync(
+        process.execPath,
+        [join(ROOT, 'node_modules/vitest/vitest.mjs'), 'run', 'kept.test'],
+        options,
+      );
       return stdout + stderr;
     };
     expect(gated()).toMatch(/no-race[^]*2 new rows in members/);
@@ -163,7 +177,11 @@ describe('with one bug', { timeout: 0 }, () => {
   });
 
   it('stops at Ctrl-C', async () => {
-    const command = new LaunchedCommand(project(`console.error('ready'); ${BANK_FLOW}`), ['check', '--jobs', '2']);
+    const command = new LaunchedCommand(project(`console.error('ready'); ${BANK_FLOW}`), [
+      'check',
+      '--jobs',
+      '2',
+    ]);
     await command.says('ready');
     command.signal('SIGINT');
     expect(await command.ended).toBe(130);

@@ -37,9 +37,14 @@ export async function proveFindings(
     const name = nameOf(finding.id);
     const directory = join(out, 'check', name);
     const file = join(directory, 'experiment.mjs');
-    const { state, ...rest } = probe;
+    const { kind, subjects, instances = 1, timing, ignore, state } = probe;
     const first = finding.trigger === null ? {} : { first: finding.trigger };
-    const data: ExperimentData = { version: 1, finds: finding.kind, startsAt: search.startsAt, probe: { ...rest, ...first, state } };
+    const data: ExperimentData = {
+      version: 1,
+      finds: finding.kind,
+      startsAt: search.startsAt,
+      probe: { kind, subjects, instances, timing, ignore, ...first, state },
+    };
     writeExperiment(file, system, data, host);
     const answer = await search.ask('proof', { file, directory }, Infinity).catch((error: unknown) => {
       if (error instanceof CommandError && error.kind === 'interrupted') return null;
@@ -49,7 +54,11 @@ export async function proveFindings(
     if (proof === null) return false;
     const experiment = keeps ? join(dirname(system), 'experiments', `${name}.mjs`) : file;
     if (keeps) writeExperiment(experiment, system, data, host);
-    proven.set(finding.id, { ...reported({ finding: proof.finding, probe }), id: finding.id, files: { ...proof.files, experiment } });
+    proven.set(finding.id, {
+      ...reported({ finding: proof.finding, probe }),
+      id: finding.id,
+      files: { ...proof.files, experiment },
+    });
     return true;
   };
   const { major } = search;

@@ -1,6 +1,7 @@
 import { formatStatus } from '../../../programs/check/flow/step.ts';
 import type { Step } from '../../../programs/check/flow/step.ts';
 import {
+  PER_VARIANT,
   PRIORITY,
   examplesOf,
   kindsOf,
@@ -126,7 +127,7 @@ export class Search {
       while (this.leftMs > 0) {
         const next = this.waiting.shift();
         if (next === undefined) return;
-        if (!(await this.probe(next.probe))) abandoned.push(next);
+        if (!(await this.probe(next))) abandoned.push(next);
       }
     });
     this.waiting.push(...abandoned);
@@ -171,6 +172,11 @@ export class Search {
     await Promise.all(Array.from({ length: this.setting.workers.size }, work));
   }
 
+  private enqueue(planned: PlannedProbe): void {
+    const at = this.waiting.findIndex(({ priority }) => priority < planned.priority);
+    this.waiting.splice(at < 0 ? this.waiting.length : at, 0, planned);
+  }
+
   private skip(route: string, reason: string): void {
     if (!this.unchecked.has(route)) this.unchecked.set(route, { route, reason });
   }
@@ -212,7 +218,7 @@ export class Search {
   }
 
   /** Returns whether the probe has ended in time. */
-  private async probe(probe: Probe): Promise<boolean> {
+  private async probe({ probe, priority }: PlannedProbe): Promise<boolean> {
     // Two examples of a major finding are enough. A minor one may hide a worse one with the same id.
     const known = [...this.candidates]
       .filter(
@@ -243,10 +249,11 @@ export class Search {
     ) {
       this.lacksSecondInstance ||= !this.setting.allowsTwoInstances;
       // They need worlds of their own, so they run together.
-      const at = this.waiting.findIndex(({ priority }) => priority < PRIORITY.twoInstances);
-      const planned = { probe: { ...probe, instances: 2 }, priority: PRIORITY.twoInstances };
-      if (this.setting.allowsTwoInstances) this.waiting.splice(at < 0 ? this.waiting.length : at, 0, planned);
+      if (this.setting.allowsTwoInstances)
+        this.enqueue({ probe: { ...probe, instances: 2 }, priority: PRIORITY.twoInstances });
     }
+    if (done?.result.hasRest === true)
+      this.enqueue({ probe: { ...probe, part: 'rest' }, priority: priority - 2 * PER_VARIANT });
     return true;
   }
 }

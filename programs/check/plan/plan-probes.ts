@@ -3,7 +3,7 @@ import type { Step } from '../flow/step.ts';
 import { conflicts } from '../probes/footprint.ts';
 import type { Probe, Subject } from '../probes/probe.ts';
 import type { Survey } from '../probes/survey.ts';
-import { isLogTable } from '../verdict/harm.ts';
+import { isLogTable } from '../verdict/names.ts';
 import { PARAMETER, Routes, segmentsOf } from './routes.ts';
 import { asUserOf, retargeted, userOf } from './variants.ts';
 
@@ -41,8 +41,8 @@ export const PRIORITY = {
   oneCommit: 45,
   readsTable: 40,
 } as const;
-/** Each further pair of examples for the same two kinds is this much less promising. */
-const PER_VARIANT = 18;
+/** Each further pair of examples for the same two kinds is this much less promising, and so is the rest of a probe. */
+export const PER_VARIANT = 18;
 const READ = /^(?:GET|HEAD|OPTIONS) /;
 const MAX_EXAMPLES = 30;
 
@@ -107,6 +107,7 @@ export function planProbes(
     const probe: Probe = {
       kind,
       subjects: b === undefined || texts.length === 1 ? [a] : [a, b],
+      part: 'best',
       timing,
       ignore,
       state: state.before,

@@ -19,6 +19,8 @@ interface Planned {
   readonly times: number;
   /** Whether its connection is checked out for a transaction. */
   readonly isInTransaction: boolean;
+  /** Whether it strikes between two commits, or is the first to strike a transaction. */
+  readonly isPromising: boolean;
 }
 
 /** Breaks the connection at each call of a request, or kills the service after each commit, and then retries the request. */
@@ -31,11 +33,14 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
   if (once === null || twice === null) return isErratic(subject);
   const undisturbed = { once, twice };
   const repeated =
-    run.probe.kind === 'break' && isIdempotent(subject.request) ? judgeRepetition(run, undisturbed) : null;
+    run.probe.kind === 'break' && run.probe.part !== 'rest' && isIdempotent(subject.request)
+      ? judgeRepetition(run, undisturbed)
+      : null;
   if (repeated !== null && !run.report(repeated)) return { skipped: null };
 
   let knowsStart = false;
-  for (const planned of faultsOf(run, once.calls)) {
+  const { part, hasRest } = run.partOf(faultsOf(run, once.calls));
+  for (const planned of part) {
     // A restart is slow, and a service that crashes when a transaction loses its connection does so at each of its statements.
     if (run.hasCrashed && planned.isInTransaction && run.probe.first === undefined) continue;
     const seen = await interrupt(run, planned);
@@ -52,7 +57,7 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
     for (const finding of judgeInterruption(run, again, undisturbed))
       if (ids.includes(finding.id) && !run.report(finding)) return { skipped: null };
   }
-  return { skipped: null };
+  return { skipped: null, hasRest };
 }
 
 function faultsOf({ probe }: ProbeRun, calls: readonly Call[]): readonly Planned[] {
@@ -63,6 +68,10 @@ function faultsOf({ probe }: ProbeRun, calls: readonly Call[]): readonly Planned
       fault: { kind, at: { shape: call.shape, occurrence: call.occurrence } },
       times,
       isInTransaction: isInTransaction && kind !== 'kill-after',
+      isPromising:
+        times === 1 &&
+        (at === firstOpen ||
+          (kind === 'break-before' && isCommit(call) && calls.slice(0, at).some(isCommit))),
     });
     if (probe.kind === 'kill')
       return isCommit(call) && calls.slice(at + 1).some(isCommit) ? [plan('kill-after')] : [];
@@ -74,6 +83,7 @@ function faultsOf({ probe }: ProbeRun, calls: readonly Call[]): readonly Planned
       ...(mayLeak ? [plan('break-before', LEAK_TIMES)] : []),
     ];
   });
+  all.sort((a, b) => Number(b.isPromising) - Number(a.isPromising));
   const { first } = probe;
   const isFirst = ({ fault, times }: Planned): boolean =>
     first !== undefined &&

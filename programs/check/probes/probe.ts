@@ -30,6 +30,8 @@ export interface Probe {
   readonly timing: Timing;
   /** Tables and columns that are not compared. */
   readonly ignore: readonly string[];
+  /** Only the most promising interleavings or faults, or only the others. Default: all. */
+  readonly part?: 'best' | 'rest';
   /** What to try first. */
   readonly first?: Trigger;
   readonly state: Snapshot;
@@ -49,12 +51,16 @@ export interface ProbeListener {
 export interface ProbeEnd {
   /** Why it did not apply; null if it did. */
   readonly skipped: string | null;
+  /** Whether its part has left out further interleavings or faults. */
+  readonly hasRest?: boolean;
   /** Whether the service itself kept the two requests apart, which two instances would not. */
   readonly needsTwoInstances?: boolean;
 }
 
 /** Tokens hold whole seconds, so a repetition must be at least one later. */
 const REPEAT_DELAY = 1.1 * SECOND;
+/** One request with hundreds of calls must not use up the time of all others. */
+const BEST_PART = 6;
 const MAX_REPEATS = 3;
 const RATE_LIMIT_WINDOW = 61 * SECOND;
 
@@ -79,6 +85,16 @@ export class ProbeRun {
   subject(name: ActorName): Subject {
     const [a, b = a] = this.probe.subjects;
     return name === 'A' ? a : b;
+  }
+
+  /** The interleavings or faults of this probe's part, and whether others follow. */
+  partOf<T>(all: readonly T[]): { readonly part: readonly T[]; readonly hasRest: boolean } {
+    const { part } = this.probe;
+    const hasRest = part === 'best' && all.length > 2 * BEST_PART;
+    return {
+      part: hasRest ? all.slice(0, BEST_PART) : part === 'rest' ? all.slice(BEST_PART) : all,
+      hasRest,
+    };
   }
 
   trial(title: string): Promise<Trial> {

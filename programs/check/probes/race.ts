@@ -28,7 +28,8 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   let hasLearnt = false;
   let needsTwoInstances = false;
   let left = Infinity;
-  for (const schedule of schedulesOf(run, serial, isSelf)) {
+  const { part, hasRest } = run.partOf(schedulesOf(run, serial, isSelf));
+  for (const schedule of part) {
     if ((left -= 1) < 0) break;
     const outcome = await interleave(run, schedule);
     needsTwoInstances ||= outcome.wasSerialized;
@@ -57,7 +58,7 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
     )
       break;
   }
-  return { skipped: null, needsTwoInstances };
+  return { skipped: null, needsTwoInstances, hasRest: hasRest && left === Infinity };
 }
 
 function schedulesOf(run: ProbeRun, serial: SerialOutcomes, isSelf: boolean): readonly Schedule[] {
@@ -66,13 +67,15 @@ function schedulesOf(run: ProbeRun, serial: SerialOutcomes, isSelf: boolean): re
       [serial[name], serial.AB, serial.BA].flatMap(({ calls }) => calls.filter(({ by }) => by === name)),
       serial[name].changes,
     );
-  const pauses = (isSelf ? (['A'] as const) : (['A', 'B'] as const)).flatMap((first) =>
-    pausesIn(serial[first].calls, footprint(otherThan(first))).map(({ shape, occurrence }) => ({
-      first,
-      pauseAfter: { shape, occurrence },
-    })),
-  );
-  const all: Schedule[] = [...pauses, { first: 'A', pauseAfter: null }];
+  const pauses = (isSelf ? (['A'] as const) : (['A', 'B'] as const))
+    .flatMap((first) =>
+      pausesIn(serial[first].calls, footprint(otherThan(first))).map(({ shape, occurrence }, rank) => ({
+        rank,
+        schedule: { first, pauseAfter: { shape, occurrence } },
+      })),
+    )
+    .sort((a, b) => a.rank - b.rank);
+  const all: Schedule[] = [...pauses.map(({ schedule }) => schedule), { first: 'A', pauseAfter: null }];
   const { first: trigger } = run.probe;
   if (trigger === undefined || !('schedule' in trigger)) return all;
   const { first, pauseAfter } = trigger.schedule;

@@ -4,7 +4,7 @@ import type { Lab } from '../lab/lab.ts';
 import { Trial } from '../lab/trial.ts';
 import type { Timing } from '../lab/trial.ts';
 import { isIgnored } from '../verdict/effects.ts';
-import { isLogTable } from '../verdict/harm.ts';
+import { isLogTable } from '../verdict/names.ts';
 import { footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
 

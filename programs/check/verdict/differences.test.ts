@@ -67,6 +67,17 @@ it('sees that a generated value was overwritten with the old one', () => {
   ]);
 });
 
+it('leaves out positions that follow the order of arrival, but not other swapped values', () => {
+  const rows = (column: string, ...values: number[]): TableChange[] =>
+    change(
+      'steps',
+      [],
+      values.map((value, at) => ({ title: `step ${at}`, [column]: value })),
+    );
+  expect(compared(rows('position', 1, 2), rows('position', 2, 1))).toEqual([]);
+  expect(compared(rows('price', 1, 2), rows('price', 2, 1))).not.toEqual([]);
+});
+
 it('leaves out logs, bookkeeping, and what is ignored', () => {
   const counted = (table: string, column: string): TableChange[] =>
     change(table, [{ id: 1, [column]: 1 }], [{ id: 1, [column]: 2 }]);

@@ -2,6 +2,7 @@ import type { DataKind } from '../state/store.ts';
 import { isSameEffect } from './effects.ts';
 import type { Effect, Effects } from './effects.ts';
 import { GENERATED, TIME } from './generated-values.ts';
+import { isBookkeeping } from './names.ts';
 
 /** One way in which the data after an experiment differ from what is expected. */
 export interface Difference {
@@ -98,7 +99,26 @@ function ofInserts({ table, data, expires, fields }: Insert, seen: Effects, expe
     column === undefined
       ? `${newRows(rowsIn(effects).length, table, data)}${effects === seen ? ', with mixed values' : ''}`
       : `${data === 'redis' && column === 'value' ? `key ${shown(fields['key'] ?? '')}` : `new ${table}.${column}`} is ${valuesIn(effects, column).map(shown).join(' and ') || 'absent'}`;
-  return { kind: 'content', table, data, expires, columns, describe };
+  // The same values in other rows, as with positions that follow the order of arrival.
+  const without = (effects: Effects, omitted: string): string =>
+    String(
+      rowsIn(effects)
+        .map((row) => JSON.stringify({ ...row, [omitted]: null }))
+        .sort(),
+    );
+  const swapped =
+    column === undefined
+      ? Object.keys(fields).filter((each) => without(seen, each) === without(expected, each))
+      : [];
+  const blamed = swapped.find(isBookkeeping) ?? swapped[0];
+  return {
+    kind: 'content',
+    table,
+    data,
+    expires,
+    columns: blamed === undefined ? columns : [blamed],
+    describe,
+  };
 }
 
 function newRows(count: number, table: string, data: DataKind): string {

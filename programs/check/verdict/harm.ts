@@ -1,29 +1,11 @@
 import type { Difference } from './differences.ts';
-
-/** `last_seen_at` for `lastSeenAt`. */
-const words = (name: string): string => name.replace(/([a-z])([A-Z])/g, '$1_$2').toLowerCase();
-
-const LOG_TABLE =
-  /(?:^|[._])(?:audits?|logs?|events?|history|histories|activity|activities|metrics?|stats?|statistics|analytics|revisions?|lifecycles?|bull)(?:$|_(?:logs?|entries|trail)$)|(?:^|\.)(?:audit|stat|stats|metrics)_/;
-const BOOKKEEPING_COLUMN =
-  /^(?:last_.*|(?:updated|modified|changed|seen|accessed)(?:_.*)?|_*(?:v|version|revision|rev|etag)|sort(?:_.*)?|position|order|rank|views?(?:_count)?|hits)$/;
-const ONE_TIME_TABLE = /token|verification|otp|nonce|challenge|session/;
-
-/** Whether the name of a table says that it records what has happened, and decides nothing. */
-export function isLogTable(table: string): boolean {
-  return LOG_TABLE.test(words(table));
-}
-
-/** Whether the name of a table says that the user can ask for a new row of it, as for a link to reset a password. */
-export function holdsOneTimeSecrets(table: string): boolean {
-  return ONE_TIME_TABLE.test(words(table));
-}
+import { isBookkeeping, isLogTable } from './names.ts';
 
 /** The differences that users of the service would notice: not those in logs, in bookkeeping columns, or of a cache miss. */
 export function significant(differences: readonly Difference[]): readonly Difference[] {
   return differences.filter(({ table, data, kind, columns, expires }) => {
     if (data !== 'mock' && isLogTable(table)) return false;
-    if (columns.length > 0 && columns.every((column) => BOOKKEEPING_COLUMN.test(words(column)))) return false;
+    if (columns.length > 0 && columns.every(isBookkeeping)) return false;
     return !(expires && (kind === 'missing rows' || kind === 'deleted'));
   });
 }

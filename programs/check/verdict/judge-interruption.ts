@@ -7,7 +7,8 @@ import type { Difference } from './differences.ts';
 import { areSame } from './effects.ts';
 import { crashId, responsesOf, shownCalls } from './finding.ts';
 import type { CheckFinding, ComparedOutcome } from './finding.ts';
-import { HARM, areLeftovers, harmOf, holdsOneTimeSecrets, significant } from './harm.ts';
+import { HARM, areLeftovers, harmOf, significant } from './harm.ts';
+import { holdsOneTimeSecrets } from './names.ts';
 
 /** The outcomes of a request with a fault, and of the client's retry, which is `B`. */
 export interface Interrupted {
