@@ -208,6 +208,20 @@ describe('with one bug', { timeout: 0 }, () => {
     });
   });
 
+  it('reports a route that depends on the memory of the service as not checked', async () => {
+    const service = `
+      import { serve } from './serve.mjs';
+      import { connect } from './sql.mjs';
+      const { query } = await connect();
+      let isDrawn = false;
+      serve({ 'POST /tickets': () => (isDrawn ? 409 : ((isDrawn = true), query('update tickets set drawn = 1').then(() => 201))) });`;
+    expect(await checked(project("await send('POST', '/tickets');", { 'bank.mjs': service }), '--jobs', '1')).toMatchObject({
+      code: 4,
+      ids: [],
+      unchecked: [{ route: 'POST /tickets', reason: expect.stringContaining('state in its memory') as string }],
+    });
+  });
+
   it.each([
     ['no requests', '', {}, 'check has no requests to try'],
     [

@@ -240,7 +240,7 @@ export class Search {
     for (const subject of probe.subjects) {
       if (subject === undefined) continue;
       if (skipped === null) this.checked.add(subject.route);
-      else this.skip(subject.route, skipped);
+      else this.skip(subject.route, skipped.replace(`${subject.route} `, 'it '));
     }
     if (
       done?.result.needsTwoInstances === true &&

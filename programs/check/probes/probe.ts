@@ -142,12 +142,13 @@ export class ProbeRun {
 
   /**
    * Repeats requests in sequence until two runs in a row agree, since a periodic job may have disturbed one. Returns the last, or null if
-   * they never do.
+   * they never do, or the first request now fails.
    */
   async confirmed(first: Outcome, names: readonly ActorName[], isShown = false): Promise<Outcome | null> {
     let last = first;
     for (let repeats = 0; repeats < MAX_REPEATS; repeats += 1) {
       const next = await this.repeat(() => this.sequence(...names), isShown);
+      if (!isSuccess(next.statuses[names[0] ?? 'A'])) return null;
       this.learn(last, next);
       if (significant(differencesOf(this.effects(next), this.effects(last))).length === 0) return next;
       last = next;
@@ -184,7 +185,7 @@ export class ProbeRun {
 
 /** Why a probe does not apply if its requests have no repeatable result. */
 export function isErratic({ route }: Subject): ProbeEnd {
-  return { skipped: `${route} has other effects each time` };
+  return { skipped: `${route} has another result when it is repeated on the same data: the service may keep state in its memory` };
 }
 
 /** Why a probe does not apply if a request fails without any interference. */

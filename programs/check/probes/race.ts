@@ -25,6 +25,8 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   const AB = await run.sequence('A', 'B');
   let serial: SerialOutcomes = { A, B, AB, BA: isSelf ? mirrored(AB) : await run.sequence('B', 'A') };
 
+  if (!isSuccess(AB.statuses.A) || !isSuccess(serial.BA.statuses.B)) return isErratic(run.subject('A'));
+
   let hasLearnt = false;
   let needsTwoInstances = false;
   let left = Infinity;
