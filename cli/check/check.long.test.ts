@@ -215,10 +215,14 @@ describe('with one bug', { timeout: 0 }, () => {
       const { query } = await connect();
       let isDrawn = false;
       serve({ 'POST /tickets': () => (isDrawn ? 409 : ((isDrawn = true), query('update tickets set drawn = 1').then(() => 201))) });`;
-    expect(await checked(project("await send('POST', '/tickets');", { 'bank.mjs': service }), '--jobs', '1')).toMatchObject({
+    expect(
+      await checked(project("await send('POST', '/tickets');", { 'bank.mjs': service }), '--jobs', '1'),
+    ).toMatchObject({
       code: 4,
       ids: [],
-      unchecked: [{ route: 'POST /tickets', reason: expect.stringContaining('state in its memory') as string }],
+      unchecked: [
+        { route: 'POST /tickets', reason: expect.stringContaining('state in its memory') as string },
+      ],
     });
   });
 

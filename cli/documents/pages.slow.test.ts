@@ -205,8 +205,8 @@ describe('the README and the manual', () => {
   it('name no commit', () => {
     const commit = /\b(?=[a-f]*\d)(?=\d*[a-f])[\da-f]{7,40}\b/g;
     const named = [...PAGES].flatMap(([path, page]) => {
-      // The hash of a run is not one, nor is the digest of a simulator.
-      return [...page.replace(/(hash|simulator:) [\da-f]{16}/g, '').matchAll(commit)].map(
+      // The hash of a run is not one, nor is the digest of a simulator. A link may pin another repository.
+      return [...page.replace(/(hash|simulator:) [\da-f]{16}|\/tree\/[\da-f]{40}/g, '').matchAll(commit)].map(
         ([hash]) => `${path}: ${hash}`,
       );
     });

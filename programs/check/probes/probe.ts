@@ -185,7 +185,9 @@ export class ProbeRun {
 
 /** Why a probe does not apply if its requests have no repeatable result. */
 export function isErratic({ route }: Subject): ProbeEnd {
-  return { skipped: `${route} has another result when it is repeated on the same data: the service may keep state in its memory` };
+  return {
+    skipped: `${route} has another result when it is repeated on the same data: the service may keep state in its memory`,
+  };
 }
 
 /** Why a probe does not apply if a request fails without any interference. */
