@@ -78,7 +78,8 @@ export async function recordTests(
           service !== undefined && !interrupt.signal.aborted && (outcome === null || foundNoServer);
         if (startedService) {
           show.notes([`The tests expect a running service: starting ${service.entry}`]);
-          outcome = await withService(service, sandbox, options(variables), runTests);
+          log = '';
+outcome = await withService(service, sandbox, options(variables), runTests);
         }
         if (outcome === null || interrupt.signal.aborted)
           throw new CommandError('interrupted', 'Interrupted while recording.');
