@@ -6,8 +6,9 @@ export type Variables = Readonly<Record<string, string>>;
 
 /** The variables of a file, as `node --env-file` reads them; none if it is missing. */
 export function readEnvFile(path: string): Variables {
-  // Node 20 takes a comment or a line without `=` for a part of the next name.
-  const variables = Object.entries(parseEnv(readProjectFile(path) ?? '') as Variables);
+  // Node 20 takes a line of spaces, or one without `=`, for a part of the next name.
+  const text = (readProjectFile(path) ?? '').replace(/^[ \t]+(?=$|#)/gm, '');
+  const variables = Object.entries(parseEnv(text) as Variables);
   return Object.fromEntries(variables.filter(([name]) => /^[A-Za-z_][\w.-]*$/.test(name)));
 }
 

@@ -145,7 +145,10 @@ function hookHono(load: NodeJS.Require, begin: Begin, patch: typeof patchHono, h
   const read = fs.readFileSync as (...args: unknown[]) => unknown;
   Reflect.set(fs, 'readFileSync', (...args: unknown[]) => {
     const content = read(...args);
-    return typeof content === 'string' && typeof args[0] === 'string' ? patch(args[0], content) : content;
+    const [path] = args;
+    if (typeof path !== 'string' || !path.endsWith('hono-base.js')) return content;
+    const source = patch(path, String(content));
+    return typeof content === 'string' ? source : Buffer.from(source);
   });
   if ((load('node:worker_threads') as typeof Threads).isMainThread)
     (load('node:module') as typeof Module).register(`data:text/javascript,${encodeURIComponent(hooks)}`);

@@ -12,6 +12,7 @@ export type Scripts = ReadonlyMap<string, string>;
 const START_SCRIPTS = ['start', 'dev', 'start:dev', 'develop', 'serve', 'start:prod'];
 const MIGRATE_SCRIPT =
   /^(?:(?:db|database|prisma|knex|typeorm|sequelize|drizzle)[:_-])?migrat(?:e|ions?)(?:[:_-](?:run|up|latest|deploy|apply|db))?$/;
+const LACKS_DIRECTION = /\bnode-pg-migrate(?!.*\sup\b)/;
 const SEED_SCRIPT =
   /^(?:(?:db|database)[:_-])?seed(?::(?:run|up|all))?(?::(?!.*(?:document|mongo|undo|create))[\w:]+)?$/;
 const SQL_FOLDERS = [
@@ -80,7 +81,7 @@ export function guessTables(
   const commands =
     migration === undefined
       ? []
-      : [commandOf(migration) + (scripts.get(migration) === 'node-pg-migrate' ? ' up' : '')];
+      : [commandOf(migration) + (LACKS_DIRECTION.test(scripts.get(migration) ?? '') ? ' up' : '')];
   if (commands.length + schema.length === 0)
     return {
       schema,

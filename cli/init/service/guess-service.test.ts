@@ -118,8 +118,15 @@ it('takes variables and ports from the Compose file if there is no env file', ()
 });
 
 it('takes the name of the database from the variable that has it', () => {
-  const files = { '.env.example': 'CAN_DROP_DATABASE=0\nMYSQL_DATABASE=shop' };
+  const files = { '.env.example': 'CAN_DROP_DATABASE=0\n  \nMYSQL_DATABASE=shop' };
   expect(guessService(project({ start: 'tsx src/main.ts' }, ['mysql2'], files)).database).toBe('shop');
+});
+
+it.each([
+  ['node-pg-migrate -m sql', 'npm run migrate up'],
+  ['node-pg-migrate up -m sql', 'npm run migrate'],
+])('migrates up with %s', (migrate, expected) => {
+  expect(guessService(project({ start: 'tsx src/main.ts', migrate }, ['pg'], {})).migrate).toBe(expected);
 });
 
 it('says why no script starts a service', () => {
