@@ -8,7 +8,14 @@ import type { LoadedSystem } from '../system/loaded-system.ts';
 import { recordTests } from './record-tests.ts';
 
 /* Requests that reach an application without a socket, under each way of loading modules. */
-const PACKAGES = ['fastify@5.12.10', '@hapi/hapi@20.3.0', 'hono@4.13.28', 'jest@30.5.2'];
+// Jest cannot load a dependency of Fastify 5.
+const PACKAGES = [
+  'fastify4@npm:fastify@4.29.1',
+  'fastify@5.12.10',
+  '@hapi/hapi@20.3.0',
+  'hono@4.13.28',
+  'jest@30.5.2',
+];
 
 const TEST = `
 test('requests', async () => {
@@ -23,7 +30,7 @@ test('requests', async () => {
 const FILES = {
   'package.json': '{ "private": true }',
   'server.js': "require('node:http').createServer().listen(3000);",
-  'app.test.js': `const Fastify = require('fastify'), Hapi = require('@hapi/hapi'), { Hono } = require('hono');${TEST}`,
+  'app.test.js': `const Fastify = require('fastify4'), Hapi = require('@hapi/hapi'), { Hono } = require('hono');${TEST}`,
   'app.mjs': `import { test } from 'node:test'; import Fastify from 'fastify'; import Hapi from '@hapi/hapi'; import { Hono } from 'hono';${TEST}`,
 };
 
@@ -34,17 +41,31 @@ let loaded: LoadedSystem;
 
 beforeAll(async () => {
   for (const [name, text] of Object.entries(FILES)) writeFileSync(join(directory, name), text);
-  execFileSync('npm', ['install', '--no-audit', '--no-fund', '--ignore-scripts', ...PACKAGES], { cwd: directory });
+  execFileSync('npm', ['install', '--no-audit', '--no-fund', '--ignore-scripts', ...PACKAGES], {
+    cwd: directory,
+  });
   ({ loaded } = await setUpService(show, host));
 }, 600_000);
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-it.each(['jest', 'node --test app.mjs'])('records Fastify, hapi and Hono under %s', { timeout: 300_000 }, async (command) => {
-  const { requests, notes } = await recordTests([command], loaded, show, host);
-  expect(notes).toEqual([]);
-  expect(requests.map(({ method, path, body, response }) => [method, path, atob(body), response.status, atob(response.body)])).toEqual([
-    ['POST', '/fastify', '{"a":1}', 200, '{"a":1}'],
-    ['PUT', '/hapi', '{"a":2}', 200, '{"a":2}'],
-    ['PATCH', '/hono?b=1', '{"a":3}', 202, '{"a":3}'],
-  ]);
-});
+it.each(['jest', 'node --test app.mjs'])(
+  'records Fastify, hapi and Hono under %s',
+  { timeout: 300_000 },
+  async (command) => {
+    const { requests, notes } = await recordTests([command], loaded, show, host);
+    expect(notes).toEqual([]);
+    expect(
+      requests.map(({ method, path, body, response }) => [
+        method,
+        path,
+        atob(body),
+        response.status,
+        atob(response.body),
+      ]),
+    ).toEqual([
+      ['POST', '/fastify', '{"a":1}', 200, '{"a":1}'],
+      ['PUT', '/hapi', '{"a":2}', 200, '{"a":2}'],
+      ['PATCH', '/hono?b=1', '{"a":3}', 202, '{"a":3}'],
+    ]);
+  },
+);

@@ -89,29 +89,37 @@ function hookResponses(load: NodeJS.Require, begin: Begin): void {
     if (emitter instanceof Readable) lastReadable = emitter;
   });
 
-  const open = new WeakMap<object, (chunk: Buffer, isLast: boolean) => void>();
+  const seen = new WeakSet<object>();
   wrap<Http.ServerResponse>(prototype, 'assignSocket', (response) => {
     const request = (response.req.url === undefined ? lastReadable : response.req) as
       | Http.IncomingMessage
       | undefined;
     const { method, url = '', headers = {} } = request ?? {};
-    if (request === undefined || typeof method !== 'string' || !url.startsWith('/') || open.has(response))
+    if (request === undefined || typeof method !== 'string' || !url.startsWith('/') || seen.has(response))
       return;
     const end = begin(method, url, headers);
     const [received, sent]: [Buffer[], Buffer[]] = [[], []];
-    let length = 0;
+    let [length, isOpen] = [0, true];
+    seen.add(response);
     wrap(request, 'push', (_, args) => received.push(bytesOf(args)));
-    open.set(response, (chunk, isLast) => {
+    const send = (chunk: Buffer, isLast: boolean): void => {
       if (length < 65_536) sent.push(chunk);
       length += chunk.length;
       // With the last byte, the client may go on and reset the database.
       if (!isLast && !(length >= Number(response.getHeader('content-length')))) return;
-      open.delete(response);
+      isOpen = false;
       end(Buffer.concat(received), response.statusCode, response.getHeaders(), Buffer.concat(sent));
-    });
+    };
+    // On the response itself, since subclasses may bypass these methods. Express replaces its prototype later.
+    for (const name of ['write', 'end'])
+      Reflect.set(response, name, (...args: unknown[]) => {
+        if (isOpen) send(bytesOf(args), name === 'end');
+        return (Reflect.get(Object.getPrototypeOf(response) as object, name) as Method).apply(
+          response as never,
+          args,
+        );
+      });
   });
-  for (const name of ['write', 'end'])
-    wrap<object>(prototype, name, (response, args) => open.get(response)?.(bytesOf(args), name === 'end'));
 }
 
 /** Hono's `app.request` uses nothing of `node:http`, so its source is changed to pass the application to {@link hookHono}. */

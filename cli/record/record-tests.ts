@@ -79,7 +79,7 @@ export async function recordTests(
         if (startedService) {
           show.notes([`The tests expect a running service: starting ${service.entry}`]);
           log = '';
-outcome = await withService(service, sandbox, options(variables), runTests);
+          outcome = await withService(service, sandbox, options(variables), runTests);
         }
         if (outcome === null || interrupt.signal.aborted)
           throw new CommandError('interrupted', 'Interrupted while recording.');

@@ -94,9 +94,9 @@ export function guessOverrides(
   const isNamed = sql === null || isNamedIn(given, sql, sql);
   const usual = isNamed ? {} : { DATABASE_URL: valueFor({ role: sql, part: 'url' }, '') };
   // pg reads these itself, so a project may mention only some of them.
-const usesPg = sql === 'postgres' && (!isNamed || 'PGDATABASE' in given);
-const defaults = Object.entries({ PGHOST: NODE_NAMES.postgres, PGUSER: 'app', PGDATABASE: 'app' });
-const forPg = Object.fromEntries(defaults.filter(([name]) => usesPg && !(name in given)));
+  const usesPg = sql === 'postgres' && (!isNamed || 'PGDATABASE' in given);
+  const defaults = Object.entries({ PGHOST: NODE_NAMES.postgres, PGUSER: 'app', PGDATABASE: 'app' });
+  const forPg = Object.fromEntries(defaults.filter(([name]) => usesPg && !(name in given)));
   return { ...usual, ...forPg, ...Object.fromEntries(changed) };
 }
 

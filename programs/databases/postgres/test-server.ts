@@ -104,8 +104,8 @@ export class PostgresTestServer implements TestServer {
 
   private async logIn(client: Socket, settings: Readonly<Record<string, string>>): Promise<void> {
     // Without the variable USER, as in containers, pg sends empty names.
-const user = settings['user'] || 'postgres';
-const database = settings['database'] || user;
+    const user = settings['user'] || 'postgres';
+    const database = settings['database'] || user;
     await this.inSession(OWN, async (own) => {
       if (!(await has(own, 'pg_roles', 'rolname', user)))
         await own.ask(`create role ${identifier(user)} login superuser`);

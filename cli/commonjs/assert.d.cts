@@ -1,0 +1,1 @@
+export * from '../../dist/cli/exports/assert.js';

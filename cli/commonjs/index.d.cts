@@ -1,0 +1,1 @@
+export * from '../../dist/cli/exports/index.js';
