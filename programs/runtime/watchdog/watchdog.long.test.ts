@@ -14,7 +14,7 @@ const SYSTEM = `
   });`;
 
 /** A campaign over a server whose handler, on line 2, runs this. */
-function campaign(handler: string, jobs: number) {
+function campaign(handler: string, jobs: number, stepLimit = '1') {
   const cwd = temporaryProject({
     'system.mjs': SYSTEM,
     'app.mjs': `const kept = [];\n(await import('node:http')).createServer(async (_, response) => { ${handler}; response.end(); }).listen(80);`,
@@ -31,7 +31,7 @@ function campaign(handler: string, jobs: number) {
     String(jobs),
   ];
   const command = ['--max-old-space-size=512', resolve('cli/launch.mjs'), 'sim', ...options];
-  const env = { ...process.env, LOCKSTEP_STEP_LIMIT: '1', NO_COLOR: '1' };
+  const env = { ...process.env, LOCKSTEP_STEP_LIMIT: stepLimit, NO_COLOR: '1' };
   const { status, stdout, stderr } = spawnSync(process.execPath, command, {
     cwd,
     env,
@@ -60,5 +60,5 @@ it.each([
   ['in one step', 'for (;;) kept.push(new Array(1e4).fill(1))'],
   ['over many steps', 'setInterval(() => kept.push(new Array(1e5).fill(1)), 1)'],
 ])('memory that is exhausted %s fails its run', { timeout: 130_000 }, (_, handler) => {
-  expect(campaign(handler, 1)).toContain('exhausts the memory');
+  expect(campaign(handler, 1, '60')).toContain('exhausts the memory');
 });

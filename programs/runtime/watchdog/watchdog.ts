@@ -16,19 +16,21 @@ const DEFAULT_LIMIT = 10;
 const MAX_STEP_BYTES = 2 ** 30;
 const MAX_HEAP_SHARE = 0.75;
 
-/** The limits are divided by this in a function that has run away before: reports and shrinking repeat the run many times. */
-const REPEAT_DIVISOR = 20;
+/** The limit that a function has exceeded before is divided by this: reports and shrinking repeat its run many times. */
+const REPEAT_DIVISOR = { seconds: 20, bytes: 8 };
 
 /** Node's bookkeeping of callbacks, which must not be left half done. */
 const CRITICAL = /^node:internal\/(?:async_hooks|timers|fixed_queue|process\/execution)/;
 
 const SHOWN_FRAMES = 3;
+const ENDLESS_LOOP = 'endless loop';
 
 let limitSeconds: number | null = null;
 
 /** The step that was inspected last, with the CPU time and the memory at its first inspection. */
 let step = { beat: 0, seconds: 0, bytes: 0 };
-const runawayFunctions = new Set<string>();
+/** The cause for which each function was stopped. */
+const runawayFunctions = new Map<string, string>();
 
 /**
  * Turns the watchdog on or off. It stops a step that never ends or exhausts the memory, and fails its program. While it is on,
@@ -62,34 +64,37 @@ function inspect(): (() => void) | null {
     program.places?.onMachine(frame.getFileName() ?? '', frame.getLineNumber() ?? 0, 1),
   );
   const name = `${own[0]?.getFileName()} ${own[0]?.getFunctionName()}`;
-  const error = runawayError(runawayFunctions.has(name) ? REPEAT_DIVISOR : 1, placesOf(program, own));
+  const error = runawayError(runawayFunctions.get(name), placesOf(program, own));
   if (error === null) return null;
-  if (own.length > 0) runawayFunctions.add(name);
+  if (own.length > 0) runawayFunctions.set(name, error.detail.cause);
   program.termination.refuse(error);
   return discardStack;
 }
 
-function runawayError(divisor: number, lines: readonly string[]): RunawayError | null {
+function runawayError(earlierCause: string | undefined, lines: readonly string[]): RunawayError | null {
   const clues = lines.length === 0 ? [] : [{ label: 'running', lines }];
-  if (isOutOfMemory(divisor) && collectGarbage() && isOutOfMemory(divisor))
+  const maxBytes = MAX_STEP_BYTES / (earlierCause === OUT_OF_MEMORY ? REPEAT_DIVISOR.bytes : 1);
+  const maxSeconds =
+    (limitSeconds ?? Infinity) / (earlierCause === ENDLESS_LOOP ? REPEAT_DIVISOR.seconds : 1);
+  if (isOutOfMemory(maxBytes) && collectGarbage() && isOutOfMemory(maxBytes))
     return new RunawayError('A program exhausts the memory.', {
       ...{ cause: OUT_OF_MEMORY, clues },
       expected: "a step keeps less than 1 GB, and all programs fit into 75 % of Node's heap",
       seen: 'it was stopped while allocating more',
       remedy: 'If the programs need a larger heap, give Node one with --max-old-space-size.',
     });
-  if (cpuSeconds() - step.seconds < (limitSeconds ?? Infinity) / divisor) return null;
+  if (cpuSeconds() - step.seconds < maxSeconds) return null;
   return new RunawayError('A program blocks its event loop for ever.', {
-    ...{ cause: 'endless loop', clues },
+    ...{ cause: ENDLESS_LOOP, clues },
     expected: 'every step returns',
     seen: 'it was stopped at the limit of CPU time for one step',
     remedy: `The limit is ${DEFAULT_LIMIT} s by default; LOCKSTEP_STEP_LIMIT sets another, in seconds.`,
   });
 }
 
-function isOutOfMemory(divisor: number): boolean {
+function isOutOfMemory(maxStepBytes: number): boolean {
   const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
-  return used > MAX_HEAP_SHARE * limit || usedBytes() - step.bytes > MAX_STEP_BYTES / Math.sqrt(divisor);
+  return used > MAX_HEAP_SHARE * limit || usedBytes() - step.bytes > maxStepBytes;
 }
 
 /** With buffers, which are outside the heap. */
