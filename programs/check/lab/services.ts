@@ -43,7 +43,9 @@ export class Services {
     const place = (error?.place ?? null) === null ? '' : ` at ${error?.place}`;
     const logged = this.lines.at(-1)?.slice(program.name.length + 2);
     const lastWords = logged === undefined ? '' : `, after logging "${short(logged)}"`;
-    this.crashes.push(error === null ? `exit code ${exitCode}${lastWords}` : `${error.message}${place}`);
+    this.crashes.push(
+      error === null ? `exit code ${exitCode}${lastWords}` : `${short(error.message)}${place}`,
+    );
   }
 
   /** The first crash since the last call; null if there was none. */
