@@ -76,6 +76,25 @@ describe('answersInTheEnd', () => {
     });
   });
 
+  it('does not take the backoff of TCP after a long partition for a hang', async () => {
+    const system = defineSystem({
+      nodes: {
+        echo: programWith(
+          `(await import('node:net')).createServer((socket) => socket.pipe(socket)).listen(7);`,
+        ),
+        app: programWith(`const socket = (await import('node:net')).connect(7, 'echo');
+          export const ask = () => new Promise((done) => socket.once('data', () => done(true)).write('?'));`),
+      },
+      properties: [answersInTheEnd()],
+    });
+    const { violation, responses } = await observedRun(system, {
+      faults: [{ at: SECOND, fault: { kind: 'isolate', node: 'echo' } }],
+      requests: [{ at: 2 * SECOND, node: 'app', body: { call: 'ask' } }],
+      span: { chaos: 115 * SECOND, recovery: 120 * SECOND },
+    });
+    expect([violation, responses]).toEqual([null, [{ result: true }]]);
+  });
+
   it('calls only the programs that export the function, also while others are loading', async () => {
     const system = defineSystem({
       nodes: {

@@ -262,6 +262,11 @@ export class Connection implements Transport, Path {
     user?.failed(code);
   }
 
+  /** See {@link Sender.isBackingOff}. */
+  get isBackingOff(): boolean {
+    return this.sending.isBackingOff;
+  }
+
   /** Whether it is established, and its program has not closed it. */
   get isOpen(): boolean {
     return this.phase === 'open' && !this.isClosed;

@@ -83,6 +83,11 @@ export class Ports implements Link {
     return this.family.flatMap(({ connections }) => [...connections].filter(({ isOpen }) => isOpen));
   }
 
+  /** Whether an established connection of the node waits for a retransmission, which can take two minutes after a long outage. */
+  get isBackingOff(): boolean {
+    return this.established.some(({ isBackingOff }) => isBackingOff);
+  }
+
   /** Resets one of the program's connections to other machines, if it has any. */
   resetOne(): void {
     const open = [...this.connections].filter(({ isOpen, isLocal }) => isOpen && !isLocal);

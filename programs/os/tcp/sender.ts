@@ -139,6 +139,11 @@ export class Sender {
     return this.written - this.acknowledged;
   }
 
+  /** Whether it waits for a retransmission, after several that were lost. */
+  get isBackingOff(): boolean {
+    return this.tries > 1 && this.timer !== null && !this.isBlocked;
+  }
+
   /** How long the other end has taken to answer. */
   measure(roundTrip: Micros): void {
     this.rto.measure(roundTrip);

@@ -12,6 +12,7 @@ import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
 import { REQUEST_WINDOW, DEFAULT_TIMEOUT, Quiet, QuietTime } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
+import { runningPrograms } from '../running-nodes.ts';
 
 /** Options of {@link answersInTheEnd}. */
 export interface AnswersOptions extends QuietOptions {
@@ -84,7 +85,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
       const last = new Map<string, Operation[]>();
       const ended = new Set<number>();
       let judgedAt = Infinity;
-      /** Whether a server was still working off old requests when the quiet time ended. */
+      /** Whether a server was still working off old requests, or TCP had yet to retransmit them, when the quiet time ended. */
       let hadBacklog: boolean | undefined;
       /** When a call from before the quiet time has last succeeded. */
       let progressAt = -Infinity;
@@ -106,7 +107,9 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
           remedy: quiet.remedy,
         });
       const judgeLater = (): void => {
-        hadBacklog ??= nodesWithBacklog(view).length > 0;
+        hadBacklog ??=
+          nodesWithBacklog(view).length > 0 ||
+          runningPrograms(view).some(({ kernel }) => kernel.ports.isBackingOff);
         judgedAt = view.now + DEFAULT_TIMEOUT;
         report.wakeAt(judgedAt);
       };
