@@ -139,7 +139,17 @@ int setitimer(__itimer_which_t which, const struct itimerval *restrict value, st
   return 0;
 }
 
+/* Whether this process, or the one that has started it, has had a connection. */
+static int has_clients;
+
+/* The first byte of the wait events for sleeping, and the sleep after which recovery retries a full queue of the checkpointer. */
+#define WAIT_TIMEOUT 9
+#define RETRY_MS 10
+
 int epoll_wait(int set, struct epoll_event *events, int most, int timeout) {
+  /* Virtual time stands still during recovery, so this sleep takes real time. */
+  if (!has_clients && timeout == RETRY_MS && &my_wait_event_info && *my_wait_event_info >> 24 == WAIT_TIMEOUT)
+    return (int)syscall(SYS_epoll_pwait, set, events, most, timeout, NULL, 8);
   if (machine && timeout != 0) {
     machine->processes[self].heard = machine->processes[self].signals;
     machine->processes[self].event = &my_wait_event_info ? *my_wait_event_info : 0;
@@ -149,9 +159,6 @@ int epoll_wait(int set, struct epoll_event *events, int most, int timeout) {
   if (machine) machine->processes[self].wakes = 0;
   return found;
 }
-
-/* Whether this process, or the one that has started it, has had a connection. */
-static int has_clients;
 
 int accept(int socket, struct sockaddr *restrict address, socklen_t *restrict length) {
   has_clients = 1;
