@@ -9,7 +9,7 @@ import type { AdminSession } from './admin-session.ts';
 /** The account of the simulator's own sessions. It is the definer of the schema's views, triggers and routines. */
 export const ADMIN_USER = 'lockstep';
 
-/** Clients reach the real server through a Unix socket, so only these hosts of an account match them. */
+/** Clients reach the real server from its own address, so only these hosts of an account match them. */
 const MATCHING_HOSTS = ['localhost', '%'];
 
 const MISSING_DEFINERS = `

@@ -1,28 +1,28 @@
 import { ADMIN_USER } from './accounts.ts';
-import { CAN, answerIn, login, packetsIn, query, rowsOf } from './protocol.ts';
+import { CAN, PORT, answerIn, login, packetsIn, query, rowsOf } from './protocol.ts';
 import type { Answer } from './protocol.ts';
-import type { MariaServer } from './server.ts';
-import type { Connection } from './server-threads.ts';
+import type { ServerProcess } from '../shared/server/server-process.ts';
+import type { Connection } from '../shared/server/server-rounds.ts';
 
 /** A session of the simulator itself, for use while the server's clock may run ahead or stand still. */
 export class AdminSession {
-  private readonly server: MariaServer;
+  private readonly server: ServerProcess;
   private readonly connection: Connection;
 
-  private constructor(server: MariaServer, connection: Connection) {
+  private constructor(server: ServerProcess, connection: Connection) {
     this.server = server;
     this.connection = connection;
   }
 
   /** Lets time pass until a server that has been started takes it. */
-  static async open(server: MariaServer): Promise<AdminSession> {
-    let connection = await server.threads.connect();
+  static async open(server: ServerProcess): Promise<AdminSession> {
+    let connection = await server.rounds.connect(PORT);
     while (connection.take().length === 0) {
       await server.wait();
-      if (connection.isClosed) connection = await server.threads.connect();
+      if (connection.isClosed) connection = await server.rounds.connect(PORT);
     }
     const session = new AdminSession(server, connection);
-    await server.threads.send(connection, login(ADMIN_USER, CAN.multiResults));
+    await server.rounds.send(connection, login(ADMIN_USER, CAN.multiResults));
     await session.awaited();
     return session;
   }
@@ -56,7 +56,7 @@ export class AdminSession {
   }
 
   send(statement: string): Promise<void> {
-    return this.server.threads.send(this.connection, query(statement));
+    return this.server.rounds.send(this.connection, query(statement));
   }
 
   /** The answer to what was sent; null: the server is not done yet. @throws {Error} if it never will be */
@@ -69,7 +69,7 @@ export class AdminSession {
   }
 
   close(): Promise<void> {
-    return this.server.threads.hangUp(this.connection);
+    return this.server.rounds.hangUp(this.connection);
   }
 
   private async awaited(): Promise<Answer> {

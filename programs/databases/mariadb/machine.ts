@@ -1,4 +1,3 @@
-import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
 import type { Socket } from '../../node/net/socket.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
@@ -7,9 +6,10 @@ import { RealTasks } from '../shared/real-tasks.ts';
 import { admit } from './accounts.ts';
 import { Conversation } from './conversation.ts';
 import type { AdminSession } from './admin-session.ts';
-import { COMMAND, encoded, rowsOf } from './protocol.ts';
-import type { MariaServer, Moment } from './server.ts';
-import type { Connection } from './server-threads.ts';
+import { COMMAND, PORT, encoded, rowsOf } from './protocol.ts';
+import { clockOf, momentOf } from '../shared/server/server-process.ts';
+import type { ServerProcess } from '../shared/server/server-process.ts';
+import type { Connection } from '../shared/server/server-rounds.ts';
 import type { WatchedRows } from './watched-rows.ts';
 import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
 import { ClientSessions } from '../shared/client-sessions.ts';
@@ -32,15 +32,10 @@ interface Client {
 
 /** What lasts through the crashes of a run. */
 export interface Database {
-  readonly server: MariaServer;
+  readonly server: ServerProcess;
   readonly watched: WatchedRows;
   /** How many its clients have begun. */
   transactions: number;
-}
-
-/** What the server of a program's machine is told before each round. */
-export function momentOf({ kernel }: RunningProgram): Moment {
-  return { now: Math.round(START_OF_RUN * 1000 + kernel.now), random: kernel.random.int(0, 2 ** 48) };
 }
 
 /** Carries what clients say to the real server, and back. Virtual time stands still until the server has nothing left to do. */
@@ -61,7 +56,7 @@ export class MariaMachine {
     this.own = own;
     this.tasks = new RealTasks(program);
     this.sessions = new ClientSessions(program);
-    this.enqueue(() => database.server.threads.run());
+    this.enqueue(() => database.server.rounds.run());
     program.admin = {
       kind: 'mariadb',
       query: (statement) =>
@@ -76,14 +71,14 @@ export class MariaMachine {
 
   accept(socket: Socket): void {
     const { database } = this;
-    const { threads } = database.server;
+    const { rounds } = database.server;
     const conversation = new Conversation(() => (database.transactions += 1));
     const session = this.sessions.open(socket);
     socket._keepAlive(SYSTEM_KEEP_ALIVE);
     const client: Client = { socket, session, conversation, connection: null, answersAt: 0 };
     this.clients.add(client);
     this.enqueue(async () => {
-      client.connection = await threads.connect();
+      client.connection = await rounds.connect(PORT);
     });
     const receive = (data: Buffer): void => {
       const { passed, user, encrypted } = conversation.fromClient(data);
@@ -99,7 +94,7 @@ export class MariaMachine {
         if (statement !== null && !this.sessions.receives(session, statement)) return;
         this.enqueue(async () => {
           if (user !== undefined) await admit(this.own, user);
-          if (client.connection !== null) await threads.send(client.connection, passed);
+          if (client.connection !== null) await rounds.send(client.connection, passed);
         });
       }
     };
@@ -107,7 +102,7 @@ export class MariaMachine {
     socket.on('close', () => {
       this.enqueue(async () => {
         this.clients.delete(client);
-        if (client.connection !== null) await threads.hangUp(client.connection);
+        if (client.connection !== null) await rounds.hangUp(client.connection);
         // Its locks are gone.
         this.isStale = true;
       });
@@ -163,7 +158,7 @@ export class MariaMachine {
     const [one, other] = [1, 2].map(() => this.program.kernel.random.int(1, 2 ** 30 - 2));
     const statement = `set rand_seed1 = ${String(one)}, rand_seed2 = ${String(other)}`;
     const body = Buffer.concat([Buffer.of(COMMAND.query), Buffer.from(statement)]);
-    await this.database.server.threads.send(connection, encoded({ sequence: 0, body }));
+    await this.database.server.rounds.send(connection, encoded({ sequence: 0, body }));
     connection.take();
   }
 
@@ -179,10 +174,10 @@ export class MariaMachine {
   /** Waits end, and InnoDB clears up, as time passes. */
   private setAlarm(): void {
     const { kernel } = this.program;
-    const { threads } = this.database.server;
+    const { rounds } = this.database.server;
     if (this.alarm !== null) this.alarm.callback = null;
-    if (threads.due === null) return;
-    const delay = threads.due - Math.round(START_OF_RUN * 1000 + kernel.now);
-    this.alarm = kernel.after(delay, () => this.enqueue(() => threads.run()));
+    if (rounds.due === null) return;
+    const delay = rounds.due - clockOf(this.program);
+    this.alarm = kernel.after(delay, () => this.enqueue(() => rounds.run()));
   }
 }

@@ -10,12 +10,13 @@ import { runSystem } from '../../runtime/run-system.ts';
 import type { ScriptWorld } from '../../script/script-world.ts';
 import { simulate } from '../../script/simulate.ts';
 import { mariadb } from './mariadb.ts';
-import { FOLDER, installClients } from './testing/install-clients.ts';
+import { clientFolder, installClients } from '../shared/testing/install-clients.ts';
 
+const FOLDER = clientFolder('mysql2');
 const BANK = join(FOLDER, 'bank.mjs');
 const OPTIONS = { database: 'bank', schema: './testing/bank.sql' };
 
-beforeAll(() => installClients('bank.mjs'));
+beforeAll(() => installClients('mysql2', join(import.meta.dirname, 'testing/bank.mjs')));
 
 const db = mariadb({ ...OPTIONS, state: 'select balance from accounts order by id' });
 const client = program(BANK);

@@ -13,7 +13,10 @@ import { invariant } from '../shared/invariants.ts';
 import { expectMigrate, resolveMigration } from '../shared/migration/migration.ts';
 import type { MigrateCommand } from '../shared/migration/migration.ts';
 import { schemaFiles } from '../shared/schema/schema-files.ts';
-import { MariaMachine, momentOf } from './machine.ts';
+import { momentOf } from '../shared/server/server-process.ts';
+import { MariaMachine } from './machine.ts';
+import { PORT } from './protocol.ts';
+import { startServer } from './server.ts';
 import type { Database } from './machine.ts';
 import { Template, identifier } from './template.ts';
 import { MariadbTestServer } from './test-server.ts';
@@ -45,7 +48,6 @@ export interface MariadbOptions {
   readonly localhost?: number;
 }
 
-const PORT = 3306;
 /** How long it takes after a crash until it takes clients again, in microseconds of the run. */
 const RECOVERY_MICROS = [100_000, 900_000] as const;
 
@@ -91,7 +93,7 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
       database = { server: await template.server(), watched, transactions: 0 };
     }
     running.set(program.name, { database, disk: program.files.disk });
-    const own = await database.server.start(momentOf(program), template.folder);
+    const own = await startServer(database.server, momentOf(program), template.folder);
     for (const statement of [`use ${identifier(name)}`, ...OWN_SETTINGS]) await own.expect(statement);
     return new MariaMachine(database, program, own);
   };

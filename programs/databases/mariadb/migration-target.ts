@@ -3,10 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { MigrationTarget } from '../shared/migration/run-migration.ts';
 import { admit } from './accounts.ts';
 import type { AdminSession } from './admin-session.ts';
-import { COMMAND, encoded, packetsIn, query, withDatabase, withoutPassword } from './protocol.ts';
+import { COMMAND, PORT, encoded, packetsIn, query, withDatabase, withoutPassword } from './protocol.ts';
 import type { Packet } from './protocol.ts';
-import type { Connection } from './server-threads.ts';
-import type { MariaServer } from './server.ts';
+import type { Connection } from '../shared/server/server-rounds.ts';
+import type { ServerProcess } from '../shared/server/server-process.ts';
 
 const BUSY_SESSIONS = `
   select 1 from information_schema.processlist where command not in ('Sleep', 'Daemon') and id <> connection_id()`;
@@ -17,16 +17,16 @@ const OBJECTS = `
 /** The template's server as a migration reaches it: every database name in a login leads to the database of the node. */
 export class MariadbTarget implements MigrationTarget {
   readonly folder: string;
-  private readonly server: MariaServer;
+  private readonly server: ServerProcess;
   private readonly admin: AdminSession;
   private readonly database: string;
   private readonly clients = new Map<Socket, Connection>();
   /** The server works in rounds, one at a time. */
-  private rounds: Promise<void> = Promise.resolve();
+  private queue: Promise<void> = Promise.resolve();
   private failure: { readonly error: unknown } | null = null;
   private isWaiting = false;
 
-  constructor(server: MariaServer, admin: AdminSession, database: string, folder: string) {
+  constructor(server: ServerProcess, admin: AdminSession, database: string, folder: string) {
     this.server = server;
     this.admin = admin;
     this.database = database;
@@ -44,15 +44,15 @@ export class MariadbTarget implements MigrationTarget {
   }
 
   accept(client: Socket, onRequest: (bytes: Buffer) => void): void {
-    const { threads } = this.server;
-    this.enqueue(async () => void this.clients.set(client, await threads.connect()));
+    const { rounds } = this.server;
+    this.enqueue(async () => void this.clients.set(client, await rounds.connect(PORT)));
     let unread: Buffer = Buffer.alloc(0);
     let stage: 'greeted' | 'login' | 'commands' = 'greeted';
     const send = async (connection: Connection, { sequence, body }: Packet): Promise<void> => {
       if (stage === 'login' && sequence === 0) {
         stage = 'commands';
         // RAND() would follow from the session's address in the server's memory.
-        await threads.send(connection, query(`set rand_seed1 = 1, rand_seed2 = ${connection.number + 2}`));
+        await rounds.send(connection, query(`set rand_seed1 = 1, rand_seed2 = ${connection.number + 2}`));
         connection.take();
       }
       if (stage === 'commands' && body[0] !== COMMAND.quit) onRequest(body);
@@ -63,7 +63,7 @@ export class MariadbTarget implements MigrationTarget {
         await admit(this.admin, request.user);
         [passed, stage] = [request.body, 'login'];
       }
-      await threads.send(connection, encoded({ sequence, body: passed }));
+      await rounds.send(connection, encoded({ sequence, body: passed }));
     };
     client.on('data', (data) => {
       const { packets, rest } = packetsIn(Buffer.concat([unread, data]));
@@ -77,11 +77,11 @@ export class MariadbTarget implements MigrationTarget {
   }
 
   async finish(): Promise<boolean> {
-    await this.rounds;
+    await this.queue;
     this.enqueue(async () => {
       for (const client of this.clients.keys()) await this.hangUp(client);
     });
-    await this.rounds;
+    await this.queue;
     if (this.failure !== null) throw this.failure.error;
     return this.hasRows(OBJECTS);
   }
@@ -89,11 +89,11 @@ export class MariadbTarget implements MigrationTarget {
   private async hangUp(client: Socket): Promise<void> {
     const connection = this.clients.get(client);
     this.clients.delete(client);
-    if (connection !== undefined) await this.server.threads.hangUp(connection);
+    if (connection !== undefined) await this.server.rounds.hangUp(connection);
   }
 
   private enqueue(work: () => Promise<void>): void {
-    this.rounds = this.rounds
+    this.queue = this.queue
       .then(async () => {
         if (this.clients.size === 0 && this.failure !== null) return;
         await work();

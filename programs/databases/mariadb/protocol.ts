@@ -5,6 +5,9 @@ export interface Packet {
   readonly body: Buffer;
 }
 
+/** The server's port. */
+export const PORT = 3306;
+
 const HEAD_BYTES = 4;
 
 /** The first bytes of commands. */

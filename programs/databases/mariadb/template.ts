@@ -10,7 +10,8 @@ import { MariadbTarget } from './migration-target.ts';
 import { installedServer } from './installation.ts';
 import { createAccounts, createMissingDefiners } from './accounts.ts';
 import { AdminSession } from './admin-session.ts';
-import { MariaServer, supervisorOf } from './server.ts';
+import { ServerProcess } from '../shared/server/server-process.ts';
+import { startServer, supervisorOf } from './server.ts';
 import { statementsIn } from './statements-in.ts';
 
 /** What creates the tables. */
@@ -54,9 +55,9 @@ export class Template {
   }
 
   /** A server for one run, not started yet. All have names of the same length, since clients can ask for them. */
-  server(): Promise<MariaServer> {
+  server(): Promise<ServerProcess> {
     this.started += 1;
-    return MariaServer.named(this.supervisor, `run${String(this.started).padStart(8, '0')}`);
+    return ServerProcess.named(this.supervisor, `run${String(this.started).padStart(8, '0')}`);
   }
 }
 
@@ -70,8 +71,8 @@ async function made(
   systemTables: string,
   { database, schema, migration }: Setup,
 ): Promise<Made> {
-  const server = await MariaServer.named(supervisor, 'template');
-  const own = await server.start({ now: START_OF_RUN * 1000, random: 1 });
+  const server = await ServerProcess.named(supervisor, 'template');
+  const own = await startServer(server, { now: START_OF_RUN * 1000, random: 1 });
   try {
     await load(own, 'mysql', [{ file: systemTables, up: readFileSync(systemTables, 'utf8') }]);
     await createAccounts(own);
@@ -82,7 +83,8 @@ async function made(
     const target = new MariadbTarget(server, session, database, supervisor.folder);
     const migrated = migration === null ? '' : await runMigration(migration, target);
     await createMissingDefiners(session);
-    await server.shutDown(session);
+    await session.expect('set global innodb_fast_shutdown = 0');
+    await server.shutDown(() => session.send('shutdown'));
     return { folder: server.folder, migrated };
   } catch (error) {
     const explained = server.explained(error);

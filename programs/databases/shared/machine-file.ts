@@ -42,6 +42,8 @@ export interface ProcessState {
   readonly waitsFor: WaitsFor | null;
   /** Whether another process has woken it since {@link MachineFile.clear}. */
   readonly wasCalled: boolean;
+  /** How many signals were sent to it since it began to wait. */
+  readonly pendingSignals: number;
   /** Whether it has written to the log of the server since then. */
   readonly hasLogged: boolean;
 }
@@ -143,6 +145,7 @@ function stateAt(bytes: Buffer, at: number): ProcessState {
     isIdle: wakes !== 0 && numberAt(bytes, at + SIGNALS) === numberAt(bytes, at + HEARD),
     waitsFor: event === 0 ? null : waitOf(event >>> 24),
     wasCalled: called > 0,
+    pendingSignals: numberAt(bytes, at + SIGNALS) - numberAt(bytes, at + HEARD),
     hasLogged: numberAt(bytes, at + LOGGED) > 0,
   };
 }

@@ -16,6 +16,8 @@ export interface ServerKind {
   readonly user: { readonly uid: number; readonly gid: number } | null;
   /** The libraries that it loads before all others, deflated, in Base64, by processor. */
   readonly libraries: readonly Readonly<Record<string, string>>[];
+  /** False: `command` sets `LD_PRELOAD` itself, to the files `preloadedN.so`. */
+  readonly preloads?: boolean;
   /** What is done before a start: the data are in the folder `$name`, and begin as those of `$source`, if there is any. */
   readonly prepare: string;
   /** What starts it. */
@@ -118,7 +120,12 @@ export class ServerSupervisor {
     });
     if (user !== null) chownSync(this.folder, user.uid, user.gid);
     // In a session of its own, so that Ctrl-C does not end it before it has cleared up.
-    const values = [`lockstep-${name}`, programs, this.folder, libraries.join(':')];
+    const values = [
+      `lockstep-${name}`,
+      programs,
+      this.folder,
+      kind.preloads === false ? '' : libraries.join(':'),
+    ];
     this.shell = spawn('/bin/sh', ['-c', scriptOf(kind), ...values], {
       ...user,
       cwd: '/',

@@ -6,11 +6,11 @@ import type { Subject } from '../../shared/testing/differential.ts';
 import { realProcess } from '../../shared/testing/real-process.ts';
 import { installedServer } from '../installation.ts';
 import { mariadb } from '../mariadb.ts';
-import { FOLDER } from './install-clients.ts';
+import { clientFolder } from '../../shared/testing/install-clients.ts';
 
-/** Needs `installClients('sessions.mjs')`. */
+/** Its client must be installed with `installClients`. */
 export const MARIADB: Subject = {
-  client: join(FOLDER, 'sessions.mjs'),
+  client: join(clientFolder('mysql2'), 'sessions.mjs'),
   statements: [
     ...[
       'begin',

@@ -6,14 +6,14 @@ import { EVENT_LOOP } from './event-loop.generated.ts';
 import { MACHINE_CLOCK } from './machine-clock.generated.ts';
 import { MIGRATION_PROCESS } from './migration-process.generated.ts';
 import { SERVER_PROCESSES } from './server-processes.generated.ts';
-import { SERVER_THREADS } from './server-threads.generated.ts';
+import { SERVER_RUNTIME } from './server-runtime.generated.ts';
 
 const MADE = (
   [
     { name: 'machine-clock', library: MACHINE_CLOCK },
     { name: 'event-loop', library: EVENT_LOOP },
     { name: 'server-processes', library: SERVER_PROCESSES },
-    { name: 'server-threads', library: SERVER_THREADS },
+    { name: 'server-runtime', library: SERVER_RUNTIME },
     { name: 'migration-process', library: MIGRATION_PROCESS },
   ] as const
 ).flatMap(({ name, library }) =>

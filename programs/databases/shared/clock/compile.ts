@@ -1,6 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -15,7 +15,7 @@ export const LIBRARIES = [
   'machine-clock',
   'event-loop',
   'server-processes',
-  'server-threads',
+  'server-runtime',
   'migration-process',
 ] as const;
 
@@ -30,9 +30,19 @@ export type Processor = keyof typeof COMPILERS;
 /** All of them. */
 export const PROCESSORS: readonly Processor[] = ['x64', 'arm64'];
 
-function sourceOf(library: Library): string {
-  return fileURLToPath(new URL(`${library}.c`, import.meta.url));
+/** A library is one C file, or a folder of them. */
+function sourcesOf(library: Library): readonly string[] {
+  const path = fileURLToPath(new URL(library, import.meta.url));
+  if (!existsSync(path)) return [`${path}.c`];
+  return readdirSync(path)
+    .sort()
+    .map((name) => join(path, name));
 }
+
+/** C++ exceptions pass through its `pthread_once`. */
+const UNWINDING: Partial<Record<Library, readonly string[]>> = {
+  'server-runtime': ['-funwind-tables', '-Wl,-z,now'],
+};
 
 const OPTIONS = [
   ...['-std=gnu11', '-Wall', '-Wextra', '-Werror', '-Os', '-shared', '-fPIC', '-nostdlib'],
@@ -50,7 +60,7 @@ export function compilerFor(processor: Processor): string | null {
 /** The digest of the source, which the library holds. */
 export function sourceDigest(library: Library): string {
   return createHash('sha256')
-    .update(readFileSync(sourceOf(library)))
+    .update(Buffer.concat(sourcesOf(library).map((file) => readFileSync(file))))
     .digest('hex')
     .slice(0, 16);
 }
@@ -60,8 +70,9 @@ export function compiled(library: Library, processor: Processor): Buffer {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-clock-'));
   try {
     const file = join(folder, 'library.so');
-    const source = [`-DSOURCE="${sourceDigest(library)}"`, '-o', file, sourceOf(library)];
-    execFileSync(COMPILERS[processor], [...OPTIONS, ...source]);
+    const sources = sourcesOf(library).filter((name) => name.endsWith('.c'));
+    const own = [...(UNWINDING[library] ?? []), `-DSOURCE="${sourceDigest(library)}"`, '-o', file];
+    execFileSync(COMPILERS[processor], [...OPTIONS, ...own, ...sources]);
     return readFileSync(file);
   } finally {
     rmSync(folder, { recursive: true });
@@ -69,14 +80,15 @@ export function compiled(library: Library, processor: Processor): Buffer {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  for (const library of LIBRARIES) {
+  const named = process.argv.slice(2);
+  for (const library of LIBRARIES.filter((each) => named.length === 0 || named.includes(each))) {
     const texts = PROCESSORS.map((processor) => {
       const text = deflateRawSync(compiled(library, processor), { level: 9 }).toString('base64');
       return `  // ${compilerFor(processor) ?? ''}\n  ${processor}:\n    '${text}',\n`;
     });
     writeFileSync(
       fileURLToPath(new URL(`${library}.generated.ts`, import.meta.url)),
-      `/** The library for Linux, deflated, in Base64, by processor: \`compile.ts\` has made it from \`${library}.c\`. */
+      `/** The library for Linux, deflated, in Base64, by processor: \`compile.ts\` has made it from the C source \`${library}\`. */
 export const ${library.toUpperCase().replace('-', '_')} = {
 ${texts.join('')}} as const;
 `,

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { availablePorts } from '../../../../live/index.ts';
@@ -75,6 +76,11 @@ async function onRealServer(subject: Subject, scripts: readonly Step[][]): Promi
     await target.call('afterCrash');
     await server.stop();
   }
+}
+
+/** A seed that follows from the commit, so that each commit tries other scripts. */
+export function freshSeed(): number {
+  return Number.parseInt(execFileSync('git', ['rev-parse', 'HEAD'], { encoding: 'utf8' }).slice(0, 7), 16);
 }
 
 /** Scripts in one simulation. */

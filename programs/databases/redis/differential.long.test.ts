@@ -1,0 +1,8 @@
+import { expect, it } from 'vitest';
+import { expectSameAsRealServer, freshSeed } from '../shared/testing/differential.ts';
+import { REDIS } from './testing/differential.ts';
+
+it('agrees with a real server on 2,000 random scripts', { timeout: 3_600_000 }, async () => {
+  const count = await expectSameAsRealServer(REDIS, 2_000, freshSeed());
+  expect([count('abandoned'), count('released'), count('crash')]).not.toContain(0);
+});

@@ -1,0 +1,138 @@
+/* What the server could learn about the real machine, and would tell its clients or its peers. */
+#include "runtime.h"
+#include <sched.h>
+#include <sys/ioctl.h>
+#include <sys/mman.h>
+#include <sys/random.h>
+#include <sys/socket.h>
+#include <sys/statvfs.h>
+
+/* One processor. */
+
+int get_nprocs(void) { return 1; }
+int sched_getcpu(void) { return 0; }
+long sysconf(int name) { return name == _SC_NPROCESSORS_ONLN || name == _SC_NPROCESSORS_CONF ? 1 : REAL(sysconf)(name); }
+
+int sched_getaffinity(pid_t process, size_t size, cpu_set_t *processors) {
+  memset(processors, 0, size);
+  CPU_SET_S(0, size, processors);
+  return (void)process, 0;
+}
+
+/* No MAC address, which MariaDB's UUID() would contain. */
+int ioctl(int file, unsigned long request, ...) {
+  va_list list;
+  va_start(list, request);
+  void *argument = va_arg(list, void *);
+  va_end(list);
+  return request == SIOCGIFHWADDR ? (errno = ENODEV, -1) : (int)CALL(SYS_ioctl, file, request, argument);
+}
+
+/* Memory. An allocator's statistics depend on the alignment of what it gets. */
+
+#define MAPPING_ALIGNMENT (2UL << 20)
+
+void *mmap(void *address, size_t size, int protection, int flags, int file, off_t offset) {
+  static uintptr_t unused = 1UL << 44;
+  if (!address && flags & MAP_ANONYMOUS) {
+    address = (void *)unused;
+    unused += (size / MAPPING_ALIGNMENT + 1) * MAPPING_ALIGNMENT;
+  }
+  return (void *)CALL(SYS_mmap, address, size, protection, flags, file, offset);
+}
+__attribute__((alias("mmap"))) void *mmap64(void *, size_t, int, int, int, off64_t);
+
+/* The disk: 64 GiB, half of them free. Whatever is written survives, since only the process is killed. */
+
+int statvfs(const char *path, struct statvfs *out) {
+  *out = (struct statvfs){.f_bsize = 4096, .f_frsize = 4096, .f_blocks = 16 << 20, .f_bfree = 8 << 20, .f_bavail = 8 << 20};
+  return (void)path, 0;
+}
+int statvfs64(const char *path, struct statvfs64 *out) { return statvfs(path, (struct statvfs *)out); }
+
+int fsync(int file) { return (void)file, 0; }
+int fdatasync(int file) { return (void)file, 0; }
+
+/* A server with a host name runs in its data folder, whose real path differs in each run. */
+char *getcwd(char *path, size_t size) {
+  static const char alias[] = "/proc/self/cwd";
+  if (!getenv("LOCKSTEP_HOST")) return REAL(getcwd)(path, size);
+  if (!path) return strdup(alias);
+  return size < sizeof alias ? (errno = ERANGE, NULL) : memcpy(path, alias, sizeof alias);
+}
+char *__getcwd_chk(char *path, size_t size, size_t room) { return (void)room, getcwd(path, size); }
+
+/* Files that describe the real machine, and what the server finds in them. */
+static const char *const FILES[][2] = {
+  {"/proc/self/stat", ""},
+  {"/proc/self/smaps", ""},
+  {"/etc/resolv.conf", ""},
+  {"/etc/hosts", "127.0.0.1 localhost\n"},
+  /* Without it, Abseil measures the processor's frequency. */
+  {"/sys/devices/system/cpu/cpu0/tsc_freq_khz", "1000000\n"},
+};
+
+/* Random devices that are open. Reading one gives the machine's random numbers. */
+static char isRandom[4096];
+
+static int isRandomDevice(const char *path) { return strcmp(path, "/dev/urandom") == 0 || strcmp(path, "/dev/random") == 0; }
+
+/* An open file with the simulated content; -1 if the path has none. */
+static int openSimulated(const char *path) {
+  for (size_t at = 0; at < sizeof FILES / sizeof *FILES; at += 1) {
+    if (strcmp(path, FILES[at][0]) != 0) continue;
+    int file = (int)CALL(SYS_memfd_create, "simulated", 0);
+    CALL(SYS_pwrite64, file, FILES[at][1], strlen(FILES[at][1]), 0);
+    return file;
+  }
+  return -1;
+}
+
+int open(const char *path, int flags, ...) {
+  va_list list;
+  va_start(list, flags);
+  int mode = va_arg(list, int), file = openSimulated(path);
+  va_end(list);
+  if (file < 0) file = (int)CALL(SYS_openat, AT_FDCWD, path, flags, mode);
+  if ((unsigned)file < sizeof isRandom) isRandom[file] = (char)isRandomDevice(path);
+  return file;
+}
+__attribute__((alias("open"))) int open64(const char *, int, ...);
+int __open_2(const char *path, int flags) { return open(path, flags, 0); }
+
+ssize_t read(int file, void *into, size_t size) {
+  if ((unsigned)file < sizeof isRandom && isRandom[file]) return getrandom(into, size, 0);
+  return isSocket(file) ? recv(file, into, size, 0) : CALL(SYS_read, file, into, size);
+}
+
+int close(int file) {
+  if ((unsigned)file < sizeof isRandom) isRandom[file] = 0;
+  closeSocket(file);
+  return (int)CALL(SYS_close, file);
+}
+
+static ssize_t readRandom(void *cookie, char *into, size_t size) { return (void)cookie, getrandom(into, size, 0); }
+
+FILE *fopen(const char *path, const char *mode) {
+  if (isRandomDevice(path)) return fopencookie(NULL, "r", (cookie_io_functions_t){.read = readRandom});
+  int file = openSimulated(path);
+  return file < 0 ? REAL(fopen)(path, mode) : fdopen(file, "r");
+}
+__attribute__((alias("fopen"))) FILE *fopen64(const char *, const char *);
+
+/* Other sources of random numbers. */
+
+void arc4random_buf(void *into, size_t size) {
+  if (getrandom(into, size, 0) < 0) die("no random numbers\n");
+}
+
+uint32_t arc4random(void) {
+  uint32_t value;
+  arc4random_buf(&value, sizeof value);
+  return value;
+}
+
+uint32_t arc4random_uniform(uint32_t limit) { return limit < 2 ? 0 : arc4random() % limit; }
+
+/* std::random_device::_M_getval(), which would use an instruction of the processor. */
+unsigned _ZNSt13random_device9_M_getvalEv(void *device) { return (void)device, arc4random(); }

@@ -1,0 +1,151 @@
+/* The calls in which a thread would block. Each lets the scheduler run another one instead. */
+#include "runtime.h"
+#include <limits.h>
+#include <linux/futex.h>
+#include <pthread.h>
+#include <semaphore.h>
+#include <sys/epoll.h>
+#include <sys/random.h>
+#include <sys/socket.h>
+
+/* Locks and conditions. */
+
+#define LOCK(name, attempt, type) \
+  int name(type *lock) { \
+    int error; \
+    preempt(); \
+    while ((error = attempt(lock)) == EBUSY) await(lock, NEVER); \
+    return error; \
+  }
+#define UNLOCK(name, type) \
+  int name(type *lock) { \
+    wake(lock, INT_MAX); \
+    return REAL(name)(lock); \
+  }
+LOCK(pthread_mutex_lock, pthread_mutex_trylock, pthread_mutex_t)
+LOCK(pthread_rwlock_rdlock, pthread_rwlock_tryrdlock, pthread_rwlock_t)
+LOCK(pthread_rwlock_wrlock, pthread_rwlock_trywrlock, pthread_rwlock_t)
+UNLOCK(pthread_mutex_unlock, pthread_mutex_t)
+UNLOCK(pthread_rwlock_unlock, pthread_rwlock_t)
+
+/* A server that spins may repeat a wait whose time has come, until its clock is past that time. */
+#define MIN_WAIT 250
+
+static int awaitCondition(pthread_cond_t *condition, pthread_mutex_t *lock, int64_t due) {
+  pthread_mutex_unlock(lock);
+  int hasTimedOut = await(condition, spins && due <= after(0) ? after(MIN_WAIT) : due);
+  pthread_mutex_lock(lock);
+  return hasTimedOut ? ETIMEDOUT : 0;
+}
+
+int pthread_cond_wait(pthread_cond_t *condition, pthread_mutex_t *lock) { return awaitCondition(condition, lock, NEVER); }
+
+int pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *lock, const struct timespec *due) {
+  return awaitCondition(condition, lock, micros(due));
+}
+
+int pthread_cond_clockwait(pthread_cond_t *condition, pthread_mutex_t *lock, clockid_t clock, const struct timespec *due) {
+  return (void)clock, awaitCondition(condition, lock, micros(due));
+}
+
+int pthread_cond_signal(pthread_cond_t *condition) { return wake(condition, 1), 0; }
+int pthread_cond_broadcast(pthread_cond_t *condition) { return wake(condition, INT_MAX), 0; }
+
+static int awaitSemaphore(sem_t *semaphore, int64_t due) {
+  while (sem_trywait(semaphore) != 0)
+    if (await(semaphore, due)) return errno = ETIMEDOUT, -1;
+  return 0;
+}
+
+int sem_wait(sem_t *semaphore) { return awaitSemaphore(semaphore, NEVER); }
+int sem_timedwait(sem_t *semaphore, const struct timespec *due) { return awaitSemaphore(semaphore, micros(due)); }
+int sem_post(sem_t *semaphore) { return wake(semaphore, INT_MAX), REAL(sem_post)(semaphore); }
+
+/* In glibc, the state is odd while a thread runs the function. */
+int pthread_once(pthread_once_t *state, void (*work)(void)) {
+  while (*state % 2 == 1) sched_yield();
+  return REAL(pthread_once)(state, work);
+}
+
+static long futex(int *word, int operation, int value, const struct timespec *timeout) {
+  if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET) return wake(word, value);
+  if (operation != FUTEX_WAIT && operation != FUTEX_WAIT_BITSET) die("the server uses a futex operation that is not simulated\n");
+  if (*word != value) return errno = EAGAIN, -1;
+  int64_t due = !timeout ? NEVER : operation == FUTEX_WAIT ? after(micros(timeout)) : micros(timeout);
+  return await(word, due) ? (errno = ETIMEDOUT, -1) : 0;
+}
+
+/* InnoDB and Abseil build their own locks from futexes. */
+long syscall(long call, ...) {
+  long given[6];
+  va_list list;
+  va_start(list, call);
+  for (int at = 0; at < 6; at += 1) given[at] = va_arg(list, long);
+  va_end(list);
+  if (isScheduled() && call == SYS_getrandom) return getrandom((void *)given[0], (size_t)given[1], 0);
+  if (isScheduled() && call == SYS_futex)
+    return futex((int *)given[0], (int)given[1] & FUTEX_CMD_MASK, (int)given[2], (struct timespec *)given[3]);
+  return CALL(call, given[0], given[1], given[2], given[3], given[4], given[5]);
+}
+
+/* Sleep. */
+
+static int sleepFor(int64_t span) { return await(NULL, after(span)), 0; }
+
+int nanosleep(const struct timespec *span, struct timespec *left) { return (void)left, sleepFor(micros(span)); }
+int usleep(useconds_t span) { return sleepFor(span); }
+unsigned sleep(unsigned seconds) { return (unsigned)sleepFor(seconds * 1000000L); }
+
+int clock_nanosleep(clockid_t clock, int flags, const struct timespec *time, struct timespec *left) {
+  return (void)clock, (void)left, sleepFor(micros(time) - (flags & TIMER_ABSTIME ? after(0) : 0));
+}
+
+int select(int count, fd_set *reading, fd_set *writing, fd_set *failing, struct timeval *span) {
+  if (count > 0 || !span) return REAL(select)(count, reading, writing, failing, span);
+  return sleepFor(span->tv_sec * 1000000 + span->tv_usec);
+}
+
+/* Input and output. */
+
+int poll(struct pollfd *files, nfds_t count, int milliseconds) {
+  int64_t due = milliseconds < 0 ? NEVER : after(milliseconds * 1000L);
+  for (;;) {
+    int found = REAL(poll)(files, count, 0);
+    if (found || milliseconds == 0) return found;
+    if (awaitFiles(files, count, due)) return 0;
+  }
+}
+
+int __poll_chk(struct pollfd *files, nfds_t count, int milliseconds, size_t size) {
+  return (void)size, poll(files, count, milliseconds);
+}
+
+/* An event loop polls without a timeout while its next timer is less than a millisecond away. */
+#define MAX_EMPTY_POLLS 3
+
+int epoll_wait(int set, struct epoll_event *events, int max, int milliseconds) {
+  static __thread __attribute__((tls_model("initial-exec"))) int emptyPolls;
+  int found = REAL(epoll_wait)(set, events, max, 0);
+  if (found || (milliseconds == 0 && ++emptyPolls < MAX_EMPTY_POLLS)) return emptyPolls *= !found, found;
+  emptyPolls = 0;
+  awaitFiles(&(struct pollfd){set, POLLIN, 0}, 1, milliseconds < 0 ? NEVER : after(milliseconds ? milliseconds * 1000L : MIN_WAIT));
+  return REAL(epoll_wait)(set, events, max, 0);
+}
+
+/* After a call that has failed: whether it is to be repeated because its blocking socket is ready now. */
+static int becomesReady(int file, int flags, short event) {
+  if (errno != EAGAIN || flags & MSG_DONTWAIT || fcntl(file, F_GETFL) & O_NONBLOCK) return 0;
+  return poll(&(struct pollfd){file, event, 0}, 1, -1) > 0;
+}
+
+#define BLOCKING(name, event, ...) \
+  ssize_t count; \
+  while ((count = REAL(name)(file, __VA_ARGS__, flags | MSG_DONTWAIT)) < 0 && becomesReady(file, flags, event)) continue; \
+  return count;
+
+ssize_t recv(int file, void *into, size_t size, int flags) { BLOCKING(recv, POLLIN, into, size) }
+ssize_t send(int file, const void *from, size_t size, int flags) { BLOCKING(send, POLLOUT, from, size) }
+ssize_t recvmsg(int file, struct msghdr *message, int flags) { BLOCKING(recvmsg, POLLIN, message) }
+ssize_t sendmsg(int file, const struct msghdr *message, int flags) { BLOCKING(sendmsg, POLLOUT, message) }
+
+ssize_t __recv_chk(int file, void *into, size_t size, size_t room, int flags) { return (void)room, recv(file, into, size, flags); }

@@ -1,0 +1,162 @@
+import { constants } from 'node:os';
+import { Server as Listener, connect } from '../../../node/net/net.ts';
+import type { Socket } from '../../../node/net/socket.ts';
+import type { RunningProgram } from '../../../runtime/running-program.ts';
+import type { Timer } from '../../../runtime/timer-queue.ts';
+import { RealTasks } from '../real-tasks.ts';
+import { clockOf, momentOf } from './server-process.ts';
+import type { ServerProcess } from './server-process.ts';
+import type { Connection, Endpoint } from './server-rounds.ts';
+
+/** How long the server takes for what arrives at once, in microseconds. */
+const SERVICE_MICROS = [20, 300] as const;
+
+/** Sees the bytes of one client's connection. */
+export interface Tap {
+  fromClient(data: Buffer): void;
+  fromServer(data: Buffer): void;
+}
+
+/** What a kind of server adds to the transport of bytes. */
+export interface Protocol {
+  /** Further ports of the node, and the port of the server that each leads to. */
+  readonly aliases?: ReadonlyMap<number, number>;
+  /** Timers alone wake the server at most once in so many microseconds. */
+  readonly tick?: number;
+  tap?(): Tap;
+  /** Runs after each round, and can use connections of its own. */
+  afterRound?(): Promise<void>;
+}
+
+interface Link {
+  readonly socket: Socket;
+  readonly tap: Tap | undefined;
+  hasEnded: boolean;
+}
+
+/** Connects the sockets of a real server to the simulated network, for one start of its node. */
+export class NetworkBridge {
+  private readonly tasks: RealTasks;
+  private readonly server: ServerProcess;
+  private readonly program: RunningProgram;
+  private readonly protocol: Protocol;
+  private readonly links = new Map<Connection, Link>();
+  private readonly ports = new Set<number>();
+  private alarm: Timer | null = null;
+  /** When the latest output leaves. */
+  private leavesAt = 0;
+
+  constructor(server: ServerProcess, program: RunningProgram, protocol: Protocol) {
+    this.server = server;
+    this.program = program;
+    this.protocol = protocol;
+    this.tasks = new RealTasks(program);
+    this.enqueue(() => server.rounds.run());
+  }
+
+  /** Virtual time stands still until the server has done all that follows from this. */
+  enqueue(work: () => Promise<void>): void {
+    const { server, program } = this;
+    this.tasks.add(async () => {
+      server.set(momentOf(program));
+      try {
+        await work();
+        this.forward();
+        await this.protocol.afterRound?.();
+      } catch (error) {
+        throw server.explained(error);
+      }
+      this.forward();
+      this.setAlarm();
+    });
+  }
+
+  private forward(): void {
+    const { ports, requested } = this.server.rounds;
+    for (const port of ports) if (!this.ports.has(port)) this.listen(port);
+    for (const { connection, to } of requested.splice(0)) this.open(connection, to);
+    const writes: (() => void)[] = [];
+    for (const [connection, link] of this.links) {
+      const { isClosed, isReleased } = connection;
+      if (connection.said.length === 0 && !isReleased && isClosed === link.hasEnded) continue;
+      const { socket, tap } = link;
+      const data = connection.take();
+      link.hasEnded = isClosed;
+      if (isReleased) this.links.delete(connection);
+      if (data.length > 0) tap?.fromServer(data);
+      writes.push(() => {
+        if (data.length > 0 && socket.writable) socket.write(data);
+        if (isReleased && socket.connecting) socket.destroy();
+        else if (isReleased) socket.destroySoon();
+        else if (isClosed) socket.end();
+      });
+    }
+    if (writes.length === 0) return;
+    const { kernel } = this.program;
+    this.leavesAt = Math.max(kernel.now + kernel.random.int(...SERVICE_MICROS), this.leavesAt + 1);
+    kernel.after(this.leavesAt - kernel.now, () => {
+      for (const write of writes) write();
+    });
+  }
+
+  private listen(port: number): void {
+    this.ports.add(port);
+    const aliases = [...(this.protocol.aliases ?? [])].filter(([, target]) => target === port);
+    for (const each of [port, ...aliases.map(([alias]) => alias)])
+      new Listener({ allowHalfOpen: true }, (socket: Socket) => this.accept(socket, port)).listen(each);
+    this.program.hasLoaded = true;
+  }
+
+  private accept(socket: Socket, port: number): void {
+    const from = /\d+(\.\d+){3}$/.exec(socket.remoteAddress ?? '')?.[0];
+    const tap = this.protocol.tap?.();
+    let connection: Connection | null = null;
+    this.enqueue(async () => {
+      connection = await this.server.rounds.connect(port, from);
+      this.links.set(connection, { socket, tap, hasEnded: false });
+    });
+    this.follow(socket, () => connection, tap);
+  }
+
+  private open(connection: Connection, to: Endpoint): void {
+    const socket = connect({ ...to, allowHalfOpen: true });
+    const report = (errno: number): void =>
+      this.enqueue(() => this.server.rounds.connected(connection, errno));
+    const fail = ({ code = '' }: NodeJS.ErrnoException): void =>
+      report((constants.errno as Record<string, number>)[code] ?? constants.errno.EHOSTUNREACH);
+    socket.once('error', fail).once('connect', () => {
+      socket.off('error', fail);
+      report(0);
+    });
+    this.links.set(connection, { socket, tap: undefined, hasEnded: false });
+    this.follow(socket, () => connection);
+  }
+
+  /** Passes what arrives on to the server. */
+  private follow(socket: Socket, connectionOf: () => Connection | null, tap?: Tap): void {
+    const { rounds } = this.server;
+    const pass = (work: (connection: Connection) => Promise<void>): void =>
+      this.enqueue(async () => {
+        const connection = connectionOf();
+        if (connection !== null) await work(connection);
+      });
+    socket.setNoDelay(true);
+    socket.on('error', () => {});
+    socket.on('data', (data: Buffer) =>
+      pass((connection) => {
+        tap?.fromClient(data);
+        return rounds.send(connection, data);
+      }),
+    );
+    socket.on('end', () => pass((connection) => rounds.endInput(connection)));
+    socket.on('close', () => pass((connection) => rounds.hangUp(connection)));
+  }
+
+  private setAlarm(): void {
+    const { program, server } = this;
+    if (this.alarm !== null) this.alarm.callback = null;
+    if (server.rounds.due === null) return;
+    const delay = Math.max(server.rounds.due - clockOf(program), this.protocol.tick ?? 1);
+    this.alarm = program.kernel.after(delay, () => this.enqueue(() => server.rounds.run()));
+  }
+}

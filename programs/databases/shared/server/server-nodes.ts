@@ -1,0 +1,96 @@
+import type { Disk } from '../../../os/disk/disk.ts';
+import { program as current } from '../../../runtime/current.ts';
+import { ProgramError } from '../../../runtime/program-error.ts';
+import { waitedFor } from '../../../runtime/real-work.ts';
+import type { RunningProgram } from '../../../runtime/running-program.ts';
+import { NetworkBridge } from './network-bridge.ts';
+import type { Protocol } from './network-bridge.ts';
+import type { ServerProcess } from './server-process.ts';
+
+/** A kind of real server that talks to the simulated network. */
+export interface ServerDefinition {
+  /** A server for a node whose disk is blank. */
+  create(program: RunningProgram): Promise<ServerProcess>;
+  /** Starts the server, or starts it again after a crash. `enqueue` runs work with it later. */
+  start(
+    server: ServerProcess,
+    program: RunningProgram,
+    enqueue: (work: () => Promise<void>) => void,
+  ): Promise<Protocol & { readonly state?: unknown }>;
+}
+
+interface Running {
+  readonly server: ServerProcess;
+  /** The simulated disk that stands for its data. */
+  readonly disk: Disk;
+  protocol?: { readonly state?: unknown };
+}
+
+/** The nodes of one kind of server in the current run. A crash or a signal kills the server, and keeps what it has written. */
+export class ServerNodes {
+  private readonly definition: ServerDefinition;
+  private readonly running = new Map<string, Running>();
+
+  constructor(definition: ServerDefinition) {
+    this.definition = definition;
+  }
+
+  /** Starts the server of the node whose step it is. */
+  start(): object {
+    const program = current();
+    program.release = () => {
+      this.running.get(program.name)?.server.end();
+      this.running.delete(program.name);
+    };
+    let bridge: NetworkBridge | null = null;
+    waitedFor(() => this.powerOn(program, (work) => bridge?.enqueue(work))).then(
+      ({ server, protocol }) => {
+        bridge = new NetworkBridge(server, program, protocol);
+      },
+      (error: Error) => program.termination.refuse(error),
+    );
+    return {};
+  }
+
+  /** What properties see of a node. */
+  stateOf({ name }: RunningProgram): unknown {
+    return this.running.get(name)?.protocol?.state;
+  }
+
+  private async powerOn(
+    program: RunningProgram,
+    enqueue: (work: () => Promise<void>) => void,
+  ): Promise<{ server: ServerProcess; protocol: Protocol }> {
+    const { name, files } = program;
+    const before = this.running.get(name);
+    // A program that was killed finds the same disk, new or not.
+    const hasData = before !== undefined && (!files.disk.isNew || before.disk === files.disk);
+    if (!hasData) before?.server.end();
+    const server = hasData ? before.server : await this.definition.create(program);
+    const running: Running = { server, disk: files.disk };
+    this.running.set(name, running);
+    try {
+      const protocol = await this.definition.start(server, program, enqueue);
+      running.protocol = protocol;
+      return { server, protocol };
+    } catch (error) {
+      if (!server.rounds.hasEnded) throw error;
+      throw new ProgramError(`the server of ${name} does not start: ${server.log.join('\n')}`, null);
+    }
+  }
+}
+
+/**
+ * The address of the node that an option names.
+ *
+ * @throws {ProgramError} if there is no such node
+ */
+export function addressOfNode({ name, kernel }: RunningProgram, option: string, node: string): string {
+  const at = kernel.nodes.indexOf(node);
+  if (at >= 0 && node !== name) return `10.0.0.${at + 1}`;
+  const others = kernel.nodes.filter((each) => each !== name).join(', ');
+  throw new ProgramError(
+    `${name}: ${option} is '${node}', which is no other node. The others: ${others}`,
+    null,
+  );
+}
