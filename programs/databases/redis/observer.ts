@@ -3,7 +3,14 @@ import type { Commands } from './commands.ts';
 import type { Connection } from './event-loop.ts';
 import { Failure, ValueReader, textIn } from './protocol.ts';
 import type { Value } from './protocol.ts';
-import type { RedisServer } from './server.ts';
+
+type OwnConnection = Pick<Connection, 'isClosed' | 'send' | 'take'>;
+
+/** A server that handles what was sent to it when it is run. */
+export interface ObservedServer {
+  connect(): Promise<OwnConnection>;
+  run(): Promise<void>;
+}
 
 /** Asked each time, besides the commands of a state: whether clients wait for a time, and whether keys expire. */
 const QUESTIONS = ['INFO clients', 'INFO keyspace'];
@@ -15,17 +22,17 @@ export class Observer {
   seen: unknown = undefined;
   /** Whether something happens in the server as time passes. */
   goesOn = false;
-  private readonly server: RedisServer;
+  private readonly server: ObservedServer;
   private readonly state: readonly (readonly [name: string, command: string])[];
   private readonly request: Buffer;
-  private connection: Connection | null = null;
+  private connection: OwnConnection | null = null;
 
   /**
    * `state`: the commands, by name.
    *
    * @throws {ProgramError} if one could change something
    */
-  constructor(server: RedisServer, state: Readonly<Record<string, string>>, known: Commands) {
+  constructor(server: ObservedServer, state: Readonly<Record<string, string>>, known: Commands) {
     this.server = server;
     this.state = Object.entries(state);
     for (const [, command] of this.state) {

@@ -8,9 +8,12 @@ import { processOf } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { awake, waitedFor } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
+import type { ServerNodes } from '../shared/server/server-nodes.ts';
 import { AppendOnlyFile } from './append-only-file.ts';
 import { RedisMachine } from './machine.ts';
 import { Observer } from './observer.ts';
+import { PORT, isFollowed, replicatedNodes } from './replication.ts';
+import type { FollowsRedis } from './replication.ts';
 import { Servers } from './server.ts';
 import { snapshotOn } from './snapshot.ts';
 import { RedisTestServer } from './test-server.ts';
@@ -30,9 +33,11 @@ export interface RedisOptions {
   readonly state?: Readonly<Record<string, string>>;
   /** A port of `localhost` on which all programs also reach it, for an address in their code: `6379`. Default: none. */
   readonly localhost?: number;
+  /** The name of the Redis node that this one replicates. Default: it is a primary. */
+  readonly replicaOf?: string;
+  /** Whether replicas may connect. Only a script needs to say so, since it starts them later. */
+  readonly replicas?: boolean;
 }
-
-const PORT = 6379;
 
 /**
  * A node that runs a real Redis server; needs Linux. Its node name is its host name: `redis://cache`. Each run starts
@@ -46,8 +51,10 @@ const PORT = 6379;
  * ```
  */
 export function redis(options: RedisOptions = {}): ProgramProcess {
-  expectKnown('redis', options, ['appendOnly', 'state', 'localhost']);
-  const { appendOnly = false, state = {} } = options;
+  expectKnown('redis', options, ['appendOnly', 'state', 'localhost', 'replicaOf', 'replicas']);
+  const { appendOnly = false, state = {}, replicaOf, replicas = false } = options;
+  if (replicaOf !== undefined && typeof replicaOf !== 'string')
+    throw new TypeError("redis: replicaOf must be the name of a node, such as 'cache'");
   if (![false, 'always', 'everysec'].includes(appendOnly)) {
     throw new TypeError(
       `redis: appendOnly is 'always', 'everysec' or false, and not '${String(appendOnly)}'`,
@@ -80,13 +87,17 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
     return machine;
   };
 
+  let replicated: ServerNodes | undefined;
   const load = async (): Promise<Code> => {
     const servers = await awake(() => Servers.open(state));
+    const nodes = replicatedNodes({ replicaOf, appendOnly, state, commands: servers.commands });
+    replicated = nodes;
     return {
       digest: '',
       hasAssertions: false,
       start() {
         const program = current();
+        if (replicas || replicaOf !== undefined || isFollowed(program)) return nodes.start();
         program.release = () => {
           running.get(program.name)?.end();
           running.delete(program.name);
@@ -102,10 +113,12 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
       },
     };
   };
-  const seen = ({ name }: RunningProgram): unknown => running.get(name)?.observer.seen;
-  const node: ProgramProcess & HasTestServer = {
+  const seen = (program: RunningProgram): unknown =>
+    running.get(program.name)?.observer.seen ?? replicated?.stateOf(program);
+  const node: ProgramProcess & HasTestServer & Partial<FollowsRedis> = {
     ...processOf(load, { file: '/redis', args: [], env: {}, files: {} }, seen, () => undefined),
     ...onLocalhost('redis', options.localhost, PORT),
+    ...(replicaOf !== undefined && { follows: replicaOf }),
     testServer: () => RedisTestServer.start(),
     isDatabase: true,
   };

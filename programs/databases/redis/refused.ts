@@ -1,7 +1,7 @@
 import { ImpureProcessError } from '../../../sim/index.ts';
 
 const COPY = 'A forked server would write the file at a nondeterministic time.';
-const REPLICA = 'Each node has a server of its own, without replicas.';
+const REPLICA = "Declare the replica as a node: redis({ replicaOf: 'cache' }).";
 
 /** What the server is not asked for, by the first words of a command, and what to do instead. */
 const REFUSED: Readonly<Record<string, string>> = {

@@ -31,3 +31,22 @@ export async function pipeline(url, ...statements) {
   connection.stream.uncork();
   await new Promise((resolve) => connection.once('readyForQuery', resolve));
 }
+
+const sessions = new Map();
+
+/** Like `query`, in a session that stays open for later calls with the same URL. */
+export async function inSession(url, sql) {
+  try {
+    if (!sessions.has(url)) {
+      sessions.set(
+        url,
+        new pg.Client(url).on('error', () => {}),
+      );
+      await sessions.get(url).connect();
+    }
+    return [await sessions.get(url).query(sql)].flat().at(-1).rows;
+  } catch (error) {
+    if (error.severity !== 'ERROR') sessions.delete(url);
+    return error.code ?? 'disconnected';
+  }
+}

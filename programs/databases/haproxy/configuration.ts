@@ -1,0 +1,38 @@
+import { ProgramError } from '../../runtime/program-error.ts';
+
+/** Directives about the real machine and its processes. They do not change where a request goes. */
+const IGNORED =
+  /^\s*(daemon|master-worker|chroot|user(?=\s+\S+\s*$)|group(?=\s+\S+\s*$)|uid|gid|pidfile|nbthread|nbproc|cpu-map|ulimit-n|log|stats\s+socket|stats\s+timeout|server-state-file|errorfile|ca-base|crt-base)(\s|$)/;
+
+const REFUSED: readonly (readonly [RegExp, string])[] = [
+  [
+    /^\s*(bind|server|default-server)\s.*\s(check-)?ssl(\s|$)/,
+    'TLS. Programs cannot speak real TLS: use plain HTTP or TCP in this file',
+  ],
+  [/^\s*(program|external-check|option\s+external-check|lua-load)\b/, 'external programs and Lua'],
+  [/^\s*resolvers\s/, 'DNS resolvers. Name the servers by their nodes'],
+];
+
+/** Limits that HAProxy would take from the real machine. A `maxconn` of the user's overrides this one. */
+const DEFAULTS = ['global', 'nbthread 1', 'maxconn 400', 'no strict-limits'];
+
+/**
+ * A user's configuration as the simulated HAProxy gets it, with the same line numbers.
+ *
+ * @throws {ProgramError} at a line that cannot be simulated
+ */
+export function simulatedConfiguration(text: string, file: string): string {
+  const lines = text
+    .split('\n')
+    .map((line) => line.replace(/(^|\s)#.*/, (comment) => (/["']/.test(line) ? comment : '')));
+  for (const [at, line] of lines.entries()) {
+    const [, what] = REFUSED.find(([pattern]) => pattern.test(line)) ?? [];
+    if (what !== undefined)
+      throw new ProgramError(`haproxy() does not simulate ${what}`, { file, line: at + 1 });
+  }
+  const hasLimit = /^\s*global\s*\n((?!\s*(defaults|frontend|backend|listen)\b).*\n)*?\s*maxconn\s/m.test(
+    text,
+  );
+  const defaults = DEFAULTS.filter((line) => !hasLimit || !line.startsWith('maxconn'));
+  return [...lines.map((line) => (IGNORED.test(line) ? '' : line)), ...defaults, ''].join('\n');
+}

@@ -1,0 +1,63 @@
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import type { FolderOf, ProgramProcess } from '../../runtime/load-programs.ts';
+import type { Code } from '../../runtime/modules/code.ts';
+import { ProgramError } from '../../runtime/program-error.ts';
+import { processOf } from '../../runtime/program-process.ts';
+import { expectKnown, folderInStack, pathOf } from '../../runtime/program.ts';
+import { decodeText } from '../../runtime/text-file.ts';
+import { Launcher, findExecutable } from '../shared/server/launcher.ts';
+import { ServerNodes } from '../shared/server/server-nodes.ts';
+import { momentOf } from '../shared/server/server-process.ts';
+import { simulatedConfiguration } from './configuration.ts';
+
+/** Options of {@link haproxy}. */
+export interface HaproxyOptions {
+  /** The configuration file, relative to the calling module. Its servers are named by their nodes. */
+  readonly config: string;
+}
+
+/**
+ * A node that runs a real HAProxy; needs Linux. It listens on the ports that its configuration binds.
+ *
+ * ```ts
+ * nodes: { a: server, b: server, balancer: haproxy({ config: './haproxy.cfg' }) },
+ * ```
+ */
+export function haproxy(options: HaproxyOptions): ProgramProcess {
+  const given: Partial<HaproxyOptions> = { ...options };
+  expectKnown('haproxy', given, ['config']);
+  const { config } = given;
+  if (typeof config !== 'string')
+    throw new TypeError("haproxy: name its configuration file: haproxy({ config: './haproxy.cfg' })");
+  const calledHere = new Error('called here');
+
+  const load = (folderOf: FolderOf = folderInStack): Promise<Code> => {
+    const file = pathOf(config, folderOf(calledHere));
+    if (!existsSync(file)) throw new ProgramError('there is no such file', { file });
+    const text = simulatedConfiguration(decodeText(readFileSync(file)), file);
+    const launcher = new Launcher({
+      name: 'haproxy',
+      executable: findExecutable('haproxy', 'haproxy()', 'On Debian and Ubuntu: apt-get install -y haproxy.'),
+      // In the foreground, and without splice().
+      args: ['-db', '-dS', '-f', 'haproxy.cfg'],
+    });
+    const nodes = new ServerNodes({
+      create: ({ name, kernel }) =>
+        launcher.server({ host: name, nodes: kernel.nodes }, { 'haproxy.cfg': text }),
+      async start(server, program) {
+        await server.start(momentOf(program));
+        return {};
+      },
+    });
+    const digest = createHash('sha256').update(text).digest('hex').slice(0, 16);
+    return Promise.resolve({ digest, hasAssertions: false, start: () => nodes.start() });
+  };
+  const invocation = { file: '/haproxy', args: [], env: {}, files: {} };
+  return processOf(
+    load,
+    invocation,
+    () => ({}),
+    () => undefined,
+  );
+}

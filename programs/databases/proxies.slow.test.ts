@@ -1,0 +1,44 @@
+import { expect, it } from 'vitest';
+import { program } from '../runtime/program.ts';
+import { simulate } from '../script/simulate.ts';
+import { haproxy } from './haproxy/haproxy.ts';
+import { pgbouncer } from './pgbouncer/pgbouncer.ts';
+import { postgres } from './postgres/postgres.ts';
+
+it('shares a server session between the clients of PgBouncer, and reconnects after crashes', () =>
+  simulate(1, async (world) => {
+    await world.start('db', postgres());
+    await world.start(
+      'pool',
+      pgbouncer({ to: 'db', mode: 'transaction', settings: { server_login_retry: 1 } }),
+    );
+    await world.start('client', program('./postgres/testing/client.mjs'));
+    const [one, other] = ['pool', 'pool:6432'].map(
+      (host) => (sql: string) => world.call('client', 'inSession', `postgres://ann:any@${host}/shop`, sql),
+    );
+    await one("set app.tenant = 'red'");
+    const tenant = "select current_user, current_setting('app.tenant', true) as tenant";
+    expect(await other(tenant)).toEqual([{ current_user: 'ann', tenant: 'red' }]);
+    await world.crash('db');
+    await world.restart('db');
+    await world.crash('pool');
+    await world.restart('pool');
+    await world.sleep('2s');
+    await other('select');
+    expect(await other(tenant)).toEqual([{ current_user: 'ann', tenant: null }]);
+  }));
+
+it('lets HAProxy balance requests, and take a server out while its checks fail', () =>
+  simulate(1, async (world) => {
+    const web = program('./testing/web.mjs');
+    for (const name of ['a', 'b', 'client']) await world.start(name, web);
+    await world.start('balancer', haproxy({ config: './testing/haproxy.cfg' }));
+    const get = (length = 0) => world.call('client', 'get', 'http://balancer', length);
+    expect([await get(), await get(), await get(1_000_000)]).toEqual(['a', 'b', 1_000_000]);
+    await world.crash('a');
+    await world.sleep('4s');
+    expect([await get(), await get()]).toEqual(['b', 'b']);
+    await world.crash('b');
+    await world.sleep('4s');
+    expect(await get()).toBe(503);
+  }));

@@ -1,0 +1,121 @@
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { Launcher } from '../shared/server/launcher.ts';
+import type { Tap } from '../shared/server/network-bridge.ts';
+import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
+import { momentOf } from '../shared/server/server-process.ts';
+import type { ServerProcess } from '../shared/server/server-process.ts';
+import type { AppendFsync } from './append-only-file.ts';
+import { tracedCommand } from './command-action.ts';
+import type { Commands } from './commands.ts';
+import { Conversation } from './conversation.ts';
+import { installedServer } from './installation.ts';
+import { Observer } from './observer.ts';
+import type { ObservedServer } from './observer.ts';
+
+/** The port of a Redis server. */
+export const PORT = 6379;
+
+/** A node that connects to a Redis node as a replica or a Sentinel. */
+export interface FollowsRedis {
+  readonly follows: string;
+}
+
+/** Whether another node replicates or monitors this one. */
+export function isFollowed({ name, kernel }: RunningProgram): boolean {
+  return kernel.nodes.some(
+    (_, at) => (kernel.out.peer?.(at).process as Partial<FollowsRedis>).follows === name,
+  );
+}
+
+/** The settings of servers and Sentinels. A thread of the allocator would run beside the scheduler. */
+export const COMMON_SETTINGS = [
+  'bind 0.0.0.0',
+  'protected-mode no',
+  'maxclients 900',
+  'jemalloc-bg-thread no',
+];
+
+/** Starts servers on the file `redis.conf`. */
+export function redisLauncher(...args: readonly string[]): Launcher {
+  // `INFO` shows when the allocator has returned memory, which depends on addresses.
+  const env = { MALLOC_CONF: 'dirty_decay_ms:-1,muzzy_decay_ms:-1' };
+  return new Launcher({ name: 'redis', executable: installedServer(), args: ['./redis.conf', ...args], env });
+}
+
+interface Replication {
+  readonly replicaOf: string | undefined;
+  readonly appendOnly: AppendFsync | false;
+  readonly state: Readonly<Record<string, string>>;
+  readonly commands: Commands;
+}
+
+/** Primaries and replicas, which talk to each other through the simulated network. */
+export function replicatedNodes({ replicaOf, appendOnly, state, commands }: Replication): ServerNodes {
+  let launcher: Launcher | undefined;
+  return new ServerNodes({
+    create(program) {
+      const settings = [
+        ...COMMON_SETTINGS,
+        'save ""',
+        // A forked child runs to its end at once, so it cannot write into a pipe.
+        'repl-diskless-sync no',
+        `appendonly ${appendOnly === false ? 'no' : 'yes'}`,
+        ...(replicaOf === undefined
+          ? []
+          : [`replicaof ${addressOfNode(program, 'replicaOf', replicaOf)} ${PORT}`]),
+      ];
+      launcher ??= redisLauncher();
+      return launcher.server(
+        { host: program.name, nodes: program.kernel.nodes },
+        { 'redis.conf': settings.join('\n') },
+      );
+    },
+    async start(server, program) {
+      await server.start(momentOf(program));
+      const tap = (): Tap => commandTap(program, commands);
+      if (Object.keys(state).length === 0) return { tap, state: {} };
+      const observer = new Observer(observed(server), state, commands);
+      return {
+        tap,
+        afterRound: () => observer.look(),
+        get state() {
+          return observer.seen;
+        },
+      };
+    },
+  });
+}
+
+/** Writes the commands of a client to the trace. After `PSYNC`, the connection carries a snapshot and the replication stream. */
+function commandTap({ files }: RunningProgram, commands: Commands): Tap {
+  const conversation = new Conversation();
+  let isReplica = false;
+  return {
+    fromClient(data) {
+      isReplica ||= conversation.ask(data).some(([name = '']) => /^p?sync$/i.test(name));
+    },
+    fromServer(data) {
+      for (const done of isReplica ? [] : conversation.answer(data))
+        files.disk.tell(() => tracedCommand(done, commands));
+    },
+  };
+}
+
+function observed({ rounds }: ServerProcess): ObservedServer {
+  const pending: (() => Promise<void>)[] = [];
+  return {
+    async connect() {
+      const connection = await rounds.connect(PORT);
+      return {
+        get isClosed() {
+          return connection.isClosed;
+        },
+        send: (data) => void pending.push(() => rounds.send(connection, Buffer.from(data))),
+        take: () => connection.take(),
+      };
+    },
+    async run() {
+      for (const send of pending.splice(0)) await send();
+    },
+  };
+}

@@ -1,0 +1,90 @@
+import { microsOf } from '../../runtime/duration.ts';
+import type { Duration } from '../../runtime/duration.ts';
+import type { ProgramProcess } from '../../runtime/load-programs.ts';
+import type { Code } from '../../runtime/modules/code.ts';
+import { processOf } from '../../runtime/program-process.ts';
+import { expectKnown } from '../../runtime/program.ts';
+import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
+import { momentOf } from '../shared/server/server-process.ts';
+import { COMMON_SETTINGS, PORT, redisLauncher } from './replication.ts';
+import type { FollowsRedis } from './replication.ts';
+
+/** Options of {@link redisSentinel}. */
+export interface RedisSentinelOptions {
+  /** The node that is the primary at first. */
+  readonly monitor: string;
+  /** The name under which clients ask for the primary. Default: `'mymaster'`. */
+  readonly name?: string;
+  /** How many Sentinels must agree that the primary is down. Default: a majority of those that monitor it. */
+  readonly quorum?: number;
+  /** Sentinel's `down-after-milliseconds`. Default: `'2s'`, so that short faults cause failovers; Redis has 30 s. */
+  readonly downAfter?: Duration;
+  /** Sentinel's `failover-timeout`. Default: `'5s'`; Redis has 3 min. */
+  readonly failoverTimeout?: Duration;
+}
+
+function milliseconds(option: string, duration: string): number {
+  const micros = microsOf(duration);
+  if (micros === null || micros < 1000)
+    throw new TypeError(`redisSentinel: ${option} must be a duration, such as '2s'`);
+  return Math.round(micros / 1000);
+}
+
+/**
+ * A node that runs a real Redis Sentinel on port 26379; needs Linux.
+ *
+ * ```ts
+ * const sentinel = redisSentinel({ monitor: 'cache' });
+ * nodes: { cache: redis(), spare: redis({ replicaOf: 'cache' }), s1: sentinel, s2: sentinel, s3: sentinel },
+ * ```
+ */
+export function redisSentinel(options: RedisSentinelOptions): ProgramProcess {
+  const given: Partial<RedisSentinelOptions> = { ...options };
+  expectKnown('redisSentinel', given, ['monitor', 'name', 'quorum', 'downAfter', 'failoverTimeout']);
+  const { monitor, name = 'mymaster', quorum, downAfter = '2s', failoverTimeout = '5s' } = given;
+  if (typeof monitor !== 'string')
+    throw new TypeError("redisSentinel: name the primary's node: redisSentinel({ monitor: 'cache' })");
+  if (!/^[\w.-]+$/.test(name))
+    throw new TypeError("redisSentinel: name must be one word, such as 'mymaster'");
+  if (quorum !== undefined && (!Number.isInteger(quorum) || quorum < 1))
+    throw new TypeError('redisSentinel: quorum must be a positive integer');
+  const timeouts = [
+    `sentinel down-after-milliseconds ${name} ${milliseconds('downAfter', downAfter)}`,
+    `sentinel failover-timeout ${name} ${milliseconds('failoverTimeout', failoverTimeout)}`,
+  ];
+
+  const load = (): Promise<Code> => {
+    const launcher = redisLauncher('--sentinel');
+    const nodes = new ServerNodes({
+      create(program) {
+        const { kernel } = program;
+        const sentinels = kernel.nodes.filter((_, at) => {
+          const peer = kernel.out.peer?.(at).process as Partial<typeof node>;
+          return peer.isSentinel === true && peer.follows === monitor;
+        });
+        const primary = `${addressOfNode(program, 'monitor', monitor)} ${PORT}`;
+        const monitored = `sentinel monitor ${name} ${primary} ${quorum ?? Math.floor(sentinels.length / 2) + 1}`;
+        const files = { 'redis.conf': [...COMMON_SETTINGS, monitored, ...timeouts].join('\n') };
+        return launcher.server({ host: program.name, nodes: kernel.nodes }, files);
+      },
+      async start(server, program) {
+        await server.start(momentOf(program));
+        return {};
+      },
+    });
+    return Promise.resolve({ digest: '', hasAssertions: false, start: () => nodes.start() });
+  };
+  const invocation = { file: '/redis-sentinel', args: [], env: {}, files: {} };
+  const node: ProgramProcess & FollowsRedis & { readonly isSentinel: true } = {
+    ...processOf(
+      load,
+      invocation,
+      () => ({}),
+      () => undefined,
+    ),
+    follows: monitor,
+    isSentinel: true,
+    isDatabase: true,
+  };
+  return node;
+}
