@@ -13,7 +13,6 @@ import type { ProcessState } from '../shared/machine-file.ts';
 import { signal } from '../shared/real-process.ts';
 import type { Server } from './server.ts';
 import { Session } from './session.ts';
-import type { Template } from './template.ts';
 import type { WatchedState } from './watched-state.ts';
 import { tracedStatement, toldWait } from '../shared/statement-action.ts';
 import { beginsTransaction, endsTransaction, fieldOf, resultsIn, statementsIn } from './statements.ts';
@@ -37,14 +36,27 @@ interface Seen {
   readonly state: ProcessState;
 }
 
+/** Starts the server of a node, whose first client gives these names. */
+export interface ServerSource {
+  start(user: string, database: string): Promise<Server>;
+}
+
+/** What a server does for its cluster. */
+export interface Role {
+  accept?(client: Socket): void;
+  afterRound(server: Server): Promise<void>;
+  /** Decides when a response leaves, in the order of the calls. Absent: at once. */
+  respond?(send: () => void): void;
+}
+
 /** The data of a node in one run, and the server on them, which starts when the first client names the database. */
 export class DatabaseData {
   server: Server | null = null;
   /** Whether a role, a database or the server may have settings for dead connections. */
   mayStoreKeepAlive = false;
-  private readonly template: Template;
+  private readonly template: ServerSource;
 
-  constructor(template: Template) {
+  constructor(template: ServerSource) {
     this.template = template;
   }
 
@@ -59,6 +71,7 @@ export class DatabaseData {
  * otherwise the operating system would decide which comes first.
  */
 export class DatabaseMachine {
+  role: Role | null = null;
   private readonly data: DatabaseData;
   private readonly program: RunningProgram;
   private readonly watched: WatchedState;
@@ -92,6 +105,7 @@ export class DatabaseMachine {
   }
 
   accept(socket: Socket): void {
+    this.role?.accept?.(socket);
     this.opened += 1;
     const terminate = (): void => this.enqueue(() => this.terminate(session));
     const session: Session = new Session(this.opened, this.clients.open(socket, terminate));
@@ -129,7 +143,8 @@ export class DatabaseMachine {
     await server.restart();
   }
 
-  private enqueue(work: () => Promise<void>): void {
+  /** Virtual time stands still until the server has done all that follows from this. */
+  enqueue(work: () => Promise<void>): void {
     this.tasks.add(async () => {
       this.setMachine();
       await work();
@@ -137,6 +152,7 @@ export class DatabaseMachine {
       await this.resumeBlocked();
       await this.deliver();
       await this.check();
+      await this.role?.afterRound(this.data.server);
       await this.late.follow((task) => {
         this.enqueue(task);
       });
@@ -316,11 +332,14 @@ export class DatabaseMachine {
     const service = kernel.random.int(...SERVICE_MICROS) + this.syncMicros(session);
     // Answers on a connection stay in order.
     session.answersAt = Math.max(kernel.now + service, session.answersAt + 1);
-    kernel.after(session.answersAt - kernel.now, () => {
+    const send = (): void => {
       if (socket.destroyed) return;
       if (bytes.length > 0) socket.write(bytes);
       if (isOver) socket.end();
-    });
+    };
+    kernel.after(session.answersAt - kernel.now, () =>
+      this.role?.respond ? this.role.respond(send) : send(),
+    );
   }
 
   /** What a session has committed is on the disk before it is confirmed. */
@@ -334,19 +353,25 @@ export class DatabaseMachine {
 
   /** Sessions that have waited go on, one by one, in the order in which they came. */
   private async resumeBlocked(): Promise<void> {
-    for (let next = this.nextFree(); next !== null; next = this.nextFree()) {
-      if (this.hasUncheckedCommit) await this.check();
-      signal(next.state.real, 'SIGCONT');
-      await this.answer(next.session);
-      await this.serve(next.session);
-    }
+    while (await this.resumeNext());
+  }
+
+  /** Lets the first such session go on that has at least so many pending signals. Returns whether there was one. */
+  async resumeNext(signals = 0): Promise<boolean> {
+    const next = this.nextFree(signals);
+    if (next === null) return false;
+    if (this.hasUncheckedCommit) await this.check();
+    signal(next.state.real, 'SIGCONT');
+    await this.answer(next.session);
+    await this.serve(next.session);
+    return true;
   }
 
   /** One that another session has called. If that was for something else, it waits again. */
-  private nextFree(): Seen | null {
+  private nextFree(signals: number): Seen | null {
     const waiting = this.sessions.filter(({ waitsSince }) => waitsSince !== null);
     waiting.sort((one, other) => (one.waitsSince ?? 0) - (other.waitsSince ?? 0) || one.id - other.id);
-    return this.look(waiting).find(({ state }) => state.wasCalled) ?? null;
+    return this.look(waiting).find(({ state }) => state.wasCalled && state.pendingSignals >= signals) ?? null;
   }
 
   /** What the processes of these sessions do, as far as they have one. */

@@ -16,6 +16,10 @@ import { expectMigrate, resolveMigration } from '../shared/migration/migration.t
 import type { MigrateCommand } from '../shared/migration/migration.ts';
 import { schemaFiles } from '../shared/schema/schema-files.ts';
 import { SchemaError } from './load-schema.ts';
+import type { ClusterMember } from './replication/cluster.ts';
+import { Membership } from './replication/membership.ts';
+import { standbySettings } from './replication/options.ts';
+import type { PostgresReplicaOptions } from './replication/options.ts';
 import { Template } from './template.ts';
 import type { Beginning } from './template.ts';
 import { WatchedState } from './watched-state.ts';
@@ -24,7 +28,7 @@ import type { HasTestServer } from '../shared/contents/test-server.ts';
 import { MENTIONS_KEEP_ALIVE } from './keep-alive-settings.ts';
 
 /** Options of {@link postgres}. */
-export interface PostgresOptions {
+export interface PostgresOptions extends PostgresReplicaOptions {
   /** The name of the database that has the schema. Default: the first name other than `postgres` that a client uses. */
   readonly database?: string;
   /**
@@ -59,6 +63,8 @@ const RECOVERY_MICROS = [100_000, 900_000] as const;
 interface Running {
   readonly data: DatabaseData;
   readonly watched: WatchedState;
+  /** Null: it has no primary and no standbys. */
+  readonly membership: Membership | null;
   /** The simulated disk that stands for its data. */
   disk: Disk;
   machine: DatabaseMachine;
@@ -76,9 +82,22 @@ interface Running {
  * ```
  */
 export function postgres(options: PostgresOptions = {}): ProgramProcess {
-  expectKnown('postgres', options, ['database', 'schema', 'migrate', 'state', 'invariants', 'localhost']);
+  expectKnown('postgres', options, [
+    'database',
+    'schema',
+    'migrate',
+    'state',
+    'invariants',
+    'localhost',
+    'replicaOf',
+    'lag',
+    'synchronous',
+    'failover',
+    'replicas',
+  ]);
   const { database, schema, migrate, state = null, invariants = {} } = options;
   expectMigrate('postgres', migrate);
+  const standby = standbySettings(options);
   if (database !== undefined && (typeof database !== 'string' || database === ''))
     throw new TypeError("postgres: database must be a name, such as 'shop'");
   const calledHere = new Error('called here');
@@ -91,7 +110,10 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
     return before !== undefined && (!files.disk.isNew || before.disk === files.disk);
   };
 
-  const powerOn = async (template: Template, program: RunningProgram): Promise<DatabaseMachine> => {
+  const powerOn = async (
+    template: Template | undefined,
+    program: RunningProgram,
+  ): Promise<DatabaseMachine> => {
     const before = running.get(program.name);
     const { disk } = program.files;
     if (before !== undefined && hasData(program)) {
@@ -101,11 +123,14 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
       return before.machine;
     }
     before?.data.server?.end();
-    const data = new DatabaseData(template);
+    const membership = Membership.of(program, standby, options.replicas === true);
+    const source = membership ?? template;
+    if (source === undefined) throw new Error('a standby is not part of a cluster');
+    const data = new DatabaseData(source);
     data.mayStoreKeepAlive = mayStoreKeepAlive;
     const watched = new WatchedState({ state, invariants });
     const machine = new DatabaseMachine(data, program, watched);
-    running.set(program.name, { data, watched, disk, machine });
+    running.set(program.name, { data, watched, membership, disk, machine });
     return machine;
   };
 
@@ -123,12 +148,11 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
     mayStoreKeepAlive =
       files.migrate !== null || files.schema.some(({ text }) => MENTIONS_KEEP_ALIVE.test(text));
     const digest = digestOf(files);
-    const template = await awake(() =>
-      templateOf({ ...files, database, watched: { state, invariants } }, digest),
-    );
+    const beginning = { ...files, database, watched: { state, invariants } };
+    const template = standby === null ? await awake(() => templateOf(beginning, digest)) : undefined;
     loaded = template;
     return {
-      digest: digest + template.migrated,
+      digest: digest + (template?.migrated ?? ''),
       hasAssertions: false,
       start() {
         const program = current();
@@ -142,6 +166,8 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
             const { kernel } = program;
             const listen = (): void => {
               new Listener(machine.accept.bind(machine)).listen(PORT);
+              const own = running.get(program.name);
+              own?.membership?.join(program, machine, own.data);
               program.hasLoaded = true;
             };
             if (recovers) kernel.after(kernel.random.int(...RECOVERY_MICROS), listen);
@@ -154,10 +180,12 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
     };
   };
   const seen = ({ name }: RunningProgram): unknown => (state === null ? {} : running.get(name)?.watched.rows);
-  const node: ProgramProcess & HasTestServer = {
+  const node: ProgramProcess & HasTestServer & ClusterMember = {
     ...processOf(load, { file: '/postgres', args: [], env: {}, files: {} }, seen, () => undefined),
     isDatabase: true,
     properties: () => [],
+    standby,
+    origin: () => loaded && { template: loaded, watched: { state, invariants } },
     ...onLocalhost('postgres', options.localhost, PORT),
     testServer: () => loaded?.testServer(),
     schemaFiles: () => inSchema,

@@ -15,6 +15,9 @@ export const OWN = 'lockstep';
 /** The one that the schema makes, until a client gives it another name. */
 export const FIRST = 'postgres';
 
+/** The names of standbys begin with it. */
+export const STANDBY = 'standby';
+
 /** Selects from `pg_database` the databases in which clients have data. */
 export const OF_CLIENTS = `datallowconn and not datistemplate and datname <> '${OWN}'`;
 
@@ -52,6 +55,12 @@ export class Server {
   private control: Backend | null = null;
   private isUnnamed: boolean;
   private hasWritten = false;
+  private isStandby: boolean;
+  /** The process that replays the log of a standby, once it is known. */
+  startupPid: number | null = null;
+  /** Users that only the clients of a standby have named. It cannot create roles, so they log in as `postgres`. */
+  private readonly guests = new Set<string>();
+  private holdsBackgroundWriter = false;
 
   private constructor(supervisor: ServerSupervisor, name: string, machine: MachineFile, data?: Data) {
     this.supervisor = supervisor;
@@ -60,6 +69,7 @@ export class Server {
     this.database = data?.database ?? FIRST;
     this.confirmsEarly = data?.confirmsEarly ?? false;
     this.isUnnamed = data?.isUnnamed ?? false;
+    this.isStandby = name.startsWith(STANDBY);
   }
 
   static async start(supervisor: ServerSupervisor, name: string, { data }: Start): Promise<Server> {
@@ -71,6 +81,11 @@ export class Server {
     return server;
   }
 
+  /** Where its data are. */
+  get folder(): string {
+    return join(this.supervisor.folder, this.name);
+  }
+
   /** The path of its Unix socket. */
   get socket(): string {
     return join(this.supervisor.folder, this.name, `.s.PGSQL.${PORT}`);
@@ -78,7 +93,8 @@ export class Server {
 
   /** A session for a client. */
   open(settings: Readonly<Record<string, string>>): Promise<Backend> {
-    return Backend.open(this.socket, settings);
+    const isGuest = this.guests.has(settings['user'] ?? '');
+    return Backend.open(this.socket, isGuest ? { ...settings, user: 'postgres' } : settings);
   }
 
   /** One for the simulator itself. */
@@ -115,7 +131,8 @@ export class Server {
   /** Makes a user who may do everything. Returns false if there is one of that name. */
   async admit(user: string): Promise<boolean> {
     if (await this.isThere('pg_roles', 'rolname', user)) return false;
-    await this.ask(`create role ${identifier(user)} login superuser`);
+    if (this.isStandby) this.guests.add(user);
+    else await this.ask(`create role ${identifier(user)} login superuser`);
     return true;
   }
 
@@ -128,6 +145,7 @@ export class Server {
 
   /** A client names a database that does not exist. Returns whether it does now. */
   async provide(database: string): Promise<boolean> {
+    if (this.isStandby) return false;
     if (database === FIRST) await this.ask(`create database ${FIRST}`);
     else if (this.isUnnamed && !this.hasWritten) {
       // ALTER DATABASE refuses while a session is connected, such as that of a readiness check.
@@ -155,6 +173,7 @@ export class Server {
 
   /** Whether crash recovery changes committed state: it empties unlogged tables, and sequences skip values. */
   async losesStateInCrash(): Promise<boolean> {
+    if (this.isStandby) return false;
     const databases = await this.ask(
       `select json_agg(datname order by oid) from pg_database where ${OF_CLIENTS}`,
     );
@@ -181,12 +200,33 @@ export class Server {
    * From now on, it writes no commit that it need not write, until {@link flush}: otherwise it would do so by the real clock.
    */
   async holdCommits(): Promise<void> {
-    const writer = await this.ask(`select pid from pg_stat_activity where backend_type = 'walwriter'`);
-    signal(this.machine.process(Number(writer)).real, 'SIGSTOP');
+    await this.stop('walwriter');
+  }
+
+  /** With standbys, it would log the running transactions whenever the real machine lets it. */
+  async holdBackgroundWriter(): Promise<void> {
+    if (!this.holdsBackgroundWriter) await this.stop('background writer');
+    this.holdsBackgroundWriter = true;
+  }
+
+  private async stop(type: string): Promise<void> {
+    const pid = await this.ask(`select pid from pg_stat_activity where backend_type = ${literal(type)}`);
+    if (pid !== null) signal(this.machine.process(Number(pid)).real, 'SIGSTOP');
+  }
+
+  /** Ends the recovery of a standby. `trigger`: makes its startup process find the file `promote`. */
+  async promote(trigger: () => Promise<void>): Promise<void> {
+    const { last } = this.machine;
+    this.isStandby = false;
+    await trigger();
+    await this.ready(last - 1);
+    // Otherwise the checkpoint that follows a promotion would run beside the clients.
+    await this.ask('checkpoint');
   }
 
   /** Whether there is anything that it would lose with its machine. */
   async hasUnwritten(): Promise<boolean> {
+    if (this.isStandby) return false;
     return (
       (await this.ask('select 1 where pg_current_wal_insert_lsn() > pg_current_wal_flush_lsn()')) !== null
     );
@@ -206,6 +246,7 @@ export class Server {
     rmSync(join(this.supervisor.folder, this.name, 'postmaster.pid'));
     this.supervisor.restart(this.name);
     this.control?.close();
+    this.holdsBackgroundWriter = false;
     await this.ready(last);
   }
 
@@ -220,7 +261,7 @@ export class Server {
   private async ready(before = 0): Promise<void> {
     const { supervisor, name } = this;
     // Each question whether it is ready would cost it a process.
-    while (!isReady(join(supervisor.folder, name)) || !this.isAtRest(before)) {
+    while (!isReady(this.folder) || !this.isAtRest(before)) {
       if (supervisor.hasEnded(name)) {
         const log = readFileSync(join(supervisor.folder, `${name}.log`), 'utf8').trim();
         throw new Error(`the PostgreSQL server in ${supervisor.kind.programs} does not start: ${log}`);

@@ -25,7 +25,7 @@ import { PostgresTarget } from './migration-target.ts';
 import { prerequisitesOf } from './prerequisites.ts';
 import type { Prerequisites } from './prerequisites.ts';
 import type { SchemaFile } from '../shared/schema/schema-files.ts';
-import { FIRST, OF_CLIENTS, OWN, Server, identifier } from './server.ts';
+import { FIRST, OF_CLIENTS, OWN, STANDBY, Server, identifier } from './server.ts';
 import type { Data } from './server.ts';
 import type { TestServer } from '../shared/contents/test-server.ts';
 import { PostgresTestServer } from './test-server.ts';
@@ -64,6 +64,12 @@ const ACCESS = ['--auth-local=trust', '--auth-host=scram-sha-256'];
 /** What it remembers of its catalogues, it may not have written down the last changes of: see `clock/server-processes.c`. */
 const FORGET = 'find "$name" -name pg_internal.init -exec rm {} +';
 
+/** The names of the servers of a cluster end with it. Only they write the larger log. */
+const REPLICATED = '-replicated';
+/** A standby cancels a conflicting query at once: its grace period would pass in real time. */
+const REPLICATION = '-c wal_level=replica -c max_standby_archive_delay=0 -c wal_keep_size=1GB';
+const MARK_STANDBY = `case $name in ${STANDBY}*) : >"$name/standby.signal" ;; esac`;
+
 /** @throws {Error} if there is no server on this machine */
 function installedKind(): ServerKind {
   return {
@@ -71,8 +77,8 @@ function installedKind(): ServerKind {
     programs: installedServer(),
     user: serverUser(),
     libraries: [SERVER_PROCESSES, MACHINE_CLOCK],
-    prepare: `if [ ! -d "$name" ]; then cp -rlP "$source" "$name"; else ${FORGET}; fi`,
-    command: '"$programs/postgres" -D "$PWD/$name" -k "$PWD/$name"',
+    prepare: `if [ ! -d "$name" ]; then cp -rlP "$source" "$name"; ${MARK_STANDBY}; else ${FORGET}; fi`,
+    command: `"$programs/postgres" -D "$PWD/$name" -k "$PWD/$name" $(case $name in (*${REPLICATED}) echo ${REPLICATION} ;; esac)`,
   };
 }
 
@@ -209,17 +215,33 @@ export class Template {
 
   /** A server for one run, whose first client gives these names. */
   async start(user: string, database: string): Promise<Server> {
-    const names = JSON.stringify([user, database]);
-    const { named } = this.made;
-    const data = named.get(names) ?? (await this.dataFor(user, database));
-    named.set(names, data);
+    const data = await this.named(user, database, '');
     this.started += 1;
     return Server.start(this.supervisor, `run${this.started}`, { data });
   }
 
+  /** What a primary and its standbys start from. */
+  replicatedData(user: string, database: string): Promise<Data> {
+    return this.named(user, database, REPLICATED);
+  }
+
+  /** A server of a cluster, for one run. */
+  startReplicated(role: 'primary' | typeof STANDBY, data: Data): Promise<Server> {
+    this.started += 1;
+    return Server.start(this.supervisor, `${role}${this.started}${REPLICATED}`, { data });
+  }
+
+  private async named(user: string, database: string, suffix: string): Promise<Data> {
+    const names = JSON.stringify([user, database, suffix]);
+    const { named } = this.made;
+    const data = named.get(names) ?? (await this.dataFor(user, database, suffix));
+    named.set(names, data);
+    return data;
+  }
+
   /** Has the user, and gives the database its name, where the schema has not. */
-  private async dataFor(user: string, database: string): Promise<Data> {
-    const name = `template${this.made.named.size + 1}`;
+  private async dataFor(user: string, database: string, suffix: string): Promise<Data> {
+    const name = `template${this.made.named.size + 1}${suffix}`;
     const server = await Server.start(this.supervisor, name, { data: this.made.first });
     await server.admit(user);
     const isChoice = this.made.first.isUnnamed && database !== FIRST && database !== 'template1';

@@ -1,0 +1,63 @@
+import type { RunningProgram } from '../../../runtime/running-program.ts';
+import type { DatabaseData, DatabaseMachine, ServerSource } from '../machine.ts';
+import type { Server } from '../server.ts';
+import { WatchedState } from '../watched-state.ts';
+import { Cluster, standbysOf } from './cluster.ts';
+import type { StandbySettings } from './cluster.ts';
+import { Primary } from './primary.ts';
+import { Standby } from './standby.ts';
+import type { Progress } from './standby.ts';
+
+/** The place of a node in a cluster, for as long as its disk lasts. */
+export class Membership implements ServerSource {
+  private readonly cluster: Cluster;
+  private readonly name: string;
+  /** Null for the primary. */
+  private readonly settings: StandbySettings | null;
+  private readonly progress: Progress = { received: 0, replayed: 0 };
+  private isPromoted: boolean;
+  /** The invariants of the primary, for a standby that has replaced it. */
+  private readonly inherited: WatchedState;
+
+  private constructor(cluster: Cluster, name: string, settings: StandbySettings | null) {
+    this.cluster = cluster;
+    this.name = name;
+    this.settings = settings;
+    this.isPromoted = cluster.promoted === name;
+    this.inherited = new WatchedState({ ...cluster.watched, state: null });
+  }
+
+  /** Null for a server that is alone. */
+  static of(
+    program: RunningProgram,
+    settings: StandbySettings | null,
+    hasReplicas: boolean,
+  ): Membership | null {
+    const { name } = program;
+    if (settings === null && !hasReplicas && standbysOf(program, name).size === 0) return null;
+    return new Membership(Cluster.of(program, settings?.replicaOf ?? name), name, settings);
+  }
+
+  start(user: string, database: string): Promise<Server> {
+    const { cluster } = this;
+    return this.settings === null || this.isPromoted
+      ? cluster.startPrimary(user, database)
+      : cluster.startStandby(user, database);
+  }
+
+  /** The node has started, or has recovered from a crash. */
+  join(program: RunningProgram, machine: DatabaseMachine, data: DatabaseData): void {
+    const { cluster, settings, progress } = this;
+    const onPromotion = (): void => {
+      this.isPromoted = true;
+      machine.role = {
+        afterRound: async (server) => {
+          for (const note of await this.inherited.check(server)) program.kernel.note(note);
+        },
+      };
+    };
+    if (settings === null) machine.role = new Primary(cluster, program);
+    else if (cluster.promoted === this.name) onPromotion();
+    else new Standby({ cluster, settings, program, machine, data, progress, onPromotion }).follow();
+  }
+}

@@ -1,0 +1,48 @@
+import { microsOf } from '../../../runtime/duration.ts';
+import type { Duration } from '../../../runtime/duration.ts';
+import type { StandbySettings } from './cluster.ts';
+
+/** The options of {@link postgres} for replication. */
+export interface PostgresReplicaOptions {
+  /** The name of the PostgreSQL node of which this one is a read-only standby. It takes the schema from there. */
+  readonly replicaOf?: string;
+  /** The most that a standby lags behind a commit, besides the network. The seed draws each lag. Default: `'100ms'`. */
+  readonly lag?: Duration;
+  /** Whether the primary responds only when this standby has received what it has committed. Default: `false`. */
+  readonly synchronous?: boolean;
+  /**
+   * How long the primary must be unreachable until this standby is promoted and takes over its host name. Default: never.
+   */
+  readonly failover?: Duration;
+  /** Whether standbys may connect. Only a script needs to say so, since it starts them later. */
+  readonly replicas?: boolean;
+}
+
+/** Null for a primary. @throws {TypeError} if the options contradict each other */
+export function standbySettings(options: PostgresReplicaOptions): StandbySettings | null {
+  const { replicaOf, lag = '100ms', synchronous = false, failover } = options;
+  const given = (names: readonly string[]): string | undefined =>
+    names.find((name) => Reflect.get(options, name) !== undefined);
+  if (replicaOf === undefined) {
+    const misplaced = given(['lag', 'synchronous', 'failover']);
+    if (misplaced !== undefined)
+      throw new TypeError(`postgres: ${misplaced} is an option of a standby, which has replicaOf`);
+    return null;
+  }
+  if (typeof replicaOf !== 'string')
+    throw new TypeError("postgres: replicaOf must be the name of a node, such as 'db'");
+  const misplaced = given(['database', 'schema', 'migrate', 'replicas']);
+  if (misplaced !== undefined)
+    throw new TypeError(`postgres: ${misplaced} is an option of the primary, not of its standby`);
+  const micros = (name: string, duration: string): number => {
+    const found = microsOf(duration);
+    if (found === null) throw new TypeError(`postgres: ${name} must be a duration, such as '2s'`);
+    return found;
+  };
+  return {
+    replicaOf,
+    maxLag: micros('lag', lag),
+    isSynchronous: synchronous,
+    failoverAfter: failover === undefined ? null : micros('failover', failover),
+  };
+}

@@ -1,0 +1,108 @@
+import { Server as Listener } from '../../../node/net/net.ts';
+import type { Socket } from '../../../node/net/socket.ts';
+import type { RunningProgram } from '../../../runtime/running-program.ts';
+import type { Role } from '../machine.ts';
+import type { Server } from '../server.ts';
+import { REPLICATION_PORT, onPositions, standbysOf } from './cluster.ts';
+import type { Cluster, StandbySettings } from './cluster.ts';
+
+const MIN_LAG_MICROS = 1000;
+/** How soon it notices that a standby has taken its place. */
+const FENCE_CHECK_MICROS = 500_000;
+
+interface Stream {
+  readonly socket: Socket;
+  readonly settings: StandbySettings;
+  /** The position that it has sent, and the one that it is about to send. */
+  sent: number;
+  scheduled: number;
+  sendsAt: number;
+}
+
+/** Ships the log of a primary to its standbys, for one start of its node. */
+export class Primary implements Role {
+  private readonly cluster: Cluster;
+  private readonly program: RunningProgram;
+  private readonly streams = new Set<Stream>();
+  private readonly clients = new Set<Socket>();
+  /** The position that each standby has acknowledged. */
+  private readonly acknowledged = new Map<string, number>();
+  /** Responses that wait for the synchronous standbys. */
+  private readonly held: { readonly position: number; readonly send: () => void }[] = [];
+
+  constructor(cluster: Cluster, program: RunningProgram) {
+    this.cluster = cluster;
+    this.program = program;
+    new Listener((socket: Socket) => this.acceptStandby(socket)).listen(REPLICATION_PORT);
+    this.checkFence();
+  }
+
+  accept(socket: Socket): void {
+    this.clients.add(socket.on('close', () => this.clients.delete(socket)));
+  }
+
+  async afterRound(server: Server): Promise<void> {
+    const { cluster } = this;
+    if (cluster.hasDiverged || cluster.promoted !== null) return;
+    await server.holdBackgroundWriter();
+    cluster.wal.extend(server.folder, Number(await server.ask(`select pg_current_wal_flush_lsn() - '0/0'`)));
+    for (const stream of this.streams) this.schedule(stream);
+  }
+
+  respond(send: () => void): void {
+    this.held.push({ position: this.cluster.wal.end, send });
+    this.release();
+  }
+
+  private release(): void {
+    const { cluster, program, held } = this;
+    if (cluster.promoted !== null) return;
+    const synchronous = [...standbysOf(program, program.name)].filter(
+      ([, { isSynchronous }]) => isSynchronous,
+    );
+    const safe = Math.min(...synchronous.map(([name]) => this.acknowledged.get(name) ?? 0));
+    while (held[0] !== undefined && held[0].position <= safe) held.shift()?.send();
+  }
+
+  private acceptStandby(socket: Socket): void {
+    let stream: Stream | null = null;
+    socket.setNoDelay(true);
+    socket.on('error', () => {}).on('close', () => stream !== null && this.streams.delete(stream));
+    onPositions(socket, (position, line) => {
+      const name = line.slice(0, line.lastIndexOf(' has WAL'));
+      const settings = standbysOf(this.program, this.program.name).get(name);
+      if (settings === undefined || this.cluster.hasDiverged) return void socket.destroy();
+      stream ??= { socket, settings, sent: position, scheduled: position, sendsAt: 0 };
+      this.streams.add(stream);
+      // The same position again is a heartbeat.
+      if (position === this.acknowledged.get(name)) socket.write(`WAL up to ${stream.sent}\n`);
+      this.acknowledged.set(name, position);
+      this.schedule(stream);
+      this.release();
+    });
+  }
+
+  /** A synchronous standby gets the log at once, and lags in replaying it. */
+  private schedule(stream: Stream): void {
+    const { end } = this.cluster.wal;
+    const { kernel } = this.program;
+    const { socket, settings } = stream;
+    if (end <= stream.scheduled) return;
+    const lag = settings.isSynchronous
+      ? 0
+      : kernel.random.int(MIN_LAG_MICROS, Math.max(MIN_LAG_MICROS, settings.maxLag));
+    stream.scheduled = end;
+    stream.sendsAt = Math.max(kernel.now + lag, stream.sendsAt + 1);
+    kernel.after(stream.sendsAt - kernel.now, () => {
+      stream.sent = end;
+      if (socket.writable) socket.write(`WAL up to ${end}\n`);
+    });
+  }
+
+  /** After a failover, it responds to nobody, and drops its clients. */
+  private checkFence(): void {
+    const { cluster, program } = this;
+    if (cluster.promoted === null) program.kernel.after(FENCE_CHECK_MICROS, () => this.checkFence());
+    else for (const socket of this.clients) socket.destroy();
+  }
+}

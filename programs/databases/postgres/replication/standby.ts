@@ -1,0 +1,148 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { connect } from '../../../node/net/net.ts';
+import type { Socket } from '../../../node/net/socket.ts';
+import { log } from '../../../node/process/console.ts';
+import { moveAddress } from '../../../os/tcp/addresses.ts';
+import type { RunningProgram } from '../../../runtime/running-program.ts';
+import type { DatabaseData, DatabaseMachine } from '../machine.ts';
+import type { Server } from '../server.ts';
+import { REPLICATION_PORT, onPositions } from './cluster.ts';
+import type { Cluster, StandbySettings } from './cluster.ts';
+
+const HEARTBEAT_MICROS = 500_000;
+/** After so many heartbeats without a response, it connects anew. */
+const RECONNECT_AFTER = 4;
+
+/** The startup process repeats its signal to a session whose query conflicts with the log. A released lock signals once. */
+const CONFLICT_SIGNALS = 3;
+
+/** How much of the log a standby has. It lasts through crashes. */
+export interface Progress {
+  received: number;
+  replayed: number;
+}
+
+interface Parts {
+  readonly cluster: Cluster;
+  readonly settings: StandbySettings;
+  readonly program: RunningProgram;
+  readonly machine: DatabaseMachine;
+  readonly data: DatabaseData;
+  readonly progress: Progress;
+  readonly onPromotion: () => void;
+}
+
+/** Follows a primary, and takes its place when it stays silent. For one start of its node. */
+export class Standby {
+  private readonly parts: Parts;
+  private socket: Socket;
+  private missedHeartbeats = 0;
+  private replaysAt = 0;
+
+  constructor(parts: Parts) {
+    this.parts = parts;
+    this.socket = this.connect();
+  }
+
+  follow(): void {
+    this.replayLater(0);
+    this.beat();
+  }
+
+  private connect(): Socket {
+    const { settings, progress, program, cluster } = this.parts;
+    const socket = connect({ host: settings.replicaOf, port: REPLICATION_PORT, noDelay: true });
+    socket.on('error', () => {});
+    onPositions(socket, (position) => {
+      this.missedHeartbeats = 0;
+      if (position <= progress.received || cluster.promoted !== null) return;
+      progress.received = position;
+      this.acknowledge();
+      this.replayLater(settings.isSynchronous ? program.kernel.random.int(0, settings.maxLag) : 0);
+    });
+    return socket;
+  }
+
+  private acknowledge(): void {
+    const { program, progress } = this.parts;
+    if (this.socket.writable) this.socket.write(`${program.name} has WAL up to ${progress.received}\n`);
+  }
+
+  private beat(): void {
+    const { cluster, settings, program } = this.parts;
+    const isPrimaryLost = this.missedHeartbeats * HEARTBEAT_MICROS >= (settings.failoverAfter ?? Infinity);
+    if (cluster.promoted === null && isPrimaryLost && this.reachesMajority) this.takeOver();
+    if (cluster.promoted !== null) return void this.socket.destroy();
+    this.missedHeartbeats += 1;
+    if (this.socket.destroyed || this.missedHeartbeats % RECONNECT_AFTER === 0) {
+      this.socket.destroy();
+      this.socket = this.connect();
+    }
+    this.acknowledge();
+    program.kernel.after(HEARTBEAT_MICROS, () => this.beat());
+  }
+
+  /** A failover manager does not promote a standby that is cut off itself. */
+  private get reachesMajority(): boolean {
+    const { kernel } = this.parts.program;
+    const reached = kernel.nodes.filter((_, at) => at === kernel.self || kernel.out.peer?.(at).isReached);
+    return reached.length * 2 > kernel.nodes.length;
+  }
+
+  private replayLater(lag: number): void {
+    const { program, machine, progress } = this.parts;
+    const { kernel } = program;
+    const { received } = progress;
+    this.replaysAt = Math.max(kernel.now + lag, this.replaysAt + 1);
+    kernel.after(this.replaysAt - kernel.now, () => machine.enqueue(() => this.replay(received)));
+  }
+
+  private async replay(position: number): Promise<void> {
+    const { cluster, data, progress } = this.parts;
+    if (position <= progress.replayed) return;
+    const server = await data.serverFor('postgres', 'postgres');
+    cluster.wal.copyTo(server.folder, progress.replayed, position);
+    progress.replayed = position;
+    await this.recover(server);
+  }
+
+  /** Wakes the startup process, and waits until it has nothing left to replay. */
+  private async recover(server: Server): Promise<void> {
+    const { machine } = this.parts;
+    server.startupPid ??= Number(
+      await server.ask(`select pid from pg_stat_activity where backend_type = 'startup'`),
+    );
+    const pid = server.startupPid;
+    server.machine.signal(pid, 'SIGUSR2');
+    for (;;) {
+      const { real, isIdle, waitsFor } = server.machine.process(pid);
+      if (real === 0 || (isIdle && waitsFor !== 'others')) return;
+      // A session that it has cancelled may be stopped while it sleeps or waits for a lock.
+      await machine.resumeNext(isIdle ? 1 : CONFLICT_SIGNALS);
+      await sleep(1);
+    }
+  }
+
+  private takeOver(): void {
+    const { cluster, settings, program, machine, data, progress, onPromotion } = this.parts;
+    const { kernel } = program;
+    cluster.promoted = program.name;
+    const lost = cluster.wal.end - progress.received;
+    log(
+      'warn',
+      `promoted in place of ${settings.replicaOf}${lost > 0 ? `, without its last ${lost} bytes of WAL` : ''}`,
+    );
+    moveAddress(kernel, kernel.nodes.indexOf(settings.replicaOf));
+    machine.enqueue(async () => {
+      if (cluster.hasData) {
+        const server = await data.serverFor('postgres', 'postgres');
+        await this.replay(progress.received);
+        writeFileSync(join(server.folder, 'promote'), '');
+        await server.promote(() => this.recover(server));
+      }
+      onPromotion();
+    });
+  }
+}
