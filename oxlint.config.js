@@ -13,6 +13,7 @@ const ALLOWED_IMPORTS = {
     modules: ['sim', 'sim/format', 'reports'],
     packages: [
       'acorn',
+      'bson',
       'esbuild',
       'http-parser-js',
       'oxc-resolver',

@@ -78,8 +78,18 @@ export type { SharedDiskOptions } from '../../programs/os/machines/shared-disk.t
 // Databases.
 export { postgres } from '../../programs/databases/postgres/postgres.ts';
 export type { PostgresOptions } from '../../programs/databases/postgres/postgres.ts';
+export type { PostgresReplicaOptions } from '../../programs/databases/postgres/replication/options.ts';
 export { mariadb } from '../../programs/databases/mariadb/mariadb.ts';
 export type { MariadbOptions } from '../../programs/databases/mariadb/mariadb.ts';
+export { mongodb } from '../../programs/databases/mongodb/mongodb.ts';
+export type { MongodbOptions } from '../../programs/databases/mongodb/mongodb.ts';
+export type { MongodbQuery } from '../../programs/databases/mongodb/member.ts';
+export { pgbouncer } from '../../programs/databases/pgbouncer/pgbouncer.ts';
+export type { PgbouncerOptions } from '../../programs/databases/pgbouncer/pgbouncer.ts';
+export { haproxy } from '../../programs/databases/haproxy/haproxy.ts';
+export type { HaproxyOptions } from '../../programs/databases/haproxy/haproxy.ts';
+export { redisSentinel } from '../../programs/databases/redis/sentinel.ts';
+export type { RedisSentinelOptions } from '../../programs/databases/redis/sentinel.ts';
 export { redis } from '../../programs/databases/redis/redis.ts';
 export type { RedisOptions } from '../../programs/databases/redis/redis.ts';
 

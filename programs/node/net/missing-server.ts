@@ -10,9 +10,11 @@ const SERVERS: Readonly<Record<number, string>> = {
   5432: 'PostgreSQL',
   5672: 'RabbitMQ',
   6379: 'Redis',
+  6432: 'PgBouncer',
   9092: 'Kafka',
   9200: 'Elasticsearch',
   11_211: 'Memcached',
+  26_379: 'Redis Sentinel',
   27_017: 'MongoDB',
 };
 
@@ -21,6 +23,9 @@ const REAL: Readonly<Record<number, string>> = {
   3306: "mariadb({ database: '…' })",
   5432: 'postgres()',
   6379: 'redis()',
+  6432: "pgbouncer({ to: '…' })",
+  26_379: "redisSentinel({ monitor: '…' })",
+  27_017: 'mongodb()',
 };
 
 /** What to do about a host that there is not. `port`: absent for a mere query. */

@@ -1,6 +1,7 @@
 import type { SystemWords } from '../../../sim/index.ts';
 import { formatExchange } from '../../databases/redis/command-action.ts';
 import { formatPackets } from '../../databases/mariadb/format-packets.ts';
+import { formatMongoMessage } from '../../databases/mongodb/commands.ts';
 import { formatRows } from '../../databases/shared/invariants.ts';
 import type { InvariantNote } from '../../databases/shared/invariants.ts';
 import {
@@ -179,7 +180,8 @@ function formatData(bytes: string, to: Side, answered?: string): string {
     const request = afterHandshake(sent);
     return request.length === 0 ? 'a TLS handshake' : formatData(request.toString('latin1'), to, answered);
   }
-  const said = formatConversation(sent) ?? formatExchange(sent, to) ?? formatPackets(sent);
+  const said =
+    formatConversation(sent) ?? formatExchange(sent, to) ?? formatMongoMessage(sent) ?? formatPackets(sent);
   if (said !== null) return short(said);
   const framed = formatFrames(sent);
   if (framed !== null) return short(framed);

@@ -1,0 +1,70 @@
+import { MAX_TICK } from '../shared/server/server-process.ts';
+import type { ServerProcess } from '../shared/server/server-process.ts';
+import type { Connection } from '../shared/server/server-rounds.ts';
+import { MessageReader, PORT, commandBytes } from './protocol.ts';
+import type { Document } from './protocol.ts';
+
+/** How long Lockstep waits for a server that starts, in microseconds of the server's clock. */
+const TIMEOUT_MICROS = 60_000_000;
+
+/** A connection of the simulator itself. */
+export class AdminClient {
+  private readonly server: ServerProcess;
+  private connection: Connection | null = null;
+  private reader = new MessageReader();
+
+  constructor(server: ServerProcess) {
+    this.server = server;
+  }
+
+  /** Returns the response, or null if there is none after advancing the server's clock by `patience` microseconds. */
+  async request(command: Document, patience = 0): Promise<Document | null> {
+    const { server } = this;
+    const { rounds } = server;
+    if (this.connection?.isClosed !== false) {
+      this.connection = await rounds.connect(PORT);
+      this.reader = new MessageReader();
+    }
+    const { connection } = this;
+    const deadline = server.now + patience;
+    await rounds.send(connection, commandBytes({ ...command, $db: command['$db'] ?? 'admin' }));
+    for (;;) {
+      const [response] = this.reader.take(connection.take());
+      if (response !== undefined) return response.body;
+      if (connection.isClosed || server.now + server.microsUntilDue > deadline) break;
+      await server.wait();
+    }
+    await rounds.hangUp(connection);
+    return null;
+  }
+
+  /** How far the server's clock is ahead of a time. */
+  leadOver(time: number): number {
+    return this.server.now - time;
+  }
+
+  /** Sends a command that needs the network to complete, on a connection of its own. Nobody reads the response. */
+  async post(command: Document): Promise<void> {
+    const { rounds } = this.server;
+    await rounds.send(await rounds.connect(PORT), commandBytes({ ...command, $db: 'admin' }));
+  }
+
+  /** @throws {Error} unless the command succeeds */
+  async expect(command: Document): Promise<Document> {
+    const response = await this.request(command, TIMEOUT_MICROS);
+    if (response?.['ok'] === 1) return response;
+    throw new Error(
+      `MongoDB rejects ${Object.keys(command)[0] ?? ''}: ${JSON.stringify(response?.['errmsg'])}`,
+    );
+  }
+
+  /** Advances the server's clock until its `hello` satisfies a condition. */
+  async until(isReached: (hello: Document) => boolean): Promise<void> {
+    const { server } = this;
+    for (const deadline = server.now + TIMEOUT_MICROS; server.now < deadline; await server.wait(MAX_TICK)) {
+      const hello = server.rounds.ports.has(PORT) ? await this.request({ hello: 1 }, MAX_TICK) : null;
+      if (hello !== null && isReached(hello)) return;
+    }
+    throw new Error(`MongoDB does not become ready: ${server.log.slice(-3).join('\n')}`);
+  }
+}

@@ -1,0 +1,57 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { formatMongoMessage, tracedCommand } from './commands.ts';
+import { MessageReader, bson, commandBytes, messageOf } from './protocol.ts';
+import type { Document } from './protocol.ts';
+
+function response(body: Document): Buffer {
+  const bytes = commandBytes(body);
+  bytes.writeInt32LE(1, 8);
+  return bytes;
+}
+
+it.each([
+  [commandBytes({ find: 'users', filter: { id: 1 }, lsid: {} }), 'find users {"id":1}'],
+  [response({ ok: 1, cursor: { firstBatch: [{ id: 1 }, { id: 2 }] } }), '2 documents: {"id":1}'],
+  [response({ ok: 1, n: 1, nModified: 0 }), 'ok for 0 documents'],
+  [response({ ok: 1, writeErrors: [{ code: 11_000, errmsg: 'duplicate' }] }), 'the error 11000: duplicate'],
+  [response({ ok: 0, codeName: 'WriteConflict', errmsg: 'retry' }), 'the error WriteConflict: retry'],
+  [Buffer.from('GET / HTTP/1.1\r\nhost: docs\r\n\r\n'), null],
+])('formats message %#', (bytes, text) => {
+  expect(formatMongoMessage(bytes)).toBe(text);
+});
+
+it('reads document sequences, in chunks of any size', () => {
+  const sequence = Buffer.concat([
+    Buffer.from('\x01\0\0\0\0documents\0'),
+    bson().serialize({ a: 1 }),
+    bson().serialize({}),
+  ]);
+  sequence.writeInt32LE(sequence.length - 1, 1);
+  const bytes = Buffer.concat([commandBytes({ insert: 'users' }), sequence]);
+  bytes.writeInt32LE(bytes.length);
+  const reader = new MessageReader();
+  expect([...bytes].flatMap((byte) => reader.take(Buffer.of(byte)))).toEqual([
+    { isResponse: false, body: { insert: 'users', documents: [{ a: 1 }, {}] } },
+  ]);
+});
+
+it('takes any damaged message', () => {
+  const whole = response({ ok: 1, cursor: { firstBatch: [{ id: 1 }] } });
+  fc.assert(
+    fc.property(fc.nat(whole.length - 1), fc.nat(255), (at, byte) => {
+      const bytes = Buffer.from(whole).fill(byte, at, at + 1);
+      expect(formatMongoMessage(bytes) === null).toBe(messageOf(bytes) === null);
+    }),
+    { seed: 1, numRuns: 1000 },
+  );
+});
+
+it('counts a write as a change only if it has changed a document', () => {
+  expect(tracedCommand({ update: 'items' }, { ok: 1, nModified: 1 })).toMatchObject({ changes: ['items'] });
+  expect(tracedCommand({ update: 'items' }, { ok: 1, nModified: 0 })).toMatchObject({
+    reads: ['items'],
+    changes: [],
+  });
+  expect(tracedCommand({ hello: 1 }, { ok: 1 })).toBeNull();
+});

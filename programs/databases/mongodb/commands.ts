@@ -1,0 +1,80 @@
+import type { ToldAction } from '../../../sim/index.ts';
+import type { StatementAction } from '../shared/statement-action.ts';
+import { messageOf } from './protocol.ts';
+import type { Document } from './protocol.ts';
+
+const READS = new Set(['find', 'aggregate', 'count', 'distinct']);
+const WRITES = new Set(['insert', 'update', 'delete', 'findAndModify', 'createIndexes', 'create', 'drop']);
+const ENDS = new Set(['commitTransaction', 'abortTransaction']);
+
+/** The fields that say what a command does. The others are about its session. */
+const ARGUMENTS = ['filter', 'query', 'pipeline', 'documents', 'updates', 'update', 'deletes', 'indexes'];
+
+function nameOf(command: Document): string {
+  return Object.keys(command)[0] ?? '';
+}
+
+/** Whether a command can change what other sessions see. */
+export function isWrite(command: Document): boolean {
+  const name = nameOf(command);
+  return WRITES.has(name) || ['commitTransaction', 'aggregate', 'bulkWrite'].includes(name);
+}
+
+function json(value: unknown): string {
+  return JSON.stringify(Array.isArray(value) && value.length === 1 ? value[0] : value);
+}
+
+/** `find users {"email":"ann@example.com"}` */
+function formatCommand(command: Document): string {
+  const name = nameOf(command);
+  const target = command[name];
+  const given = ARGUMENTS.filter((field) => field !== name && field in command).map((field) =>
+    json(command[field]),
+  );
+  return [name, ...(typeof target === 'string' ? [target] : []), ...given].join(' ');
+}
+
+/** `1 document: {"email":"ann@example.com"}` */
+function formatResponse(response: Document): string {
+  const { ok, writeErrors, writeConcernError, cursor, n, nModified, value } = response;
+  const error = (
+    ok === 1 ? ((writeErrors as Document[] | undefined)?.[0] ?? writeConcernError) : response
+  ) as Document | undefined;
+  if (error !== undefined)
+    return `the error ${String(error['codeName'] ?? error['code'])}: ${String(error['errmsg'])}`;
+  const { firstBatch, nextBatch } = (cursor ?? {}) as Record<string, Document[] | undefined>;
+  const documents = firstBatch ?? nextBatch ?? (value === undefined ? undefined : [value ?? []].flat());
+  if (documents?.length === 0) return 'no documents';
+  if (documents !== undefined)
+    return `${documents.length} document${documents.length === 1 ? '' : 's'}: ${json(documents[0])}`;
+  const changed = nModified ?? n;
+  return typeof changed === 'number' ? `ok for ${changed} document${changed === 1 ? '' : 's'}` : 'ok';
+}
+
+/** A message of MongoDB's protocol; null: these are other bytes. */
+export function formatMongoMessage(bytes: Buffer): string | null {
+  const message = messageOf(bytes);
+  if (message === null) return null;
+  return message.isResponse ? formatResponse(message.body) : formatCommand(message.body);
+}
+
+/** What a command has read and changed, for the trace; null if it concerns no data. `transaction`: the number of its own, if any. */
+export function tracedCommand(
+  command: Document,
+  response: Document,
+  transaction?: number,
+): ToldAction | null {
+  const name = nameOf(command);
+  if (!READS.has(name) && !WRITES.has(name) && !ENDS.has(name)) return null;
+  const result = formatResponse(response);
+  const collections = ENDS.has(name) ? [] : [String(command[name])];
+  const hasChanged = WRITES.has(name) && !/^(the error|ok for 0|no documents)/.test(result);
+  const touched = { reads: hasChanged ? [] : collections, changes: hasChanged ? collections : [] };
+  const did: StatementAction = {
+    kind: 'statement',
+    ...touched,
+    result,
+    ...(transaction !== undefined && { transaction, ...(ENDS.has(name) && { then: 'ends' }) }),
+  };
+  return { did, ...touched, ...(transaction !== undefined && { of: `transaction ${transaction}` }) };
+}

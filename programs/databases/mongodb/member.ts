@@ -1,0 +1,113 @@
+import { ProgramError } from '../../runtime/program-error.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
+import type { Row, Unavailable } from '../shared/invariants.ts';
+import type { Protocol, Tap } from '../shared/server/network-bridge.ts';
+import { MAX_TICK, clockOf } from '../shared/server/server-process.ts';
+import type { AdminClient } from './admin-client.ts';
+import { isWrite, tracedCommand } from './commands.ts';
+import { MessageReader } from './protocol.ts';
+import type { Document } from './protocol.ts';
+
+/** A query of {@link mongodb}: the documents of a collection that match `filter`, passed through `pipeline`. */
+export interface MongodbQuery {
+  readonly collection: string;
+  /** Default: all documents. */
+  readonly filter?: Readonly<Record<string, unknown>>;
+  /** The stages of an aggregation. */
+  readonly pipeline?: readonly Readonly<Record<string, unknown>>[];
+}
+
+/** The queries that properties run after each write. */
+export interface WatchedCollections {
+  readonly database: string | undefined;
+  readonly state: MongodbQuery | undefined;
+  readonly invariants: Readonly<Record<string, MongodbQuery>>;
+}
+
+/** A query yields to other threads now and then, and the server's clock may run ahead by so many microseconds for it. */
+const QUERY_PATIENCE = 50_000;
+const MAX_STATE_DOCUMENTS = 100_000;
+
+/** Writes the commands of a server's clients to the trace, and checks its invariants. */
+export class Member implements Protocol {
+  /** The server has hundreds of timers a second. */
+  readonly tick = MAX_TICK;
+  state: unknown;
+  private readonly program: RunningProgram;
+  private readonly admin: AdminClient;
+  private readonly watched: WatchedCollections;
+  private readonly results = new InvariantResults();
+  /** The number of each transaction, by its session and `txnNumber`. */
+  private readonly transactions = new Map<string, number>();
+  private isStale = true;
+
+  constructor(program: RunningProgram, admin: AdminClient, watched: WatchedCollections) {
+    this.program = program;
+    this.admin = admin;
+    this.watched = watched;
+    this.state = watched.state === undefined ? {} : undefined;
+  }
+
+  tap(): Tap {
+    const [requests, responses] = [new MessageReader(), new MessageReader()];
+    let command: Document = {};
+    return {
+      fromClient: (data) => {
+        command = requests.take(data).at(-1)?.body ?? command;
+        this.isStale ||= isWrite(command);
+      },
+      fromServer: (data) => {
+        for (const { body } of responses.take(data)) {
+          this.isStale ||= isWrite(command);
+          const action = tracedCommand(command, body, this.transactionOf(command));
+          if (action !== null) this.program.files.disk.tell(() => action);
+        }
+      },
+    };
+  }
+
+  async afterRound(): Promise<void> {
+    // Queries that keep timing out must not drive the server's clock further ahead.
+    if (!this.isStale || this.admin.leadOver(clockOf(this.program)) >= QUERY_PATIENCE) return;
+    this.isStale = false;
+    const { state, invariants } = this.watched;
+    const documents = state === undefined ? undefined : await this.select(state, MAX_STATE_DOCUMENTS);
+    if (Array.isArray(documents)) this.state = documents;
+    for (const [sentence, query] of Object.entries(invariants)) {
+      const result = await this.select(query, MAX_SHOWN_ROWS);
+      for (const note of result === null ? [] : this.results.update(sentence, result))
+        this.program.kernel.note(note);
+    }
+  }
+
+  private transactionOf({ autocommit, lsid, txnNumber }: Document): number | undefined {
+    if (autocommit !== false) return undefined;
+    const key = JSON.stringify([lsid, txnNumber]);
+    if (!this.transactions.has(key)) this.transactions.set(key, this.transactions.size + 1);
+    return this.transactions.get(key);
+  }
+
+  /** Null: this member is not the primary. */
+  private async select(query: MongodbQuery, limit: number): Promise<Row[] | Unavailable | null> {
+    const { collection, filter = {}, pipeline = [] } = query;
+    const stages = [{ $match: filter }, ...pipeline, { $limit: limit }];
+    const command = {
+      aggregate: collection,
+      pipeline: stages,
+      cursor: { batchSize: limit + 1 },
+      $db: this.watched.database,
+    };
+    const response = await this.admin.request(command, QUERY_PATIENCE);
+    this.isStale ||= response === null;
+    if (response === null) return { cause: 'locked', message: 'a client has locked its collection' };
+    const { cursor, codeName, errmsg } = response as {
+      cursor?: { firstBatch: Row[] };
+      codeName?: string;
+      errmsg?: string;
+    };
+    if (cursor !== undefined) return JSON.parse(JSON.stringify(cursor.firstBatch)) as Row[];
+    if (/^(NotPrimary|NotYetInitialized|Interrupted|PrimarySteppedDown)/.test(codeName ?? '')) return null;
+    throw new ProgramError(`database query on ${collection}: ${errmsg ?? ''}`, null);
+  }
+}

@@ -1,0 +1,119 @@
+import type { ProgramProcess } from '../../runtime/load-programs.ts';
+import type { Code } from '../../runtime/modules/code.ts';
+import { processOf } from '../../runtime/program-process.ts';
+import { expectKnown } from '../../runtime/program.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { invariant } from '../shared/invariants.ts';
+import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
+import { momentOf } from '../shared/server/server-process.ts';
+import { AdminClient } from './admin-client.ts';
+import { Member } from './member.ts';
+import type { MongodbQuery } from './member.ts';
+import { makeTemplate, mongoLauncher } from './template.ts';
+
+/** Options of {@link mongodb}. */
+export interface MongodbOptions {
+  /** The database that `state` and `invariants` query. */
+  readonly database?: string;
+  /** The names of all nodes of the replica set. Default: this node alone. */
+  readonly members?: readonly string[];
+  /** The name of the replica set. Default: `'rs0'`. */
+  readonly replicaSet?: string;
+  /** Passwords by user name, for clients that log in. They are users of `admin` and of `database`, with all privileges. */
+  readonly users?: Readonly<Record<string, string>>;
+  /** A query whose documents properties read with `world.state(name)`, as JSON. Default: the state is `{}`. */
+  readonly state?: MongodbQuery;
+  /** Invariants: for each description, a query that selects the violating documents. Each becomes a property. */
+  readonly invariants?: Readonly<Record<string, MongodbQuery>>;
+}
+
+/** A server starts so long before it is needed, in microseconds: its start takes some of its time. */
+const START_MICROS = 3_000_000;
+/** How often the first member stands for election at the start of a run. Otherwise that would take ten seconds. */
+const STEP_UP = { attempts: 10, micros: 300_000 };
+
+/**
+ * A node that runs a real MongoDB server; needs Linux. It is a replica set, so transactions and change streams work. Its
+ * node name is its host name: `mongodb://docs/shop`. Each run starts with no data.
+ *
+ * ```ts
+ * nodes: {
+ *   docs: mongodb({
+ *     database: 'shop',
+ *     invariants: { 'no stock is below zero': { collection: 'items', filter: { stock: { $lt: 0 } } } },
+ *   }),
+ *   shop: program('./shop.ts', { env: { MONGODB_URL: 'mongodb://docs/shop' } }),
+ * },
+ * ```
+ */
+export function mongodb(options: MongodbOptions = {}): ProgramProcess {
+  expectKnown('mongodb', options, ['database', 'members', 'replicaSet', 'users', 'state', 'invariants']);
+  const { database, members, replicaSet = 'rs0', users = {}, state, invariants = {} } = options;
+  for (const query of [...(state === undefined ? [] : [state]), ...Object.values(invariants)]) {
+    if (typeof (query as Partial<MongodbQuery> | null)?.collection !== 'string')
+      throw new TypeError(
+        "mongodb: a query is an object such as { collection: 'items', filter: { stock: { $lt: 0 } } }",
+      );
+    expectKnown('mongodb: a query', query, ['collection', 'filter', 'pipeline']);
+    if (typeof database !== 'string')
+      throw new TypeError("mongodb: name the database to query: mongodb({ database: 'shop' })");
+  }
+  if (members !== undefined && (!Array.isArray(members) || members.length === 0 || members.length > 7))
+    throw new TypeError("mongodb: members must be one to seven node names, such as ['m1', 'm2', 'm3']");
+  if (!/^\w[\w-]*$/.test(replicaSet))
+    throw new TypeError("mongodb: replicaSet must be one word, such as 'rs0'");
+
+  const membersFor = (program: RunningProgram): readonly string[] => {
+    const all: readonly string[] = members ?? [program.name];
+    if (!all.includes(program.name))
+      throw new TypeError(`mongodb: members does not name the node ${program.name}`);
+    for (const other of all) if (other !== program.name) addressOfNode(program, 'a member', other);
+    return all;
+  };
+
+  let nodes: ServerNodes | undefined;
+  const load = (): Promise<Code> => {
+    const launcher = mongoLauncher(replicaSet);
+    const templates = new Map<string, Promise<string>>();
+    const loaded = new ServerNodes({
+      async create(program) {
+        const set = { name: replicaSet, members: membersFor(program), database, users };
+        const template = templates.get(set.members.join()) ?? makeTemplate(launcher, set);
+        templates.set(set.members.join(), template);
+        return launcher.server({ host: program.name, nodes: program.kernel.nodes }, {}, await template);
+      },
+      async start(server, program, enqueue) {
+        const { now, random } = momentOf(program);
+        const [first, ...others] = membersFor(program);
+        const admin = new AdminClient(server);
+        await server.start({ now: now - START_MICROS, random });
+        await admin.until((hello) => others.length > 0 || hello['isWritablePrimary'] === true);
+        if (others.length > 0 && program.name === first && program.files.disk.isNew) {
+          for (let attempt = 1; attempt <= STEP_UP.attempts; attempt += 1)
+            program.kernel.after(attempt * STEP_UP.micros, () => enqueue(() => stepUp(admin)));
+        }
+        return new Member(program, admin, { database, state, invariants });
+      },
+    });
+    nodes = loaded;
+    return Promise.resolve({ digest: '', hasAssertions: false, start: () => loaded.start() });
+  };
+  const invocation = { file: '/mongodb', args: [], env: {}, files: {} };
+  return {
+    ...processOf(
+      load,
+      invocation,
+      (program) => nodes?.stateOf(program),
+      () => undefined,
+    ),
+    isDatabase: true,
+    properties: () => [],
+    invariants: Object.keys(invariants).map(invariant),
+  };
+}
+
+/** Starts an election unless there is a primary. */
+async function stepUp(admin: AdminClient): Promise<void> {
+  const hello = await admin.request({ hello: 1 });
+  if (hello?.['secondary'] === true && hello['primary'] === undefined) await admin.post({ replSetStepUp: 1 });
+}

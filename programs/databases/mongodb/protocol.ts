@@ -1,0 +1,93 @@
+import { createRequire } from 'node:module';
+import type * as Bson from 'bson';
+
+/** A BSON document. */
+export type Document = Readonly<Record<string, unknown>>;
+
+/** The port of a MongoDB server. */
+export const PORT = 27_017;
+
+const [OP_REPLY, OP_QUERY, OP_MSG] = [1, 2004, 2013];
+const HEAD_BYTES = 16;
+const CHECKSUM_PRESENT = 1;
+const DOCUMENT_SEQUENCE = 1;
+
+let library: typeof Bson | undefined;
+
+/** Loaded on first use, since few systems have MongoDB. */
+export function bson(): typeof Bson {
+  library ??= createRequire(import.meta.url)('bson') as typeof Bson;
+  return library;
+}
+
+/** A command or its response. */
+export interface Message {
+  readonly isResponse: boolean;
+  /** With its document sequences as arrays. */
+  readonly body: Document;
+}
+
+/** A command as an `OP_MSG`. */
+export function commandBytes(command: Document): Buffer {
+  const body = bson().serialize(command);
+  const head = Buffer.alloc(HEAD_BYTES + 5);
+  head.writeInt32LE(head.length + body.length);
+  head.writeInt32LE(1, 4);
+  head.writeInt32LE(OP_MSG, 12);
+  return Buffer.concat([head, body]);
+}
+
+/** The message that consists of exactly these bytes; null if they are something else, or compressed. */
+export function messageOf(bytes: Buffer): Message | null {
+  if (bytes.length < HEAD_BYTES + 10 || bytes.readInt32LE() !== bytes.length) return null;
+  try {
+    const body = bodyOf(bytes);
+    return body === null ? null : { isResponse: bytes.readInt32LE(8) !== 0, body };
+  } catch {
+    return null;
+  }
+}
+
+function bodyOf(bytes: Buffer): Document | null {
+  const documentAt = (at: number): Document =>
+    bson().deserialize(bytes.subarray(at, at + bytes.readInt32LE(at)));
+  const operation = bytes.readInt32LE(12);
+  // Only the handshake still uses these two.
+  if (operation === OP_QUERY) return documentAt(bytes.indexOf(0, HEAD_BYTES + 4) + 9);
+  if (operation === OP_REPLY) return documentAt(HEAD_BYTES + 20);
+  if (operation !== OP_MSG) return null;
+  const end = bytes.length - (bytes.readInt32LE(HEAD_BYTES) & CHECKSUM_PRESENT) * 4;
+  let body: Document = {};
+  const sequences: Record<string, Document[]> = {};
+  for (let at = HEAD_BYTES + 4; at < end;) {
+    const next = at + 1 + bytes.readInt32LE(at + 1);
+    if (next <= at + 5) return null;
+    if (bytes[at] === DOCUMENT_SEQUENCE) {
+      const nameEnd = bytes.indexOf(0, at + 5);
+      const documents: Document[] = [];
+      for (let each = nameEnd + 1; each < next; each += bytes.readInt32LE(each))
+        documents.push(documentAt(each));
+      sequences[bytes.toString('utf8', at + 5, nameEnd)] = documents;
+    } else body = documentAt(at + 1);
+    at = next;
+  }
+  return { ...body, ...sequences };
+}
+
+/** Splits a stream into messages. */
+export class MessageReader {
+  private unread: Buffer = Buffer.alloc(0);
+
+  take(data: Buffer): readonly Message[] {
+    this.unread = Buffer.concat([this.unread, data]);
+    const messages: Message[] = [];
+    while (this.unread.length >= HEAD_BYTES) {
+      const length = Math.max(HEAD_BYTES, this.unread.readInt32LE());
+      if (length > this.unread.length) break;
+      const message = messageOf(this.unread.subarray(0, length));
+      if (message !== null) messages.push(message);
+      this.unread = this.unread.subarray(length);
+    }
+    return messages;
+  }
+}

@@ -1,0 +1,76 @@
+import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
+import { Launcher, findExecutable } from '../shared/server/launcher.ts';
+import { AdminClient } from './admin-client.ts';
+import { PORT } from './protocol.ts';
+
+/** Small files, which each run copies, and no background work that reads the real machine. */
+const ARGUMENTS = [
+  ...['--dbpath', '.', '--bind_ip_all', '--nounixsocket', '--quiet', '--oplogSize', '16'],
+  ...[
+    '--wiredTigerCacheSizeGB',
+    '0.25',
+    '--wiredTigerEngineConfigString',
+    'log=(file_max=1MB,prealloc=false)',
+  ],
+  ...['--networkMessageCompressors', 'disabled', '--setParameter', 'diagnosticDataCollectionEnabled=false'],
+];
+
+/** An hour before the runs. No run draws these random numbers, so collections get other UUIDs there. */
+const MOMENT = { now: (START_OF_RUN - 3_600_000) * 1000, random: 2 ** 50 };
+
+/** What a replica set is made from. */
+export interface ReplicaSet {
+  readonly name: string;
+  /** Host names. */
+  readonly members: readonly string[];
+  readonly database: string | undefined;
+  /** Passwords by user name. */
+  readonly users: Readonly<Record<string, string>>;
+}
+
+/** @throws {ProgramError} if there is no server on this machine, or its runs could not be repeated */
+export function mongoLauncher(replicaSet: string): Launcher {
+  const howToInstall =
+    "Install MongoDB 8 from its makers, or from conda-forge: micromamba create -p /opt/mongodb -c conda-forge 'mongodb=8.0', and add /opt/mongodb/bin to PATH.";
+  return new Launcher({
+    name: 'mongodb',
+    executable: findExecutable('mongod', 'mongodb()', howToInstall),
+    args: [...ARGUMENTS, '--replSet', replicaSet],
+    env: { LOCKSTEP_SPINS: '1', LOCKSTEP_COUNTER: '1' },
+    needsFixedAddresses: true,
+  });
+}
+
+/** Initiates a replica set on its first member alone. Returns the folder with the data, from which every member starts. */
+export async function makeTemplate(
+  launcher: Launcher,
+  { name, members, database, users }: ReplicaSet,
+): Promise<string> {
+  const [host = ''] = members;
+  const server = await launcher.server({ host, nodes: [host] }, {}, undefined, 'template');
+  const admin = new AdminClient(server);
+  const configuration = (hosts: readonly string[]) => ({
+    _id: name,
+    members: hosts.map((each, _id) => ({ _id, host: `${each}:${PORT}` })),
+  });
+  try {
+    await server.start(MOMENT);
+    await admin.until(() => true);
+    await admin.expect({ replSetInitiate: configuration([host]) });
+    await admin.until((hello) => hello['isWritablePrimary'] === true);
+    for (const $db of new Set(['admin', database ?? 'admin']))
+      for (const [user, pwd] of Object.entries(users))
+        await admin.expect({ createUser: user, pwd, roles: [], $db });
+    // Without a checkpoint of majority-committed data, each start would replay the oplog.
+    await admin.expect({ appendOplogNote: 1, data: {}, writeConcern: { w: 'majority' } });
+    await admin.expect({ fsync: 1 });
+    if (members.length > 1)
+      await admin.expect({ replSetReconfig: { ...configuration(members), version: 2 }, force: true });
+    await server.shutDown(() => admin.request({ shutdown: 1, force: true, timeoutSecs: 0 }));
+    return server.folder;
+  } catch (error) {
+    const explained = server.explained(error);
+    server.end();
+    throw explained;
+  }
+}
