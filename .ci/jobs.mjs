@@ -27,7 +27,7 @@ const DATABASES = ['postgresql', 'redis-server'];
 const ALL_DATABASES = [...DATABASES, 'mariadb-server-core'];
 
 /** `iproute2` makes the network namespaces in which tests cut controllers off. */
-const SERVERS = [...DATABASES, 'haproxy', 'iproute2'];
+const SERVERS = [...DATABASES, 'haproxy', 'pgbouncer', 'iproute2'];
 
 /** What long test files need. */
 const LONG_TOOLS = [...SERVERS, ...ALL_DATABASES, 'chromium'];
@@ -39,8 +39,12 @@ const LONG_TESTS = {
   benchmarks: ['cli/documents/scripts.'],
   search: ['cli/explore/'],
   scenarios: ['scenarios/'],
+  balancer: ['live/simulated/haproxy.', 'examples/failover/'],
   live: ['live/'],
-  differential: ['programs/databases/differential.'],
+  mongodb: ['programs/databases/mongodb/'],
+  differential: ['postgres', 'mariadb', 'redis'].map(
+    (server) => `programs/databases/${server}/differential.`,
+  ),
   clusters: ['cli/live/', 'examples/key-value/'],
 };
 
@@ -178,14 +182,46 @@ export const LONG = [
   ]),
   longTests('live', 'controllers and replicated services, real and simulated', ['live', 'clusters']),
   {
+    name: 'servers',
+    covers: 'standbys, PgBouncer, Sentinel and HAProxy: 50 seeds each, the same in two processes',
+    debian: SERVERS,
+    tasks: () => [
+      task('servers 1/2', 'node .ci/servers.mjs 1..50 standby pgbouncer', 300),
+      task('servers 2/2', 'node .ci/servers.mjs 1..50 sentinel haproxy', 300),
+      longTestTask('long tests balancer', longTestFiles('balancer')),
+    ],
+  },
+  {
+    name: 'mongodb',
+    covers:
+      "conda-forge's MongoDB: its tests, and 50 seeds that are the same in two processes; needs micromamba",
+    tasks() {
+      const prefix = 'build/ci/mongodb';
+      const install = task(
+        'install MongoDB',
+        `micromamba create -y -q -p "$PWD/${prefix}" -c conda-forge mongodb=8.0`,
+        900,
+      );
+      // The tests install the driver that the systems use.
+      const tests = longTestTask('long tests mongodb', longTestFiles('mongodb'));
+      const runs = [
+        task('mongodb alone', 'node .ci/servers.mjs 1..50 mongodb', 600),
+        task('mongodb members', 'node .ci/servers.mjs 1..10 mongodb-members', 600),
+      ];
+      const withServer = (/** @type {JobTask} */ each, /** @type {JobTask} */ before) => ({
+        ...each,
+        command: `PATH="$PATH:$PWD/${prefix}/bin" ${each.command}`,
+        after: [before.name],
+      });
+      return [install, withServer(tests, install), ...runs.map((run) => withServer(run, tests))];
+    },
+  },
+  {
     name: 'differential',
     covers: 'PostgreSQL, MariaDB and Redis against real servers: 2,000 fresh scripts each',
     debian: ALL_DATABASES,
     tasks: () =>
-      ['postgres', 'mariadb', 'redis'].map((server) => {
-        const command = `npx vitest run --project long ${longTestFiles('differential').join(' ')} -t ${server}`;
-        return vitest(`differential ${server}`, command, 600);
-      }),
+      longTestFiles('differential').map((file) => longTestTask(`differential ${file.split('/')[2]}`, [file])),
   },
   {
     name: 'compatibility-rest',
