@@ -22,7 +22,7 @@ static struct thread {
   void *argument;
   int destructorCalls;
   int locks; /* taken since it last blocked */
-  int yields; /* in a row, while no other thread was ready */
+  int yields; /* since it last blocked */
 } threads[THREADS];
 static int used;
 static int64_t serial;
@@ -112,18 +112,33 @@ int awaitFiles(struct pollfd *files, nfds_t count, int64_t due) {
   return hasTimedOut;
 }
 
-/* A thread that yields in a loop may wait for one that sleeps, so time has to pass if no other is ready. */
+/* WiredTiger yields all through its ordinary work, and a thousand times before it sleeps. So few yields let another thread run, and
+   only a thread that keeps yielding lets time pass: it may wait for one that sleeps. */
+#define YIELDS_PER_SWITCH 64
+#define FREE_YIELDS 8192
+
+static void yield(int count) {
+  int yields = self->yields += count, excess = (yields - FREE_YIELDS) / YIELDS_PER_SWITCH;
+  if (yields % YIELDS_PER_SWITCH >= count || (excess <= 0 && !first(NULL))) return;
+  await(NULL, after(excess <= 0 ? 0 : 10 << (excess < 8 ? excess : 8)));
+  self->yields = yields;
+}
+
 int sched_yield(void) {
   if (!self) return 0;
   self->state = WAITING;
-  int yields = self->yields, isAlone = !first(NULL);
-  await(NULL, after(isAlone ? 10 << (spins ? yields : 0) : 0));
-  self->yields = yields + (isAlone && yields < 8);
+  if (spins) yield(1);
+  else await(NULL, after(first(NULL) ? 0 : 10));
+  self->state = READY;
   return 0;
 }
 
 void preempt(void) {
-  if (spins && self && ++self->locks > MAX_LOCKS) sched_yield();
+  if (!spins || !self || ++self->locks < MAX_LOCKS) return;
+  self->locks = 0;
+  self->state = WAITING;
+  yield(YIELDS_PER_SWITCH);
+  self->state = READY;
 }
 
 static pthread_key_t exitKey;
