@@ -1,3 +1,4 @@
+import { ConfigurationError } from '../../programs/runtime/program-error.ts';
 import { run, strictly } from '../../sim/index.ts';
 import type { ImpureCall, ProcessTypes, RunSpec, ImpureProcessError } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
@@ -33,6 +34,7 @@ export function strictRun<T extends ProcessTypes>(spec: RunSpec<T>): RunSpec<T> 
 
 /** What the command says of such an error. */
 export function faultOf({ kind, message, cause }: ImpureProcessError, stackOf: StackOf): CommandError {
+  if (cause instanceof ConfigurationError) return new CommandError('system', message, { cause });
   const [place] = stackOf(cause);
   return new CommandError(kind === 'call' ? 'nondeterminism' : 'system', message, {
     ...(place === undefined ? {} : { position: place.position }),

@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
+import { defineSystem } from '../../sim/index.ts';
+import { ConfigurationError } from '../runtime/program-error.ts';
 import { program } from '../runtime/program.ts';
+import { runSystem } from '../runtime/run-system.ts';
 import { simulate } from '../script/simulate.ts';
 import { haproxy } from './haproxy/haproxy.ts';
 import { pgbouncer } from './pgbouncer/pgbouncer.ts';
@@ -40,5 +43,16 @@ it('lets HAProxy balance requests, and take a server out while its checks fail',
     expect([await get(), await get()]).toEqual(['b', 'b']);
     await world.crash('b');
     await world.sleep('4s');
-    expect(await get()).toBe(503);
+    expect(await get()).toBe(504);
   }));
+
+it.each([
+  [pgbouncer({ to: 'bd' }), "to is 'bd', which is no other node"],
+  [pgbouncer({ to: 'db', settings: { no_such: 1 } }), /does not start: .*no_such/],
+  [postgres({ replicaOf: 'bd' }), "replicaOf is 'bd'"],
+])('takes mistake %# for one of the system, not for a crash', async (server, message) => {
+  const system = defineSystem({ nodes: { db: program('./testing/web.mjs'), server }, faults: [] });
+  const run = runSystem(system, 1);
+  await expect(run).rejects.toThrow(message);
+  await expect(run).rejects.toHaveProperty('cause', expect.any(ConfigurationError));
+});

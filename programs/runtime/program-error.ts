@@ -9,3 +9,10 @@ export class ProgramError extends Error {
     this.position = position;
   }
 }
+
+/** A mistake in the options or the configuration of a node that shows only when it starts. */
+export class ConfigurationError extends ProgramError {
+  constructor(message: string) {
+    super(message, null);
+  }
+}

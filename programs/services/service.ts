@@ -230,7 +230,7 @@ function callRoute<State>(route: Route<State>, name: string, request: ServiceReq
     if (!(error instanceof NotSimulated)) throw error;
     const message =
       `${program().name} gets ${name} with the parameter ${short(error.message)}, which is not simulated. ` +
-      `If it does not matter, give the mock ignoreParameters: [${JSON.stringify(error.parameter)}].`;
+      `If the real API has it and it does not matter here, give the mock ignoreParameters: [${JSON.stringify(error.parameter)}].`;
     const refusal = new ImpureProcessError('call', message, error);
     program().termination.refuse(refusal);
     throw refusal;

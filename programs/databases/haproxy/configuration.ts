@@ -1,8 +1,10 @@
+import { readFileSync, statSync } from 'node:fs';
+import { dirname, isAbsolute, join, normalize } from 'node:path';
 import { ProgramError } from '../../runtime/program-error.ts';
 
 /** Directives about the real machine and its processes. They do not change where a request goes. */
 const IGNORED =
-  /^\s*(daemon|master-worker|chroot|user(?=\s+\S+\s*$)|group(?=\s+\S+\s*$)|uid|gid|pidfile|nbthread|nbproc|cpu-map|ulimit-n|log|stats\s+socket|stats\s+timeout|server-state-file|errorfile|ca-base|crt-base)(\s|$)/;
+  /^\s*(daemon|master-worker|chroot|user(?=\s+\S+\s*$)|group(?=\s+\S+\s*$)|uid|gid|pidfile|nbthread|nbproc|cpu-map|ulimit-n|log|stats\s+socket|stats\s+timeout|server-state-file|ca-base|crt-base)(\s|$)/;
 
 const REFUSED: readonly (readonly [RegExp, string])[] = [
   [
@@ -35,4 +37,21 @@ export function simulatedConfiguration(text: string, file: string): string {
   );
   const defaults = DEFAULTS.filter((line) => !hasLimit || !line.startsWith('maxconn'));
   return [...lines.map((line) => (IGNORED.test(line) ? '' : line)), ...defaults, ''].join('\n');
+}
+
+/** The files in or below its folder that a configuration names by relative paths, such as maps and error pages. */
+export function namedFiles(text: string, file: string): Readonly<Record<string, Buffer>> {
+  const paths = (text.match(/[\w./-]+\.\w+/g) ?? []).map((word) => normalize(word));
+  const own = paths.filter(
+    (path) => !isAbsolute(path) && !path.startsWith('..') && isFile(join(dirname(file), path)),
+  );
+  return Object.fromEntries(own.map((path) => [path, readFileSync(join(dirname(file), path))]));
+}
+
+function isFile(path: string): boolean {
+  try {
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
 }

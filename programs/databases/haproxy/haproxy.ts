@@ -9,7 +9,7 @@ import { decodeText } from '../../runtime/text-file.ts';
 import { Launcher, findExecutable } from '../shared/server/launcher.ts';
 import { ServerNodes } from '../shared/server/server-nodes.ts';
 import { momentOf } from '../shared/server/server-process.ts';
-import { simulatedConfiguration } from './configuration.ts';
+import { namedFiles, simulatedConfiguration } from './configuration.ts';
 
 /** Options of {@link haproxy}. */
 export interface HaproxyOptions {
@@ -36,6 +36,7 @@ export function haproxy(options: HaproxyOptions): ProgramProcess {
     const file = pathOf(config, folderOf(calledHere));
     if (!existsSync(file)) throw new ProgramError('there is no such file', { file });
     const text = simulatedConfiguration(decodeText(readFileSync(file)), file);
+    const files = { ...namedFiles(text, file), 'haproxy.cfg': text };
     const launcher = new Launcher({
       name: 'haproxy',
       executable: findExecutable('haproxy', 'haproxy()', 'On Debian and Ubuntu: apt-get install -y haproxy.'),
@@ -43,14 +44,13 @@ export function haproxy(options: HaproxyOptions): ProgramProcess {
       args: ['-db', '-dS', '-f', 'haproxy.cfg'],
     });
     const nodes = new ServerNodes({
-      create: ({ name, kernel }) =>
-        launcher.server({ host: name, nodes: kernel.nodes }, { 'haproxy.cfg': text }),
+      create: ({ name, kernel }) => launcher.server({ host: name, nodes: kernel.nodes }, files),
       async start(server, program) {
         await server.start(momentOf(program));
         return {};
       },
     });
-    const digest = createHash('sha256').update(text).digest('hex').slice(0, 16);
+    const digest = createHash('sha256').update(JSON.stringify(files)).digest('hex').slice(0, 16);
     return Promise.resolve({ digest, hasAssertions: false, start: () => nodes.start() });
   };
   const invocation = { file: '/haproxy', args: [], env: {}, files: {} };

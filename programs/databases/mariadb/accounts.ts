@@ -1,4 +1,4 @@
-import { ProgramError } from '../../runtime/program-error.ts';
+import { ConfigurationError } from '../../runtime/program-error.ts';
 import type { AdminSession } from './admin-session.ts';
 
 /*
@@ -52,7 +52,7 @@ export async function createMissingDefiners(session: AdminSession): Promise<bool
 /**
  * Lets a user log in without a password.
  *
- * @throws {ProgramError} if the user's account is limited to hosts that no simulated client has
+ * @throws {ConfigurationError} if the user's account is limited to hosts that no simulated client has
  */
 export async function admit(session: AdminSession, user: string): Promise<void> {
   const accounts = await session.rows(
@@ -64,7 +64,7 @@ export async function admit(session: AdminSession, user: string): Promise<void> 
   const other = matching.length === 0 ? accounts.find((account) => account['is_super'] === 0) : undefined;
   if (other !== undefined) {
     const account = `${literal(user)}@${literal(String(other['Host']))}`;
-    throw new ProgramError(`mariadb() does not simulate the host of the account ${account}: use '%'`, null);
+    throw new ConfigurationError(`mariadb() does not simulate the host of the account ${account}: use '%'`);
   }
   for (const { Host: host } of matching.filter((account) => account['is_guarded'] === 1))
     await session.write(`alter user ${literal(user)}@${literal(String(host))} identified by '' require none`);

@@ -1,4 +1,4 @@
-import { ProgramError } from '../../runtime/program-error.ts';
+import { ConfigurationError } from '../../runtime/program-error.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
 import type { Row, Unavailable } from '../shared/invariants.ts';
@@ -40,6 +40,8 @@ export class Member implements Protocol {
   private readonly results = new InvariantResults();
   /** The number of each transaction, by its session and `txnNumber`. */
   private readonly transactions = new Map<string, number>();
+  /** Those that have been seen to exist. */
+  private readonly collections = new Set<string>();
   private isStale = true;
 
   constructor(program: RunningProgram, admin: AdminClient, watched: WatchedCollections) {
@@ -75,10 +77,24 @@ export class Member implements Protocol {
     const documents = state === undefined ? undefined : await this.select(state, MAX_STATE_DOCUMENTS);
     if (Array.isArray(documents)) this.state = documents;
     for (const [sentence, query] of Object.entries(invariants)) {
-      const result = await this.select(query, MAX_SHOWN_ROWS);
+      const found = await this.select(query, MAX_SHOWN_ROWS);
+      const isMissing = Array.isArray(found) && found.length === 0 && !(await this.exists(query.collection));
+      const result = isMissing
+        ? { cause: 'missing' as const, message: `there is no collection ${query.collection}` }
+        : found;
       for (const note of result === null ? [] : this.results.update(sentence, result))
         this.program.kernel.note(note);
     }
+  }
+
+  private async exists(name: string): Promise<boolean> {
+    if (this.collections.has(name)) return true;
+    const command = { listCollections: 1, filter: { name }, nameOnly: true, $db: this.watched.database };
+    const response = (await this.admin.request(command, QUERY_PATIENCE)) as {
+      cursor?: { firstBatch: unknown[] };
+    } | null;
+    if (response?.cursor?.firstBatch.length === 1) this.collections.add(name);
+    return this.collections.has(name);
   }
 
   private transactionOf({ autocommit, lsid, txnNumber }: Document): number | undefined {
@@ -108,6 +124,6 @@ export class Member implements Protocol {
     };
     if (cursor !== undefined) return JSON.parse(JSON.stringify(cursor.firstBatch)) as Row[];
     if (/^(NotPrimary|NotYetInitialized|Interrupted|PrimarySteppedDown)/.test(codeName ?? '')) return null;
-    throw new ProgramError(`database query on ${collection}: ${errmsg ?? ''}`, null);
+    throw new ConfigurationError(`database query on ${collection}: ${errmsg ?? ''}`);
   }
 }

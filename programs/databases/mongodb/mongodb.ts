@@ -1,5 +1,6 @@
 import type { ProgramProcess } from '../../runtime/load-programs.ts';
 import type { Code } from '../../runtime/modules/code.ts';
+import { ConfigurationError } from '../../runtime/program-error.ts';
 import { processOf } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
@@ -66,7 +67,7 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
   const membersFor = (program: RunningProgram): readonly string[] => {
     const all: readonly string[] = members ?? [program.name];
     if (!all.includes(program.name))
-      throw new TypeError(`mongodb: members does not name the node ${program.name}`);
+      throw new ConfigurationError(`mongodb: members does not name the node ${program.name}`);
     for (const other of all) if (other !== program.name) addressOfNode(program, 'a member', other);
     return all;
   };

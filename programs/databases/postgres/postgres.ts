@@ -4,13 +4,14 @@ import { program as current } from '../../runtime/current.ts';
 import type { Disk } from '../../os/disk/disk.ts';
 import type { EarlierRelease, FolderOf, ProgramProcess } from '../../runtime/load-programs.ts';
 import { Server as Listener } from '../../node/net/net.ts';
-import { ProgramError } from '../../runtime/program-error.ts';
+import { ConfigurationError, ProgramError } from '../../runtime/program-error.ts';
 import { onLocalhost } from '../../os/tcp/local-ports.ts';
 import { processOf } from '../../runtime/program-process.ts';
 import { expectKnown, folderInStack, pathOf } from '../../runtime/program.ts';
 import { awake, waitedFor } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { DatabaseData, DatabaseMachine } from './machine.ts';
+import { asRefusal } from '../shared/real-tasks.ts';
 import { invariant } from '../shared/invariants.ts';
 import { expectMigrate, resolveMigration } from '../shared/migration/migration.ts';
 import type { MigrateCommand } from '../shared/migration/migration.ts';
@@ -173,7 +174,8 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
             if (recovers) kernel.after(kernel.random.int(...RECOVERY_MICROS), listen);
             else listen();
           },
-          (error: Error) => program.termination.refuse(error),
+          (error: Error) =>
+            program.termination.refuse(error instanceof ConfigurationError ? asRefusal(error) : error),
         );
         return {};
       },

@@ -9,12 +9,11 @@ it('replicates to a read-only replica, which the Sentinels promote when the prim
     const sentinel = redisSentinel({ monitor: 'cache', quorum: 2 });
     await world.start('cache', redis({ replicas: true }));
     await world.start('spare', redis({ replicaOf: 'cache', state: { counter: 'GET counter' } }));
-    await world.sleep('1s');
     for (const name of ['s1', 's2', 's3']) await world.start(name, sentinel);
     await world.start('client', program('../testing/redis-clients.mjs'));
     const command = (...words: string[]) => world.call('client', 'command', ...words);
     expect(await world.call('client', 'next')).toBe(1);
-    await world.sleep('4s');
+    await world.sleep('3s');
     expect(world.state('spare')).toEqual({ counter: '1' });
     expect(await command('spare', 'INCR', 'counter')).toMatch(/^READONLY/);
     await world.crash('cache');

@@ -1,9 +1,11 @@
+import { log } from '../../node/process/console.ts';
 import { microsOf } from '../../runtime/duration.ts';
 import type { Duration } from '../../runtime/duration.ts';
 import type { ProgramProcess } from '../../runtime/load-programs.ts';
 import type { Code } from '../../runtime/modules/code.ts';
 import { processOf } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
+import type { RunningProgram } from '../../runtime/running-program.ts';
 import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
 import { momentOf } from '../shared/server/server-process.ts';
 import { COMMON_SETTINGS, PORT, redisLauncher } from './replication.ts';
@@ -21,6 +23,16 @@ export interface RedisSentinelOptions {
   readonly downAfter?: Duration;
   /** Sentinel's `failover-timeout`. Default: `'5s'`; Redis has 3 min. */
   readonly failoverTimeout?: Duration;
+}
+
+/** The lines of its log that go into the trace. */
+const EVENTS = /[+-](?:sdown|odown|switch-master|failover-abort\S*) .*/g;
+
+function withNames(text: string, { kernel }: RunningProgram): string {
+  return text.replace(
+    /\b10\.0\.0\.(\d+)\b/g,
+    (address, host: string) => kernel.nodes[Number(host) - 1] ?? address,
+  );
 }
 
 function milliseconds(option: string, duration: string): number {
@@ -64,12 +76,26 @@ export function redisSentinel(options: RedisSentinelOptions): ProgramProcess {
         });
         const primary = `${addressOfNode(program, 'monitor', monitor)} ${PORT}`;
         const monitored = `sentinel monitor ${name} ${primary} ${quorum ?? Math.floor(sentinels.length / 2) + 1}`;
-        const files = { 'redis.conf': [...COMMON_SETTINGS, monitored, ...timeouts].join('\n') };
+        // Otherwise it would learn of a replica from its second `INFO`, ten seconds into the run.
+        const replicas = kernel.nodes
+          .filter((_, at) => {
+            const peer = kernel.out.peer?.(at).process as Partial<typeof node>;
+            return peer.isSentinel !== true && peer.follows === monitor;
+          })
+          .map(
+            (each) => `sentinel known-replica ${name} ${addressOfNode(program, 'a replica', each)} ${PORT}`,
+          );
+        const files = { 'redis.conf': [...COMMON_SETTINGS, monitored, ...replicas, ...timeouts].join('\n') };
         return launcher.server({ host: program.name, nodes: kernel.nodes }, files);
       },
       async start(server, program) {
         await server.start(momentOf(program));
-        return {};
+        return {
+          afterRound() {
+            for (const [event] of server.newOutput().matchAll(EVENTS)) log('warn', withNames(event, program));
+            return Promise.resolve();
+          },
+        };
       },
     });
     return Promise.resolve({ digest: '', hasAssertions: false, start: () => nodes.start() });

@@ -26,7 +26,7 @@ export class RealTasks {
 }
 
 /** No verdict follows from an error of the simulator's own work with the server. */
-function asRefusal(error: unknown): ImpureProcessError {
+export function asRefusal(error: unknown): ImpureProcessError {
   if (error instanceof ImpureProcessError) return error;
   const cause = error instanceof Error ? error : new Error(String(error));
   return new ImpureProcessError('call', cause.message, cause);

@@ -101,6 +101,12 @@ function routeOf(
 ): Route<PaymentState> {
   const known = new Set(['expand', ...implemented, ...inert]);
   return (received) => {
+    // A search is an endpoint of its own, not the object with this id.
+    if (received.params['id'] === 'search')
+      return {
+        status: 404,
+        body: { error: { type: 'invalid_request_error', message: 'The mock does not implement search.' } },
+      };
     const body: unknown = received.body;
     const parameters = { ...formOf(received.search ?? ''), ...(typeof body === 'object' && body) };
     for (const name of Object.keys(parameters)) if (!known.has(name)) refuse(name);

@@ -1,5 +1,5 @@
 import type { ProgramProcess } from '../../../runtime/load-programs.ts';
-import { ProgramError } from '../../../runtime/program-error.ts';
+import { ConfigurationError } from '../../../runtime/program-error.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
 import type { Watched } from '../../shared/invariants.ts';
 import { addressOfNode } from '../../shared/server/server-nodes.ts';
@@ -67,15 +67,14 @@ export class Cluster {
     this.watched = watched;
   }
 
-  /** @throws {ProgramError} unless `primary` is a primary PostgreSQL node */
+  /** @throws {ConfigurationError} unless `primary` is a primary PostgreSQL node */
   static of(program: RunningProgram, primary: string): Cluster {
     const { nodes } = program.kernel;
     if (primary !== program.name) addressOfNode(program, 'replicaOf', primary);
     const origin = memberAt(program, nodes.indexOf(primary)).origin?.();
     if (origin === undefined)
-      throw new ProgramError(
+      throw new ConfigurationError(
         `${program.name}: replicaOf must name a postgres() node that is no replica`,
-        null,
       );
     const ofRun = clusters.get(nodes) ?? new Map<string, Cluster>();
     const cluster = ofRun.get(primary) ?? new Cluster(origin.template, origin.watched);

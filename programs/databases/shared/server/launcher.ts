@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, chownSync, constants, cpSync, mkdirSync, writeFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { quote } from 'shell-quote';
 import { ProgramError } from '../../../runtime/program-error.ts';
 import { MACHINE_CLOCK } from '../clock/machine-clock.generated.ts';
@@ -95,7 +95,7 @@ export class Launcher {
   /** A server that is not started yet. Its folder has a copy of `source`, and `files`. */
   async server(
     { host, nodes }: Placement,
-    files: Readonly<Record<string, string>>,
+    files: Readonly<Record<string, string | Buffer>>,
     source?: string,
     prefix: 'template' | 'instance' = 'instance',
   ): Promise<ServerProcess> {
@@ -106,8 +106,10 @@ export class Launcher {
     mkdirSync(folder);
     if (source !== undefined) cpSync(source, folder, { recursive: true });
     const hosts = nodes.map((node, at) => `10.0.0.${at + 1} ${node.replace(/\s/g, '_')}\n`).join('');
-    for (const [name, text] of Object.entries({ ...files, hosts, hostname: `${host}\n` }))
+    for (const [name, text] of Object.entries({ ...files, hosts, hostname: `${host}\n` })) {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
       writeFileSync(join(folder, name), text);
+    }
     if (user !== null) chownSync(folder, user.uid, user.gid);
     return server;
   }

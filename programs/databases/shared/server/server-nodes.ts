@@ -1,8 +1,9 @@
 import type { Disk } from '../../../os/disk/disk.ts';
 import { program as current } from '../../../runtime/current.ts';
-import { ProgramError } from '../../../runtime/program-error.ts';
+import { ConfigurationError } from '../../../runtime/program-error.ts';
 import { waitedFor } from '../../../runtime/real-work.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
+import { asRefusal } from '../real-tasks.ts';
 import { NetworkBridge } from './network-bridge.ts';
 import type { Protocol } from './network-bridge.ts';
 import type { ServerProcess } from './server-process.ts';
@@ -47,7 +48,7 @@ export class ServerNodes {
       ({ server, protocol }) => {
         bridge = new NetworkBridge(server, program, protocol);
       },
-      (error: Error) => program.termination.refuse(error),
+      (error: Error) => program.termination.refuse(asRefusal(error)),
     );
     return {};
   }
@@ -75,7 +76,9 @@ export class ServerNodes {
       return { server, protocol };
     } catch (error) {
       if (!server.rounds.hasEnded) throw error;
-      throw new ProgramError(`the server of ${name} does not start: ${server.log.join('\n')}`, null);
+      const errors = server.log.filter((line) => /ALERT|FATAL|ERROR|"s":"[EF]"/.test(line));
+      const lines = errors.length > 0 ? errors : server.log.slice(-3);
+      throw new ConfigurationError(`the server of ${name} does not start: ${lines.join('; ')}`);
     }
   }
 }
@@ -83,14 +86,13 @@ export class ServerNodes {
 /**
  * The address of the node that an option names.
  *
- * @throws {ProgramError} if there is no such node
+ * @throws {ConfigurationError} if there is no such node
  */
 export function addressOfNode({ name, kernel }: RunningProgram, option: string, node: string): string {
   const at = kernel.nodes.indexOf(node);
   if (at >= 0 && node !== name) return `10.0.0.${at + 1}`;
   const others = kernel.nodes.filter((each) => each !== name).join(', ');
-  throw new ProgramError(
+  throw new ConfigurationError(
     `${name}: ${option} is '${node}', which is no other node. The others: ${others}`,
-    null,
   );
 }

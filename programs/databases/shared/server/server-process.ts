@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { START_OF_RUN } from '../../../../sim/format/text/run-times.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
@@ -36,6 +36,7 @@ export class ServerProcess {
   private moment: Moment = { now: 0, random: 0 };
   /** The latest time that it was given since its start. Its clock never goes back. */
   private latest = 0;
+  private outputBytes = 0;
   private hasStarted = false;
   private isClosed = false;
 
@@ -56,7 +57,7 @@ export class ServerProcess {
   /** Starts it on a copy of `source`; or kills it, and starts it again on what it has written. */
   async start(moment: Moment, source?: string): Promise<void> {
     const { supervisor, name, rounds } = this;
-    this.latest = 0;
+    this.latest = this.outputBytes = 0;
     this.set(moment);
     if (this.hasStarted) supervisor.restart(name);
     else supervisor.start(name, () => rounds.end(), source);
@@ -90,6 +91,16 @@ export class ServerProcess {
   /** The last lines of its output. */
   get log(): readonly string[] {
     return readFileSync(`${this.folder}.log`, 'utf8').trim().split('\n').slice(-20);
+  }
+
+  /** What it has printed since the last call, or since its start. */
+  newOutput(): string {
+    const file = `${this.folder}.log`;
+    if (statSync(file).size <= this.outputBytes) return '';
+    const bytes = readFileSync(file);
+    const text = bytes.toString('utf8', this.outputBytes);
+    this.outputBytes = bytes.length;
+    return text;
   }
 
   /** The error with the last output of the server, if that has exited. */
