@@ -18,6 +18,7 @@ const PARSED_ONLY = new Set([
   ...['ctl', 'cluster', 'controller', 'merge', 'mutants', 'replay-recording', 'try', 'why', 'worker'],
   'lockstep/system.ts',
   'check',
+  'service',
 ]);
 
 /** The anchors of a page's headings, as GitHub makes them. */

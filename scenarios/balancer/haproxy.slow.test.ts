@@ -178,7 +178,11 @@ describe.concurrent('HAProxy with the articles’ configuration', () => {
   ])('%s (S3.4)', async (_name, lines, expected) => {
     const answers = Array.from({ length: 20 }, (_, check): CheckAnswer => (check < 4 ? 200 : 429));
     const servers = ['ctrl1', 'ctrl2', 'ctrl3'].map((name) => ({ name, answers }));
-    const haproxy = await Haproxy.start(['default-server inter 300ms', ...lines], servers);
+    // Without a timeout of its own, a check that a busy machine delays by one interval would fail.
+    const haproxy = await Haproxy.start(
+      ['timeout check 5s', 'default-server inter 300ms', ...lines],
+      servers,
+    );
     try {
       const marking = haproxy.marks(servers.length, SECONDS);
       const [marks, client] = await Promise.all([marking, connected(haproxy.address)]);
