@@ -86,19 +86,22 @@ it('controllers go on from their folders with all of their data', async () => {
     running.push(await RunningController.start(readLocation(`${id}.yml`, sandbox.host()), () => {}));
 
   const client = new WebClient(sandbox.directory);
-  const port = await vi.waitFor(
-    async () => {
-      for (const { webPort } of controllers)
-        if ((await client.ask(webPort, '/store/1'))?.status === 200) return webPort;
-      throw new Error('no leader yet');
-    },
-    { timeout: 60_000, interval: 50 },
-  );
-  const valueOf = async (key: number): Promise<unknown> =>
-    ((await client.ask(port, `/store/${key}`))?.json as { readonly data: { readonly value: unknown } }).data
-      .value;
+  // On a busy machine, the leader can change between two requests.
+  const request = (...args: [path: string, options?: { method: string; body: string }]) =>
+    vi.waitFor(
+      async () => {
+        for (const { webPort } of controllers) {
+          const response = await client.ask(webPort, ...args);
+          if (response?.status === 200)
+            return response.json as { readonly data: { readonly value: unknown } };
+        }
+        throw new Error('no leader yet');
+      },
+      { timeout: 60_000, interval: 50 },
+    );
+  const valueOf = async (key: number): Promise<unknown> => (await request(`/store/${key}`)).data.value;
   // The session's first write was applied: it is not applied again.
-  await client.ask(port, '/store/8?session=3&sequence=1', { method: 'PUT', body: '1' });
+  await request('/store/8?session=3&sequence=1', { method: 'PUT', body: '1' });
   expect(await Promise.all([1, 2, 3, 4, 5, 6, 7, 8, 9].map(valueOf))).toEqual([
     11,
     22,
