@@ -13,7 +13,10 @@ const NO_LEADER: ApiError = {
   message: 'the cluster has no leader at present; ask again',
 };
 
-/** The error that a response stands for if it was refused for want of a leader, which is no other error (OpenZiti #2738); else null. */
+/**
+ * The API error for a response that was refused because there is no leader, distinct from all other errors (OpenZiti
+ * #2738); else null.
+ */
 export function noLeaderError(response: ControllerResponse): ApiError | null {
   switch (response.kind) {
     case 'refused':
@@ -38,7 +41,7 @@ export function noLeaderError(response: ControllerResponse): ApiError | null {
   }
 }
 
-/** The body of such an answer, in OpenZiti's envelope. */
+/** The JSON body of an error response, in OpenZiti's envelope. */
 export function apiErrorJson({ code, message }: ApiError): string {
   return JSON.stringify({ error: { code, message }, meta: {} });
 }

@@ -52,7 +52,7 @@ function start(
   const saved = disk.kind === 'durable' ? disk.durable.membership : blankMembership(startIncarnation);
   const found: Disk<ControllerDurable['raft']> =
     disk.kind === 'durable' ? { kind: 'durable', durable: disk.durable.raft } : disk;
-  // A blank disk's incarnation is that of this very start: what is kept of joining begins with it too.
+  // A blank (empty) disk takes the incarnation of this process start, as does its join state.
   const nowhere = { incarnation: startIncarnation, ...NO_IMAGE };
   const image = disk.kind === 'durable' ? disk.durable.raft : nowhere;
   const known = disk.kind === 'durable' ? disk.durable.settled : 0;

@@ -34,7 +34,7 @@ import { ownCluster } from './membership/controller-context.ts';
 import type { ControllerContext } from './membership/controller-context.ts';
 import type { StatusState } from './status/status-state.ts';
 
-/** Hands what happens to the component that it is meant for; what that wants of others waits in the port. */
+/** Dispatches an input to its component. Requests to other components are queued in `port`. */
 export function handleInput(
   state: ControllerState,
   input: ControllerInput,
@@ -77,7 +77,7 @@ function onMessage(
     case 'vote-response':
     case 'snapshot':
     case 'timeout-now':
-      // A blank node has no part in any cluster: what comes before it is bound was sent too early.
+      // An uninitialized node ignores Raft messages: they were sent before its join completed.
       return state.cluster === 0 ? state : stepRaft(state, { kind: 'receive', from, message }, now, port);
     case 'sync-request':
       return withStatus(state, onSyncRequest(state.status, from, message, statusContext(state, now), port));
@@ -86,7 +86,7 @@ function onMessage(
   }
 }
 
-/** Where the dead are evicted, a leader takes note of everything that it hears of a member. */
+/** With eviction enabled, a leader records every message from a member as a contact. */
 function noteSighting(
   state: ControllerState,
   from: NodeId,
@@ -129,7 +129,7 @@ function onTimer(state: ControllerState, timer: number, now: Micros, port: Port)
   }
 }
 
-/** The parts of the membership, in the order of their timers. */
+/** The membership components, in the order of their timers. */
 const PARTS: readonly MembershipTimer[] = [
   'discovery',
   'founding',
@@ -182,7 +182,7 @@ function onRequest(
   }
 }
 
-/** Does what the components want of each other, until they want nothing more. */
+/** Runs the requests between components that are queued in `port`, until none is left. */
 export function runComponentRequests(state: ControllerState, now: Micros, port: Port): ControllerState {
   let next = state;
   for (;;) {
@@ -223,7 +223,7 @@ export function runComponentRequests(state: ControllerState, now: Micros, port: 
   }
 }
 
-/** Tells of what has changed in the cluster, as it is seen from here. */
+/** Updates the cluster view and emits a cluster event for each change. */
 function reportViewChanges(state: ControllerState, now: Micros, port: Port): ControllerState {
   const { view, events } = viewMoved(state, now);
   for (const event of events) port.clusterEvent(event);
@@ -231,21 +231,21 @@ function reportViewChanges(state: ControllerState, now: Micros, port: Port): Con
   return makeController({ fixed, raft, status, leaderless, membership, cluster, saved, settled, view });
 }
 
-/** A step of Raft, and what follows from it for the other components. */
+/** Runs a step of Raft and propagates its result to the other components. */
 function stepRaft(
   state: ControllerState,
   input: RaftInput<Replicated>,
   now: Micros,
   port: Port,
 ): ControllerState {
-  // What tells that a configuration is committed, or lets it be inferred, goes out after it is kept; so does all the rest.
+  // Messages may reveal that a configuration is committed, so all are held until that fact is persisted.
   if (mayCommitConfiguration(state.raft, input)) port.hold();
   const next = afterRaftStep(state, state.fixed.process.step(state.raft, input, now, port), now, port);
   port.release();
   return next;
 }
 
-/** Raft's state has changed: each component looks at what concerns it. */
+/** Propagates a change of Raft's state to the other components. */
 function afterRaftStep(
   state: ControllerState,
   raft: RaftState<Replicated>,
@@ -282,7 +282,7 @@ function afterRaftStep(
   if (isSeen(before, raft)) {
     port.moved = true;
     const { index } = committedConfiguration(raft);
-    // What the snapshot holds is known to be committed without being kept besides.
+    // A configuration in the snapshot is known to be committed without a separate record.
     if (index > port.settled && index > raft.durable.snapshot.index) port.saveSettled(index);
   }
   const moved = makeController({
@@ -300,27 +300,27 @@ function afterRaftStep(
   return withMembership(moved, onRaftChanged(membership, before, controller, port), controller, port);
 }
 
-/** Whether this input may make a configuration known to be committed. */
+/** Whether this input may advance the commit index past a configuration entry. */
 function mayCommitConfiguration(raft: RaftState<Replicated>, input: RaftInput<Replicated>): boolean {
   if (raft.configuration.index > raft.commit) return true;
   if (input.kind !== 'receive' || input.message.kind !== 'append') return false;
   return input.message.entries.some((entry) => entry.kind === 'configuration');
 }
 
-/** The members in force are others, or it has been settled that they are. */
+/** Whether the latest configuration has changed or has just been committed. */
 function isReconfigured(before: RaftState<Replicated>, after: RaftState<Replicated>): boolean {
   if (before.configuration.members !== after.configuration.members) return true;
   return before.configuration.index > before.commit && before.configuration.index <= after.commit;
 }
 
-/** Something that the view of the cluster shows is another. */
+/** Whether Raft's state has changed in a way that affects the cluster view. */
 function isSeen(before: RaftState<Replicated>, after: RaftState<Replicated>): boolean {
   return (
     before.leader !== after.leader ||
     before.role.kind !== after.role.kind ||
     before.durable.term !== after.durable.term ||
     isReconfigured(before, after) ||
-    // Behind a configuration that is not committed yet, earlier ones may be.
+    // Earlier configurations may commit while the latest is still uncommitted.
     (after.commit !== before.commit && after.configuration.index > after.commit)
   );
 }
@@ -330,18 +330,18 @@ export function isInitialised(raft: RaftState<Replicated>): boolean {
   return raft.configuration.members.length > 0 && !raft.durable.removed;
 }
 
-/** What the status keeping looks at. */
+/** The context of the status component. */
 function statusContext(state: ControllerState, now: Micros): StatusContext {
   return { raft: state.raft, settled: state.settled, settings: state.fixed.settings, now };
 }
 
-/** What the parts of the membership look at. */
+/** The context of the membership components. */
 function controllerContext(state: ControllerState, now: Micros): ControllerContext {
   const { fixed, raft, status } = state;
   return { settings: fixed.settings, raft, status, startIncarnation: fixed.startIncarnation, now };
 }
 
-/** The controller with another status keeping. */
+/** Replaces the status component's state. */
 function withStatus(state: ControllerState, status: StatusState): ControllerState {
   if (status === state.status) return state;
   const { fixed, raft, leaderless, membership, cluster, saved, settled, view } = state;
@@ -349,8 +349,8 @@ function withStatus(state: ControllerState, status: StatusState): ControllerStat
 }
 
 /**
- * The controller with another membership, whose parts learn what concerns them; with what was saved meanwhile, and the cluster
- * that follows from it.
+ * Replaces the membership state, runs the notifications queued between its components, and updates the saved state
+ * and the cluster id.
  */
 function withMembership(
   state: ControllerState,

@@ -2,16 +2,16 @@ import { committedConfiguration, configurationAt } from '../raft/index.ts';
 import type { Configuration, LogIndex, Member, RaftState } from '../raft/index.ts';
 import type { Replicated } from './replicated/replicated.ts';
 
-/** What a controller knows of configurations: Raft's state, and what was kept besides. */
+/** A controller's sources of configurations: Raft's state, and the persisted index of a committed one. */
 export interface Known {
   readonly raft: RaftState<Replicated>;
-  /** The highest index of a configuration that is kept as committed. */
+  /** The highest configuration index persisted as committed. */
   readonly settled: LogIndex;
 }
 
 /**
- * The latest configuration of which it is known here, or was before a restart, that it is committed. Raft alone would fall
- * back to the oldest one in its log after a restart, until a leader tells it the commit index (OpenZiti #3501, #2683).
+ * The latest configuration known to be committed, now or before a restart. After a restart Raft alone would fall back
+ * to the oldest one in its log, until a leader sends the commit index (OpenZiti #3501, #2683).
  */
 export function knownConfiguration({ raft, settled }: Known): Configuration {
   const committed = committedConfiguration(raft);

@@ -13,10 +13,10 @@ import type { DiscoveryNote } from './discovery/index.ts';
 import type { GossipNote } from './gossip/index.ts';
 import type { LeaderlessEpisode } from './leaderless/leaderless.ts';
 
-/** What controllers send each other. */
+/** A message between controllers. */
 export type ControllerMessage = RaftMessage<Replicated> | StatusMessage | MembershipMessage;
 
-/** What clients, balancers and operators ask of a controller. */
+/** A request from a client, load balancer or operator. */
 export type ControllerRequest =
   | RaftRequest<Replicated>
   | ConnectRequest
@@ -25,10 +25,10 @@ export type ControllerRequest =
   | MembersRequest
   | MembershipRequest;
 
-/** What operators are answered. */
+/** A response to an operator's membership request. */
 export type MembershipResponse = FoundingResponse | JoinResponse | OperateResponse;
 
-/** What a controller answers. */
+/** A controller's response. */
 export type ControllerResponse =
   | RaftResponse<Replicated>
   | ConnectResponse
@@ -37,7 +37,7 @@ export type ControllerResponse =
   | MembersResponse
   | MembershipResponse;
 
-/** `list controllers`, answered by any controller from what it knows. */
+/** `list controllers`, served by any controller from its local state. */
 interface ListRequest {
   readonly kind: 'list-controllers';
   readonly tag: number;
@@ -50,42 +50,45 @@ interface ListResponse {
   readonly controllers: readonly ListedController[];
 }
 
-/** One line of `list controllers`: OpenZiti's, with both records beside what is believed (requirement S1.1). */
+/**
+ * One row of `list controllers`: OpenZiti's fields, with both status records beside the effective status (requirement
+ * S1.1).
+ */
 export interface ListedController {
   readonly id: NodeId;
   readonly isPreferredLeader: boolean;
   readonly isVoter: boolean;
   readonly isLeader: boolean;
   readonly isSelf: boolean;
-  /** What this controller believes now. */
+  /** The effective status at this controller. */
   readonly online: boolean;
-  /** `LocalState`: what it sees itself. */
+  /** `LocalState`: this controller's own observation. */
   readonly local: boolean;
-  /** `ClusterState`: what the cluster has agreed on. */
+  /** `ClusterState`: the replicated record. */
   readonly cluster: boolean;
 }
 
-/** What happens to a controller. */
+/** Input event of a controller. */
 export type ControllerInput = Input<ControllerMessage, ControllerRequest>;
 
-/** What is observed about membership. */
+/** Events that the membership components log. */
 export type MembershipNote =
   | DiscoveryNote
   | FoundingNote
   | GossipNote
   | JoinNote
   | OperateNote
-  /** At the leader: a member that was silent for so long is being removed (requirement S0.4). */
+  /** At the leader: a member that was silent for `silentFor` is being removed (requirement S0.4). */
   | {
       readonly kind: 'evicted';
       readonly node: NodeId;
       readonly incarnation: number;
       readonly silentFor: Micros;
     }
-  /** At the leader: it hands over to a controller that is preferred. */
+  /** At the leader: leadership is being transferred to a preferred controller. */
   | { readonly kind: 'preferred-handover'; readonly to: NodeId };
 
-/** What a controller observes about itself. */
+/** Events that a controller logs. */
 export type ControllerNote =
   | RaftNote
   | MembershipNote
@@ -95,5 +98,5 @@ export type ControllerNote =
   | { readonly kind: 'audit'; readonly audit: StatusAudit }
   | { readonly kind: 'leaderless'; readonly level: 'warning' | 'critical'; readonly timeSinceLeader: Micros }
   | { readonly kind: 'leaderless-ended'; readonly episode: LeaderlessEpisode }
-  /** Something of the cluster, as this controller sees it, is another (requirement S0.6). */
+  /** This controller's view of the cluster has changed (requirement S0.6). */
   | { readonly kind: 'cluster-event'; readonly event: ClusterEvent };

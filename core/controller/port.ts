@@ -44,7 +44,7 @@ import {
   REPAIR,
 } from './timers.ts';
 
-/** Where a controller says what it wants done. */
+/** The outbox for a controller's effects. */
 export type ControllerOutbox = Outbox<
   ControllerMessage,
   ControllerDurable,
@@ -52,26 +52,26 @@ export type ControllerOutbox = Outbox<
   ControllerNote
 >;
 
-/** Which part of the membership asks something of Raft. */
+/** The membership component that makes a request to Raft. */
 export type Asker = 'joining' | 'operating' | 'eviction' | 'preference';
 
-/** What it asks, and what the answer comes back with. */
+/** A component's request to Raft, with the id that routes the response. */
 export interface Asked {
   readonly id: number;
   readonly body: Extract<RaftRequest<Replicated>, { readonly kind: 'change' | 'transfer' }>;
 }
 
-/** Raft's answer to that. */
+/** Raft's response to a component's request. */
 export interface Answered {
   readonly asker: Asker;
   readonly token: number;
   readonly answer: RaftAnswer;
 }
 
-/** This node's own request to be joined: no client waits for its answer. */
+/** Request id of this node's own join request: no client waits for the response. */
 export const OWN_JOIN = -1;
 
-/** A controller's requests to its own Raft have ids above those of all other requests, one for each asker. */
+/** Base of the ids of a controller's requests to its own Raft, one per component, above all other request ids. */
 const INTERNAL = 2 ** 52;
 const ASKERS: readonly Asker[] = ['joining', 'operating', 'eviction', 'preference'];
 
@@ -81,8 +81,8 @@ export function isInternal(request: number): boolean {
 }
 
 /**
- * The outboxes of all components in one, for one step: effects go through it to the controller's own, in their order; what
- * one component wants of another waits until the first has done.
+ * The outbox of all components for one step. Effects pass through to the controller's outbox in order; requests
+ * between components are queued here until the current component has returned.
  */
 export class Port
   implements
@@ -97,32 +97,35 @@ export class Port
     EvictionOutbox,
     PreferredOutbox
 {
-  /** Commands for the log. */
+  /**
+   * Commands to propose to Raft. `asks` and `answers` queue the components' other requests to Raft, and its
+   * responses.
+   */
   proposals: Replicated['Command'][] | null = null;
   asks: Asked[] | null = null;
   answers: Answered[] | null = null;
-  /** Raft was started anew, with another disk. */
+  /** Raft's new state, if it was restarted with another disk. */
   restarted: RaftState<Replicated> | null = null;
-  /** A leaderless episode has reached a level at which the others are looked for. */
+  /** Discovery must restart: a leaderless episode has reached a threshold. */
   repairs = false;
-  /** Something that the view of the cluster shows may be another. */
+  /** The cluster view may have changed and must be recomputed. */
   moved = false;
-  /** What a controller sees of its peers has changed: a preferred one may be fit to lead, or not any more. */
+  /** A peer went online or offline: the preferred-leader check must run again. */
   turned = false;
-  /** The disk says from now on that this member has voted, or may. */
+  /** The `voted` flag of the join state was persisted in this step. */
   voted = false;
-  /** Nodes of the deployment that have said that they are there. */
+  /** Nodes that discovery has contacted, to pass on to bootstrap and gossip. */
   contacts: Contact[] | null = null;
   /** A node through which a cluster can be joined; -1 for none. */
   through = -1;
-  /** The own request to be joined was answered. */
+  /** This node's own join request has completed. */
   answered = false;
-  /** This node belongs to its cluster no longer, and is blank again. */
+  /** This node has left its cluster and is uninitialized again. */
   unbound = false;
-  /** Equal to what was saved last. */
+  /** The membership state as last persisted. `settled` is the highest configuration index persisted as committed. */
   saved: MembershipDurable;
   settled: LogIndex;
-  /** What is sent after all that is saved in this step: set while a configuration may come to be kept. */
+  /** Messages held back until after this step's saves; non-null while a configuration may become committed. */
   private held: { readonly to: NodeId; readonly message: ControllerMessage }[] | null = null;
   private disk: Durable<Replicated>;
   private readonly fixed: ControllerFixed;
@@ -153,7 +156,10 @@ export class Port
     else this.held.push({ to, message });
   }
 
-  /** Raft's image goes to the disk with everything else that is kept, and says so if it makes a voter of a joiner. */
+  /**
+   * Persists Raft's state with the rest, and sets the join state's `voted` flag if a joined node votes or becomes a
+   * voter.
+   */
   save(durable: Durable<Replicated>): void {
     if (this.held !== null) {
       this.release();
@@ -175,12 +181,12 @@ export class Port
     return hasVoter(configurationAt(log, snapshot, log.baseIndex + log.length), this.self, incarnation);
   }
 
-  /** From here on nothing is sent before {@link release}, unless a save of Raft's own comes after it. */
+  /** Holds messages back until {@link release}, or until Raft's next save. */
   hold(): void {
     this.held = [];
   }
 
-  /** Sends what was held back. */
+  /** Sends the held messages. */
   release(): void {
     const { held } = this;
     this.held = null;
@@ -191,7 +197,7 @@ export class Port
     this.out.save({ raft: this.disk, membership: this.saved, settled: this.settled });
   }
 
-  /** Saves that the configuration at an index is committed, before any message or answer shows it. */
+  /** Persists that the configuration at `index` is committed, before any message or response reveals it. */
   saveSettled(index: LogIndex): void {
     this.settled = index;
     this.write();
@@ -208,7 +214,7 @@ export class Port
   }
 
   found({ founders }: Charter): void {
-    // Said again after every start: the disk tells whether it was done.
+    // Called again after every start: the disk shows whether it is already initialized.
     if (this.disk.snapshot.index > 0 || this.disk.removed) return;
     const members = founders.map(({ node, incarnation }) => {
       return { id: node, incarnation, suffrage: 'voter' as const };
@@ -241,10 +247,10 @@ export class Port
     this.restartRaft(slice.incarnation, slice);
   }
 
-  /** Starts Raft with a blank disk of this incarnation, saved with the slice in one image. */
+  /** Restarts Raft on an empty state of this incarnation, persisted atomically with the join state. */
   private restartRaft(incarnation: number, slice: JoinSlice): void {
     this.saved = { founding: this.saved.founding, joining: slice };
-    // Of the disk that is given up, nothing is known any more.
+    // The committed index belonged to the discarded Raft state.
     this.settled = 0;
     this.restarted = this.fixed.process.start(this.self, { kind: 'blank' }, incarnation, this.now, this);
   }

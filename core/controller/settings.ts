@@ -6,10 +6,10 @@ import type { GossipSettings } from './gossip/index.ts';
 import type { JoinSettings } from './joining/index.ts';
 import type { OperateSettings, PreferredSettings } from './operating/index.ts';
 
-/** How joins are timed. */
+/** Timeouts and intervals of joins. */
 export type JoinTimes = Omit<JoinSettings, 'parseAddress'>;
 
-/** Everything that a controller's YAML settles. Durations are microseconds of the own clock. */
+/** A controller's settings, as in its YAML. Durations are microseconds of local time. */
 export interface ControllerSettings {
   readonly raft: RaftOptions;
   readonly heartbeat: HeartbeatSettings;
@@ -21,23 +21,23 @@ export interface ControllerSettings {
   /** Where to look for the cluster; never its members (requirement S0.1). */
   readonly discovery: DiscoverySettings;
   readonly gossip: GossipSettings;
-  /** As what this controller joins a cluster that it finds of its own accord. */
+  /** The role in which this controller automatically joins a cluster that it discovers. */
   readonly joinAs: 'voter' | 'learner';
   readonly join: JoinTimes;
   readonly operate: OperateSettings;
   readonly eviction: EvictionSettings;
-  /** Whether this controller is to lead rather than those that are not preferred (OpenZiti's `preferredLeader`). */
+  /** Whether this controller should lead in preference to others (OpenZiti's `preferredLeader`). */
   readonly preferredLeader: boolean;
   readonly preference: PreferredSettings;
-  /** What `list controllers` and the health checks call this build. */
+  /** The version that this controller reports. */
   readonly version: string;
 }
 
-/** How controllers watch each other (requirement S1.3). */
+/** Settings of the heartbeat failure detector (requirement S1.3). */
 export interface HeartbeatSettings {
-  /** Between two heartbeats to one peer. */
+  /** Interval between heartbeats to a peer. */
   readonly interval: Micros;
-  /** A peer is offline when nothing proves that it was there within this time, and what the delay adds (default 2 s). */
+  /** A peer is offline after this time without proof of liveness, plus the dynamic adjustment (default 2 s). */
   readonly baseTimeout: Micros;
   /** Whether twice the moving average of the observed one-way delay is added to `baseTimeout`. */
   readonly dynamicAdjustment: boolean;
@@ -49,6 +49,6 @@ export interface LeaderlessSettings {
   readonly warnAfter: Micros;
   /** Later than `warnAfter`. */
   readonly criticalAfter: Micros;
-  /** How long a leader must have been known without a break to end an episode; default one election timeout. */
+  /** How long a leader must be known continuously to end a leaderless episode; default one election timeout. */
   readonly settledAfter: Micros;
 }

@@ -6,43 +6,43 @@ import type { ControllerSettings } from './settings.ts';
 import type { StatusState } from './status/status-state.ts';
 import type { ClusterView } from './viewing/index.ts';
 
-/** Everything one controller knows: a component each, none of which knows of the others. */
+/** A controller's state: one field per component; the components do not depend on each other. */
 export interface ControllerState {
   readonly fixed: ControllerFixed;
   readonly raft: RaftState<Replicated>;
   readonly status: StatusState;
   readonly leaderless: LeaderlessState;
   readonly membership: MembershipState;
-  /** The cluster that this node belongs to; 0 for a blank node. */
+  /** This node's cluster id; 0 for a blank (uninitialized) node. */
   readonly cluster: number;
-  /** What was saved last, beside Raft's. */
+  /** The membership state as last persisted. */
   readonly saved: MembershipDurable;
-  /** As it was saved last, see {@link ControllerDurable}. */
+  /** The highest configuration index persisted as committed; see {@link ControllerDurable}. */
   readonly settled: LogIndex;
-  /** The cluster as of the last cluster event; null before the first step is over. */
+  /** The cluster view as of the last cluster event; null until the first step completes. */
   readonly view: ClusterView | null;
 }
 
-/** What never changes while it runs. */
+/** The part of the state that is constant while the process runs. */
 export interface ControllerFixed {
   readonly settings: ControllerSettings;
   readonly process: RaftProcess<Replicated>;
-  /** Of this very start. */
+  /** The incarnation of this process start. */
   readonly startIncarnation: number;
 }
 
-/** What a controller keeps across crashes; saved whole and atomically. */
+/** A controller's persistent state, saved whole and atomically. */
 export interface ControllerDurable {
   readonly raft: Durable<Replicated>;
   readonly membership: MembershipDurable;
   /**
-   * The highest index of a configuration that was known to be committed; 0 for none beside the snapshot's. Raft forgets its
-   * commit index in a crash, as it may; an operator who has seen members must not see older ones after that.
+   * The highest index of a configuration known to be committed; 0 for none besides the snapshot's. Raft's commit
+   * index is volatile, but an operator must not see an older member list after a crash.
    */
   readonly settled: LogIndex;
 }
 
-/** A state, field by field. */
+/** Builds a state, always with the same object shape. */
 export function makeController({
   fixed,
   raft,

@@ -3,14 +3,14 @@ const RAFT_TIMERS = 4;
 
 /** The next heartbeats. */
 export const BEAT = RAFT_TIMERS;
-/** A peer may have gone unproven for too long. */
+/** A peer's liveness timeout may have expired. */
 export const EXPIRY = RAFT_TIMERS + 1;
 /** The periodic repair task. */
 export const REPAIR = RAFT_TIMERS + 2;
-/** A leaderless episode has reached a threshold, or a leader has stayed for long enough. */
+/** A leaderless episode has reached a threshold, or a leader has become stable. */
 export const LEADERLESS = RAFT_TIMERS + 3;
 
-/** The parts of the membership, each with its own. */
+/** One timer for each membership component. */
 export const DISCOVERY = RAFT_TIMERS + 4;
 export const FOUNDING = RAFT_TIMERS + 5;
 export const GOSSIP = RAFT_TIMERS + 6;
@@ -19,7 +19,7 @@ export const OPERATING = RAFT_TIMERS + 8;
 export const EVICTION = RAFT_TIMERS + 9;
 export const PREFERENCE = RAFT_TIMERS + 10;
 
-/** Their names. */
+/** The names of these timers, in order. */
 export const CONTROLLER_TIMERS: readonly string[] = [
   'beat',
   'expiry',

@@ -1,93 +1,102 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 
-/** How long the asked node tries, and how often. Microseconds of the own clock. */
+/** Timeout and retry interval for forwarding a request to the leader, in microseconds of local time. */
 export interface AskingSettings {
-  /** It answers within this time, leader or no leader (requirement S2.7). */
+  /** The node responds within this time, with or without a leader (requirement S2.7). */
   readonly timeout: Micros;
   /** Between two attempts to reach the leader. */
   readonly retryInterval: Micros;
 }
 
-/** What the asked side must know of the rest of the node. */
+/** The node state that request forwarding reads. */
 export interface AskingContext {
   readonly now: Micros;
-  /** Of this very start: numbers that were never given before come from it. */
+  /** The incarnation of this process start: makes request ids unique across restarts. */
   readonly startIncarnation: number;
-  /** The cluster that it belongs to; 0 for none. */
+  /** This node's cluster id; 0 for none. */
   readonly cluster: number;
-  /** The leader of that which it knows of, itself perhaps; -1 for none. */
+  /** The known leader of that cluster, possibly this node; -1 for none. */
   readonly leader: NodeId;
-  /** The own Raft term: that of `leader`, if there is one. */
+  /** This node's current term, which is that of `leader` if there is one. */
   readonly term: number;
-  /** The nodes to ask for a leader while it knows none: what discovery and gossip found. */
+  /** Nodes from discovery and gossip, to query for the leader while none is known. */
   readonly contacts: readonly NodeId[];
-  /** Whether this node belongs to a cluster and does not know of its removal: its configuration follows the cluster's. */
+  /** Whether this node is a member and knows of no removal, so that its configuration follows the cluster's. */
   readonly isMember: boolean;
-  /** Index of the configuration that it knows to be committed. */
+  /** Index of the latest configuration known to be committed. */
   readonly committedIndex: number;
 }
 
-/** One request that waits for its answer. */
+/** A client request that is being forwarded to the leader and has no response yet. */
 interface Pending<Question> {
-  /** The request to answer, and its tag. */
+  /** The id and tag of the client's request. */
   readonly request: number;
   readonly tag: number;
-  /** Names the question among all that were ever asked; it travels with every repetition. */
+  /** Unique id of the forwarded request; the same in every retry. */
   readonly ask: number;
   readonly question: Question;
-  /** Own clock. */
+  /** Local time. */
   readonly deadline: Micros;
   readonly retryAt: Micros;
-  /** How often it was sent to a contact: they take turns. */
+  /** Number of sends to contacts; selects the next contact, round-robin. */
   readonly turn: number;
-  /** The leader that a contact named, its term, and its cluster; -1, -1 and 0 while none did. */
+  /** Leader, term and cluster id from the last redirect; -1, -1 and 0 for none. */
   readonly hintedLeader: NodeId;
   readonly hintedTerm: number;
   readonly hintedCluster: number;
-  /** The cluster whose leaders are asked; 0 before the first. This node may join another meanwhile. */
+  /**
+   * The cluster whose leaders receive the request; 0 before the first send to one. This node may join another cluster
+   * meanwhile.
+   */
   readonly cluster: number;
-  /** The highest term whose leader was asked; -1 before that. Refusals of earlier leaders no longer count. */
+  /** The highest term whose leader was sent the request; -1 for none. Refusals from earlier terms are ignored. */
   readonly askedTerm: number;
-  /** The first leader that was asked; -1 before that. */
+  /** The first leader that was sent the request; -1 for none. */
   readonly firstLeader: NodeId;
   /** That leader's term; -1 before. */
   readonly firstTerm: number;
-  /** It has succeeded at this configuration, which this node must have before it says so; -1 while it has not. */
+  /**
+   * Index of the configuration at which the request succeeded; -1 until then. This node responds only once it has
+   * that configuration.
+   */
   readonly succeededAt: number;
-  /** It was so already: nothing has changed. */
+  /** The request was a no-op: the desired state already held. */
   readonly unchanged: boolean;
 }
 
-/** The requests that wait for their answers. */
+/** The pending forwarded requests of a node. */
 export interface Asked<Question> {
-  /** Numbers the questions of this start. */
+  /** Number of requests since this process started. */
   readonly count: number;
   readonly pending: readonly Pending<Question>[];
 }
 
-/** A question on its way: to the leader of `term`, or with term -1 to a node that may know the leader. */
+/** A request to send: to the leader of `term`, or with term -1 to a node that may know the leader. */
 interface Dispatch<Question> {
   readonly to: NodeId;
   readonly ask: number;
   readonly term: number;
-  /** The leader's cluster; 0 for a contact. */
+  /** The leader's cluster id; 0 for a contact. */
   readonly cluster: number;
-  /** The leader that was asked first, which may be `to` itself; -1 while none was. */
+  /** The first leader that was sent the request, possibly `to`; -1 for none. */
   readonly firstLeader: NodeId;
   readonly question: Question;
 }
 
-/** Most requests that wait at one node. */
+/** Max pending requests per node. */
 export const MAX_PENDING = 16;
 
-/** Nothing is asked. */
+/** No pending requests. */
 export const NOTHING_ASKED = { count: 0, pending: [] } as const;
 
-/** Room for the numbers of 8,192 questions of one start above the 2^40 incarnations; an older number's question is long over. */
+/**
+ * Request ids are `incarnation + n * STRIDE`, with incarnations below 2^40. `n` wraps at 8,192, long after its
+ * previous request has completed.
+ */
 const STRIDE = 2 ** 40;
 const STRIDES = 2 ** 13;
 
-/** Takes a request; null when too many wait already. */
+/** Adds a pending request; null if too many are pending. */
 export function withRequest<Question>(
   asked: Asked<Question>,
   request: number,
@@ -118,7 +127,7 @@ export function withRequest<Question>(
   return { count: asked.count + 1, pending: [...asked.pending, pending] };
 }
 
-/** Every question that is due to be sent now, and whom to; after that, each is due again one interval later. */
+/** Returns the requests to send now, with their destinations, and schedules each for a retry one interval later. */
 export function dispatched<Question>(
   asked: Asked<Question>,
   settings: AskingSettings,
@@ -145,12 +154,13 @@ function destination<Question>(
 ): Dispatch<Question> | null {
   const { ask, question, turn, hintedLeader, hintedTerm, hintedCluster } = pending;
   const isHinted = hintedLeader >= 0 && isFor(pending, hintedCluster, hintedTerm);
-  // A later leader than the own one is believed: to ask that again would bring the same hint, and so on without an end.
+  // A redirect to a later term wins over the known leader, which would return the same redirect forever.
   const isLater = isHinted && hintedCluster === context.cluster && hintedTerm > context.term;
   if (!isLater && context.leader >= 0 && isFor(pending, context.cluster, context.term)) {
     return toLeader(pending, context.leader, context.term, context.cluster);
   }
-  // A hint is used once: the next attempt asks again who leads, so that a lost leader is not asked for ever.
+  // A redirect is used once: the next attempt looks up the leader again, so that a lost leader is not retried
+  // forever.
   if (isHinted) return toLeader(pending, hintedLeader, hintedTerm, hintedCluster);
   const contact = context.contacts[turn % Math.max(1, context.contacts.length)];
   return contact === undefined ? null : { to: contact, ask, term: -1, cluster: 0, firstLeader: -1, question };
@@ -165,12 +175,15 @@ function toLeader<Question>(
   return { to: leader, ask, term, cluster, firstLeader: firstLeader < 0 ? leader : firstLeader, question };
 }
 
-/** Whether this is a leader to be asked: of the cluster that was asked first, and no earlier one. */
+/**
+ * Whether a leader may receive the request: same cluster as the first one, and no earlier term than any already
+ * tried.
+ */
 function isFor<Question>(pending: Pending<Question>, cluster: number, term: number): boolean {
   return (pending.cluster === 0 || pending.cluster === cluster) && term >= pending.askedTerm;
 }
 
-/** Field by field: without a leader, every request comes here twice a second, and a spread takes several times as long. */
+/** Records a send attempt: schedules the retry, clears the redirect and notes the leader that was tried. */
 function sent<Question>(
   pending: Pending<Question>,
   dispatch: Dispatch<Question> | null,
@@ -191,7 +204,7 @@ function sent<Question>(
   };
 }
 
-/** What a node that is not the leader that was meant answers: whom it knows as leader. */
+/** Response of a node that is not the addressed leader: the leader that it knows. */
 export interface Redirect {
   readonly ask: number;
   readonly leader: NodeId;
@@ -199,7 +212,7 @@ export interface Redirect {
   readonly cluster: number;
 }
 
-/** The answer to a question that is for another leader. */
+/** Builds the redirect for a request addressed to another leader. */
 export function redirect<Kind extends string>(
   kind: Kind,
   ask: number,
@@ -208,7 +221,7 @@ export function redirect<Kind extends string>(
   return { kind, ask, leader, term, cluster };
 }
 
-/** A node has named the leader: the question is due at once, if that leader is a later one or was not asked yet. */
+/** Handles a redirect: the request is resent at once if the leader's term is later than any tried. */
 export function redirected<Question>(
   asked: Asked<Question>,
   { ask, leader, term, cluster }: Redirect,
@@ -218,7 +231,8 @@ export function redirected<Question>(
     if (leader < 0 || !isFor(each, cluster, term) || each.succeededAt >= 0) return each;
     return {
       ...each,
-      // A leader that was asked already is asked again in its turn only, or two that disagree would keep this node busy.
+      // A leader that was already tried waits for the retry interval, or two nodes that redirect to each other would
+      // cause a busy loop.
       retryAt: term > each.askedTerm ? now : each.retryAt,
       hintedLeader: leader,
       hintedTerm: term,
@@ -227,7 +241,7 @@ export function redirected<Question>(
   });
 }
 
-/** A leader says that it is done, at this configuration. */
+/** Records that a leader reported success at configuration `index`. */
 export function succeeded<Question>(
   asked: Asked<Question>,
   ask: number,
@@ -251,7 +265,10 @@ function altered<Question>(
   return { count: asked.count, pending };
 }
 
-/** The request that a refusal by the leader of `term` answers; undefined if it is answered, or a later leader was asked. */
+/**
+ * The pending request that a refusal from the leader of `term` applies to; undefined if it has completed or was sent
+ * to a later leader.
+ */
 export function refusedBy<Question>(
   asked: Asked<Question>,
   ask: number,
@@ -260,20 +277,22 @@ export function refusedBy<Question>(
   return asked.pending.find((each) => each.ask === ask && each.askedTerm === term && each.succeededAt < 0);
 }
 
-/** Without the request, which has been answered. */
+/** Removes a completed request. */
 export function without<Question>(asked: Asked<Question>, ask: number): Asked<Question> {
   return { count: asked.count, pending: asked.pending.filter((each) => each.ask !== ask) };
 }
 
-/** Whether this node may say that it succeeded: what it acknowledges, it shows (OpenZiti #2221). */
+/** Whether success may be reported: this node's own configuration must already show the change (OpenZiti #2221). */
 function isVisible<Question>(pending: Pending<Question>, context: AskingContext): boolean {
   if (pending.succeededAt < 0) return false;
-  // A node of another cluster shows nothing of this one.
+  // A node outside that cluster never receives its configuration, so it does not wait.
   if (!context.isMember || context.cluster !== pending.cluster) return true;
   return context.committedIndex >= pending.succeededAt;
 }
 
-/** Answers what is visible here by now, and what has waited for too long: that is not `done`. */
+/**
+ * Calls `answer` for each request whose success is visible locally (`isDone`) or that has timed out, and removes it.
+ */
 export function answered<Question>(
   asked: Asked<Question>,
   context: AskingContext,
@@ -289,7 +308,7 @@ export function answered<Question>(
   return left;
 }
 
-/** Why a request is refused that has waited for too long, and what was found. */
+/** Error code and detail for a request that timed out. */
 export function tooLate<Question>({
   askedTerm,
 }: Pending<Question>): readonly [code: 'NO_LEADER' | 'TIMEOUT', found: string] {
@@ -298,7 +317,7 @@ export function tooLate<Question>({
     : ['TIMEOUT', 'the leader has not answered in time'];
 }
 
-/** Own clock when something is due next; `Infinity` for never. */
+/** Local time of the next retry or timeout; `Infinity` for none. */
 export function askedDue<Question>(asked: Asked<Question>): Micros {
   let due = Infinity;
   for (const each of asked.pending) {
@@ -307,21 +326,21 @@ export function askedDue<Question>(asked: Asked<Question>): Micros {
   return due;
 }
 
-/** Who asked, and what it calls its question. */
+/** The node that forwarded a request, and its id for that request. */
 export interface Asker {
   readonly from: NodeId;
   readonly ask: number;
 }
 
-/** An answer that a leader gave. */
+/** A response that a leader has sent. */
 interface Given<Answer> extends Asker {
   readonly answer: Answer;
 }
 
 /**
- * The last answers of a leader in its term, oldest first. A question that was repeated on its way, and arrives once more
- * after its answer, gets the same answer: it starts nothing again, which might undo what an operator did since. A question
- * of an earlier term is not taken at all, for it names the term of the leader that it was meant for.
+ * A leader's cache of recent responses in its term, oldest first. A duplicate request gets the cached response and is
+ * not run again, which might undo an operator's later change. Requests for an earlier term are not accepted at all:
+ * each carries the term of the leader it was addressed to.
  */
 export interface Answers<Answer> {
   readonly term: number;
@@ -330,10 +349,10 @@ export interface Answers<Answer> {
 
 const MAX_GIVEN = 64;
 
-/** Before the first term. */
+/** The empty response cache. */
 export const NO_ANSWERS = { term: -1, given: [] } as const;
 
-/** With one more answer, given in `term`. */
+/** Adds a response sent in `term` to the cache. */
 export function withAnswer<Answer>(
   answers: Answers<Answer>,
   term: number,
@@ -343,7 +362,7 @@ export function withAnswer<Answer>(
   return { term, given: [...before.slice(before.length < MAX_GIVEN ? 0 : 1), given] };
 }
 
-/** The answer that was given to this question in `term`. */
+/** The cached response to this request in `term`, if any. */
 export function answerTo<Answer>(
   answers: Answers<Answer>,
   term: number,

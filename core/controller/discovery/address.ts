@@ -7,7 +7,7 @@ export interface Address {
   readonly port: number;
 }
 
-/** What becomes of a text that should be an address: one, or what is wrong with it. */
+/** Result of parsing an address: the address, or the reason why it is malformed. */
 export type ParsedAddress =
   | { readonly kind: 'address'; readonly address: Address }
   | { readonly kind: 'malformed'; readonly reason: string };
@@ -18,9 +18,9 @@ const DECIMAL = /^(0|[1-9][0-9]*)$/;
 const PORT_MAX = 65_535;
 
 /**
- * Reads an address strictly: there is one spelling for each, so that two addresses are the same if and only if their
- * texts are. Hence no upper case, no leading zeros, no blanks, no final dot, and IPv6 in brackets as RFC 5952 writes it.
- * (OpenZiti #2922: whatever was taken for an address ended in the configuration.)
+ * Parses an address strictly: each has one spelling, so two addresses are equal if and only if their strings are.
+ * Hence no upper case, leading zeros, spaces or trailing dot, and IPv6 in brackets in RFC 5952 form. (OpenZiti #2922:
+ * unvalidated addresses ended up in the configuration.)
  */
 export function parseAddress(text: string): ParsedAddress {
   const first = text.indexOf(':');
@@ -43,7 +43,7 @@ export function parseAddress(text: string): ParsedAddress {
     : malformed(wrong);
 }
 
-/** The one text of an address. */
+/** The canonical string of an address. */
 export function addressText({ scheme, host, port }: Address): string {
   return `${scheme}:${host.includes(':') ? `[${host}]` : host}:${String(port)}`;
 }
@@ -63,7 +63,7 @@ function wrongWithHost(host: string): string | null {
   const labels = host.split('.');
   const strange = labels.find((label) => !LABEL.test(label));
   if (strange !== undefined) return `expected a host name in lower case, found the label '${strange}'`;
-  // A name that ends in a number is an IPv4 address or nothing (URL standard, "ends in a number").
+  // A host that ends in a number must be an IPv4 address (URL standard, "ends in a number").
   if (!/^[0-9]+$/.test(labels.at(-1) ?? '')) return null;
   const octets = labels.every((label) => DECIMAL.test(label) && label.length <= 3 && Number(label) <= 255);
   return labels.length === 4 && octets ? null : `expected four numbers from 0 to 255, found '${host}'`;
@@ -76,7 +76,7 @@ function wrongWithIpv6(host: string): string | null {
   return spelt === host ? null : `expected '${spelt}' for the IPv6 address '${host}'`;
 }
 
-/** The eight groups of an IPv6 address; null if it is none. Dotted and zoned forms are not addresses of controllers. */
+/** The eight groups of an IPv6 address; null if malformed. Dotted and zoned forms are not accepted. */
 function ipv6Groups(text: string): readonly number[] | null {
   const halves = text.split('::');
   if (halves.length > 2) return null;

@@ -1,38 +1,38 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { ContactRefusal } from './discovery-state.ts';
 
-/** A node of the deployment, as it has described itself. */
+/** A node of the deployment, as reported by the node itself. */
 export interface Contact {
   readonly node: NodeId;
   readonly address: string;
-  /** The one that its disk was given when it was blank. */
+  /** The incarnation of its disk, assigned when the disk was empty. */
   readonly incarnation: number;
-  /** The cluster that it belongs to; 0 for a blank node. */
+  /** The node's cluster id; 0 for a blank (uninitialized) node. */
   readonly cluster: number;
 }
 
-/** What a node says of itself to another. */
+/** The identity that a node sends in a hello or its response. */
 export interface Introduction {
   readonly deployment: string;
   readonly address: string;
-  /** That of its disk. */
+  /** The incarnation of the sender's disk. */
   readonly incarnation: number;
-  /** The cluster that it belongs to; 0 for a blank node. */
+  /** The sender's cluster id; 0 for a blank (uninitialized) node. */
   readonly cluster: number;
 }
 
-/** Introduces its sender, and asks for contacts. */
+/** Introduces the sender and requests the receiver's contacts. */
 export interface Hello extends Introduction {
   readonly kind: 'hello';
 }
 
-/** The answer, with the contacts that the answerer has: hints, to be believed when they have answered themselves. */
+/** Response to a hello. Its contacts are only hints, trusted once those nodes respond themselves. */
 export interface HelloAnswer extends Introduction {
   readonly kind: 'hello-answer';
   readonly contacts: readonly Hint[];
 }
 
-/** Asks a DNS resolver or a registry for the nodes of a deployment. */
+/** Queries a DNS resolver or a registry for the nodes of a deployment. */
 export interface Lookup {
   readonly kind: 'lookup';
   readonly deployment: string;
@@ -48,75 +48,72 @@ export interface Register {
   readonly address: string;
 }
 
-/** The answer of such a service, which may be stale, partial, empty or wrong. */
+/** Response to a lookup; may be stale, partial, empty or wrong. */
 export interface LookupAnswer {
   readonly kind: 'lookup-answer';
   readonly contacts: readonly Hint[];
 }
 
-/** Where a node of a deployment may be. */
+/** An unverified address of a node. */
 export interface Hint {
   readonly node: NodeId;
   readonly address: string;
   readonly deployment: string;
 }
 
-/** What nodes and services tell each other to find each other. */
+/** Discovery messages between nodes and lookup services. */
 export type DiscoveryMessage = Hello | HelloAnswer | Lookup | LookupAnswer | Register;
 
-/** All that a node's settings say of the cluster (requirement S0.1): where to look for it, never its members. */
+/** The only cluster settings of a node (requirement S0.1): where to look for the cluster, never its members. */
 export interface DiscoverySettings {
-  /** Nodes that carry another name are strangers, whatever is said of them. */
+  /** Nodes with another deployment name are rejected, whatever hints claim. */
   readonly deployment: string;
-  /** Asked first, and again for ever. */
+  /** Contacted first, and retried forever. */
   readonly seeds: readonly NodeId[];
-  /** DNS resolvers and registries: they name contacts, rightly or not. */
+  /** DNS resolvers and registries; their results are not trusted. */
   readonly services: readonly NodeId[];
-  /** How many nodes found a cluster together; 0 for a node that never founds one of its own accord. */
+  /** Number of nodes that bootstrap a cluster together; 0 disables automatic bootstrap. */
   readonly bootstrapExpect: number;
-  /**
-   * The back-off of everything that is tried again: no wait is shorter than `min`, nor longer than `max`, at least twice
-   * as long; they begin at `min` and grow.
-   */
+  /** Backoff for all retries: delays start at `min` and grow up to `max`, which is at least twice `min`. */
   readonly retry: { readonly min: Micros; readonly max: Micros };
 }
 
-/** What discovery reads of its controller. */
+/** The controller state that discovery reads. */
 export interface DiscoveryContext {
-  /** This node as it describes itself. */
+  /** This node's identity. */
   readonly self: Contact;
   readonly settings: DiscoverySettings;
 }
 
-/** What discovery wants done. */
+/** Effects of discovery. */
 export interface DiscoveryOutbox {
   send(to: NodeId, message: DiscoveryMessage): void;
-  /** Calls `discoveryDue` after a time from `[min, max]`, drawn at random, instead of whatever was asked for before. */
+  /** Sets the timer for `discoveryDue` to a random delay in `[min, max]`, replacing the previous one. */
   discoverAfter(min: Micros, max: Micros): void;
-  /** A node of the deployment has said that it is there. Said every time; the new state's contacts include it. */
+  /** Called for every valid hello or hello response; the new state's contacts include the sender. */
   contacted(contact: Contact): void;
-  /** This node is blank, and the contact belongs to a cluster: it should join that. Said every time. */
+  /** Called whenever this node is uninitialized and a contact belongs to a cluster, which this node should join. */
   joinThrough(contact: Contact): void;
   note(observation: DiscoveryNote): void;
 }
 
-/** What a node observes while it searches. */
+/** Events that discovery logs. */
 export type DiscoveryNote =
-  /** A node that is refused; reported again only for another reason. */
+  /** A node was rejected; logged again only if the reason changes. */
   | {
       readonly kind: 'contact-refused';
       readonly node: NodeId;
       readonly code: ContactRefusal;
       readonly message: string;
     }
-  /** A service, or another node, names contacts that cannot be right. */
+  /** A service or another node returned invalid hints. */
   | {
       readonly kind: 'hints-refused';
       readonly from: NodeId;
       readonly count: number;
       readonly message: string;
     }
-  /** Two clusters in one deployment: the one that was known, and that of the contact. */
+  /** Two clusters in one deployment: the known one and the contact's. */
   | {
       readonly kind: 'rival-cluster';
       readonly node: NodeId;

@@ -1,61 +1,61 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Contact, DiscoveryContext } from './discovery-port.ts';
 
-/** A node that may be there. */
+/** An entry in the table of discovered nodes. */
 export interface Known {
   readonly node: NodeId;
-  /** As it described itself, while it answers; null for a node that only others have named. */
+  /** The node's self-reported identity while it responds; null for a node known only from hints. */
   readonly contact: Contact | null;
-  /** How many times it has been asked since it last answered. */
+  /** Hellos sent to the node since its last response. */
   readonly missed: number;
-  /** Why its last introduction was not believed; null if it was, or if there was none. */
+  /** Why its last introduction was rejected; null if it was accepted, or there was none. */
   readonly refused: ContactRefusal | null;
 }
 
-/** Why a node is not believed to be one of the deployment. */
+/** Why a node's introduction is rejected. */
 export type ContactRefusal =
   | 'OTHER_DEPLOYMENT'
   | 'MALFORMED_ADDRESS'
   | 'MALFORMED_IDENTITY'
   | 'ADDRESS_TAKEN';
 
-/** Where a node is in its search for the others. Nothing of it outlives a crash: the seeds are in the settings. */
+/** State of peer discovery. Volatile: after a crash it restarts from the seeds in the settings. */
 export interface DiscoveryState {
-  /** Sorted by node; the seeds always among them. */
+  /** Sorted by node; always includes the seeds. */
   readonly known: readonly Known[];
-  /** How many times all have been asked since the search began. */
+  /** Rounds of hellos since the search began. */
   readonly sweeps: number;
-  /** The next wait. */
+  /** The next backoff delay. */
   readonly wait: Micros;
-  /** Whether a member searches, because it misses its leader; a blank node always does. */
+  /** Whether a member is searching because it has no leader. An uninitialized node always searches. */
   readonly repairing: boolean;
 }
 
-/** The nodes of the deployment that answer, by their own account, sorted by node. */
+/** The responding nodes of the deployment, as they report themselves, sorted by node. */
 export function contactsOf(state: DiscoveryState): readonly Contact[] {
   const contacts: Contact[] = [];
   for (const { contact } of state.known) if (contact !== null) contacts.push(contact);
   return contacts;
 }
 
-/** Those among them that are blank: what a cluster can be founded with. */
+/** The blank (uninitialized) contacts: the candidates for bootstrapping a cluster. */
 export function blankContacts(state: DiscoveryState): readonly Contact[] {
   return contactsOf(state).filter(({ cluster }) => cluster === 0);
 }
 
-/** Whether a node of the deployment that answers belongs to a cluster. */
+/** Whether any responding node of the deployment belongs to a cluster. */
 export function seesCluster(state: DiscoveryState): boolean {
   return state.known.some(({ contact }) => contact !== null && contact.cluster !== 0);
 }
 
-/** How many nodes are remembered at the most, the seeds not counted: an answer may name any number. */
+/** Max table entries besides the seeds: a response may list any number of nodes. */
 const KNOWN_MAX = 64;
-/** A node that has not answered so many requests is no contact any more. */
+/** Unanswered hellos after which a node no longer counts as a contact. */
 const CONTACT_MISSES = 3;
-/** A node that has not answered so many requests is forgotten, unless it is a seed. */
+/** Unanswered hellos after which a node is forgotten, unless it is a seed. */
 const FORGET_MISSES = 6;
 
-/** Before all are asked again: a node that does not answer is first no contact any more, then forgotten. */
+/** Counts a miss for every node before a round of hellos. A silent node first loses its contact, then its entry. */
 export function dropSilent(known: readonly Known[], context: DiscoveryContext): readonly Known[] {
   const next: Known[] = [];
   for (const { node, contact, missed, refused } of known) {
@@ -66,20 +66,20 @@ export function dropSilent(known: readonly Known[], context: DiscoveryContext): 
   return next;
 }
 
-/** Adds or updates a node. In a full table, a contact replaces a node that does not answer. */
+/** Adds or updates a node. In a full table, a contact replaces an unresponsive node. */
 export function withKnown(state: DiscoveryState, entry: Known, context: DiscoveryContext): DiscoveryState {
   const index = state.known.findIndex(({ node }) => node === entry.node);
   const known = index < 0 ? inserted(state.known, entry, context) : state.known.with(index, entry);
   return known === state.known ? state : { ...state, known };
 }
 
-/** Adds a node that others have named; the same state if it is known already, or the table is full. */
+/** Adds a node from a hint; returns the same state if the node is known or the table is full. */
 export function withHint(state: DiscoveryState, node: NodeId, context: DiscoveryContext): DiscoveryState {
   if (node === context.self.node || state.known.some((each) => each.node === node)) return state;
   return withKnown(state, { node, contact: null, missed: 1, refused: null }, context);
 }
 
-/** With a fellow member, which is asked once more, in vain so far or not. */
+/** Adds a fellow member, or keeps its entry for one more round even if it has never responded. */
 export function withMember(state: DiscoveryState, node: NodeId, context: DiscoveryContext): DiscoveryState {
   const entry = state.known.find((each) => each.node === node);
   if (entry === undefined) return withHint(state, node, context);
@@ -93,14 +93,14 @@ function inserted(known: readonly Known[], entry: Known, context: DiscoveryConte
   let room = known;
   if (others.length >= KNOWN_MAX) {
     const least = leastLikely(others);
-    // A node that was only named replaces none that answers, and none that was asked only once.
+    // A hinted node replaces neither a responding node nor one that was tried only once.
     if (least === null || (entry.contact === null && least.missed < 2)) return known;
     room = known.filter((each) => each !== least);
   }
   return [...room, entry].sort((a, b) => a.node - b.node);
 }
 
-/** Of those that do not answer, the one that has been asked in vain most often. */
+/** The unresponsive node with the most unanswered hellos. */
 function leastLikely(known: readonly Known[]): Known | null {
   let least: Known | null = null;
   for (const each of known) {

@@ -14,12 +14,12 @@ import { dropSilent, withHint, withKnown, withMember } from './discovery-state.t
 import type { ContactRefusal, DiscoveryState, Known } from './discovery-state.ts';
 import { isAddress, parseAddress } from './address.ts';
 
-/** How many contacts an answer names at the most. */
+/** Max contacts in a hello response. */
 const HINTS_MAX = 32;
 
 /**
- * Begins to search (S0.2): a blank node until it belongs to a cluster, a member until it knows a leader, and again when it
- * is asked to.
+ * Starts discovery (S0.2). An uninitialized node searches until it belongs to a cluster; a member until it knows a
+ * leader, and again after `restartSearch`.
  */
 export function startDiscovery(context: DiscoveryContext, out: DiscoveryOutbox): DiscoveryState {
   const known = [...new Set(context.settings.seeds)]
@@ -31,8 +31,8 @@ export function startDiscovery(context: DiscoveryContext, out: DiscoveryOutbox):
 }
 
 /**
- * The timer has fired: asks all nodes again, while there is a reason to. Never gives up on a seed (#1523). A node that
- * does not search still renews its entry in the registries.
+ * Timer handler: sends another round of hellos while searching. Seeds are retried forever (#1523). A node that is not
+ * searching still renews its registry entries.
  */
 export function discoveryDue(
   state: DiscoveryState,
@@ -49,8 +49,8 @@ export function discoveryDue(
 }
 
 /**
- * Searches anew, at once: a member that misses its leader, which turns to its fellow members too (S4.5), or a node that is
- * blank again.
+ * Restarts the search at once: for a member without a leader, which also contacts its fellow members (S4.5), or for a
+ * node that is uninitialized again.
  */
 export function restartSearch(
   state: DiscoveryState,
@@ -63,13 +63,13 @@ export function restartSearch(
   return search(fresh, context, out);
 }
 
-/** There is a leader again: a member need not search any longer. */
+/** Stops a member's search once a leader is known. */
 export function stopSearching(state: DiscoveryState): DiscoveryState {
   if (!state.repairing) return state;
   return { ...state, repairing: false };
 }
 
-/** A message of discovery has arrived. Lookups and entries are for services: a controller has nothing to say to them. */
+/** Handles a discovery message. Lookups and registrations are for services; a controller ignores them. */
 export function onDiscoveryMessage(
   state: DiscoveryState,
   from: NodeId,
@@ -120,7 +120,7 @@ function onHelloAnswer(
   return refused === null ? onHints(next, from, message.contacts, context, out) : next;
 }
 
-/** A node has described itself. */
+/** Handles the identity in a hello or its response. */
 function onIntroduction(
   state: DiscoveryState,
   from: NodeId,
@@ -158,7 +158,7 @@ function resetBackoff(
   return { ...state, wait: min };
 }
 
-/** Contacts that others have named: new ones are asked at once. */
+/** Handles hints: sends a hello to each new node at once. */
 function onHints(
   state: DiscoveryState,
   from: NodeId,
@@ -171,7 +171,7 @@ function onHints(
   let count = 0;
   let first = '';
   for (let i = 0; i < hints.length; i += 1) {
-    // Not always from the first on: of more names than there is room for, each has its turn.
+    // The start rotates, so that each hint gets its turn when there are more than the table holds.
     const hint = hints[(state.sweeps * HINTS_MAX + i) % hints.length];
     if (hint === undefined) continue;
     const wrong = wrongWithHint(hint, context);
@@ -188,7 +188,7 @@ function onHints(
   return next;
 }
 
-/** Asks all nodes: the seeds first, the services from the second time on, or at once if there are no seeds. */
+/** Sends a round of hellos. Services are queried from the second round on, or at once if there are no seeds. */
 function search(state: DiscoveryState, context: DiscoveryContext, out: DiscoveryOutbox): DiscoveryState {
   const { settings } = context;
   const known = dropSilent(state.known, context);
@@ -204,12 +204,12 @@ function search(state: DiscoveryState, context: DiscoveryContext, out: Discovery
   return { known, sweeps: state.sweeps + 1, wait: Math.min(2 * wait, longestWait(context)), repairing };
 }
 
-/** Whether it looks for the others at present. */
+/** Whether this node is currently searching for peers. */
 function isSearching(state: DiscoveryState, context: DiscoveryContext): boolean {
   return context.self.cluster === 0 || state.repairing;
 }
 
-/** The least that it waits once it has waited for long: chance may add as much again. */
+/** The cap of the backoff delay; jitter may double it. */
 function longestWait({ settings: { retry } }: DiscoveryContext): Micros {
   return Math.max(retry.min, Math.floor(retry.max / 2));
 }
@@ -248,7 +248,7 @@ function hintsFor(state: DiscoveryState, asker: NodeId, deployment: string): rea
 /** Node ids index arrays: a wrong one must not make them huge. */
 const NODE_MAX = 65_535;
 
-/** Why an introduction is not believed; null if it is. */
+/** Why an introduction is rejected; null if it is valid. */
 function refusalOf(
   state: DiscoveryState,
   from: NodeId,
@@ -264,7 +264,7 @@ function refusalOf(
   return taken ? 'ADDRESS_TAKEN' : null;
 }
 
-/** What is wrong and what to do, in a sentence. */
+/** The message for a rejection: the cause and the fix. */
 function sentenceOf(code: ContactRefusal, from: NodeId, said: Introduction, deployment: string): string {
   const who = `node ${String(from)} at '${said.address}'`;
   switch (code) {
@@ -281,7 +281,7 @@ function sentenceOf(code: ContactRefusal, from: NodeId, said: Introduction, depl
   }
 }
 
-/** What is wrong with a hint, in a sentence; null if it is worth asking that node. */
+/** Why a hint is invalid; null if the node is worth contacting. */
 function wrongWithHint(hint: Hint, context: DiscoveryContext): string | null {
   const { node, address, deployment } = hint;
   if (!isNumber(node, 0) || node > NODE_MAX) return `'${String(node)}' is no node`;

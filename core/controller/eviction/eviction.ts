@@ -1,73 +1,80 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import { SIGHTING_GRAIN } from './sighting.ts';
 
-/** When the dead are removed (requirement S0.4). */
+/** Settings for the automatic removal of dead members (requirement S0.4). */
 export interface EvictionSettings {
-  /** The eviction time: a member of whom nothing was heard for longer is removed; null for never. */
+  /** The eviction timeout: a member that is silent for longer is removed; null disables eviction. */
   readonly after: Micros | null;
-  /** There are never fewer voters than this because of an eviction. */
+  /** Eviction never leaves fewer voters than this. */
   readonly minimumVoters: number;
 }
 
-/** A member of the configuration in force, as the leader knows it. */
+/** A member of the latest configuration, as the leader knows it. */
 export interface EvictionMember {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly isVoter: boolean;
-  /** Age of the last message of any kind from this very member, at most {@link SIGHTING_GRAIN} too much; `Infinity` if there was none. */
+  /**
+   * Age of the last message of any kind from this incarnation, overestimated by at most {@link SIGHTING_GRAIN};
+   * `Infinity` for none.
+   */
   readonly contactAge: Micros;
 }
 
-/** What the decision rests on. All of it is the leader's own: nothing that gossip says (property `one-cluster`). */
+/**
+ * Inputs of the eviction decision. All are the leader's own observations, none from gossip (property `one-cluster`).
+ */
 export interface EvictionContext {
   readonly now: Micros;
   readonly self: NodeId;
-  /** Own clock from when on this leader has held its lease without a break; -1 when it holds none now. */
+  /** Local time since which this leader has held its lease continuously; -1 without a lease. */
   readonly leaseSince: Micros;
-  /** A change of the configuration is not committed yet. */
+  /** A configuration change is not committed yet. */
   readonly changeInFlight: boolean;
-  /** The configuration in force, the leader itself included. */
+  /** The latest configuration, including the leader. */
   readonly members: readonly EvictionMember[];
 }
 
-/** A removal that was asked for. */
+/** A requested removal. */
 export interface Eviction {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly at: Micros;
   readonly wasVoter: boolean;
-  /** Voters before it. */
+  /** Number of voters before the removal. */
   readonly voters: number;
 }
 
-/** What a leader remembers of its evictions. */
+/** A leader's record of its evictions. */
 export interface EvictionState {
-  /** Asked of Raft, which may have refused: the configuration shows it. */
+  /** The last removal submitted to Raft; the configuration shows whether it was accepted. */
   readonly requested: Eviction | null;
-  /** Those of the last eviction time, oldest first. */
+  /** Evictions within the last eviction timeout, oldest first. */
   readonly recent: readonly Eviction[];
 }
 
-/** What eviction wants done. */
+/** Effects of eviction. */
 export interface EvictionOutbox {
-  /** Removes this member, which has been silent for so long; refusals need no answer. */
+  /** Removes a member that has been silent for `silentFor`. Refusals are ignored. */
   evict(id: NodeId, incarnation: number, silentFor: Micros): void;
-  /** Calls {@link evictionDue} after `delay`, instead of whatever was asked for before. */
+  /** Sets the timer for {@link evictionDue}, replacing the previous one. */
   evictionAfter(delay: Micros): void;
 }
 
 /** No member was evicted. */
 export const NO_EVICTIONS: EvictionState = { requested: null, recent: [] };
 
-/** Least time between two looks at the members. */
+/** Min interval between two eviction checks. */
 const LEAST_DELAY: Micros = 1_000_000;
 
 /**
- * Looks whether a member is to be removed now, and when to look next. Called when a lease begins or is lost, and by the timer.
+ * Evicts a member if one is due, and schedules the next check. Called by the timer, and when a lease begins or is
+ * lost.
  *
- * Why this never endangers a quorum: the leader holds a lease, so a quorum of the present configuration is alive, and it
- * stays one when another member goes. In any one eviction time at most ⌊(voters−1)/2⌋ go, learners counted too. That holds
- * over a change of leader, because the next one waits for a whole eviction time from its lease on.
+ * This never endangers a quorum: the leader holds a lease, so a quorum of the current configuration is alive, and it
+ * remains a quorum when another member is removed. At most ⌊(voters−1)/2⌋ members, learners included, are evicted per
+ * eviction timeout. That also holds across leaders, because a new one waits a full eviction timeout from the start of
+ * its lease.
  */
 export function evictionDue(
   state: EvictionState,
@@ -78,7 +85,7 @@ export function evictionDue(
   const { after } = settings;
   if (after === null) return state;
   const counted = count(state, after, context);
-  // Without a lease there is nothing to look at: a new lease asks anew.
+  // No timer without a lease: a new lease triggers the next check.
   if (context.leaseSince < 0) return counted;
   const chosen = context.changeInFlight ? null : choose(counted, after, settings.minimumVoters, context);
   out.evictionAfter(Math.max(LEAST_DELAY, nextCheck(after, context)));
@@ -91,7 +98,7 @@ export function evictionDue(
   };
 }
 
-/** Notes whether the last request was granted, and forgets what is older than an eviction time. */
+/** Records the last requested eviction if it took effect, and drops those older than the eviction timeout. */
 function count(state: EvictionState, after: Micros, context: EvictionContext): EvictionState {
   const { requested } = state;
   const recent = state.recent.filter((each) => context.now - each.at <= after);
@@ -109,7 +116,7 @@ function choose(
   context: EvictionContext,
 ): EvictionMember | null {
   const present = voters(context);
-  // As many voters as there were when the present eviction time began, or fewer if others have gone or come since.
+  // The number of voters at the start of the current eviction window, or fewer if membership has changed since.
   let base = present;
   for (const each of state.recent) if (each.wasVoter) base += 1;
   for (const each of state.recent) base = Math.min(base, each.voters);
@@ -129,12 +136,12 @@ function evictFirst(one: EvictionMember, other: EvictionMember): boolean {
   return one.contactAge > other.contactAge;
 }
 
-/** For how long a member must not be evicted yet if it stays silent; negative once it may be. */
+/** Time until a silent member may be evicted; negative once it may be. */
 function waitFor(member: EvictionMember, after: Micros, context: EvictionContext): Micros {
   return Math.max(after + SIGHTING_GRAIN - member.contactAge, after - (context.now - context.leaseSince));
 }
 
-/** How long a member has been silent towards this leader, in its present lease. */
+/** How long a member has been silent during this leader's current lease. */
 function silence(member: EvictionMember, context: EvictionContext): Micros {
   return Math.min(member.contactAge, context.now - context.leaseSince);
 }
@@ -145,7 +152,7 @@ function voters(context: EvictionContext): number {
   return sum;
 }
 
-/** Until the first of those who still may wait has been silent for too long. */
+/** Delay until the next member would exceed the eviction timeout. */
 function nextCheck(after: Micros, context: EvictionContext): Micros {
   let delay = after;
   for (const member of context.members) {

@@ -2,12 +2,12 @@ import type { Micros, NodeId } from '../../process/process.ts';
 import { diskOf } from '../joining/target.ts';
 import type { ControllerMessage } from '../message.ts';
 
-/** Who was heard under a node's name, and when by the own clock. */
+/** Last-contact record of a node id: which disk incarnation sent a message, and at what local time. */
 export interface Sighting {
-  /** The incarnation of the disk that was heard last. */
+  /** The disk incarnation of the last message. */
   readonly disk: number;
   readonly at: Micros;
-  /** The same of another disk of that node, the member's rather than any other; -1 if there was none. */
+  /** The last contact with another disk of that node, preferably the member's; -1 for none. */
   readonly formerDisk: number;
   readonly formerAt: Micros;
 }
@@ -18,16 +18,16 @@ interface MemberIdentity {
 }
 
 /**
- * How exactly a sighting is dated: one that is younger than this is left as it is, so that not every message is a change
- * of state. Evictions wait this much longer.
+ * Resolution of last-contact times: a younger record is not updated, so that not every message changes the state.
+ * Evictions wait this much longer.
  */
 export const SIGHTING_GRAIN: Micros = 1_000_000;
 
 /**
- * What a leader remembers of whom it hears, after one more message. Nodes whose disk was wiped come back as another
- * incarnation, and are not the member that is missed. Incarnations have no order, so a delayed word of the former disk
- * cannot be told from one of the next: what names a disk counts for that, and what names none for whichever was named last,
- * at first the member's.
+ * Updates a leader's last-contact records for a received message. A node whose disk was wiped returns as another
+ * incarnation and does not count as the missing member. Incarnations are unordered, so a delayed message from the old
+ * disk is indistinguishable from one from a newer disk. A message therefore counts for the disk that it identifies,
+ * or else for the disk identified last, initially the member's.
  */
 export function sighted(
   sightings: readonly (Sighting | undefined)[],
@@ -51,7 +51,7 @@ function after(known: Sighting | undefined, named: number, membersDisk: number, 
   if (known === undefined) return makeSighting(named >= 0 ? named : membersDisk, now, -1, -1);
   const { disk, at, formerDisk, formerAt } = known;
   if (named < 0 || named === disk) return makeSighting(disk, now, formerDisk, formerAt);
-  // Of three disks of one node, the member's is not forgotten.
+  // When a node has had three disks, the record of the member's disk is kept.
   const keepsFormer = formerDisk === membersDisk && formerDisk !== named;
   return keepsFormer ? makeSighting(named, now, formerDisk, formerAt) : makeSighting(named, now, disk, at);
 }
@@ -60,7 +60,7 @@ function makeSighting(disk: number, at: Micros, formerDisk: number, formerAt: Mi
   return { disk, at, formerDisk, formerAt };
 }
 
-/** A new member counts as seen: before, it could send nothing as a member. */
+/** Records a contact now for each new member, which could not have sent anything as a member before. */
 export function introduced(
   sightings: readonly (Sighting | undefined)[],
   before: readonly MemberIdentity[],
@@ -77,7 +77,7 @@ export function introduced(
   return next ?? sightings;
 }
 
-/** When that member was last heard; -1 for never. */
+/** Local time of the last message from that member; -1 for none. */
 export function lastHeard(sighting: Sighting | undefined, incarnation: number): Micros {
   if (sighting === undefined) return -1;
   const disk = diskOf(incarnation);
@@ -85,7 +85,10 @@ export function lastHeard(sighting: Sighting | undefined, incarnation: number): 
   return sighting.formerDisk === disk ? sighting.formerAt : -1;
 }
 
-/** The disk that a message's sender gives as its own; -1 where it gives none. Members go by a ticket of their disk. */
+/**
+ * The sender's disk incarnation in a message; -1 if it carries none. A member's incarnation (ticket) is derived from
+ * its disk's.
+ */
 function diskNamed(message: ControllerMessage, from: NodeId): number {
   switch (message.kind) {
     case 'heartbeat':

@@ -3,7 +3,7 @@ import { compareBallots, startWait } from './founding-state.ts';
 import type { Ballot, FoundingDurable, FoundingState } from './founding-state.ts';
 import type { FoundingAccept, FoundingContext, FoundingOutbox, FoundingPrepare } from './founding-port.ts';
 
-/** Answers a prepare: promises its ballot, durably, unless a higher one was promised. */
+/** Handles a Paxos prepare: persists a promise for its ballot, unless a higher one was promised. */
 export function onPrepare(
   state: FoundingState,
   from: NodeId,
@@ -27,7 +27,7 @@ export function onPrepare(
   return startWait(next, out);
 }
 
-/** Answers an accept: accepts its charter, durably, unless a higher ballot was promised. */
+/** Handles a Paxos accept: persists the proposed initial configuration, unless a higher ballot was promised. */
 export function onAccept(
   state: FoundingState,
   from: NodeId,
@@ -49,7 +49,7 @@ export function onAccept(
   return startWait(abandonAttempt(state, durable, ballot), out);
 }
 
-/** Promises a ballot that is higher than all before, durably. An attempt of its own in a lower one is given up. */
+/** Persists a promise for a new highest ballot, and abandons this node's own attempt in a lower one. */
 export function promise(state: FoundingState, ballot: Ballot, out: FoundingOutbox): FoundingState {
   const durable = { ...state.durable, promised: ballot };
   out.saveFounding(durable);
@@ -68,7 +68,10 @@ function outbid(state: FoundingState, from: NodeId, ballot: Ballot, out: Foundin
   return state;
 }
 
-/** Whether this node takes part in the attempt, as an acceptor. Silence is always safe. */
+/**
+ * Whether this node acts as an acceptor for the message. If a value is already chosen, sends that instead. Not
+ * responding is always safe.
+ */
 function answers(
   state: FoundingState,
   from: NodeId,
@@ -91,7 +94,7 @@ function answers(
   return takesPart(context);
 }
 
-/** A node that belongs to a cluster, is about to, or sees one to join must not help to found another. */
+/** A node that belongs to a cluster, is reserved by one or can reach one must not help to bootstrap another. */
 export function takesPart(context: FoundingContext): boolean {
   return context.cluster === 0 && !context.reserved && !context.connected;
 }

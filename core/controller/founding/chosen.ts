@@ -10,7 +10,10 @@ import type {
 import { startWait } from './founding-state.ts';
 import type { FoundingState } from './founding-state.ts';
 
-/** A quorum has accepted this node's proposal: the charter is chosen, and its founders are told until they know. */
+/**
+ * A quorum has accepted this node's proposal: persists the charter (initial configuration) and sends it to the
+ * founders until they acknowledge.
+ */
 export function chosen(
   state: FoundingState,
   charter: Charter,
@@ -24,7 +27,7 @@ export function chosen(
   return untold.length === 0 ? next : startWait(next, out);
 }
 
-/** A node reports the chosen charter. Acknowledged when it is durable here. */
+/** Handles the announcement of the chosen charter, and acknowledges it once it is persisted. */
 export function onChosen(
   state: FoundingState,
   from: NodeId,
@@ -42,7 +45,7 @@ export function onChosen(
       next = decided(state, charter, [], context, out);
     }
   }
-  // Another incarnation than the one meant acknowledges too: the one meant has lost its disk and will never know.
+  // Another incarnation acknowledges too: the addressed one has lost its disk and never will.
   out.send(from, {
     kind: 'founding-chosen-ack',
     cluster: charter.cluster,
@@ -51,7 +54,7 @@ export function onChosen(
   return next;
 }
 
-/** A founder knows. */
+/** Handles a founder's acknowledgement of the charter. */
 export function onChosenAck(
   state: FoundingState,
   from: NodeId,
@@ -67,7 +70,7 @@ export function onChosenAck(
   return { ...state, durable: next, attempt: null };
 }
 
-/** Tells the founders that do not know yet. */
+/** Sends the chosen charter to the founders that have not acknowledged it. */
 export function tellFounders(state: FoundingState, out: FoundingOutbox): void {
   const { decided: charter, untold } = state.durable;
   if (charter === null) return;
@@ -76,14 +79,14 @@ export function tellFounders(state: FoundingState, out: FoundingOutbox): void {
   }
 }
 
-/** Acts on what was chosen, as long as this node is blank: a founder formats its disk, any other goes on to join. */
+/** Applies the chosen charter on an uninitialized node: a founder initializes its Raft state, any other node joins. */
 export function applyDecision(charter: Charter, context: FoundingContext, out: FoundingOutbox): void {
   if (context.cluster !== 0) return;
   if (isFounder(charter, context.self.node, context.self.incarnation)) out.found(charter);
   else out.joinFounded(charter);
 }
 
-/** Keeps what was chosen, and acts on it once that is durable. */
+/** Persists the chosen charter, then applies it. */
 export function decided(
   state: FoundingState,
   charter: Charter,

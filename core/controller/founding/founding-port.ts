@@ -2,28 +2,31 @@ import type { Micros, NodeId } from '../../process/process.ts';
 import type { DiscoverySettings } from '../discovery/discovery-port.ts';
 import type { Ballot, FoundingDurable } from './founding-state.ts';
 
-/** A node that a cluster is founded with. One whose disk is lost comes back as another incarnation and is no founder. */
+/**
+ * An initial member of a cluster. A node that loses its disk returns as another incarnation and is no longer a
+ * founder.
+ */
 export interface Founder {
   readonly node: NodeId;
   readonly incarnation: number;
   readonly address: string;
 }
 
-/** What a founding decides: a cluster and its first members, all of them voters. */
+/** The value that founding (cluster bootstrap) decides: the cluster id and the initial configuration, all voters. */
 export interface Charter {
-  /** The incarnation of the node that proposed it; never 0. */
+  /** The cluster id: the incarnation of the proposer; never 0. */
   readonly cluster: number;
-  /** Sorted by node, no node twice; `bootstrapExpect` of them, or one alone for a cluster that an operator founded. */
+  /** Sorted by node, without duplicates: `bootstrapExpect` nodes, or one after an operator's `cluster init`. */
   readonly founders: readonly Founder[];
 }
 
-/** A charter that an acceptor has accepted, and in which attempt. */
+/** An accepted Paxos proposal: its ballot and its value. */
 export interface Acceptance {
   readonly ballot: Ballot;
   readonly charter: Charter;
 }
 
-/** Whether the charter names this very incarnation of the node. */
+/** Whether this incarnation of the node is in the initial configuration. */
 export function isFounder(charter: Charter, node: NodeId, incarnation: number): boolean {
   for (const founder of charter.founders) {
     if (founder.node === node && founder.incarnation === incarnation) return true;
@@ -31,29 +34,29 @@ export function isFounder(charter: Charter, node: NodeId, incarnation: number): 
   return false;
 }
 
-/** Asks for a promise to take part in no lower ballot, and for what has been accepted before (Paxos, phase 1). */
+/** Paxos phase 1a: requests a promise to ignore lower ballots, and the previously accepted proposal. */
 export interface FoundingPrepare {
   readonly kind: 'founding-prepare';
-  /** The incarnation that it is for: an acceptor is (node, incarnation), and answers for no other. */
+  /** The addressed incarnation: an acceptor is (node, incarnation), and responds for no other. */
   readonly to: number;
-  /** The sender's deployment and `bootstrapExpect`: nodes that differ in either found nothing together. */
+  /** The sender's deployment and `bootstrapExpect`: nodes that differ in either do not bootstrap together. */
   readonly deployment: string;
   readonly expect: number;
   readonly ballot: Ballot;
 }
 
-/** The promise. It is durable. */
+/** Paxos phase 1b: the promise, sent after it is persisted. */
 export interface FoundingPromise {
   readonly kind: 'founding-promise';
   readonly ballot: Ballot;
-  /** Who promises. */
+  /** The acceptor's incarnation. */
   readonly incarnation: number;
   readonly address: string;
-  /** What it has accepted in the highest ballot so far. */
+  /** The acceptor's accepted proposal with the highest ballot. */
   readonly accepted: Acceptance | null;
 }
 
-/** Asks to accept a charter (phase 2). */
+/** Paxos phase 2a: proposes a charter. */
 export interface FoundingAccept {
   readonly kind: 'founding-accept';
   readonly to: number;
@@ -63,36 +66,36 @@ export interface FoundingAccept {
   readonly charter: Charter;
 }
 
-/** The charter of this ballot has been accepted. It is durable. */
+/** Paxos phase 2b: the proposal of this ballot is accepted and persisted. */
 export interface FoundingAccepted {
   readonly kind: 'founding-accepted';
   readonly ballot: Ballot;
   readonly incarnation: number;
 }
 
-/** The answer to a ballot that is too low. */
+/** Rejection of a ballot lower than the promised one. */
 export interface FoundingOutbid {
   readonly kind: 'founding-outbid';
   readonly ballot: Ballot;
   readonly promised: Ballot;
 }
 
-/** The chosen charter: sent to its founders until they acknowledge it, and to each node that still asks. */
+/** Announces the chosen charter: to its founders until they acknowledge it, and to any node that still proposes. */
 export interface FoundingChosen {
   readonly kind: 'founding-chosen';
   readonly to: number;
   readonly charter: Charter;
 }
 
-/** `founding-chosen` need not be sent to this node again: it is durable there, or its disk of then is no more. */
+/** Stops retransmission of `founding-chosen`: the node has persisted it, or has lost the addressed disk. */
 export interface FoundingChosenAck {
   readonly kind: 'founding-chosen-ack';
   readonly cluster: number;
-  /** Who acknowledges. */
+  /** The sender's incarnation. */
   readonly incarnation: number;
 }
 
-/** What nodes send each other to found one cluster. */
+/** Messages of the cluster bootstrap protocol. */
 export type FoundingMessage =
   | FoundingPrepare
   | FoundingPromise
@@ -102,7 +105,7 @@ export type FoundingMessage =
   | FoundingChosen
   | FoundingChosenAck;
 
-/** The operator's `cluster init`: founds a cluster with this node alone. */
+/** The operator's `cluster init`: bootstraps a single-node cluster. */
 export interface InitRequest {
   readonly kind: 'init';
 }
@@ -110,52 +113,52 @@ export interface InitRequest {
 /** Why `init` is refused. */
 export type InitRefusal = 'ALREADY_INITIALIZED' | 'FOUNDING_UNDECIDED' | 'RESERVED' | 'CLUSTER_EXISTS';
 
-/** What an operator is answered. */
+/** Response to `cluster init`. */
 export type FoundingResponse =
   | { readonly kind: 'init-done'; readonly cluster: number }
-  /** `message` is a sentence that says what to do. */
+  /** `message` explains the fix. */
   | { readonly kind: 'init-refused'; readonly code: InitRefusal; readonly message: string };
 
-/** What the founding reads of its controller. */
+/** The controller state that bootstrap reads. */
 export interface FoundingContext {
   /** This node; its incarnation is that of its disk, not of any reservation. */
   readonly self: Founder;
-  /** The cluster that it belongs to or belonged to; 0 for a blank node. */
+  /** This node's current or former cluster id; 0 for a blank (uninitialized) node. */
   readonly cluster: number;
-  /** Reserved for a cluster that wants it to join: takes part in no founding meanwhile. */
+  /** The node is reserved by a cluster that is adding it, and takes no part in a bootstrap meanwhile. */
   readonly reserved: boolean;
-  /** A node in reach belongs to a cluster of the deployment: that one is to be joined, none to be founded. */
+  /** A reachable node belongs to a cluster of the deployment: join that one instead of bootstrapping. */
   readonly connected: boolean;
-  /** The blank nodes of the deployment that are believed to be there, without this one, no node twice. */
+  /** The other responding uninitialized nodes of the deployment, without duplicates. */
   readonly contacts: readonly Founder[];
   readonly settings: DiscoverySettings;
 }
 
-/** What the founding wants done. */
+/** Effects of bootstrap. */
 export interface FoundingOutbox {
   send(to: NodeId, message: FoundingMessage): void;
-  /** What follows is released only when this is durable. */
+  /** Persists the state; later effects are released only once it is durable. */
   saveFounding(durable: FoundingDurable): void;
-  /** Calls `foundingDue` after a time from `[min, max]`, drawn at random, instead of whatever was asked for before. */
+  /** Sets the timer for `foundingDue` to a random delay in `[min, max]`, replacing the previous one. */
   foundingAfter(min: Micros, max: Micros): void;
-  /** This node is a founder: formats its disk for that cluster. May be said again after a crash. */
+  /** This node is a founder: writes the initial Raft state of the cluster. May be called again after a crash. */
   found(charter: Charter): void;
-  /** The cluster was founded without this node: joins it, through any of its founders. */
+  /** The cluster was bootstrapped without this node: joins it through any founder. */
   joinFounded(charter: Charter): void;
   respond(request: number, body: FoundingResponse): void;
   note(observation: FoundingNote): void;
 }
 
-/** What a node observes of the founding. */
+/** Events that bootstrap logs. */
 export type FoundingNote =
-  /** A quorum has accepted it, or it was told so. */
+  /** A quorum has accepted the charter, or another node has announced it. */
   | { readonly kind: 'founding-chosen'; readonly charter: Charter }
-  /** A node with another deployment name or another `bootstrapExpect` wants to found a cluster with this one. */
+  /** A node with another deployment name or `bootstrapExpect` tried to bootstrap a cluster with this one. */
   | {
       readonly kind: 'founding-mismatch';
       readonly from: NodeId;
       readonly deployment: string;
       readonly expect: number;
     }
-  /** Another cluster was founded in this deployment than the one this node knows: more nodes than allowed for. */
+  /** A second cluster was bootstrapped in this deployment, which has more nodes than `bootstrapExpect` allows for. */
   | { readonly kind: 'founding-conflict'; readonly known: number; readonly told: number };

@@ -2,93 +2,93 @@ import type { Micros, NodeId } from '../../process/process.ts';
 import type { Acceptance, Charter, Founder, FoundingContext, FoundingOutbox } from './founding-port.ts';
 
 /**
- * Orders the attempts to found a cluster. No two proposers share one, because it names its proposer, and no proposer
- * uses one twice, because it promises itself every ballot, durably, before it sends it.
+ * Paxos ballot number. Unique: it identifies its proposer, which persists a promise for each of its ballots before
+ * sending it.
  */
 export interface Ballot {
-  /** From 1; decides. */
+  /** Starts at 1; compared first. */
   readonly round: number;
   readonly node: NodeId;
   readonly incarnation: number;
 }
 
-/** Lower than all others: what has been promised before any promise. */
+/** Lower than every ballot: the initial value of `promised`. */
 export const NO_BALLOT: Ballot = { round: 0, node: -1, incarnation: 0 };
 
-/** Negative when `a` is lower than `b`, 0 when they are the same, positive when it is higher. */
+/** Negative if `a` is lower than `b`, 0 if equal, positive if higher. */
 export function compareBallots(a: Ballot, b: Ballot): number {
   if (a.round !== b.round) return a.round - b.round;
   if (a.node !== b.node) return a.node - b.node;
   return a.incarnation - b.incarnation;
 }
 
-/** What a node keeps of the founding across crashes. It is never forgotten, whatever becomes of the node later. */
+/** Persistent state of founding (cluster bootstrap). Never discarded, whatever happens to the node later. */
 export interface FoundingDurable {
-  /** Takes part in no lower ballot. Never falls. */
+  /** Lower ballots are rejected. Never decreases. */
   readonly promised: Ballot;
-  /** In the highest ballot in which it has accepted anything; `accepted.ballot <= promised`. */
+  /** The accepted proposal with the highest ballot; `accepted.ballot <= promised`. */
   readonly accepted: Acceptance | null;
-  /** The charter that was chosen, once it is known. Never changes. */
+  /** The chosen charter (cluster id and initial configuration), once known. Never changes. */
   readonly decided: Charter | null;
-  /** Founders that this node still has to tell of it. */
+  /** Founders that have not yet acknowledged the chosen charter to this node. */
   readonly untold: readonly NodeId[];
 }
 
-/** A blank disk's. */
+/** The bootstrap state of an empty disk. */
 export const UNFOUNDED: FoundingDurable = { promised: NO_BALLOT, accepted: null, decided: null, untold: [] };
 
-/** An attempt of this node, from its prepare to the acceptance of a quorum. */
+/** A Paxos round of this node as proposer, from prepare to acceptance by a quorum. */
 export interface Attempt {
   readonly ballot: Ballot;
-  /** Who has promised, this node included, no node twice. */
+  /** The acceptors that have promised, including this node, without duplicates. */
   readonly promised: readonly Founder[];
-  /** What was reported as accepted in the highest ballot. */
+  /** The accepted proposal with the highest ballot among the promises. */
   readonly reported: Acceptance | null;
-  /** What it proposes, once a quorum has promised; null before. */
+  /** The proposed value, once a quorum has promised; null before. */
   readonly charter: Charter | null;
-  /** Who has accepted that. */
+  /** The acceptors that have accepted it. */
   readonly accepted: readonly NodeId[];
   /** An acceptor has promised a higher ballot: the next attempt needs a new one. */
   readonly outbid: boolean;
 }
 
-/** A node's part in the founding. */
+/** A node's bootstrap state. */
 export interface FoundingState {
   readonly durable: FoundingDurable;
   readonly attempt: Attempt | null;
-  /** The highest round heard of. */
+  /** The highest round seen. */
   readonly highestRound: number;
-  /** The next wait: grows while nothing comes of it. */
+  /** The next backoff delay; grows while there is no progress. */
   readonly wait: Micros;
-  /** Whether the timer runs. */
+  /** Whether the timer is set. */
   readonly armed: boolean;
-  /** Whether there were contacts enough to found a cluster with when it was last looked at. */
+  /** Whether there were enough contacts to bootstrap at the last check. */
   readonly ready: boolean;
 }
 
-/** How much longer than the shortest wait the longest may be: wide enough that rivals rarely wake together. */
+/** Ratio of the longest to the shortest random delay: wide enough that competing proposers rarely collide. */
 const SPREAD = 3;
 
-/** Waits for a time drawn from the present range, from now on: never longer than the settings' bound. */
+/** Sets the timer to a random delay in the current backoff range, which is capped by the settings. */
 export function startWait(state: FoundingState, out: FoundingOutbox): FoundingState {
   out.foundingAfter(state.wait, SPREAD * state.wait);
   return state.armed ? state : withWait(state, state.wait, true);
 }
 
-/** Waits, and will wait longer the next time, up to the settings' bound. */
+/** Sets the timer and doubles the next delay, up to the cap in the settings. */
 export function backOff(state: FoundingState, context: FoundingContext, out: FoundingOutbox): FoundingState {
   const waits = startWait(state, out);
   const { min, max } = context.settings.retry;
   return withWait(waits, Math.min(2 * waits.wait, Math.max(min, Math.floor(max / SPREAD))), true);
 }
 
-/** Something has come of it: from now on the waits are short again. */
+/** Resets the backoff after progress. */
 export function resetBackoff(state: FoundingState, context: FoundingContext): FoundingState {
   const shortest = context.settings.retry.min;
   return state.wait === shortest ? state : withWait(state, shortest, state.armed);
 }
 
-/** With other waits to come. */
+/** Replaces the backoff delay and the timer flag. */
 export function withWait(state: FoundingState, wait: Micros, armed: boolean): FoundingState {
   return { ...state, wait, armed };
 }

@@ -16,9 +16,10 @@ import type { FoundingDurable, FoundingState } from './founding-state.ts';
 import { onAccepted, onOutbid, onPromise, resendRequests, startAttempt } from './proposer.ts';
 
 /**
- * Begins, or goes on from the disk (`null` for a blank one). A single cluster is founded by single-decree Paxos
- * (Lamport, "Paxos Made Simple", 2001) with quorums of `bootstrapExpect` distinct nodes: any two of them share an
- * acceptor as long as the deployment has had fewer than twice as many nodes, a node whose disk was lost counted anew.
+ * Starts founding (cluster bootstrap), or resumes it from disk (`null` for an empty one). Single-decree Paxos
+ * (Lamport, "Paxos Made Simple", 2001) chooses one cluster, with quorums of `bootstrapExpect` distinct nodes. Any two
+ * quorums intersect as long as the deployment has had fewer than twice that many nodes, where a node that lost its
+ * disk counts again.
  */
 export function startFounding(
   durable: FoundingDurable | null,
@@ -36,13 +37,13 @@ export function startFounding(
     ready: isReady(context),
   };
   if (found.decided === null) return founds(state, context) ? startWait(state, out) : state;
-  // The crash may have come between the decision and what follows from it.
+  // The node may have crashed between persisting the decision and applying it.
   applyDecision(found.decided, context, out);
   tellFounders(state, out);
   return found.untold.length === 0 ? state : startWait(state, out);
 }
 
-/** A message of the founding has arrived. */
+/** Handles a bootstrap message. */
 export function onFoundingMessage(
   state: FoundingState,
   from: NodeId,
@@ -68,7 +69,7 @@ export function onFoundingMessage(
   }
 }
 
-/** The time asked for has come: tells the founders again, asks the acceptors again, or makes another attempt. */
+/** Timer handler: resends the decision to the founders, resends requests to the acceptors, or starts a new ballot. */
 export function foundingDue(
   state: FoundingState,
   context: FoundingContext,
@@ -92,10 +93,10 @@ export function foundingDue(
 }
 
 /**
- * Discovery has heard from a node, which is among `context.contacts` if it is blank. A blank node is sent the charter: a
- * founder may not know it yet, and one that has only promised would wait for ever to be released from that. So all nodes
- * that join know the charter, and pass it on, however long ago the founders have left. With this node there may
- * also be enough of them to begin.
+ * Called when discovery receives a contact, which is in `context.contacts` if it is uninitialized. Such a node is
+ * sent the chosen charter: a founder may not know it yet, and a node that has only promised would wait for the
+ * outcome forever. Thus every joining node knows the charter and passes it on, even after the founders have left. If
+ * nothing is chosen yet, the contact may complete a quorum.
  */
 export function contactSeen(
   state: FoundingState,
@@ -118,19 +119,19 @@ export function contactSeen(
 }
 
 /**
- * Whether this node has promised or accepted in a founding of which it does not know the outcome: it may be a founder
- * without knowing, and neither founds a cluster of its own nor joins one before it does.
+ * Whether this node has promised or accepted in a bootstrap whose outcome it does not know. It may be a founder, so
+ * it neither initializes nor joins a cluster until it knows.
  */
 export function isUndecided(state: FoundingState): boolean {
   return state.durable.decided === null && state.durable.promised.round > 0;
 }
 
-/** Whether this node may ever make an attempt as things are: one that belongs to a cluster never does. */
+/** Whether this node may act as a proposer; a node that belongs to a cluster never does. */
 function founds(state: FoundingState, context: FoundingContext): boolean {
   return state.durable.decided === null && context.cluster === 0 && context.settings.bootstrapExpect > 0;
 }
 
-/** Whether there are nodes enough, and no cluster to join instead. Never gives up waiting for that. */
+/** Whether there are enough nodes, and no cluster to join instead. There is no timeout for this. */
 function isReady(context: FoundingContext): boolean {
   return takesPart(context) && context.contacts.length + 1 >= context.settings.bootstrapExpect;
 }
@@ -152,7 +153,7 @@ const REASONS: Readonly<Record<InitRefusal, string>> = {
   CLUSTER_EXISTS: 'a cluster of this deployment is in reach; join that one instead of founding another',
 };
 
-/** The operator's other way: founds a cluster with this node alone, unless there is one or may be one. */
+/** Handles `cluster init`: bootstraps a single-node cluster, unless a cluster exists or may exist. */
 export function onInit(
   state: FoundingState,
   request: number,

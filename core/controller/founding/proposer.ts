@@ -14,7 +14,7 @@ import type {
 } from './founding-port.ts';
 import { chosen } from './chosen.ts';
 
-/** Begins an attempt in a ballot of its own, higher than all it has heard of. */
+/** Starts a Paxos round with a ballot higher than any seen. */
 export function startAttempt(
   state: FoundingState,
   context: FoundingContext,
@@ -23,7 +23,7 @@ export function startAttempt(
   const { self } = context;
   const round = Math.max(state.highestRound, state.durable.promised.round) + 1;
   const ballot: Ballot = { round, node: self.node, incarnation: self.incarnation };
-  // The promise to itself is durable before the ballot is sent: it is never used again after a crash.
+  // The node persists its own promise before sending the ballot, so it never reuses the ballot after a crash.
   const promised = promise(state, ballot, out);
   const attempt: Attempt = {
     ballot,
@@ -38,7 +38,7 @@ export function startAttempt(
   return proposed === next ? resendRequests(next, context, out) : proposed;
 }
 
-/** Asks the nodes again that have not answered; the same question, so that their answers can be counted together. */
+/** Sends the prepare or accept to the nodes that have not responded, with the same ballot, so that responses add up. */
 export function resendRequests(
   state: FoundingState,
   context: FoundingContext,
@@ -59,7 +59,7 @@ export function resendRequests(
   return state;
 }
 
-/** An acceptor has promised. */
+/** Handles an acceptor's promise. */
 export function onPromise(
   state: FoundingState,
   from: NodeId,
@@ -78,7 +78,7 @@ export function onPromise(
   return proposedIfPromised(resetBackoff(withAttempt(state, next), context), next, context, out);
 }
 
-/** An acceptor has accepted. */
+/** Handles an acceptor's acceptance. */
 export function onAccepted(
   state: FoundingState,
   from: NodeId,
@@ -101,7 +101,10 @@ export function onOutbid(state: FoundingState, message: FoundingOutbid): Foundin
   return { ...state, attempt: { ...attempt, outbid: true }, highestRound };
 }
 
-/** Once a quorum has promised: proposes what was reported in the highest ballot, or if nothing was, the promisers. */
+/**
+ * Once a quorum has promised, persists and sends the proposal: the accepted value with the highest ballot, or else a
+ * configuration of the nodes that promised.
+ */
 function proposedIfPromised(
   state: FoundingState,
   attempt: Attempt,

@@ -1,15 +1,15 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Contact, DiscoverySettings } from '../discovery/discovery-port.ts';
 
-/** What is said of a node: it is there, it may have gone, it has gone. */
+/** A node's state in SWIM. */
 export type Standing = 'alive' | 'suspect' | 'dead';
 
-/** A node's address, identity and state, as some node reports them. */
+/** A SWIM membership update: a node's address, identity and state, as some node reports them. */
 export interface Rumour extends Contact {
   readonly standing: Standing;
   /**
-   * SWIM's incarnation number, under another name because incarnations are of disks here: only the node itself makes
-   * it higher, to refute what is said of it. Of two rumours the one with the higher number is the newer.
+   * SWIM's incarnation number, renamed because "incarnation" identifies a disk here. Only the node itself increments
+   * it, to refute an update about it. The higher number is the newer update.
    */
   readonly refutation: number;
 }
@@ -17,8 +17,8 @@ export interface Rumour extends Contact {
 const RANKS: Readonly<Record<Standing, number>> = { alive: 0, suspect: 1, dead: 2 };
 
 /**
- * Whether `a` is to be believed rather than `b` (SWIM, 4.2): the newer one, of equally new ones the worse, of equally
- * bad ones the higher incarnation, so that all agree until the node itself has refuted the wrong one.
+ * Whether `a` overrides `b` (SWIM, 4.2): the newer wins, then the worse state, then the higher disk incarnation, so
+ * that all nodes agree until the node itself refutes the wrong one.
  */
 export function overrides(a: Rumour, b: Rumour): boolean {
   if (a.refutation !== b.refutation) return a.refutation > b.refutation;
@@ -26,12 +26,12 @@ export function overrides(a: Rumour, b: Rumour): boolean {
   return a.incarnation > b.incarnation;
 }
 
-/** What a node says of itself. */
+/** A node's `alive` update about itself. */
 export function rumourOf(contact: Contact, refutation: number): Rumour {
   return withStanding(contact, 'alive', refutation);
 }
 
-/** A rumour, field by field. */
+/** Builds an update from a contact and a state. */
 export function withStanding(
   { node, address, incarnation, cluster }: Contact,
   standing: Standing,
@@ -40,7 +40,7 @@ export function withStanding(
   return { node, address, incarnation, cluster, standing, refutation };
 }
 
-/** Whether what is said of a node is what it says of itself. */
+/** Whether an update reports the node as alive with exactly this identity. */
 export function describes(rumour: Rumour, contact: Contact): boolean {
   return (
     rumour.standing === 'alive' &&
@@ -50,61 +50,61 @@ export function describes(rumour: Rumour, contact: Contact): boolean {
   );
 }
 
-/** The sender of a probe on another's behalf passes the answer on to it. */
+/** The origin of an indirect probe, to which the prober forwards the ack. */
 export interface Relay {
   readonly node: NodeId;
   readonly sequence: number;
 }
 
-/** What every message of the gossip carries. */
+/** Fields of every gossip message. */
 interface Gossip {
-  /** Nodes of another deployment are not listened to. */
+  /** Messages from another deployment are ignored. */
   readonly deployment: string;
-  /** Of the probe, drawn by the node that began it. */
+  /** The probe's sequence number, assigned by the node that started it. */
   readonly sequence: number;
-  /** What the sender says of itself, what it holds of the receiver, and a few of what it holds of others. */
+  /** Piggybacked updates: about the sender, about the receiver, and about a few other nodes. */
   readonly rumours: readonly Rumour[];
 }
 
-/** Are you there? */
+/** SWIM's ping. */
 export interface GossipPing extends Gossip {
   readonly kind: 'gossip-ping';
-  /** On whose behalf; null for one's own. */
+  /** The origin of an indirect probe; null for a direct one. */
   readonly relay: Relay | null;
 }
 
-/** Yes. */
+/** SWIM's ack. */
 export interface GossipAck extends Gossip {
   readonly kind: 'gossip-ack';
   readonly relay: Relay | null;
 }
 
-/** Is it there? It does not answer me. */
+/** SWIM's ping-req: requests an indirect probe of an unresponsive `target`. */
 export interface GossipPingRequest extends Gossip {
   readonly kind: 'gossip-ping-request';
   readonly target: NodeId;
 }
 
-/** What nodes gossip. */
+/** The SWIM messages. */
 export type GossipMessage = GossipPing | GossipAck | GossipPingRequest;
 
-/** How a node watches the others in passing. Durations are microseconds of the own clock. */
+/** Settings of the SWIM failure detector. Durations are microseconds of local time. */
 export interface GossipSettings {
-  /** From one probe to the next. */
+  /** Interval between probes. */
   readonly probeInterval: Micros;
-  /** How long a probe waits for its answer before others are asked to probe; less than `probeInterval`. */
+  /** Timeout of a direct probe, after which indirect probes start; less than `probeInterval`. */
   readonly probeTimeout: Micros;
-  /** How many others are asked. */
+  /** Number of nodes that probe indirectly. */
   readonly indirectProbes: number;
-  /** A suspect has so many probe intervals to refute, times the number of decimal digits of the cluster's size. */
+  /** Suspicion timeout in probe intervals, multiplied by the number of decimal digits of the cluster size. */
   readonly suspicionIntervals: number;
-  /** The dead are forgotten after so long, seeds excepted. */
+  /** Dead nodes other than seeds are forgotten after this time. */
   readonly forgetAfter: Micros;
 }
 
 const SECOND = 1_000_000;
 
-/** memberlist's for a local network; it has the logarithm where this has the number of digits. */
+/** memberlist's LAN defaults; it uses the logarithm of the cluster size where this uses the number of digits. */
 export const GOSSIP_DEFAULTS: GossipSettings = {
   probeInterval: SECOND,
   probeTimeout: 0.5 * SECOND,
@@ -113,102 +113,104 @@ export const GOSSIP_DEFAULTS: GossipSettings = {
   forgetAfter: 600 * SECOND,
 };
 
-/** What is held of one node. */
+/** The gossip table's entry for one node. */
 export interface Entry {
   readonly rumour: Rumour;
-  /** Own clock when its standing last changed. */
+  /** Local time of its last state change. */
   readonly since: Micros;
-  /** How many messages have carried this very rumour. */
+  /** Number of messages that have carried this update. */
   readonly told: number;
 }
 
-/** A probe under way. */
+/** A probe in progress. */
 interface Probe {
   readonly target: NodeId;
   readonly sequence: number;
-  /** By the own clock. */
+  /** Local time. */
   readonly begunAt: Micros;
-  /** Whether others have been asked to probe, too. */
+  /** Whether indirect probes have been requested. */
   readonly indirect: boolean;
   readonly answered: boolean;
 }
 
-/** What one node has heard. It decides nothing (requirement S0.7): no quorum, no configuration, no status reads it. */
+/** A node's gossip state. Advisory only (requirement S0.7): no quorum, configuration or status depends on it. */
 export interface GossipState {
-  /** What it says of itself. */
+  /** This node's update about itself. */
   readonly own: Rumour;
-  /** Of the others, sorted by node. */
+  /** The other nodes, sorted by node. */
   readonly entries: readonly Entry[];
   readonly probe: Probe | null;
-  /** Of the newest probe. */
+  /** Sequence number of the latest probe. */
   readonly sequence: number;
-  /** The node probed last, of those that may be there, and of those that are lost. */
+  /**
+   * Round-robin cursors: the last probed node that is alive or suspect, and (`reached`) the last dead or unknown one.
+   */
   readonly probed: NodeId;
   readonly reached: NodeId;
-  /** The node whose rumour was added last to a message that had room for it. */
+  /** Round-robin cursor: the last node whose update was piggybacked regardless of its age. */
   readonly recited: NodeId;
 }
 
-/** What the gossip reads of its controller. */
+/** The controller state that gossip reads. */
 export interface GossipContext {
-  /** This node as it describes itself. */
+  /** This node's identity. */
   readonly self: Contact;
   readonly discovery: DiscoverySettings;
   readonly settings: GossipSettings;
-  /** The members in the log: probed like seeds while nothing is known of them, as no other node may name them again. */
+  /** The members in the log. Those without an entry are probed like seeds, as no other node may mention them again. */
   readonly members: readonly { readonly id: NodeId }[];
   readonly now: Micros;
 }
 
-/** What the gossip wants done: talk, and nothing else. */
+/** Effects of gossip, which changes neither the disk nor Raft. */
 export interface GossipOutbox {
   send(to: NodeId, message: GossipMessage): void;
-  /** Calls `gossipDue` after a time from `[min, max]`, drawn at random, instead of whatever was asked for before. */
+  /** Sets the timer for `gossipDue` to a random delay in `[min, max]`, replacing the previous one. */
   gossipAfter(min: Micros, max: Micros): void;
   note(observation: GossipNote): void;
 }
 
-/** What a node observes: it believes another one of a contact than before. */
+/** Logged when a node's gossip state changes. */
 export interface GossipNote {
   readonly kind: 'gossip';
   readonly node: NodeId;
   readonly standing: Standing | 'forgotten';
 }
 
-/** The same with other entries. */
+/** Replaces the node's own update and the entries. */
 export function withEntries(state: GossipState, own: Rumour, entries: readonly Entry[]): GossipState {
   if (own === state.own && entries === state.entries) return state;
   const { probe, sequence, probed, reached, recited } = state;
   return { own, entries, probe, sequence, probed, reached, recited };
 }
 
-/** The same with another probe. */
+/** Replaces the probe. */
 export function withProbe(state: GossipState, probe: Probe | null): GossipState {
   const { own, entries, sequence, probed, reached, recited } = state;
   return { own, entries, probe, sequence, probed, reached, recited };
 }
 
-/** What is held of a node. */
+/** The entry for a node, if any. */
 export function entryOf(state: GossipState, node: NodeId): Entry | undefined {
   for (const entry of state.entries) if (entry.rumour.node === node) return entry;
   return undefined;
 }
 
-/** How many decimal digits the number of known nodes has: grows like its logarithm, and is exact. */
+/** Decimal digits of the number of known nodes: an exact integer substitute for its logarithm. */
 export function magnitude(state: GossipState): number {
   let digits = 1;
   for (let bound = 10; state.entries.length + 1 >= bound; bound *= 10) digits += 1;
   return digits;
 }
 
-/** A contact as the gossip sees it. */
+/** A contact with its gossip state. */
 export interface GossipContact extends Contact {
   readonly standing: Standing;
-  /** For how long it has been so. */
+  /** Time since its last state change. */
   readonly age: Micros;
 }
 
-/** The nodes and their addresses, as far as this node knows, sorted by node and without itself: a view of contacts, no more. */
+/** The other known nodes with their addresses, sorted by node. These are contacts, not the membership. */
 export function gossipContacts(state: GossipState, now: Micros): readonly GossipContact[] {
   return state.entries.map(({ rumour, since }) => {
     const { node, address, incarnation, cluster, standing } = rumour;

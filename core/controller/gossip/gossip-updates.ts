@@ -12,7 +12,7 @@ import {
 import type { Entry, GossipContext, GossipOutbox, GossipState, Rumour, Standing } from './gossip-state.ts';
 import type { NodeId } from '../../process/process.ts';
 
-/** How many nodes are remembered at the most. */
+/** Max entries in the gossip table. */
 const ENTRIES_MAX = 256;
 /** Node ids index arrays elsewhere. */
 const NODE_MAX = 65_535;
@@ -32,13 +32,13 @@ export function onUpdates(
   return next;
 }
 
-/** What this node says of itself, anew if it has changed since. */
+/** Publishes a new update about this node if its identity has changed. */
 export function describeSelf(state: GossipState, context: GossipContext): GossipState {
   if (describes(state.own, context.self)) return state;
   return publish(state, state.own.refutation + 1, context);
 }
 
-/** The standing of a node changes in this node's own eyes. */
+/** Changes a node's state on the evidence of this node's own failure detector. */
 export function setStanding(
   state: GossipState,
   entry: Entry,
@@ -63,7 +63,7 @@ export function forgetDead(state: GossipState, context: GossipContext, out: Goss
   return entries.length === state.entries.length ? state : withEntries(state, state.own, entries);
 }
 
-/** Discovery has heard from a node itself. What the gossip holds of it already is left for the node to refute. */
+/** Adds a node that discovery has contacted directly. An existing entry is left for the node to refute. */
 export function onIntroduction(
   state: GossipState,
   contact: Contact,
@@ -74,7 +74,7 @@ export function onIntroduction(
   return onUpdates(state, [rumourOf(contact, 0)], context, out);
 }
 
-/** What is said of this node is outbid, if it is not what it says itself and would be believed. */
+/** Refutes a wrong update about this node with a higher number, unless the update is already outdated. */
 function refuted(state: GossipState, rumour: Rumour, context: GossipContext): GossipState {
   const { refutation } = state.own;
   if (rumour.refutation < refutation || !isCount(rumour.refutation)) return state;
@@ -134,21 +134,21 @@ function isSound({ node, address, incarnation, cluster, refutation }: Rumour): b
   );
 }
 
-/** Leaves room for one more: a number that cannot be outbid would never be refuted. */
+/** Leaves room for an increment: an update with the max number could never be refuted. */
 function isCount(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0 && value < Number.MAX_SAFE_INTEGER;
 }
 
-/** How many rumours that are news a message carries at the most. */
+/** Max recent updates per message. */
 const NEWS_MAX = 6;
-/** How many that are not, in turn, so that a node that missed the news learns of all nodes in the end. */
+/** Max older updates per message, round-robin, so that a node that missed an update eventually learns of all nodes. */
 const RECITED_MAX = 2;
-/** A rumour is news until it has been sent so often, times the number of digits of the cluster's size. */
+/** Retransmit multiplier: an update is recent until sent this many times per digit of the cluster size. */
 const TOLD_FACTOR = 4;
 
 /**
- * The rumours for a message: what the sender says of itself, what it holds of the receiver (who refutes it if it is
- * wrong), the news that were told least, and a few of the others in turn. Bounded, whatever is known.
+ * Selects the updates to piggyback on a message: about the sender, about the receiver (which refutes it if wrong),
+ * the least-sent recent ones, and a few others round-robin. Their number is bounded.
  */
 export function piggybacked(
   state: GossipState,
@@ -171,7 +171,7 @@ export function piggybacked(
   return { state: { own, entries, probe, sequence, probed, reached, recited }, rumours };
 }
 
-/** What has been told least of what is news to the others. */
+/** The recent updates that have been sent least often. */
 function newsOf(state: GossipState, held: Entry | undefined): readonly Entry[] {
   const limit = TOLD_FACTOR * magnitude(state);
   const news: Entry[] = [];
@@ -179,7 +179,7 @@ function newsOf(state: GossipState, held: Entry | undefined): readonly Entry[] {
   return news.length <= NEWS_MAX ? news : news.sort((a, b) => a.told - b.told).slice(0, NEWS_MAX);
 }
 
-/** The entry after that of `node`, round and round. */
+/** The entry after that of `node`, wrapping around. */
 export function inTurn(entries: readonly Entry[], node: NodeId): Entry | null {
   for (const entry of entries) if (entry.rumour.node > node) return entry;
   return entries[0] ?? null;

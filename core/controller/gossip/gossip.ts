@@ -11,7 +11,7 @@ import type {
 } from './gossip-state.ts';
 import { describeSelf, forgetDead, inTurn, onUpdates, piggybacked, setStanding } from './gossip-updates.ts';
 
-/** One probe in so many goes to a node that is lost: a dead one, or a seed that has never been heard of. */
+/** Every nth probe goes to a lost node: a dead one, or a seed or member without an entry. */
 const LOST_EVERY = 5;
 
 /** Starts with only the seeds (SWIM: Das, Gupta, Motivala, 2002). What was known before a crash is learned again. */
@@ -29,13 +29,13 @@ export function startGossip(context: GossipContext, out: GossipOutbox): GossipSt
   };
 }
 
-/** The time asked for has come: the next probe begins, or the present one goes on through others. */
+/** Timer handler: starts indirect probes for an unanswered probe, or else the next probe. */
 export function gossipDue(state: GossipState, context: GossipContext, out: GossipOutbox): GossipState {
   const { settings } = context;
   const { probe } = state;
   if (probe !== null && !probe.indirect && !probe.answered) {
     const { target, sequence, begunAt } = probe;
-    // The way through another is twice as long: four delays of 200 ms do not fit into what is left of the interval.
+    // An indirect probe takes twice as long: four delays of 200 ms do not fit into the rest of the interval.
     out.gossipAfter(settings.probeInterval, settings.probeInterval);
     const next = withProbe(state, { target, sequence, begunAt, indirect: true, answered: false });
     return requestIndirectProbes(next, target, sequence, context, out);
@@ -44,7 +44,7 @@ export function gossipDue(state: GossipState, context: GossipContext, out: Gossi
   return startProbe(forgetDead(current, context, out), context, out);
 }
 
-/** A message of the gossip has arrived. */
+/** Handles a gossip message. */
 export function onGossipMessage(
   state: GossipState,
   from: NodeId,
@@ -93,7 +93,7 @@ function onPingRequest(
   return send('gossip-ping', state, target, sequence, { node: from, sequence }, context, out);
 }
 
-/** The probe is over: a target that has answered neither directly nor through others is suspected. */
+/** Ends the probe: a target that has acked neither directly nor indirectly becomes suspect. */
 function endProbe(state: GossipState, context: GossipContext, out: GossipOutbox): GossipState {
   const { probe } = state;
   if (probe === null) return state;
@@ -104,7 +104,7 @@ function endProbe(state: GossipState, context: GossipContext, out: GossipOutbox)
     : next;
 }
 
-/** Suspects that have had time enough to refute it are dead. */
+/** Marks suspects as dead after the suspicion timeout. */
 function expireSuspects(state: GossipState, context: GossipContext, out: GossipOutbox): GossipState {
   const { settings, now } = context;
   const patience = settings.suspicionIntervals * magnitude(state) * settings.probeInterval;
@@ -116,7 +116,7 @@ function expireSuspects(state: GossipState, context: GossipContext, out: GossipO
   return next;
 }
 
-/** Probes the next in turn, after this node itself: no chance is needed for all to be probed equally often. */
+/** Probes the next node round-robin, starting after this node: all are probed equally often, without randomness. */
 function startProbe(state: GossipState, context: GossipContext, out: GossipOutbox): GossipState {
   const { settings } = context;
   const sequence = state.sequence + 1;
@@ -138,7 +138,7 @@ function startProbe(state: GossipState, context: GossipContext, out: GossipOutbo
   return send('gossip-ping', next, target, sequence, null, context, out);
 }
 
-/** The next in turn of the dead, and of the seeds and members of which nothing is known. */
+/** The next node, round-robin, among the dead ones and the seeds and members without an entry. */
 function lostNode(state: GossipState, context: GossipContext): NodeId | null {
   const lost: NodeId[] = [];
   for (const { rumour } of state.entries) if (rumour.standing === 'dead') lost.push(rumour.node);
@@ -152,7 +152,7 @@ function lostNode(state: GossipState, context: GossipContext): NodeId | null {
   return lost.find((node) => node > state.reached) ?? lost[0] ?? null;
 }
 
-/** Asks the next few after the target, of those that are there, to probe it. */
+/** Sends a ping-req to the next few alive nodes after the target. */
 function requestIndirectProbes(
   state: GossipState,
   target: NodeId,

@@ -4,14 +4,14 @@ import type { RaftState } from '../../raft/index.ts';
 import type { Replicated } from '../replicated/replicated.ts';
 import { goDuration, timestamp } from '../log/log-line.ts';
 
-/** Someone connects to a controller's web listener. */
+/** A client connects to a controller's web listener. */
 export interface ConnectRequest {
   readonly kind: 'connect';
   /** Echoed in the response. */
   readonly tag: number;
 }
 
-/** The web listener has accepted the connection, and agreed on its keys. */
+/** The web listener has accepted the connection and completed the TLS handshake. */
 export interface ConnectResponse {
   readonly kind: 'connected';
   readonly tag: number;
@@ -27,21 +27,21 @@ export interface HttpRequest {
   readonly target: string;
 }
 
-/** What the web listener answers. */
+/** A response of the web listener. */
 export interface HttpResponse {
   readonly kind: 'http-response';
   readonly tag: number;
   readonly status: 200 | 404 | 405 | 429 | 503;
-  /** The methods allowed, with status 405 alone. */
+  /** The `Allow` header; only with status 405. */
   readonly allow: string | null;
-  /** Null for HEAD, and where there is nothing to say. */
+  /** Null for HEAD and for responses without a body. */
   readonly body: HealthBody | null;
 }
 
 /** OpenZiti's body of a health check; printed by {@link healthJson}. */
 export interface HealthBody {
   readonly data: HealthData;
-  /** Null where the leader was not asked for. */
+  /** Null unless the leader endpoint or the Raft checks were requested. */
   readonly raft: { readonly isLeader: boolean; readonly isRaftEnabled: true } | null;
 }
 
@@ -55,17 +55,17 @@ interface HealthData {
 export interface HealthCheck {
   readonly id: string;
   readonly healthy: boolean;
-  /** Own clock, in microseconds. */
+  /** Local time, in microseconds. */
   readonly lastCheckTime?: number;
   /** In microseconds. */
   readonly lastCheckDuration?: number;
 }
 
-/** OpenZiti's health checks are at every path that begins so, whatever the method. */
+/** Path prefix of OpenZiti's health checks, for any method. */
 const HEALTH_CHECKS = '/health-checks';
-/** Those of them that end so ask for the leader, too: load balancers do (requirement S3.2). */
+/** Path suffix of the leader endpoint, which load balancers use (requirement S3.2). */
 const LEADER = '/controller/raft';
-/** Checks of the node's part in Raft, one by one (requirement S3.5). OpenZiti has nothing at this path. */
+/** Path of the individual Raft checks (requirement S3.5). OpenZiti has nothing at this path. */
 const RAFT_CHECKS = '/raft-checks';
 
 /**
@@ -79,7 +79,7 @@ export function answerHttp(raft: RaftState<Replicated>, request: HttpRequest, no
   const short = question >= 0 && typeIn(target.slice(question + 1)) === 'short';
   const leads = holdsLease(raft, now);
   if (path.startsWith(HEALTH_CHECKS)) {
-    // A node that answers has read its store at the start, and every step works on it.
+    // Always healthy: a running node has read its store at startup, and every step uses it.
     const checks = listed([['bolt.read', true]], short, now);
     if (!path.endsWith(LEADER)) return healthResponse(request, 200, checks, null);
     return healthResponse(request, leads ? 200 : 429, checks, leads);
@@ -90,7 +90,7 @@ export function answerHttp(raft: RaftState<Replicated>, request: HttpRequest, no
   return healthResponse(request, checks.every(({ healthy }) => healthy) ? 200 : 503, checks, leads);
 }
 
-/** The first `type` of a query, which is the one that counts; undefined for none. */
+/** The first `type` parameter of a query string, the only one used; undefined for none. */
 function typeIn(query: string): string | undefined {
   const stated = query.split('&').find((each) => each === 'type' || each.startsWith('type='));
   return stated?.slice('type='.length);
@@ -111,7 +111,7 @@ function listed(outcomes: readonly Outcome[], short: boolean, now: Micros): read
   return outcomes.map(([id, healthy]) => ({ id, healthy, ...times }));
 }
 
-/** `leads` is null where the leader was not asked for. */
+/** `leads` is null if the body has no `raft` field. */
 function healthResponse(
   request: HttpRequest,
   status: HttpResponse['status'],
@@ -119,7 +119,7 @@ function healthResponse(
   leads: boolean | null,
 ): HttpResponse {
   const answer = emptyResponse(request, status, null);
-  // Web servers leave the body out here.
+  // A response to HEAD has no body.
   if (request.method === 'HEAD') return answer;
   const data = { checks, healthy: checks.every(({ healthy }) => healthy) };
   return {
@@ -136,10 +136,7 @@ function emptyResponse(
   return { kind: 'http-response', tag, status, allow, body: null };
 }
 
-/**
- * OpenZiti's JSON of a health check, to the byte. `epoch` is the wall clock, in microseconds since 1970, at which the own
- * clock showed 0.
- */
+/** OpenZiti's JSON of a health check, byte for byte. `epoch` is the Unix time, in microseconds, at local time 0. */
 export function healthJson({ data, raft }: HealthBody, epoch: Micros): string {
   const checks = data.checks.map((check) => checkJson(check, epoch));
   const asked = raft === null ? {} : { raft: { isLeader: raft.isLeader, isRaftEnabled: raft.isRaftEnabled } };

@@ -4,9 +4,10 @@ import type { JoinContext, JoinOutbox, NotBound } from './join-context.ts';
 import type { Leading, Unbound } from './leading.ts';
 
 /**
- * The leader binds every committed member, those that an earlier leader added too: it asks the member's node until the
- * node and the log confirm it, and removes the member when its node never will, or has not in time. A voter is bound, or
- * it would not have caught up; the log may still lack its record.
+ * Starts binding for each committed member without a bound record, including those that an earlier leader added.
+ * Binding makes the node persist its cluster id and incarnation, and start Raft. The leader retries until the node
+ * and the log confirm it, and removes the member if the node refuses or times out. A voter is bound, or it could not
+ * have caught up, but the log may still lack its record.
  */
 export function unboundMembers(leading: Leading, context: JoinContext, out: JoinOutbox): Leading {
   const { now, settings } = context;
@@ -35,11 +36,11 @@ function find(leading: Leading, node: NodeId, ticket: number): Unbound | undefin
   return leading.unbound.find((each) => each.node === node && each.ticket === ticket);
 }
 
-/** Does, or does once more, what this member needs. */
+/** Runs or retries the member's next step: remove it, record its binding, or send `join-bind`. */
 function bindMember(unbound: Unbound, context: JoinContext, out: JoinOutbox): void {
   const { node, ticket, address, failure } = unbound;
   if (failure !== null) {
-    // The change names an id: it must be this very member's.
+    // A removal carries only an id, so the id must still belong to this incarnation.
     if (context.ready && canBind(unbound, context))
       out.askChange('joining', ticket, { kind: 'remove', id: node });
     return;
@@ -57,12 +58,12 @@ function bindMember(unbound: Unbound, context: JoinContext, out: JoinOutbox): vo
   });
 }
 
-/** Whether this very member is in the configuration in force, and may still be unbound. */
+/** Whether this incarnation is in the latest configuration and may still be unbound. */
 function canBind({ node, ticket }: Unbound, context: JoinContext): boolean {
   return context.active.some((each) => each.id === node && each.incarnation === ticket && !isBound(each));
 }
 
-/** The node says that it is bound. Late, but not too late, while its member is still in the configuration. */
+/** Handles `join-bound`. A late one still counts while the member is in the configuration. */
 export function onBound(
   leading: Leading,
   from: NodeId,
@@ -77,7 +78,7 @@ export function onBound(
   return altered(leading, known, address, null, context, out);
 }
 
-/** The node says that it will never be bound by this ticket. */
+/** Handles `join-not-bound`: the node will never bind with this ticket. */
 export function onNotBound(
   leading: Leading,
   from: NodeId,
@@ -120,7 +121,7 @@ function altered(
 ): Leading {
   const next: Unbound = {
     ...known,
-    // Of a voter it is only asked once more.
+    // A member that is past its deadline and stays, such as a voter, gets a new deadline.
     deadline: context.now < known.deadline ? known.deadline : context.now + context.settings.bindTimeout,
     retryAt: context.now + context.settings.retryInterval,
     address,
@@ -130,7 +131,7 @@ function altered(
   return { ...leading, unbound: leading.unbound.map((each) => (each === known ? next : each)) };
 }
 
-/** The time of some may be over, or that of their next attempt come. */
+/** Handles the timeouts and retries of unbound members. */
 export function unboundElapsed(leading: Leading, context: JoinContext, out: JoinOutbox): Leading {
   let next = leading;
   for (const each of leading.unbound) {

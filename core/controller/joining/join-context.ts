@@ -4,10 +4,10 @@ import type { AskingContext, Redirect } from '../asking/asked.ts';
 import { KEEP_DATA, LEAVE_OR_RECOVER } from '../data-advice.ts';
 import { isFounders } from './target.ts';
 
-/** Names a cluster: the incarnation of the node that proposed it; 0 for none. */
+/** A cluster id: the incarnation of the node that proposed the cluster; 0 for none. */
 export type ClusterId = number;
 
-/** What an operator, or the joiner itself, asks for. */
+/** The parameters of a join, from an operator or the joining node itself. */
 export interface JoinQuestion {
   readonly node: NodeId;
   readonly address: string;
@@ -17,32 +17,34 @@ export interface JoinQuestion {
 /** The three layers of validation, in their order (requirements S2.1 to S2.4). */
 export type JoinLayer = 'network' | 'state' | 'consistency';
 
-/** What a target says of itself. */
+/** The response of a target (the joining node) to one layer of validation. */
 export type JoinFinding =
-  /** It answers, and whether its API does too. */
+  /** The target is reachable; `api` is whether its API is too. */
   | { readonly layer: 'network'; readonly api: boolean }
-  /** The cluster that it belongs to, 0 for none, and its incarnation as a member of it. */
+  /** The target's cluster id, 0 for none, and its incarnation as a member. */
   | { readonly layer: 'state'; readonly cluster: ClusterId; readonly incarnation: number }
   | {
       readonly layer: 'consistency';
       readonly address: string;
       readonly version: string;
       readonly deployment: string;
-      /** It has accepted a list of founders: a cluster of its own may be about to begin. */
+      /** The target takes part in an undecided bootstrap, which may give it a cluster of its own. */
       readonly founding: boolean;
-      /** A cluster that it knows of; 0 for none. */
+      /** A cluster that the target knows of; 0 for none. */
       readonly clusterInView: ClusterId;
     };
 
-/** Why a target grants no reservation. */
+/** Why a target refuses a reservation. */
 export type NotReserved = 'initialised' | 'founding' | 'reserved' | 'exhausted';
 
-/** Why a target is not bound, and never will be by that ticket. */
+/** Why a target is not bound, and never will be with that ticket. */
 export type NotBound = 'elsewhere' | 'expired';
 
 /**
- * What controllers say to each other about joins. `join` numbers a join within its cluster. `disk` is the incarnation of
- * the sender's disk: a node that lost its disk is not the member that it was.
+ * Messages of the join protocol. The leader validates the target and reserves it, which yields a `ticket`: the new
+ * member's incarnation. It then commits the configuration entry and binds the target, which persists its cluster id
+ * and ticket and starts Raft. `join` numbers a join within its cluster. `disk` is the incarnation of the sender's
+ * disk: a node that lost its disk is no longer the same member.
  */
 export type JoinMessage =
   /** To the leader of `term`, or with term -1 to a node that may know the leader. */
@@ -88,7 +90,10 @@ export type JoinMessage =
       readonly disk: number;
     }
   | { readonly kind: 'join-release'; readonly cluster: ClusterId; readonly ticket: number }
-  /** The entry that adds the ticket's member is committed, at or before `index`; `members` are the nodes to ask about it later. */
+  /**
+   * The entry that adds the ticket's member is committed at or before `index`; `members` are the nodes to query about
+   * its membership later.
+   */
   | {
       readonly kind: 'join-bind';
       readonly cluster: ClusterId;
@@ -109,29 +114,29 @@ export type JoinMessage =
       readonly why: NotBound;
       readonly disk: number;
     }
-  /** Is the ticket's member, added at or before `index`, still one? */
+  /** Queries whether the ticket's member, added at or before `index`, is still a member. */
   | {
       readonly kind: 'join-standing';
       readonly cluster: ClusterId;
       readonly ticket: number;
       readonly index: number;
     }
-  /** It was removed, which is committed. */
+  /** The member's removal is committed. */
   | { readonly kind: 'join-removed'; readonly cluster: ClusterId; readonly ticket: number };
 
-/** A promise to one cluster to become its member. */
+/** A node's promise to join one cluster, with the ticket (member incarnation) that it will have there. */
 export interface Reservation {
   readonly cluster: ClusterId;
   readonly ticket: number;
-  /** The join that it was granted to; a later join of the same cluster takes its place. */
+  /** The join that holds the reservation; a later join of the same cluster supersedes it. */
   readonly join: number;
-  /** Own clock. */
+  /** Local time. */
   readonly expiresAt: Micros;
 }
 
-/** What a node keeps of joining across crashes. */
+/** A node's persistent join state. */
 export interface JoinSlice {
-  /** Of the disk: drawn when it was blank. */
+  /** The incarnation of the disk, assigned when it was empty. */
   readonly incarnation: number;
   /** How many reservations this disk has granted. */
   readonly serial: number;
@@ -140,20 +145,20 @@ export interface JoinSlice {
   readonly cluster: ClusterId;
   /** Its incarnation as a member of that cluster. */
   readonly ticket: number;
-  /** Its member was in the committed configuration at this index. */
+  /** Index of a committed configuration that includes this member. */
   readonly index: number;
-  /** The nodes to ask whether it still is. */
+  /** The nodes to query whether it is still a member. */
   readonly contacts: readonly NodeId[];
-  /** It has voted as that member: it does not leave of itself any more. */
+  /** The node has voted or become a voter as this member, so it no longer resets itself after a removal. */
   readonly voted: boolean;
 }
 
-/** Of a blank disk. */
+/** The join state of an empty disk. */
 export function blankSlice(incarnation: number): JoinSlice {
   return makeSlice(incarnation, 0, null);
 }
 
-/** Of a node that belongs to no cluster. */
+/** The join state of a node that belongs to no cluster. */
 export function makeSlice(incarnation: number, serial: number, reservation: Reservation | null): JoinSlice {
   return { incarnation, serial, reservation, cluster: 0, ticket: 0, index: 0, contacts: [], voted: false };
 }
@@ -170,8 +175,8 @@ export type JoinRefusalCode =
   | 'INVALID_ADDRESS';
 
 /**
- * A refusal (requirement S2.6): what was found, and what to do about it. `TIMEOUT` and `NO_LEADER` mean that the outcome is
- * unknown; all others that everything is as it was before.
+ * A refusal (requirement S2.6), with its cause and a hint for the fix. `TIMEOUT` and `NO_LEADER` mean that the
+ * outcome is unknown; all other codes that nothing has changed.
  */
 export interface JoinRefusal {
   readonly code: JoinRefusalCode;
@@ -191,12 +196,12 @@ const REMEDIES: Readonly<Record<JoinRefusalCode, string>> = {
   INVALID_ADDRESS: 'Write the address as tls:<host>:<port>, for example tls:ctrl1.example:1280.',
 };
 
-/** A refusal, with the usual remedy unless a better one is known. */
+/** Builds a refusal, by default with the standard hint for its code. */
 export function refusal(code: JoinRefusalCode, found: string, remedy: string = REMEDIES[code]): JoinRefusal {
   return { code, found, remedy };
 }
 
-/** Asked of any member, or of the joiner itself. */
+/** A join request, sent to any member or to the joining node itself. */
 export interface JoinRequest {
   readonly kind: 'join';
   /** Echoed in the response. */
@@ -206,14 +211,17 @@ export interface JoinRequest {
   readonly suffrage: 'voter' | 'learner';
 }
 
-/** How a join has ended. */
+/** The response to a join request. */
 export interface JoinResponse {
   readonly kind: 'joined';
   readonly tag: number;
   readonly outcome: JoinOutcome;
 }
 
-/** `joined`: it is a bound member, and the answering node lists it; `repeated`: it was one before, and nothing has changed. */
+/**
+ * `joined`: the node is a bound member, and the responding node lists it; `repeated`: it was one already, and nothing
+ * has changed.
+ */
 export type JoinOutcome =
   | { readonly kind: 'joined'; readonly index: number; readonly repeated: boolean }
   | { readonly kind: 'refused'; readonly refusal: JoinRefusal };
@@ -221,9 +229,9 @@ export type JoinOutcome =
 /** The steps of a join, in their order. */
 export type JoinStep = JoinLayer | 'reservation' | 'entry' | 'binding';
 
-/** What is observed about joins. */
+/** Events that joins log. */
 export type JoinNote =
-  /** A step of a join, at the leader (requirement S2.6). `remedy` is empty for a step that was passed. */
+  /** A step of a join, at the leader (requirement S2.6). `remedy` is empty for a step that passed. */
   | {
       readonly kind: 'join-audit';
       readonly cluster: ClusterId;
@@ -234,7 +242,10 @@ export type JoinNote =
       readonly found: string;
       readonly remedy: string;
     }
-  /** How a join ended, at the leader, or at the asked node if it learned of no end; `join` is -1 for one that never began. */
+  /**
+   * The result of a join, at the leader, or at the forwarding node if it received none; `join` is -1 for a join that
+   * never started.
+   */
   | {
       readonly kind: 'join-ended';
       readonly cluster: ClusterId;
@@ -267,25 +278,25 @@ export type JoinNote =
       readonly found: string;
     };
 
-/** How joins are timed. Microseconds of the own clock. */
+/** Timeouts and intervals of joins, in microseconds of local time. */
 export interface JoinSettings {
   /** Requests are answered within this time. */
   readonly timeout: Micros;
-  /** Between two attempts of anything that may get lost. */
+  /** Interval between retransmissions. */
   readonly retryInterval: Micros;
-  /** Each step of a join up to the entry takes at most this long. */
+  /** Timeout of each step up to and including the configuration entry. */
   readonly stepTimeout: Micros;
   /** A committed member that is still not bound after this time is removed again. */
   readonly bindTimeout: Micros;
-  /** A reservation lasts this long by the target's own clock; longer than all steps together, or joins fail for nothing. */
+  /** Lifetime of a reservation on the target's clock; must exceed all steps together, or joins fail needlessly. */
   readonly reservationTime: Micros;
-  /** A bound node that knows no leader asks this often whether it is still a member. */
+  /** Interval at which a bound node without a leader queries whether it is still a member. */
   readonly standingInterval: Micros;
-  /** The address in its canonical form; null if it is none. */
+  /** Returns the canonical form of an address; null if it is malformed. */
   readonly parseAddress: (text: string) => string | null;
 }
 
-/** OpenZiti's times where it has them: dials take 5 s, or 15 s in all. Without the parser. */
+/** Default timeouts, OpenZiti's where it has them: 5 s per dial, 15 s in all. */
 export const DEFAULT_JOIN_TIMES: Omit<JoinSettings, 'parseAddress'> = {
   timeout: 30_000_000,
   retryInterval: 500_000,
@@ -295,38 +306,41 @@ export const DEFAULT_JOIN_TIMES: Omit<JoinSettings, 'parseAddress'> = {
   standingInterval: 5_000_000,
 };
 
-/** A member, with what the cluster has recorded of it beside its place in the configuration. */
+/** A member of the configuration, with its recorded address. */
 export interface MemberView {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly suffrage: Suffrage;
   /** Empty while none is recorded. */
   readonly address: string;
-  /** The log says at which address its node is bound (see `JoinOutbox.recordBound`). */
+  /** The member's address is in the log (see `JoinOutbox.recordBound`) or in the initial configuration. */
   readonly recorded: boolean;
 }
 
-/** What joining must know of the rest of the node, at each step. */
+/** The node state that joining reads in each step. */
 export interface JoinContext extends AskingContext {
   readonly settings: JoinSettings;
   readonly self: NodeId;
   readonly address: string;
   readonly version: string;
   readonly deployment: string;
-  /** Whether the own API answers. */
+  /** Whether this node's API responds. */
   readonly apiReady: boolean;
-  /** The cluster that this node founded or is bound to, 0 for none, and its incarnation as a member of it. */
+  /** The cluster that this node bootstrapped or joined, 0 for none, and its incarnation as a member. */
   readonly cluster: ClusterId;
   readonly incarnation: number;
-  /** A list of founders was accepted here. */
+  /** This node takes part in an undecided bootstrap. */
   readonly founding: boolean;
-  /** A cluster that discovery or gossip told of; 0 for none. */
+  /** A cluster known from discovery or gossip; 0 for none. */
   readonly clusterInView: ClusterId;
-  /** Whether Raft leads here. */
+  /** Whether this node is the Raft leader. */
   readonly leads: boolean;
-  /** The leader has committed in its own term: nothing of an earlier term that is not in its log can ever be committed. */
+  /**
+   * The leader has committed an entry of its own term: no entry of an earlier term that is missing from its log can
+   * ever commit.
+   */
   readonly ready: boolean;
-  /** The members of the configuration in force, committed or not. */
+  /** The members of the latest configuration, committed or not. */
   readonly active: readonly MemberView[];
   readonly committed: readonly MemberView[];
   /** Raft has learned that this member was removed. */
@@ -338,41 +352,41 @@ export function memberOf(members: readonly MemberView[], id: NodeId): MemberView
   return members.find((member) => member.id === id);
 }
 
-/** Whether this very member is among them. */
+/** Whether `members` has this id with this incarnation. */
 export function includes(members: readonly MemberView[], id: NodeId, incarnation: number): boolean {
   return members.some((member) => member.id === id && member.incarnation === incarnation);
 }
 
 /**
- * Whether the node of this member is known to be bound. A voter is, or it would not have caught up; so is a founder, which no join
- * has added, even if it has become a learner since.
+ * Whether the member's node is known to be bound, that is, to have persisted its cluster id and started Raft. A voter
+ * is, or it could not have caught up; so is a founder (initial member), even if it has since become a learner.
  */
 export function isBound(member: MemberView): boolean {
   return member.recorded || member.suffrage === 'voter' || isFounders(member.incarnation);
 }
 
-/** What the log is to say of a member whose node is bound. */
+/** The log record that a member's node is bound. */
 export interface BoundRecord {
   readonly node: NodeId;
   readonly incarnation: number;
   readonly address: string;
 }
 
-/** Where joining says what it wants done. Nothing here calls back before the step has ended. */
+/** Effects of joining. No method calls back within the same step. */
 export interface JoinOutbox {
   send(to: NodeId, message: JoinMessage): void;
-  /** Calls `onJoinTimer` after `delay`, instead of whatever was asked for before. */
+  /** Sets the timer for `onJoinTimer`, replacing the previous one. */
   joinAfter(delay: Micros): void;
-  /** What follows happens once this is durable. */
+  /** Persists the join state; later effects are released only once it is durable. */
   saveJoining(slice: JoinSlice): void;
-  /** Saves the slice together with a blank Raft disk of incarnation `ticket`, in one image, and starts Raft with it. */
+  /** Atomically persists the join state with an empty Raft state of incarnation `ticket`, and starts Raft on it. */
   bind(cluster: ClusterId, ticket: number, slice: JoinSlice): void;
-  /** Saves the slice without any Raft disk, in one image, and stops Raft: this node is blank again. */
+  /** Atomically persists the join state and discards the Raft state: this node is uninitialized again. */
   unbind(slice: JoinSlice): void;
   respond(request: number, body: JoinResponse): void;
   note(observation: JoinNote): void;
-  /** Asks Raft for a change; its answer comes back with the ticket, through `onChangeAnswer`. */
+  /** Submits a membership change to Raft; `onChangeAnswer` receives the result with the ticket. */
   askChange(asker: 'joining', ticket: number, change: MembershipChange): void;
-  /** Proposes this record, so that every later leader knows that the member is bound; asked for again until it is in force. */
+  /** Proposes the record, so that later leaders know that the member is bound; retried until it is applied. */
   recordBound(record: BoundRecord): void;
 }

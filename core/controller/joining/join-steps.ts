@@ -20,7 +20,7 @@ import { judge } from './start-join.ts';
 import { withJob } from './leading.ts';
 import type { Job, Leading } from './leading.ts';
 
-/** Does, or does once more, what the job's step is about. */
+/** Sends or resends the request of the job's current step. */
 export function runStep(job: Job, context: JoinContext, out: JoinOutbox): void {
   const { node, suffrage } = job.question;
   if (node === context.self) return;
@@ -48,7 +48,7 @@ export function runStep(job: Job, context: JoinContext, out: JoinOutbox): void {
   }
 }
 
-/** The first check: whether the node answers at all (requirement S2.1). */
+/** The first check: whether the node is reachable (requirement S2.1). */
 export const FIRST_STEP: JoinLayer = 'network';
 const NEXT_STEP: Readonly<Record<JoinLayer, JoinStep>> = {
   network: 'state',
@@ -56,7 +56,7 @@ const NEXT_STEP: Readonly<Record<JoinLayer, JoinStep>> = {
   consistency: 'reservation',
 };
 
-/** The target's answer to a check. What is not about the step that the job is in is late. */
+/** Handles the target's response to a check. Responses for any other step are stale and ignored. */
 export function onFinding(
   leading: Leading,
   from: NodeId,
@@ -89,7 +89,7 @@ export function onFinding(
   }
 }
 
-/** The target has reserved itself, or a late request has made it do so for a join that is over. */
+/** Handles a granted reservation. Releases one that a delayed request obtained for a finished join. */
 export function onReserved(
   leading: Leading,
   from: NodeId,
@@ -111,7 +111,7 @@ export function onReserved(
   return leading;
 }
 
-/** The target does not reserve itself. */
+/** Handles a refused reservation. */
 export function onNotReserved(
   leading: Leading,
   from: NodeId,
@@ -161,12 +161,12 @@ function startStep(
   return withJob(leading, { ...next, proposed: step === 'entry' });
 }
 
-/** How Raft took a change. */
+/** Raft's response to a membership change. */
 export type ChangeAnswer =
   | { readonly kind: 'changed' }
   | { readonly kind: 'refused'; readonly reason: RaftRefusal };
 
-/** Raft's reasons, as far as changes have them. */
+/** Raft's refusal reasons that apply to membership changes. */
 export type RaftRefusal =
   | 'NOT_LEADER'
   | 'BUSY'
@@ -175,7 +175,7 @@ export type RaftRefusal =
   | 'INVALID_CHANGE'
   | 'INCARNATION_REMOVED';
 
-/** Raft has answered what was asked with this ticket. That the entry is committed is seen from the configuration instead. */
+/** Handles Raft's response to the change with this ticket. The commit is detected from the configuration instead. */
 export function onEntryAnswer(
   leading: Leading,
   ticket: number,
@@ -190,7 +190,7 @@ export function onEntryAnswer(
   switch (answer.reason) {
     case 'CHANGE_IN_PROGRESS':
     case 'BUSY':
-      // Nothing has happened: it is asked again until the step is over.
+      // Nothing was appended: retry until the step times out.
       return withJob(leading, { ...job, proposed: false });
     case 'NOT_LEADER':
     case 'UNKNOWN_OUTCOME':
@@ -208,7 +208,7 @@ export function onEntryAnswer(
   }
 }
 
-/** The time of the job's step may be over, or that of its next attempt come. */
+/** Handles the timeout or the retry of the job's current step. */
 export function jobElapsed(leading: Leading, context: JoinContext, tell: Tell, out: JoinOutbox): Leading {
   const job = leading.job;
   if (job === null) return leading;
@@ -230,7 +230,7 @@ function whyTimedOut({ step, proposed }: Job): JoinRefusal {
     : refusal('CHANGE_IN_PROGRESS', 'another change of the membership is under way');
 }
 
-/** The committed configuration, or what is recorded of its members, may have changed: the job may have come further. */
+/** Advances or finishes the job after a change of the committed configuration or of the bound records. */
 export function jobAdvanced(leading: Leading, context: JoinContext, tell: Tell, out: JoinOutbox): Leading {
   const job = leading.job;
   if (job === null || job.ticket < 0) return leading;
@@ -261,10 +261,13 @@ export function jobAdvanced(leading: Leading, context: JoinContext, tell: Tell, 
   );
 }
 
-/** Tells an asker how its question ended; the asker may be this node itself. */
+/** Sends a join's outcome to a requester, which may be this node. */
 export type Tell = (asker: Asker, outcome: JoinOutcome) => void;
 
-/** Ends the job: not joined, or with `TIMEOUT` perhaps. A reservation whose entry was never proposed is given back. */
+/**
+ * Ends the job with a refusal; with `TIMEOUT` the outcome is unknown. Releases a reservation whose entry was never
+ * proposed.
+ */
 function refused(
   leading: Leading,
   job: Job,
@@ -288,13 +291,13 @@ function isMemberAlready({ node, address, suffrage }: JoinQuestion, context: Joi
   return (member.suffrage === 'learner') === (suffrage === 'learner');
 }
 
-/** Under an earlier leader the same question may have joined the node that does not answer now. */
+/** The same request may have added the now unreachable node under an earlier leader. */
 function unknownIfSilent(why: JoinRefusal): JoinRefusal {
   if (why.code !== 'UNREACHABLE') return why;
   return refusal('TIMEOUT', `a member by its id and address, but: ${why.found}`);
 }
 
-/** Ends the job, and answers all nodes that asked. */
+/** Ends the job, and responds to all requesters. */
 export function ended(
   leading: Leading,
   job: Job,
@@ -307,7 +310,7 @@ export function ended(
   return answered(withJob(leading, null), job.askers, outcome, context, tell);
 }
 
-/** Tells the askers, and remembers what they were told. */
+/** Sends the outcome to the requesters, and caches it for duplicate requests. */
 export function answered(
   leading: Leading,
   askers: readonly Asker[],
@@ -323,7 +326,7 @@ export function answered(
   return { ...leading, answers };
 }
 
-/** The audit of the job's present step (requirement S2.6). */
+/** The audit record of the job's current step (requirement S2.6). */
 function auditNote(
   context: JoinContext,
   job: Job,
@@ -343,7 +346,7 @@ function auditNote(
   };
 }
 
-/** How a join ended; `join` is -1 for one that never began. */
+/** The log event for a join's result; `join` is -1 for a join that never started. */
 export function endNote(
   { cluster }: JoinContext,
   join: number,

@@ -51,7 +51,7 @@ import {
 import type { Target } from './target.ts';
 import { onAsk } from './start-join.ts';
 
-/** Powers on. A slice that says that this node is bound, without the Raft disk that belongs to it, binds again. */
+/** Starts the component. If the join state is bound but the matching Raft state is missing, binds again. */
 export function startJoining(disk: JoinSlice | null, context: JoinContext, out: JoinOutbox): JoiningState {
   const slice = disk ?? blankSlice(context.startIncarnation);
   if (slice.cluster !== 0 && context.incarnation !== slice.ticket)
@@ -60,7 +60,7 @@ export function startJoining(disk: JoinSlice | null, context: JoinContext, out: 
   return armed(make(NOTHING_ASKED, NOT_LEADING, { slice, standingAt }, Infinity), context, out);
 }
 
-/** An operator, or this node's own configuration, asks for a join. */
+/** Handles a join request from an operator, or this node's own automatic one. */
 export function onJoinRequest(
   state: JoiningState,
   id: number,
@@ -86,7 +86,9 @@ export function onJoinTimer(state: JoiningState, context: JoinContext, out: Join
   return settle(make(state.asked, state.leading, state.target, Infinity), context, out);
 }
 
-/** Raft or the log has moved: leader, role, term, commit of an own entry, configuration, or what is recorded of members. */
+/**
+ * Called when the leader, role, term, configuration or bound records change, or the leader first commits in its term.
+ */
 export function onJoinContextChanged(
   state: JoiningState,
   context: JoinContext,
@@ -95,7 +97,7 @@ export function onJoinContextChanged(
   return settle(state, context, out);
 }
 
-/** Raft has answered a request for a change. */
+/** Handles Raft's response to a membership change. */
 export function onChangeAnswer(
   state: JoiningState,
   ticket: number,
@@ -109,7 +111,7 @@ export function onChangeAnswer(
   return settle(next, context, out);
 }
 
-/** A message from another controller. */
+/** Handles a join message from another controller. */
 export function onJoinMessage(
   state: JoiningState,
   from: NodeId,
@@ -180,7 +182,7 @@ function onAskMessage(
   );
 }
 
-/** The target's answer to this leader. */
+/** Handles a target's response, at the leader. */
 function checkJob(
   leading: Leading,
   from: NodeId,
@@ -208,7 +210,7 @@ function checkJob(
   }
 }
 
-/** Does some work of the leader. Its answers to questions of its own node are not sent, but heard afterwards. */
+/** Runs `work` as the leader. Responses to this node's own requests are not sent but handled locally afterwards. */
 function asLeader(
   state: JoiningState,
   context: JoinContext,
@@ -238,7 +240,7 @@ function withAsked(state: JoiningState, asked: Asked<JoinQuestion>): JoiningStat
   return asked === state.asked ? state : make(asked, state.leading, state.target, state.wakeAt);
 }
 
-/** Does everything that is due, or has become possible; then sets the timer for what comes next. */
+/** Runs everything that is due or has become possible, then sets the timer for the next deadline. */
 function settle(state: JoiningState, context: JoinContext, out: JoinOutbox): JoiningState {
   const { cluster, ticket } = state.target.slice;
   const own = context.removed ? onRemoved(state.target, cluster, ticket, out) : state.target;
@@ -249,7 +251,7 @@ function settle(state: JoiningState, context: JoinContext, out: JoinOutbox): Joi
 }
 
 function led(before: Leading, context: JoinContext, tell: Tell, out: JoinOutbox): Leading {
-  // A leader that steps down forgets its joins: the next one finds in the configuration what it must finish.
+  // A leader that steps down drops its joins: the next leader finds the unfinished ones in the configuration.
   if (!context.leads) return before.term < 0 ? before : NOT_LEADING;
   const leading: Leading = before.term === context.term ? before : { ...NOT_LEADING, term: context.term };
   const advanced = jobElapsed(jobAdvanced(leading, context, tell, out), context, tell, out);
@@ -275,10 +277,10 @@ function armed(state: JoiningState, context: JoinContext, out: JoinOutbox): Join
   return make(state.asked, state.leading, state.target, due);
 }
 
-/** The joins that this node was asked for, and whose outcome it waits for. */
+/** The join requests that this node is forwarding to the leader. */
 type AskedJoins = Asked<JoinQuestion>;
 
-/** A leader says that the node has joined. It is passed on once it is visible here. */
+/** Handles the leader's success response. The client gets its response once the change is visible locally. */
 function onDone(
   asked: AskedJoins,
   ask: number,
@@ -290,7 +292,7 @@ function onDone(
   return answerDue(succeeded(asked, ask, index, repeated), context, out);
 }
 
-/** A leader refuses. */
+/** Passes the leader's refusal on to the client. */
 function onRefused(
   asked: AskedJoins,
   ask: number,
@@ -314,7 +316,7 @@ function respondRefused(request: number, tag: number, why: JoinRefusal, out: Joi
   out.respond(request, { kind: 'joined', tag, outcome: { kind: 'refused', refusal: why } });
 }
 
-/** Answers what is visible by now, and what has waited for too long. */
+/** Responds to the requests whose success is visible locally, and to those that have timed out. */
 function answerDue(asked: AskedJoins, context: JoinContext, out: JoinOutbox): AskedJoins {
   return answered(asked, context, (each, isDone) => {
     if (isDone) {
@@ -328,28 +330,28 @@ function answerDue(asked: AskedJoins, context: JoinContext, out: JoinOutbox): As
   });
 }
 
-/** Everything that one node knows of joins: as the one that is asked, as the leader, and as the target. */
+/** A node's join state in its three roles: forwarder of requests, leader, and target. */
 export interface JoiningState {
   readonly asked: AskedJoins;
   readonly leading: Leading;
   readonly target: Target;
-  /** Own clock for which the timer is set; `Infinity` while it is not. */
+  /** Local time for which the timer is set; `Infinity` if it is not set. */
   readonly wakeAt: Micros;
 }
 
-/** A state, field by field. */
+/** Builds a state, always with the same object shape. */
 function make(asked: AskedJoins, leading: Leading, target: Target, wakeAt: Micros): JoiningState {
   return { asked, leading, target, wakeAt };
 }
 
-/** Whether this node is promised to a cluster: it founds none meanwhile. */
+/** Whether a cluster has reserved this node, which takes no part in a bootstrap meanwhile. */
 export function isReserved(state: JoiningState, now: Micros): boolean {
   return liveReservation(state.target.slice, now) !== null;
 }
 
 /**
- * This node votes, or has become a voter. To be called before the save that makes the vote durable, and saved with it.
- * From then on it does not leave its cluster of itself.
+ * Marks that this node votes or has become a voter, so that it no longer resets itself after a removal. The flag must
+ * be persisted together with the vote.
  */
 export function hasVoted(state: JoiningState): JoiningState {
   const { slice, standingAt } = state.target;

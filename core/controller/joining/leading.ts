@@ -3,37 +3,37 @@ import { NO_ANSWERS } from '../asking/asked.ts';
 import type { Answers, Asker } from '../asking/asked.ts';
 import type { JoinOutcome, JoinQuestion, JoinStep, NotBound } from './join-context.ts';
 
-/** The join that a leader conducts. */
+/** The join in progress at a leader. */
 export interface Job {
   readonly join: number;
   readonly question: JoinQuestion;
   readonly askers: readonly Asker[];
   readonly step: JoinStep;
-  /** Own clock: when the step is given up; for `binding`, see {@link Unbound}. */
+  /** Local time at which the step times out; for `binding`, see {@link Unbound}. */
   readonly deadline: Micros;
   readonly retryAt: Micros;
-  /** What the target has granted; -1 before that. */
+  /** The member incarnation from the target's reservation; -1 before it is granted. */
   readonly ticket: number;
-  /** Raft was asked for the entry and has not answered: it may be in the log. */
+  /** The entry was submitted to Raft and not refused: it may be in the log. */
   readonly proposed: boolean;
 }
 
-/** A member of the committed configuration of whose node it is not known that it is bound. */
+/** A committed member without a record that its node is bound (has persisted its cluster id and started Raft). */
 export interface Unbound {
   readonly node: NodeId;
   readonly ticket: number;
-  /** Own clock. */
+  /** Local time. */
   readonly deadline: Micros;
   readonly retryAt: Micros;
-  /** Its address, from the node itself once it says that it is bound; what is missing then is the record. */
+  /** The node's address, once it has confirmed the binding; only the log record is missing then. */
   readonly address: string | null;
-  /** Why it is being removed; null while it is not. */
+  /** Why the member is being removed; null if it is not. */
   readonly failure: NotBound | 'late' | null;
 }
 
-/** What a leader does about joins. All of it ends with its term. */
+/** A leader's join state, discarded at the end of its term. */
 export interface Leading {
-  /** -1 while it leads none. */
+  /** -1 if this node is not the leader. */
   readonly term: number;
   /** Joins begun in this term. */
   readonly count: number;
@@ -42,15 +42,15 @@ export interface Leading {
   readonly answers: Answers<JoinOutcome>;
 }
 
-/** Of a node that does not lead. */
+/** The state of a node that is not the leader. */
 export const NOT_LEADING: Leading = { term: -1, count: 0, job: null, unbound: [], answers: NO_ANSWERS };
 
-/** With another job. */
+/** Replaces the job. */
 export function withJob(leading: Leading, job: Job | null): Leading {
   return { ...leading, job };
 }
 
-/** Own clock when something is due next; `Infinity` for never. */
+/** Local time of the next retry or timeout; `Infinity` for none. */
 export function leadingDue(leading: Leading): Micros {
   let due = Infinity;
   const { job, unbound } = leading;

@@ -12,10 +12,10 @@ import { joinNumber } from './target.ts';
 const MAX_ASKERS = 16;
 
 /**
- * A question for the leader of this term. No answer means: ask again. That is the case before an entry of the own term is
- * committed, since only then a refusal can be relied on: what an earlier leader has begun is in this leader's log, or
- * never comes about. And it is the case while the node's member is in the log, and either its own join has not ended yet or
- * another one is under way: this very question may have been what made it a member, under an earlier leader.
+ * Handles a join request at the leader. In two cases it sends no response, and the requester retries. First, until an
+ * entry of its own term is committed: only then is a refusal reliable, because an earlier leader's change is either
+ * in this log or can never commit. Second, while the node is in the configuration and its own join or another one is
+ * unfinished: this same request may have added it under an earlier leader.
  */
 export function onAsk(
   leading: Leading,
@@ -81,21 +81,21 @@ function begin(
   return begun;
 }
 
-/** The leader is asked to join itself: it is a member, and can only find out whether it is the one that was meant. */
+/** Handles a request to join the leader itself: it is a member, so only its identity is checked against the request. */
 function joinsItself(leading: Leading, job: Job, context: JoinContext, tell: Tell, out: JoinOutbox): Leading {
   const { self, cluster, incarnation } = context;
   const checked = onFinding(leading, self, job.join, { layer: 'network', api: true }, context, tell, out);
   return onFinding(checked, self, job.join, { layer: 'state', cluster, incarnation }, context, tell, out);
 }
 
-/** What a leader makes of a target's finding. */
+/** The result of validating a target's response. */
 type Verdict =
   | { readonly kind: 'passed'; readonly found: string }
-  /** It is this very member already. */
+  /** The target is already this member. */
   | { readonly kind: 'repeated'; readonly found: string }
   | { readonly kind: 'refused'; readonly refusal: JoinRefusal };
 
-/** Judges one layer (requirements S2.1 to S2.3). Of what the target says it takes no more than that layer's. */
+/** Validates one layer (requirements S2.1 to S2.3), using only that layer's data. */
 export function judge(finding: JoinFinding, question: JoinQuestion, context: JoinContext): Verdict {
   switch (finding.layer) {
     case 'network':
@@ -174,7 +174,7 @@ function judgeConsistency(
   return passed('id, address, version and deployment fit');
 }
 
-/** `v1` of `v1.6.2`: what speaks the same language. */
+/** The major version, `v1` of `v1.6.2`, which decides protocol compatibility. */
 function generation(version: string): string {
   const dot = version.indexOf('.');
   return dot < 0 ? version : version.slice(0, dot);
@@ -188,7 +188,7 @@ function refused(code: JoinRefusal['code'], found: string, remedy?: string): Ver
   return { kind: 'refused', refusal: refusal(code, found, remedy) };
 }
 
-/** A member other than `node` that is still to be bound: its join is under way. */
+/** A member other than `node` that is still unbound, so that its join is in progress; -1 for none. */
 function otherInProgress(context: JoinContext, node: number): number {
   const other = context.active.find((member) => member.id !== node && !isBound(member));
   return other === undefined ? -1 : other.id;

@@ -12,15 +12,15 @@ import type {
   Reservation,
 } from './join-context.ts';
 
-/** The node that is to be joined, as far as it is concerned. */
+/** The state of a node as the target of a join. */
 export interface Target {
-  /** Equal to what was saved last. */
+  /** The join state as last persisted. */
   readonly slice: JoinSlice;
-  /** Own clock when it asks next whether it is still a member. */
+  /** Local time of the next query whether this node is still a member. */
   readonly standingAt: Micros;
 }
 
-/** What this node says of itself to a leader. */
+/** This node's response to one layer of a leader's validation. */
 export function findingOf(layer: JoinLayer, slice: JoinSlice, context: JoinContext): JoinFinding {
   switch (layer) {
     case 'network':
@@ -41,7 +41,7 @@ export function findingOf(layer: JoinLayer, slice: JoinSlice, context: JoinConte
   }
 }
 
-/** A leader asks for this node. What it is promised is durable before it is answered. */
+/** Handles a reservation request. The reservation is persisted before the response is sent. */
 export function onReserve(
   target: Target,
   from: NodeId,
@@ -53,7 +53,7 @@ export function onReserve(
   const { cluster, join } = message;
   const held = liveReservation(slice, context.now);
   const own = held !== null && held.cluster === cluster;
-  // An earlier join of that cluster is over: its request was late.
+  // A delayed request from an earlier join of that cluster.
   if (own && held.join > join) return target;
   if (own && held.join === join) {
     out.send(from, { kind: 'join-reserved', cluster, join, ticket: held.ticket });
@@ -91,12 +91,12 @@ function whyNotReserved(
   return hasTicket(slice.serial) ? null : 'exhausted';
 }
 
-/** The reservation, unless its time is over. */
+/** The reservation, unless it has expired. */
 export function liveReservation(slice: JoinSlice, now: Micros): Reservation | null {
   return slice.reservation !== null && now < slice.reservation.expiresAt ? slice.reservation : null;
 }
 
-/** A leader has no use for its reservation any more. */
+/** Handles a leader's release of its reservation. */
 export function onRelease(
   target: Target,
   message: Extract<JoinMessage, { kind: 'join-release' }>,
@@ -127,7 +127,10 @@ function noteReservation(
   out.note({ kind: 'join-reservation', cluster, ticket, event });
 }
 
-/** The entry that adds this node is committed. It binds once, and only by the ticket that it holds. */
+/**
+ * Handles `join-bind`: the entry that adds this node is committed. The node persists its cluster id and starts Raft,
+ * once, and only for the ticket that it has reserved.
+ */
 export function onBind(
   target: Target,
   from: NodeId,
@@ -162,7 +165,7 @@ function belongsAs(slice: JoinSlice, context: JoinContext, cluster: ClusterId, t
   return context.cluster === cluster && context.incarnation === ticket;
 }
 
-/** Answers a node that asks whether it is still a member: no, if a later committed configuration lacks it. */
+/** Handles a membership query: responds only if a later committed configuration lacks the sender. */
 export function onStanding(
   from: NodeId,
   message: Extract<JoinMessage, { kind: 'join-standing' }>,
@@ -175,7 +178,10 @@ export function onStanding(
   out.send(from, { kind: 'join-removed', cluster, ticket });
 }
 
-/** This node was removed from the cluster that it had joined: it is blank again, unless it has ever voted there. */
+/**
+ * Handles this node's removal from the cluster that it joined: resets it to uninitialized, unless it has ever voted
+ * there.
+ */
 export function onRemoved(target: Target, cluster: ClusterId, ticket: number, out: JoinOutbox): Target {
   const { slice } = target;
   if (slice.cluster === 0 || slice.cluster !== cluster || slice.ticket !== ticket || slice.voted)
@@ -186,7 +192,7 @@ export function onRemoved(target: Target, cluster: ClusterId, ticket: number, ou
   return { slice: blank, standingAt: Infinity };
 }
 
-/** What is due at this time, if anything is. */
+/** Expires the reservation, or sends the periodic membership query, when due. */
 export function targetElapsed(target: Target, context: JoinContext, out: JoinOutbox): Target {
   const { slice } = target;
   const held = slice.reservation;
@@ -206,37 +212,37 @@ function asksStanding(slice: JoinSlice): boolean {
   return slice.cluster !== 0 && !slice.voted;
 }
 
-/** Own clock when something is due next; `Infinity` for never. */
+/** Local time of the next expiry or membership query; `Infinity` for none. */
 export function targetDue(target: Target): Micros {
   const expiry = target.slice.reservation?.expiresAt ?? Infinity;
   return asksStanding(target.slice) ? Math.min(expiry, target.standingAt) : expiry;
 }
 
-/** Above every incarnation that a world draws. */
+/** Greater than every incarnation that the simulator assigns. */
 const STRIDE = 2 ** 40;
-/** As many as a double holds exactly. */
+/** The largest serial for which a ticket is a safe integer. */
 const MAX_SERIAL = 2 ** 13 - 1;
 
 /**
- * The incarnation that a member will have which is made of the disk's `serial`-th reservation: never the same twice, so
- * that nothing meant for a member of another cluster, or of an earlier attempt, is ever taken for this one's. Counted from
- * 1: number 0, the disk's own incarnation, is that of a founder.
+ * The ticket (member incarnation) for the disk's `serial`-th reservation. It is unique, so that a message for a
+ * member of another cluster or of an earlier attempt is never accepted by this one. Serials start at 1: serial 0, the
+ * disk's own incarnation, is a founder's.
  */
 export function ticketNumber(incarnation: number, serial: number): number {
   return incarnation + serial * STRIDE;
 }
 
-/** The incarnation of the disk whose reservation a member was made of; a founder's is its own. */
+/** The disk incarnation that a member's incarnation is derived from; for a founder they are equal. */
 export function diskOf(incarnation: number): number {
   return incarnation % STRIDE;
 }
 
-/** Whether this is the incarnation of a founder: no join has made a member of it. */
+/** Whether this is the incarnation of a founder: an initial member, not added by a join. */
 export function isFounders(incarnation: number): boolean {
   return incarnation < STRIDE;
 }
 
-/** Whether a disk that has given this many tickets has one more. */
+/** Whether a disk that has issued `serial` tickets can issue another. */
 function hasTicket(serial: number): boolean {
   return serial < MAX_SERIAL;
 }
@@ -244,8 +250,8 @@ function hasTicket(serial: number): boolean {
 const JOINS_PER_TERM = 2 ** 20;
 
 /**
- * Names a join within its cluster, and orders joins: a term has one leader, who numbers its joins. A leader that has
- * numbered a million starts again, by when nothing of the first is on its way.
+ * A join's id, unique and ordered within its cluster: a term has one leader, which numbers its joins. The count wraps
+ * after a million, when no message of the first is still in flight.
  */
 export function joinNumber(term: number, count: number): number {
   return term * JOINS_PER_TERM + (count % JOINS_PER_TERM);

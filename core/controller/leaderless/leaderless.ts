@@ -1,55 +1,55 @@
 import type { Micros } from '../../process/process.ts';
 import type { LeaderlessSettings } from '../settings.ts';
 
-/** How serious a leaderless episode has become. */
+/** Severity of a period without a leader. */
 export type LeaderlessLevel = 'none' | 'warning' | 'critical';
 
-/** A leaderless episode that is over (requirement S4.5). */
+/** A finished period without a leader (requirement S4.5). */
 export interface LeaderlessEpisode {
-  /** Own clock when it began. */
+  /** Local time of its start. */
   readonly since: Micros;
-  /** Until the leader that stayed was sighted. */
+  /** Time until a stable leader was first seen. */
   readonly length: Micros;
   readonly level: LeaderlessLevel;
 }
 
 /** Whether a controller knows a leader, and for how long it has not. */
 export interface LeaderlessState {
-  /** Own clock when the present episode began; -1 while there is none. */
+  /** Local time at which the current episode began; -1 for none. */
   readonly since: Micros;
-  /** Within an episode: own clock when the leader known now was sighted; -1 while none is known. */
+  /** During an episode: local time at which the current leader was first seen; -1 while none is known. */
   readonly sightedAt: Micros;
-  /** What has been said in the present episode. */
+  /** The highest level reported in the current episode. */
   readonly level: LeaderlessLevel;
   /** The last episodes, oldest first. */
   readonly history: readonly LeaderlessEpisode[];
 }
 
-/** What the watch wants done, beside its new state. */
+/** Effects of the leaderless monitor. */
 export interface LeaderlessOutbox {
-  /** Calls {@link leaderlessDue} after `delay`, instead of whatever was asked for before. */
+  /** Sets the timer for {@link leaderlessDue}, replacing the previous one. */
   wake(delay: Micros): void;
-  /** Says that the episode has reached this level; `timeSinceLeader` counts from its beginning. */
+  /** Reports that the episode has reached this level; `timeSinceLeader` counts from its start. */
   report(level: 'warning' | 'critical', timeSinceLeader: Micros): void;
   ended(episode: LeaderlessEpisode): void;
 }
 
 const HISTORY_LENGTH = 16;
 
-/** A leader is known, or it does not matter yet. */
+/** The initial state: no episode in progress. */
 export const NO_EPISODE: LeaderlessState = { since: -1, sightedAt: -1, level: 'none', history: [] };
 
-/** No leader is known any more, or none yet, by a controller that belongs to a cluster. */
+/** Called when a member loses its leader, or starts without one. */
 export function leaderMissed(
   state: LeaderlessState,
   settings: LeaderlessSettings,
   now: Micros,
   out: LeaderlessOutbox,
 ): LeaderlessState {
-  // A node that was paused may learn that the leader is gone before its timer says that the leader had stayed.
+  // After a pause, a node may lose the leader before the overdue timer ends the previous episode.
   const settled = isSettled(state, settings, now) ? ended(state, out) : state;
   const { since, level, history } = settled;
-  // A leader that was sighted for too short a time has ended nothing: the episode goes on.
+  // A leader that was known too briefly does not end the episode.
   return judged(
     since < 0 ? make(now, -1, 'none', history) : make(since, -1, level, history),
     settings,
@@ -58,7 +58,7 @@ export function leaderMissed(
   );
 }
 
-/** A leader is known: again, or another than before, which is no break. */
+/** Called when a leader becomes known. A direct change of leader does not restart the stability period. */
 export function leaderSighted(
   state: LeaderlessState,
   settings: LeaderlessSettings,
@@ -70,12 +70,12 @@ export function leaderSighted(
   return make(state.since, now, state.level, state.history);
 }
 
-/** A node that belongs to no cluster, or no more, has no leader to miss. */
+/** Drops the episode of a node that belongs to no cluster, and so needs no leader. */
 export function withoutCluster(state: LeaderlessState): LeaderlessState {
   return state.since < 0 ? state : make(-1, -1, 'none', state.history);
 }
 
-/** The time asked for has come. */
+/** Timer handler: reports a threshold, or ends the episode. */
 export function leaderlessDue(
   state: LeaderlessState,
   settings: LeaderlessSettings,
@@ -97,14 +97,14 @@ function isSettled(
   return since >= 0 && sightedAt >= 0 && now - sightedAt >= settings.settledAfter;
 }
 
-/** The leader sighted has stayed: the episode is over, and was from that sighting on. */
+/** Ends and reports the episode: the leader is stable. The episode lasted until that leader was first seen. */
 function ended(state: LeaderlessState, out: LeaderlessOutbox): LeaderlessState {
   const episode = { since: state.since, length: state.sightedAt - state.since, level: state.level };
   out.ended(episode);
   return make(-1, -1, 'none', [...state.history.slice(1 - HISTORY_LENGTH), episode]);
 }
 
-/** Without a leader: says what is due, and asks to be woken for what comes next. */
+/** While there is no leader: reports the thresholds that have passed, and sets the timer for the next. */
 function judged(
   state: LeaderlessState,
   settings: LeaderlessSettings,

@@ -4,19 +4,19 @@ const SECOND = 1_000_000;
 const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 
-/** How serious a line of the log is. */
+/** Severity of a log line. */
 type LogLevel = 'INFO' | 'WARNING' | 'CRITICAL';
 
 /** One line of a controller's log. */
 export interface LogLine {
   readonly level: LogLevel;
   readonly component: string;
-  /** Told in braces before the message, each value in brackets. */
+  /** Printed in braces before the message, each value in brackets. */
   readonly fields: Readonly<Record<string, string>>;
   readonly message: string;
 }
 
-/** What is said of a leaderless episode that has lasted for too long (requirement S4.2). */
+/** The log line for a leaderless episode that has exceeded a threshold (requirement S4.2). */
 export function leaderlessLine(level: 'warning' | 'critical', timeSinceLeader: Micros): LogLine {
   return {
     level: level === 'warning' ? 'WARNING' : 'CRITICAL',
@@ -26,7 +26,7 @@ export function leaderlessLine(level: 'warning' | 'critical', timeSinceLeader: M
   };
 }
 
-/** The line as OpenZiti writes it. `at` is the own clock, told in seconds. */
+/** Formats the line as OpenZiti does. `at` is local time, printed in seconds. */
 export function printLogLine(line: LogLine, at: Micros): string {
   const milliseconds = Math.floor(at / 1000);
   const seconds = Math.floor(milliseconds / 1000);
@@ -35,7 +35,7 @@ export function printLogLine(line: LogLine, at: Micros): string {
   return `[${time}] ${logLineText(line)}`;
 }
 
-/** What follows the time in a printed line. */
+/** The part of a log line after the time. */
 export function logLineText(line: LogLine): string {
   const fields = Object.keys(line.fields)
     .sort()
@@ -47,8 +47,8 @@ export function logLineText(line: LogLine): string {
 const DAY = 86_400;
 
 /**
- * An instant as RFC 3339 in UTC, to the second: `2025-01-14T19:42:13Z`. `micros` count from 1970; the civil date is
- * worked out here because nothing in `core` knows of calendars otherwise.
+ * Formats Unix time in microseconds as RFC 3339 in UTC, to the second: `2025-01-14T19:42:13Z`. The date is computed
+ * here because `core` does not use `Date`.
  */
 export function timestamp(micros: Micros): string {
   const seconds = Math.floor(micros / SECOND);
@@ -71,7 +71,7 @@ export function timestamp(micros: Micros): string {
   return `${String(year).padStart(4, '0')}-${two(month)}-${two(date)}T${time}Z`;
 }
 
-/** The same with the fraction of the second, if there is one, without trailing zeros: `2025-01-14T19:42:13.0625Z`. */
+/** Like {@link timestamp}, with any fractional seconds, without trailing zeros: `2025-01-14T19:42:13.0625Z`. */
 export function exactTimestamp(micros: Micros): string {
   const rest = micros - Math.floor(micros / SECOND) * SECOND;
   if (rest === 0) return timestamp(micros);
@@ -95,7 +95,7 @@ export function goDuration(duration: Micros): string {
   return minutes > 0 ? `${String(minutes)}m${seconds}` : seconds;
 }
 
-/** `value / 10 ** places`, without zeros at the end. */
+/** `value / 10 ** places`, without trailing zeros. */
 function decimal(value: number, places: number): string {
   const digits = String(value).padStart(places + 1, '0');
   const whole = digits.slice(0, -places);

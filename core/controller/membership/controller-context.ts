@@ -22,28 +22,28 @@ import type { ControllerSettings } from '../settings.ts';
 import type { StatusState } from '../status/status-state.ts';
 import type { MembershipState } from './membership-state.ts';
 
-/** What all parts of the membership are told of, at an instant. */
+/** The controller state that all membership components read in a step. */
 export interface ControllerContext {
   readonly settings: ControllerSettings;
   readonly raft: RaftState<Replicated>;
   readonly status: StatusState;
-  /** Of this very start. */
+  /** The incarnation of this process start. */
   readonly startIncarnation: number;
   readonly now: Micros;
 }
 
-/** The cluster that a node founded or is bound to; 0 for none. */
+/** The id of the cluster that a node bootstrapped or joined; 0 for none. */
 function clusterOf(slice: JoinSlice, charter: Charter | null, self: NodeId): number {
   if (slice.cluster !== 0) return slice.cluster;
   return charter !== null && isFounder(charter, self, slice.incarnation) ? charter.cluster : 0;
 }
 
-/** The cluster of this node; 0 for a blank one. */
+/** This node's cluster id; 0 if it is uninitialized. */
 export function ownCluster(state: MembershipState, self: NodeId): number {
   return clusterOf(state.joining.target.slice, state.founding.durable.decided, self);
 }
 
-/** This node as it describes itself. */
+/** This node's identity, as sent to other nodes. */
 function ownContact(state: MembershipState, controller: ControllerContext): Contact {
   const self = controller.raft.fixed.self;
   return {
@@ -54,19 +54,19 @@ function ownContact(state: MembershipState, controller: ControllerContext): Cont
   };
 }
 
-/** For discovery. */
+/** The context of discovery. */
 export function discoveryContext(state: MembershipState, controller: ControllerContext): DiscoveryContext {
   return { self: ownContact(state, controller), settings: controller.settings.discovery };
 }
 
-/** For the gossip. */
+/** The context of gossip. */
 export function gossipContext(state: MembershipState, controller: ControllerContext): GossipContext {
   const { discovery, gossip } = controller.settings;
   const { members } = controller.raft.configuration;
   return { self: ownContact(state, controller), discovery, settings: gossip, members, now: controller.now };
 }
 
-/** For the founding. What looks through all contacts is found out only when it is asked for. */
+/** The context of founding (bootstrap). Fields that scan all contacts are computed lazily. */
 class ControllerFoundingContext implements FoundingContext {
   readonly self: Founder;
   readonly cluster: number;
@@ -100,7 +100,7 @@ export function foundingContext(state: MembershipState, controller: ControllerCo
   return new ControllerFoundingContext(state, controller);
 }
 
-/** A cluster of the deployment that discovery or gossip has told of; 0 for none. */
+/** A cluster of the deployment known from discovery or gossip; 0 for none. */
 function clusterInView(state: MembershipState, controller: ControllerContext): number {
   if (seesCluster(state.discovery)) {
     const seen = contactsOf(state.discovery).find(({ cluster }) => cluster !== 0);
@@ -112,7 +112,7 @@ function clusterInView(state: MembershipState, controller: ControllerContext): n
   return heard?.cluster ?? 0;
 }
 
-/** The nodes to ask for a leader: those that are said to belong to a cluster. */
+/** The nodes to query for the leader: those reported to belong to a cluster. */
 function clusterContacts(state: MembershipState, controller: ControllerContext): readonly NodeId[] {
   const nodes = new Set<NodeId>();
   for (const { node, cluster } of contactsOf(state.discovery)) if (cluster !== 0) nodes.add(node);
@@ -123,7 +123,7 @@ function clusterContacts(state: MembershipState, controller: ControllerContext):
   return [...nodes].sort((a, b) => a - b);
 }
 
-/** For evictions. */
+/** The context of eviction. */
 export function evictionContext(state: MembershipState, controller: ControllerContext): EvictionContext {
   const { raft, now } = controller;
   return {
@@ -143,10 +143,10 @@ export function evictionContext(state: MembershipState, controller: ControllerCo
   };
 }
 
-/** Entries that Raft sends within a moment, whatever the size of its batches. */
+/** A lag, in entries, that Raft catches up quickly at any batch size. */
 const LITTLE = 64;
 
-/** For the preference of leaders. */
+/** The context of the preferred-leader check. */
 export function preferredContext(controller: ControllerContext): PreferredContext {
   const { raft, status, settings, now } = controller;
   const { role } = raft;
@@ -169,14 +169,14 @@ export function preferredContext(controller: ControllerContext): PreferredContex
   };
 }
 
-/** Whether this node leads with a lease. */
+/** Whether this node is the leader and holds a lease. */
 export function leads(controller: ControllerContext): boolean {
   return holdsLease(controller.raft, controller.now);
 }
 
 /**
- * What the parts that serve requests are told of the rest of the node. Everything is computed when it is read: there is a
- * context for most steps, and most steps read next to nothing of it.
+ * Base context of the components that serve requests. All fields are lazy: most steps create a context, and read
+ * almost none of it.
  */
 abstract class RequestContext {
   protected readonly state: MembershipState;
@@ -236,7 +236,7 @@ abstract class RequestContext {
   }
 }
 
-/** For joins. */
+/** The context of joins. */
 export class ControllerJoinContext extends RequestContext implements JoinContext {
   readonly apiReady = true;
   private joinSettings: JoinSettings | undefined;
@@ -289,7 +289,7 @@ export class ControllerJoinContext extends RequestContext implements JoinContext
   }
 }
 
-/** For operators' requests. */
+/** The context of operator requests. */
 export class ControllerOperateContext extends RequestContext implements OperateContext {
   get settings(): OperateSettings {
     return this.controller.settings.operate;

@@ -61,7 +61,7 @@ import type { Replicated } from '../replicated/replicated.ts';
 import { NOT_LEADING } from '../joining/leading.ts';
 import { NOTHING_ASKED } from '../asking/asked.ts';
 
-/** The parts' timers. */
+/** The timers of the membership components. */
 export type MembershipTimer =
   | 'discovery'
   | 'founding'
@@ -71,10 +71,10 @@ export type MembershipTimer =
   | 'eviction'
   | 'preference';
 
-/** What operators and joiners ask for. */
+/** Membership requests from operators and joining nodes. */
 export type MembershipRequest = InitRequest | JoinRequest | OperateRequest;
 
-/** A message of any kind has arrived: a leader that evicts records which nodes it hears. */
+/** Records a message of any kind from a member as a contact, for eviction. */
 export function messageSeen(
   state: MembershipState,
   from: NodeId,
@@ -87,7 +87,7 @@ export function messageSeen(
   return sightings === state.sightings ? state : withParts(state, { sightings });
 }
 
-/** A message about membership has arrived. */
+/** Dispatches a membership message to its component. */
 export function onMembershipMessage(
   state: MembershipState,
   from: NodeId,
@@ -152,7 +152,7 @@ export function onMembershipMessage(
   }
 }
 
-/** A timer has gone off. */
+/** Dispatches a timer to its component. */
 export function onMembershipTimer(
   state: MembershipState,
   timer: MembershipTimer,
@@ -185,7 +185,7 @@ export function onMembershipTimer(
   }
 }
 
-/** A client's or operator's request has arrived. */
+/** Dispatches a client's or operator's request to its component. */
 export function onMembershipRequest(
   state: MembershipState,
   id: number,
@@ -211,7 +211,7 @@ export function onMembershipRequest(
   }
 }
 
-/** Raft answers what a part of the membership asked of it. */
+/** Dispatches Raft's response to the component that made the request. */
 export function onRaftAnswered(
   state: MembershipState,
   asker: Asker,
@@ -235,12 +235,15 @@ export function onRaftAnswered(
     }
     case 'eviction':
     case 'preference':
-      // What comes of it shows by itself.
+      // These components observe the result in Raft's state.
       return state;
   }
 }
 
-/** Joining asks for additions alone: what Raft never answers to them is taken for an unknown outcome. */
+/**
+ * Maps Raft's response for joining, which only adds members: refusals that cannot occur for additions count as an
+ * unknown outcome.
+ */
 function changeAnswerOf(answer: RaftAnswer): ChangeAnswer | null {
   if (answer.kind !== 'refused') return answer.kind === 'changed' ? answer : null;
   switch (answer.reason) {
@@ -283,7 +286,7 @@ export function onRaftChanged(
   const found = raft.leader >= 0 && before.leader < 0;
   const discovery = found ? stopSearching(operated.discovery) : operated.discovery;
   const moved = discovery === operated.discovery ? operated : withParts(operated, { discovery });
-  // A preferred voter may be new, or gone: the wait for it begins now, or that for another one.
+  // A preferred voter may have been added or removed, which restarts the handover delay.
   const changed = before.configuration.members !== raft.configuration.members;
   return changed ? checkPreference(moved, controller, port) : moved;
 }
@@ -317,7 +320,7 @@ function isReadyNow(before: RaftState<Replicated>, after: RaftState<Replicated>)
   return role.kind === 'leader' && before.commit < role.firstIndex && after.commit >= role.firstIndex;
 }
 
-/** Keeps count of since when this leader has held its lease without a break. */
+/** Tracks since when this leader has held its lease continuously. */
 function trackLease(
   state: MembershipState,
   before: RaftState<Replicated>,
@@ -330,7 +333,7 @@ function trackLease(
   return since === state.leaseSince ? state : withParts(state, { leaseSince: since });
 }
 
-/** A leader removes members that it has not heard for too long. */
+/** On a leader, removes members that have been silent for too long. */
 function evict(state: MembershipState, controller: ControllerContext, port: Port): MembershipState {
   const held = leads(controller) ? state : withParts(state, { leaseSince: -1 });
   const context = evictionContext(held, controller);
@@ -339,10 +342,10 @@ function evict(state: MembershipState, controller: ControllerContext, port: Port
   });
 }
 
-/** How often a leader looks again whether a preferred voter that is not fit to lead has become so. */
+/** Interval at which a leader polls whether a preferred voter has become eligible to lead. */
 const PREFERENCE_LOOK = 1_000_000;
 
-/** A leader that is not preferred hands over to a preferred voter that is fit to lead. */
+/** A leader that is not preferred transfers leadership to an eligible preferred voter. */
 export function checkPreference(
   state: MembershipState,
   controller: ControllerContext,
@@ -358,7 +361,7 @@ export function checkPreference(
   return preference === state.preference ? state : withParts(state, { preference });
 }
 
-/** There has been no leader for too long: looks for the others anew (requirement S4.5). */
+/** Restarts discovery, as when there has been no leader for too long (requirement S4.5). */
 export function searchAgain(
   state: MembershipState,
   controller: ControllerContext,
@@ -369,14 +372,14 @@ export function searchAgain(
   return withParts(state, { discovery });
 }
 
-/** What one part has learned is passed on to the others. */
+/** Delivers the notifications between membership components that are queued in `port`, and clears them. */
 export function settleMembership(
   state: MembershipState,
   controller: ControllerContext,
   port: Port,
 ): MembershipState {
   let next = port.answered ? withParts(state, { joins: false }) : state;
-  // Blank again: no other node may ever contact this one.
+  // The node is uninitialized again, and no other node may ever contact it.
   if (port.unbound) next = searchAgain(next, controller, port);
   for (const contact of port.contacts ?? []) {
     const founding = contactSeen(next.founding, contact, foundingContext(next, controller), port);
@@ -391,7 +394,7 @@ export function settleMembership(
   return next;
 }
 
-/** A blank node has found a cluster: it asks to be joined, unless it has asked already. */
+/** An uninitialized node has found a cluster: submits its own join request, unless one is pending. */
 function requestJoin(state: MembershipState, controller: ControllerContext, port: Port): MembershipState {
   const self = controller.raft.fixed.self;
   if (state.joins || ownCluster(state, self) !== 0) return state;
@@ -408,13 +411,13 @@ function requestJoin(state: MembershipState, controller: ControllerContext, port
   return withParts(state, { joining, joins: !port.answered });
 }
 
-/** Powers on: goes on from the disk, searches for the others if it is blank, and begins to gossip. */
+/** Starts the membership components from the persisted state: joining, bootstrap, gossip and discovery. */
 export function startMembership(
   disk: MembershipDurable,
   controller: ControllerContext,
   port: Port,
 ): MembershipState {
-  // The parts see each other through their contexts alone, which need a state of each: first what the disk says of it.
+  // Each component's context reads the state of the others, so all first get a provisional state from the disk.
   const asleep = beforeStart(disk, controller);
   const { slice } = asleep.joining.target;
   const joining = startJoining(slice, new ControllerJoinContext(asleep, controller), port);

@@ -10,7 +10,7 @@ import type { RaftMessage } from '../../raft/index.ts';
 import type { Replicated } from '../replicated/replicated.ts';
 import type { StatusMessage } from '../status/status-state.ts';
 
-/** All parts of membership: a component each, none of which knows of the others. */
+/** The states of the membership components, which do not depend on each other. */
 export interface MembershipState {
   readonly discovery: DiscoveryState;
   readonly founding: FoundingState;
@@ -19,17 +19,17 @@ export interface MembershipState {
   readonly operating: OperatingState;
   readonly eviction: EvictionState;
   readonly preference: PreferredState;
-  /** What this leader has heard from each node, as evictions need it. */
+  /** The leader's last-contact records by node id, for eviction. */
   readonly sightings: readonly (Sighting | undefined)[];
-  /** Own clock from when on this leader has held its lease without a break, as of the last look; -1 without one. */
+  /** Local time since which this leader has held its lease continuously, as of the last check; -1 without a lease. */
   readonly leaseSince: Micros;
-  /** This node has asked to be joined to a cluster, and has not been answered yet. */
+  /** Whether this node's own join request is pending. */
   readonly joins: boolean;
 }
 
 /**
- * The same with other parts, field by field: each place that spreads an object gives its copies a hidden class of their own,
- * and code that meets many of them is slow.
+ * Replaces some components. Copies field by field: each spread site gives its copies their own hidden class, and code
+ * that sees many hidden classes is slow.
  */
 export function withParts(state: MembershipState, parts: Partial<MembershipState>): MembershipState {
   return {
@@ -46,25 +46,25 @@ export function withParts(state: MembershipState, parts: Partial<MembershipState
   };
 }
 
-/** The same with other gossip, which never ends. */
+/** Replaces the gossip state, unless it is unchanged. */
 export function withGossip(state: MembershipState, gossip: GossipState): MembershipState {
   return gossip === state.gossip ? state : withParts(state, { gossip });
 }
 
-/** What of it is kept across crashes. */
+/** The persistent membership state. */
 export interface MembershipDurable {
-  /** Null on a disk that has taken part in no founding. */
+  /** Null if this disk has never taken part in a bootstrap. */
   readonly founding: FoundingDurable | null;
-  /** It holds the incarnation of the disk, so it is there from the first start on. */
+  /** Present from the first start, because it holds the disk's incarnation. */
   readonly joining: JoinSlice;
 }
 
-/** A blank disk's, whose incarnation is that of the start that finds it blank. */
+/** The state of an empty disk, which takes the incarnation of the process start that finds it empty. */
 export function blankMembership(incarnation: number): MembershipDurable {
   return { founding: null, joining: blankSlice(incarnation) };
 }
 
-/** What controllers send each other about membership. */
+/** Membership messages between controllers. */
 export type MembershipMessage =
   | DiscoveryMessage
   | FoundingMessage
@@ -72,7 +72,7 @@ export type MembershipMessage =
   | JoinMessage
   | OperateMessage;
 
-/** Everything else that controllers send each other. */
+/** The kinds of all other messages between controllers. */
 type OtherKind = RaftMessage<Replicated>['kind'] | StatusMessage['kind'];
 
 const OTHERS: ReadonlySet<string> = new Set<OtherKind>([
@@ -87,7 +87,7 @@ const OTHERS: ReadonlySet<string> = new Set<OtherKind>([
   'sync-response',
 ]);
 
-/** Whether the message is one of membership. */
+/** Whether this is a membership message. */
 export function isAboutMembership<M extends { readonly kind: string }>(
   message: M | MembershipMessage,
 ): message is MembershipMessage {

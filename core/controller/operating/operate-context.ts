@@ -4,11 +4,11 @@ import type { AskingContext, AskingSettings, Redirect } from '../asking/asked.ts
 
 /** OpenZiti's operator verbs beside `add`. */
 export type OperatorVerb =
-  /** Removes a member; one that is none already is removed too. */
+  /** Removes a member; also succeeds if the node is not a member. */
   | { readonly verb: 'remove'; readonly node: NodeId }
-  /** Hands leadership to this voter, or to whichever has the longest log. */
+  /** Transfers leadership to this voter, or with null to the one with the longest log. */
   | { readonly verb: 'transfer-leadership'; readonly to: NodeId | null }
-  /** Makes a voter of a learner, or the other way round; the member is never removed for it. */
+  /** Promotes a learner or demotes a voter, without removing the member. */
   | { readonly verb: 'set-suffrage'; readonly node: NodeId; readonly suffrage: 'voter' | 'learner' };
 
 /** Why an operator's request was refused. */
@@ -29,12 +29,12 @@ export interface OperatorRefusal {
   readonly remedy: string;
 }
 
-/** How an operator's request has ended. `unchanged`: it was so already. */
+/** The result of an operator's request. `unchanged`: the desired state already held. */
 export type OperatorOutcome =
   | { readonly kind: 'done'; readonly index: number; readonly unchanged: boolean }
   | { readonly kind: 'refused'; readonly refusal: OperatorRefusal };
 
-/** Asked of any member. */
+/** An operator's request, sent to any member. */
 export interface OperateRequest {
   readonly kind: 'operate';
   /** Echoed in the response. */
@@ -43,21 +43,21 @@ export interface OperateRequest {
   readonly wish: OperatorVerb;
 }
 
-/** The answer, within the timeout. */
+/** The response, sent within the timeout. */
 export interface OperateResponse {
   readonly kind: 'operated';
   readonly tag: number;
   readonly outcome: OperatorOutcome;
 }
 
-/** What controllers send each other about operators' requests. */
+/** Messages that forward operator requests between controllers. */
 export type OperateMessage =
   /** To the leader of `term`, or with term -1 to a node that may know the leader. */
   | {
       readonly kind: 'operate-ask';
       readonly ask: number;
       readonly term: number;
-      /** The leader that was asked first: leadership has moved if it is no longer leader. */
+      /** The first leader that was sent the request: if another node leads now, leadership has already moved. */
       readonly firstLeader: NodeId;
       readonly wish: OperatorVerb;
     }
@@ -88,12 +88,12 @@ const REMEDIES: Readonly<Record<OperatorRefusalCode, string>> = {
   TRANSFER_FAILED: 'See that the voter is reachable and has caught up, then ask again.',
 };
 
-/** A refusal, with what to do about it. */
+/** Builds a refusal with the hint for its code. */
 export function operatorRefusal(code: OperatorRefusalCode, found: string): OperatorRefusal {
   return { code, found, remedy: REMEDIES[code] };
 }
 
-/** How operators' requests are timed. Microseconds of the own clock. */
+/** Timeouts of operator requests, in microseconds of local time. */
 export interface OperateSettings extends AskingSettings {
   /** A leader tries for this long; shorter than `timeout`. */
   readonly leaderTimeout: Micros;
@@ -106,37 +106,37 @@ export const DEFAULT_OPERATE_TIMES: OperateSettings = {
   leaderTimeout: 10_000_000,
 };
 
-/** What operating must know of the rest of the node, at each step. */
+/** The node state that operator requests read in each step. */
 export interface OperateContext extends AskingContext {
   readonly settings: OperateSettings;
   readonly self: NodeId;
-  /** Whether Raft leads here. */
+  /** Whether this node is the Raft leader. */
   readonly leads: boolean;
   /** The leader has committed in its own term. */
   readonly ready: boolean;
-  /** No node leads a higher term: the leader and the members that are known here are current. */
+  /** No node leads a higher term, so this node's leader and members are current. */
   readonly holdsLease: boolean;
-  /** The members of the configuration in force, committed or not. */
+  /** The members of the latest configuration, committed or not. */
   readonly active: readonly Member[];
   readonly committed: readonly Member[];
 }
 
-/** What is observed at the leader. */
+/** The leader's log event for a completed operator request. */
 export interface OperateNote {
   readonly kind: 'operator-wish';
   readonly wish: OperatorVerb;
   readonly outcome: OperatorOutcome;
 }
 
-/** Where operating says what it wants done. Nothing here calls back before the step has ended. */
+/** Effects of operator requests. No method calls back within the same step. */
 export interface OperateOutbox {
   send(to: NodeId, message: OperateMessage): void;
-  /** Calls `onOperateTimer` after `delay`, instead of whatever was asked for before. */
+  /** Sets the timer for `onOperateTimer`, replacing the previous one. */
   operateAfter(delay: Micros): void;
   respond(request: number, body: OperateResponse): void;
   note(observation: OperateNote): void;
-  /** Asks Raft for a change; its answer comes back with the token, through `onRaftAnswer`. */
+  /** Submits a membership change to Raft; `onRaftAnswer` receives the result with the token. */
   askChange(asker: 'operating', token: number, change: MembershipChange): void;
-  /** Asks Raft to hand leadership over; its answer comes back likewise. */
+  /** Submits a leadership transfer to Raft; `onRaftAnswer` receives the result with the token. */
   askTransfer(asker: 'operating', token: number, target: NodeId | null): void;
 }

@@ -33,15 +33,15 @@ import {
 } from './serve-operator-requests.ts';
 import type { RaftAnswer, Serving, Tell } from './serve-operator-requests.ts';
 
-/** Everything that one node knows of operators' requests: as the one that is asked, and as the leader. */
+/** A node's state for operator requests in its two roles: forwarder and leader. */
 export interface OperatingState {
   readonly asked: Asked<OperatorVerb>;
   readonly serving: Serving;
-  /** Own clock for which the timer is set; `Infinity` while it is not. */
+  /** Local time for which the timer is set; `Infinity` if it is not set. */
   readonly wakeAt: Micros;
 }
 
-/** After a start: nothing of this survives a crash, and clients repeat their requests. */
+/** The initial state. Nothing here survives a crash: clients retry their requests. */
 export const NO_OPERATIONS: OperatingState = {
   asked: NOTHING_ASKED,
   serving: NOT_SERVING,
@@ -52,7 +52,7 @@ function make(asked: Asked<OperatorVerb>, serving: Serving, wakeAt: Micros): Ope
   return { asked, serving, wakeAt };
 }
 
-/** An operator asks this node. */
+/** Handles an operator's request. */
 export function onOperateRequest(
   state: OperatingState,
   id: number,
@@ -81,7 +81,7 @@ export function onOperateTimer(
   return settle(make(state.asked, state.serving, Infinity), context, out);
 }
 
-/** Raft has moved: leader, role, term, commit of an own entry, or configuration. */
+/** Called when the leader, role, term or configuration changes, or the leader first commits in its term. */
 export function onOperateContextChanged(
   state: OperatingState,
   context: OperateContext,
@@ -90,7 +90,7 @@ export function onOperateContextChanged(
   return settle(state, context, out);
 }
 
-/** Raft has answered a change or a transfer. */
+/** Handles Raft's response to a membership change or a transfer. */
 export function onRaftAnswer(
   state: OperatingState,
   token: number,
@@ -104,7 +104,7 @@ export function onRaftAnswer(
   return settle(next, context, out);
 }
 
-/** A message from another controller. */
+/** Handles a message from another controller. */
 export function onOperateMessage(
   state: OperatingState,
   from: NodeId,
@@ -152,7 +152,7 @@ function onAsk(
   );
 }
 
-/** Does some work of the leader. Its answers to requests of its own node are not sent, but heard afterwards. */
+/** Runs `work` as the leader. Responses to this node's own requests are not sent but handled locally afterwards. */
 function asLeader(
   state: OperatingState,
   context: OperateContext,
@@ -197,15 +197,16 @@ function onRefused(
 ): OperatingState {
   const pending = refusedBy(state.asked, ask, term);
   if (pending === undefined) return state;
-  // What an earlier leader, which was asked too, has made of it, the later one does not know.
+  // An earlier leader also received the request and may have executed it: the outcome is unknown.
   const known = pending.firstTerm === term ? refusal : operatorRefusal('TIMEOUT', refusal.found);
   respondRefused(pending.request, pending.tag, known, out);
   return make(without(state.asked, ask), state.serving, state.wakeAt);
 }
 
-/** Does everything that is due, or has become possible; then sets the timer for what comes next. */
+/** Runs everything that is due or has become possible, then sets the timer for the next deadline. */
 function settle(state: OperatingState, context: OperateContext, out: OperateOutbox): OperatingState {
-  // The old term first: a transfer may still have to be answered, and the rest ends with the leadership.
+  // The old term's requests first: a transfer may still need a response, and the rest are dropped with the
+  // leadership.
   const next = asLeader(state, context, out, (tell) => servingElapsed(state.serving, context, tell, out));
   return armed(sendOperatorRequests(answerVisible(next, context, out), context, out), context, out);
 }

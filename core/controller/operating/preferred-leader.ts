@@ -1,6 +1,6 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 
-/** OpenZiti: a leader that is not preferred hands over after this time (default 10 s). */
+/** As in OpenZiti, a leader that is not preferred transfers leadership after this delay (default 10 s). */
 export interface PreferredSettings {
   readonly preferredLeaderDelay: Micros;
 }
@@ -8,44 +8,44 @@ export interface PreferredSettings {
 /** A voter, as the leader knows it. */
 export interface PreferredCandidate {
   readonly id: NodeId;
-  /** Its configuration says that it is preferred as leader; it says so itself, by gossip or heartbeat. */
+  /** The voter reports in its heartbeats that it is configured as a preferred leader. */
   readonly isPreferred: boolean;
   readonly isOnline: boolean;
-  /** It holds all that is committed. */
+  /** The voter's log is at or close to the commit index. */
   readonly isCaughtUp: boolean;
 }
 
-/** What the watch for a preferred leader must know. */
+/** The state that the preferred-leader check reads. */
 export interface PreferredContext {
   readonly now: Micros;
   readonly self: NodeId;
-  /** Whether this node is preferred itself: it keeps what it has. */
+  /** Whether this node is itself preferred, and so keeps leadership. */
   readonly isPreferred: boolean;
   readonly holdsLease: boolean;
-  /** The voters of the configuration in force. */
+  /** The voters of the latest configuration. */
   readonly voters: readonly PreferredCandidate[];
 }
 
-/** Since when one and the same candidate has been fit to lead, and what came of earlier attempts. */
+/** Since when the same candidate has been eligible, and the backoff from earlier attempts. */
 export interface PreferredState {
   readonly candidate: NodeId;
-  /** Own clock. */
+  /** Local time. */
   readonly since: Micros;
-  /** What the delay is multiplied with: doubled by each attempt in a row. */
+  /** Backoff multiplier of the delay, doubled by each consecutive attempt. */
   readonly patience: number;
-  /** Own clock of the last attempt; -1 before the first. */
+  /** Local time of the last attempt; -1 before the first. */
   readonly attemptedAt: Micros;
 }
 
-/** What it wants done. */
+/** Effects of the preferred-leader check. */
 export interface PreferredOutbox {
-  /** Hands leadership over; the outcome shows of itself. */
+  /** Starts a leadership transfer; its outcome shows in Raft's state. */
   handOver(to: NodeId): void;
-  /** Calls {@link preferredDue} after `delay`, instead of whatever was asked for before. */
+  /** Sets the timer for {@link preferredDue}, replacing the previous one. */
   preferredAfter(delay: Micros): void;
 }
 
-/** OpenZiti's. */
+/** OpenZiti's default. */
 export const DEFAULT_PREFERENCE: PreferredSettings = { preferredLeaderDelay: 10_000_000 };
 
 /** No candidate, no attempts. */
@@ -54,11 +54,11 @@ export const NO_PREFERENCE: PreferredState = { candidate: -1, since: 0, patience
 const MAX_PATIENCE = 64;
 
 /**
- * Hands leadership to a preferred voter that has been fit for it without a break for the delay. Called when this node
- * begins or ceases to lead, when a voter's fitness changes, and by the timer.
+ * Transfers leadership to a preferred voter that has been eligible throughout the delay. Called when this node gains
+ * or loses leadership, when a voter's eligibility changes, and by the timer.
  *
- * It never flaps: a preferred leader keeps leadership, and each attempt after which this node leads again doubles the
- * delay, up to 64 times, until so much time has passed without any.
+ * Leadership does not flap: a preferred leader keeps it, and each attempt after which this node leads again doubles
+ * the delay, up to 64 times. The backoff resets after twice the max delay without an attempt.
  */
 export function preferredDue(
   state: PreferredState,
@@ -83,7 +83,10 @@ export function preferredDue(
   return make(-1, 0, Math.min(MAX_PATIENCE, 2 * patience), now);
 }
 
-/** The present candidate while it is fit, so that two fit ones do not take turns; else the first by id. */
+/**
+ * The current candidate while it is eligible, so that two do not alternate; else the eligible voter with the lowest
+ * id.
+ */
 function fittest(state: PreferredState, context: PreferredContext): NodeId {
   let first = -1;
   for (const { id, isPreferred, isOnline, isCaughtUp } of context.voters) {

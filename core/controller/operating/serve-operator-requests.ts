@@ -11,24 +11,24 @@ import type {
   OperatorVerb,
 } from './operate-context.ts';
 
-/** A request that a leader works on. */
+/** An operator request in progress at the leader. */
 interface Work {
-  /** Under which Raft answers. */
+  /** Correlates Raft's response with this request. */
   readonly token: number;
   readonly asker: Asker;
   readonly operation: OperatorVerb;
-  /** Own clock. */
+  /** Local time. */
   readonly deadline: Micros;
   readonly retryAt: Micros;
-  /** Raft was asked, and has not answered. */
+  /** The request was submitted to Raft, which has not responded. */
   readonly waiting: boolean;
-  /** Something has changed on the way: a learner catches up. */
+  /** The request has already changed the configuration: a learner may be catching up. */
   readonly begun: boolean;
-  /** Raft has refused it last because a voter that it takes lags, or does not answer. */
+  /** Raft's last refusal was because a required voter lags or does not respond. */
   readonly lacksVoters: boolean;
 }
 
-/** What a leader works on. All but a transfer ends with its term. */
+/** A leader's operator requests in progress. All but transfers are dropped at the end of its term. */
 export interface Serving {
   readonly term: number;
   readonly count: number;
@@ -36,13 +36,13 @@ export interface Serving {
   readonly answers: Answers<OperatorOutcome>;
 }
 
-/** Of a node that does not lead. */
+/** The state of a node that is not the leader. */
 export const NOT_SERVING: Serving = { term: -1, count: 0, works: [], answers: NO_ANSWERS };
 
-/** Answers an asker; the asker may be this node itself. `term` is that of the leader that was asked. */
+/** Sends the outcome to a requester, which may be this node. `term` is that of the leader that received the request. */
 export type Tell = (asker: Asker, term: number, outcome: OperatorOutcome) => void;
 
-/** What Raft answers to a change or a transfer. */
+/** Raft's response to a membership change or a transfer. */
 export type RaftAnswer =
   | { readonly kind: 'changed' }
   | { readonly kind: 'transferred' }
@@ -50,7 +50,7 @@ export type RaftAnswer =
 
 const MAX_WORKS = 16;
 
-/** A request for the leader of this term. No answer means: ask again. */
+/** Handles a request at the leader. If no response is sent, the requester retries. */
 export function onOperatorRequest(
   serving: Serving,
   asker: Asker,
@@ -138,12 +138,12 @@ function finished(
   tell(work.asker, serving.term, outcome);
   const { term, count, works } = replaced(serving, work, null);
   const given = { from: work.asker.from, ask: work.asker.ask, answer: outcome };
-  // What was begun in a term that is over is answered, but not kept: questions of that term are not taken any more.
+  // A request from an earlier term gets a response but is not cached: requests for that term are no longer accepted.
   const answers = term === context.term ? withAnswer(serving.answers, term, given) : serving.answers;
   return { term, count, works, answers };
 }
 
-/** Raft has answered. */
+/** Handles Raft's response. */
 export function onAnswer(
   serving: Serving,
   token: number,
@@ -184,7 +184,7 @@ function onRefusal(
     }
     case 'NOT_LEADER':
     case 'UNKNOWN_OUTCOME':
-      // The asker asks the next leader.
+      // The requester retries with the next leader.
       return replaced(serving, work, null);
     case 'INVALID_CHANGE':
     case 'INCARNATION_REMOVED':
@@ -202,7 +202,7 @@ function onRefusal(
   }
 }
 
-/** Looks at every request: fulfilled by now, too late, or due to be tried again. */
+/** Checks every request: completes it, times it out, or retries it. */
 export function servingElapsed(
   serving: Serving,
   context: OperateContext,
@@ -230,7 +230,7 @@ function looked(
     const refusal = operatorRefusal(codeAtDeadline(work), 'the leader has not done it in time');
     return finished(serving, work, { kind: 'refused', refusal }, context, tell, out);
   }
-  // Raft answers a transfer, with success, after it has ceased to lead.
+  // Raft reports a successful transfer only after it has stepped down.
   if (!leads)
     return work.operation.verb === 'transfer-leadership' && work.waiting
       ? serving
@@ -244,7 +244,7 @@ function codeAtDeadline(work: Work): OperatorRefusalCode {
   return work.operation.verb === 'transfer-leadership' ? 'TRANSFER_FAILED' : 'CHANGE_IN_PROGRESS';
 }
 
-/** Own clock when something is due next; `Infinity` for never. */
+/** Local time of the next retry or timeout; `Infinity` for none. */
 export function servingDue(serving: Serving): Micros {
   let due = Infinity;
   for (const work of serving.works)
@@ -252,7 +252,7 @@ export function servingDue(serving: Serving): Micros {
   return due;
 }
 
-/** The requests that a leader of `term` serves: those of an earlier term are forgotten, as the asking nodes repeat them. */
+/** The state for the leader of `term`: requests of an earlier term are dropped, as the requesters retry them. */
 export function servingIn(term: number, before: Serving): Serving {
   if (before.term === term) return before;
   return { term, count: before.count, works: [], answers: before.answers };
@@ -270,12 +270,15 @@ function alreadyDone(
   }
   const done = { kind: 'done', index: context.committedIndex, unchanged: true } as const;
   if (operation.verb !== 'transfer-leadership') return isFulfilled(operation, context) ? done : null;
-  // An earlier attempt, whose answer was lost, may have made this node the leader. It is not to hand over once more.
+  // An earlier attempt, whose response was lost, may have made this node the leader. It must not transfer again.
   const moved = operation.to === null ? firstLeader !== context.self : operation.to === context.self;
   return moved ? done : null;
 }
 
-/** Whether the committed configuration, which every later one comes from, is as requested: what is acknowledged is visible. */
+/**
+ * Whether both the committed and the latest configuration are as requested, so that an acknowledged change is
+ * visible.
+ */
 function isFulfilled(operation: OperatorVerb, context: OperateContext): boolean {
   switch (operation.verb) {
     case 'remove':

@@ -3,10 +3,10 @@ import type { KeyValue, KeyValueCommand, KeyValueResult, KeyValueState } from '.
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Applied, Machine } from '../../raft/index.ts';
 
-/** What the cluster has agreed on about one controller (`ClusterState`, requirement S1.1). */
+/** The replicated status of one controller (`ClusterState`, requirement S1.1). */
 export interface StatusRecord {
   readonly online: boolean;
-  /** The incarnation of the member that this is about: another one begins as unknown. */
+  /** The member's incarnation; another incarnation starts as unknown. */
   readonly incarnation: number;
 }
 
@@ -19,25 +19,25 @@ export type StatusCause =
   | 'observed'
   /** A new leader found the record at odds with its evidence. */
   | 'elected'
-  /** Another controller asked for synchronisation. */
+  /** Another controller sent a sync request. */
   | 'sync'
   /** The periodic repair task found it. */
   | 'repair';
 
-/** Asks for a change of one record. */
+/** Command that changes one status record. */
 export interface StatusCommand {
   readonly kind: 'status';
   readonly node: NodeId;
   readonly incarnation: number;
   readonly online: boolean;
   readonly cause: StatusCause;
-  /** How old the leader's newest evidence of the controller was, by its own clock; -1 for none at all. */
+  /** Age of the leader's newest evidence of the controller, on the leader's clock; -1 for none. */
   readonly evidenceAge: Micros;
 }
 
-/** One change of one record (requirement S1.4): part of the replicated state, so each change has exactly one. */
+/** Audit record of a status change (requirement S1.4). It is replicated, so each change has exactly one. */
 export interface StatusAudit {
-  /** Numbers all changes ever made, from 1. */
+  /** Sequence number of the change, from 1. */
   readonly number: number;
   readonly node: NodeId;
   readonly before: 'online' | 'offline' | 'unknown';
@@ -46,7 +46,7 @@ export interface StatusAudit {
   readonly evidenceAge: Micros;
 }
 
-/** The record's word in an audit. */
+/** A record's status as it appears in an audit record. */
 function statusWord(record: StatusRecord | undefined): StatusAudit['before'] {
   if (record === undefined) return 'unknown';
   return record.online ? 'online' : 'offline';
@@ -55,7 +55,7 @@ function statusWord(record: StatusRecord | undefined): StatusAudit['before'] {
 /** How many audit records are kept; older ones are only counted. */
 const AUDIT_LENGTH = 64;
 
-/** What all controllers of a cluster agree on. */
+/** The replicated state of a cluster. */
 export interface ReplicatedState {
   /** The data of the cluster's clients. */
   readonly store: KeyValueState;
@@ -68,13 +68,13 @@ export interface ReplicatedState {
   readonly bound: readonly (BoundMember | undefined)[];
 }
 
-/** A member whose node is known to be bound to this cluster. */
+/** A member whose node is known to be bound: it has persisted this cluster's id and started Raft. */
 interface BoundMember {
   readonly incarnation: number;
   readonly address: string;
 }
 
-/** Says that a member's node is bound; saying it again changes nothing. */
+/** Command that records that a member's node is bound. Idempotent. */
 export interface BoundCommand {
   readonly kind: 'bound';
   readonly node: NodeId;
@@ -82,13 +82,13 @@ export interface BoundCommand {
   readonly address: string;
 }
 
-/** Whether that was news. */
+/** Whether the command changed the bound record. */
 interface BoundResult {
   readonly kind: 'bound';
   readonly changed: boolean;
 }
 
-/** Whether a status was changed, or was so already. */
+/** Whether the command changed the status. */
 interface StatusResult {
   readonly kind: 'status';
   readonly changed: boolean;
@@ -103,7 +103,7 @@ export interface Replicated {
   readonly Answer: KeyValue['Answer'];
 }
 
-/** The state machine that controllers replicate: the clients' data, and what the cluster knows of itself. */
+/** The state machine that controllers replicate: the clients' data and the cluster's metadata. */
 export const replicatedMachine: Machine<Replicated> = {
   initial: { store: keyValueMachine.initial, status: [], audit: [], audited: 0, bound: [] },
   apply(state: ReplicatedState, command: Replicated['Command']): Applied<Replicated> {

@@ -14,8 +14,8 @@ import { armed, hasWaited, sendHeartbeats, withView } from './status.ts';
 import type { StatusContext, StatusOutbox } from './status.ts';
 
 /**
- * A heartbeat has arrived. What counts as proof that a peer is there is not its arrival but the newest of the own
- * heartbeats that it echoes, and proof ages from when *that* was sent: both directions have worked since.
+ * Handles a heartbeat. The proof that a peer is alive is not the arrival but the newest local heartbeat that it
+ * echoes. The proof ages from when that one was sent: both directions have worked since.
  */
 export function onHeartbeat(
   status: StatusState,
@@ -31,7 +31,7 @@ export function onHeartbeat(
   const online = context.now < deadlineOf(seen, context.settings.heartbeat) && seen.provenAt >= 0;
   const current = online === seen.online ? seen : withOnline(seen, online);
   const newer = message.sentAt >= peer.saidAt;
-  // An overtaken heartbeat says nothing new, but its delay can show that the sender is out of reach.
+  // A reordered heartbeat carries a stale view, but its delay can show that the sender is unreachable.
   const told = newer || !online ? toldBy(status, from, message.view, online) : status.told;
   const peers = status.peers.slice();
   while (peers.length <= from) peers.push(undefined);
@@ -48,7 +48,7 @@ export function onHeartbeat(
   if (current.online !== peer.online) return onPeersChanged(next, [from], context, out);
   // Only now is it known to be offline, rather than not yet seen.
   if (peer.provenAt < 0 && current.provenAt >= 0) return onPeersChanged(next, [], context, out);
-  // An average that falls may bring a deadline forward.
+  // A falling average may move a deadline earlier.
   if (online && next.expiresAt > deadlineOf(current, context.settings.heartbeat))
     return armed(next, context, out);
   return next;
@@ -60,7 +60,7 @@ function introduced(message: StatusHeartbeat, { raft, now }: StatusContext): Pee
   return knows ? undefined : unseenPeer(message.incarnation, now);
 }
 
-/** The leader has answered a request for synchronisation. */
+/** Handles the leader's response to a sync request. */
 export function onSyncResponse(status: StatusState, from: NodeId, message: SyncResponse): StatusState {
   const peer = status.peers[from];
   if (peer === undefined || message.sentAt < peer.saidAt) return status;
@@ -116,8 +116,8 @@ function onPeersChanged(
 }
 
 function proven(peer: PeerStatus, message: StatusHeartbeat, waited: boolean, now: Micros): PeerStatus {
-  // The round trip of the heartbeat that arrived there last, without the time that it was held, halved; clocks that drift
-  // may make it negative. What has waited for one of the two to go on after a pause is no observation of the network.
+  // One-way delay: half the round trip of the heartbeat that the peer received last, minus the time it was held
+  // there; clock drift may make it negative. Samples that include a pause of either node are skipped.
   const delay =
     waited || message.held < 0
       ? peer.delay
@@ -166,7 +166,7 @@ function withLeaderUpdate(peer: PeerStatus, saidAt: Micros): PeerStatus {
   });
 }
 
-/** Whose word counts: the leader's of the highest term, while it holds a lease and is in reach. */
+/** Selects the leader view to trust: that of the highest term, while its leader holds a lease and is reachable. */
 function toldBy(
   status: StatusState,
   from: NodeId,

@@ -6,15 +6,15 @@ import { isDecided } from './status.ts';
 import type { StatusContext, StatusOutbox } from './status.ts';
 
 /**
- * A change that has not come to hold within so many heartbeats is proposed again: more than it takes to commit in the
- * documented network, and soon enough for the record to be in time although a busy log has refused the first.
+ * Heartbeat intervals after which an unapplied change is proposed again: longer than a commit takes in the documented
+ * network, and short enough for the record to be on time if a busy log refused the first proposal.
  */
 const BEATS_TO_HOLD = 4;
 
 /**
- * Compares what this controller sees with what the cluster has agreed on (`LocalState` with `ClusterState`). A leader with
- * a lease proposes what differs, again and again until it holds; other nodes ask the leader, at once when the two begin
- * to differ (requirement S1.2) and again in every run of the repair task (S1.4).
+ * Reconciles `LocalState` with `ClusterState`. A leader with a lease proposes each difference until it is applied.
+ * Other nodes send the leader a sync request, as soon as the two differ (requirement S1.2) and in every run of the
+ * repair task (S1.4).
  */
 export function reconciled(
   status: StatusState,
@@ -25,12 +25,12 @@ export function reconciled(
   return status.view === null ? asking(status, context, cause, out) : proposing(status, context, cause, out);
 }
 
-/** Why a leader compares after it has updated its view: it is the first view of its term, or the view has changed. */
+/** The audit cause after a leader has updated its view: `elected` for the first view of its term, else `observed`. */
 export function causeOf(before: StatusState, after: StatusState): StatusCause {
   return after.view !== null && before.view?.term !== after.view.term ? 'elected' : 'observed';
 }
 
-/** The leader is another than before: whatever was proposed or asked for is forgotten. */
+/** After a change of leader: forgets pending proposals and sync requests, and reconciles. */
 export function underNewLeader(status: StatusState, context: StatusContext, out: StatusOutbox): StatusState {
   const cleared = makeStatus({
     peers: status.peers,
@@ -44,7 +44,7 @@ export function underNewLeader(status: StatusState, context: StatusContext, out:
   return reconciled(cleared, context, 'elected', out);
 }
 
-/** Another controller asks this one to compare. */
+/** Handles a sync request: a leader with a lease responds with its view and proposes the differences. */
 export function onSyncRequest(
   status: StatusState,
   from: NodeId,

@@ -2,26 +2,26 @@ import type { Micros, NodeId } from '../../process/process.ts';
 import type { Term } from '../../raft/index.ts';
 import type { HeartbeatSettings } from '../settings.ts';
 
-/** Says that its sender is there, and proves to the receiver that what it sent has arrived. */
+/** Shows that the sender is alive, and acknowledges the receiver's heartbeats. */
 export interface StatusHeartbeat {
   readonly kind: 'heartbeat';
-  /** The incarnation of the member that sends it, and of the one that it is for. */
+  /** The member incarnations of the sender and (`to`) of the receiver. */
   readonly incarnation: number;
   readonly to: number;
-  /** The sender's own clock: echoed, meaningless to other nodes. */
+  /** The sender's local time: only echoed by other nodes. */
   readonly sentAt: Micros;
-  /** The receiver's own clock when it sent the newest heartbeat that has arrived; -1 for none. */
+  /** `sentAt` of the newest heartbeat that the sender has from the receiver; -1 for none. */
   readonly echo: Micros;
   /**
-   * The same of the heartbeat that arrived last, which may have been overtaken on its way: delays are observed by this
-   * one, for those that overtake others are quicker than most.
+   * `sentAt` of the heartbeat that arrived last, possibly out of order. Delays are measured with this one, because
+   * the newest is biased towards fast deliveries.
    */
   readonly latest: Micros;
-  /** How long ago `latest` arrived; -1 where none has, or where it may have waited for the sender to go on after a pause. */
+  /** Time since `latest` arrived; -1 if none has, or if it may have been queued while the sender was paused. */
   readonly held: Micros;
   /** Whether the sender is preferred as leader. */
   readonly preferred: boolean;
-  /** What a leader with a lease sees; null from other nodes. */
+  /** The view of a leader with a lease; null from other nodes. */
   readonly view: LeaderView | null;
 }
 
@@ -32,63 +32,65 @@ export interface LeaderView {
   readonly online: readonly (boolean | undefined)[];
 }
 
-/** Asks the leader to compare the record of some controllers with its own evidence (requirement S1.2). */
+/** Requests that the leader compare the records of some controllers with its own evidence (requirement S1.2). */
 export interface SyncRequest {
   readonly kind: 'sync-request';
-  /** Whose two records differ. */
+  /** The nodes whose local and replicated status differ. */
   readonly nodes: readonly NodeId[];
-  /** Asked by the periodic repair task, rather than at the moment the records began to differ. */
+  /** Sent by the periodic repair task, rather than when the records began to differ. */
   readonly periodic: boolean;
   /** For each of `nodes`, how old the sender's newest evidence is; -1 for none at all. */
   readonly ages: readonly Micros[];
 }
 
-/** The leader's answer: what it sees, whatever the record says. */
+/** The leader's response: its own view, regardless of the replicated records. */
 export interface SyncResponse {
   readonly kind: 'sync-response';
-  /** As in {@link StatusHeartbeat}: an answer overtaken by a heartbeat counts for nothing. */
+  /** As in {@link StatusHeartbeat}: a response older than the last heartbeat is ignored. */
   readonly sentAt: Micros;
   readonly view: LeaderView;
 }
 
-/** What controllers send each other about which nodes are online. */
+/** Messages between controllers about which nodes are online. */
 export type StatusMessage = StatusHeartbeat | SyncRequest | SyncResponse;
 
-/** What a controller knows of which nodes are online. */
+/** A controller's knowledge of which nodes are online. */
 export interface StatusState {
-  /** `LocalState`, by node id; undefined for itself and for nodes that are no members. */
+  /** `LocalState`, by node id; undefined for this node and for non-members. */
   readonly peers: readonly (PeerStatus | undefined)[];
-  /** The newest view of a leader with a lease, and which node that is; null while there is none. */
+  /** The newest view received from a leader with a lease; null for none. */
   readonly told: LeaderReport | null;
-  /** This very controller holds a lease: what it tells the others. Null otherwise. */
+  /** The view that this controller sends while it holds a lease; null otherwise. */
   readonly view: LeaderView | null;
-  /** How punctual this controller has been of late: what waited for it meanwhile tells nothing of the network. */
+  /** Whether this controller has stalled recently, which invalidates delay samples. */
   readonly pace: Pace;
-  /** The own clock for which the expiry timer is armed; -1 while it is not. */
+  /** Local time for which the expiry timer is set; -1 if it is not set. */
   readonly expiresAt: Micros;
-  /** By node id: the change of its record that was proposed by this leader and has not been seen to hold yet. */
+  /** By node id: the status change that this leader has proposed and not yet seen applied. */
   readonly proposed: readonly (ProposedStatus | undefined)[];
-  /** By node id: both records have differed since then, and a sync request has gone out for it. */
+  /** By node id: the local and replicated status differ, and a sync request has been sent. */
   readonly asked: readonly (boolean | undefined)[];
 }
 
-/** When the beat timer went off last, and whether that was much too late: paused, or kept by a slow disk. */
+/** When the heartbeat timer last fired, and whether it was far too late, after a pause or a slow disk. */
 export interface Pace {
   readonly beatAt: Micros;
-  /** It was late, and until the next punctual beat messages may have waited for longer than they travelled. */
+  /**
+   * The timer was late: until it fires on time again, messages may have been queued longer than they were in transit.
+   */
   readonly catchingUp: boolean;
 }
 
-/** What a leader told. */
+/** A view received from a leader. */
 export interface LeaderReport {
   readonly from: NodeId;
   readonly view: LeaderView;
 }
 
-/** A change of a record that is on its way through the log. */
+/** A proposed status change that is not yet applied. */
 interface ProposedStatus {
   readonly online: boolean;
-  /** Own clock; proposed again when it has not come to hold for some heartbeats. */
+  /** Local time of the proposal, which is repeated if it is not applied within a few heartbeats. */
   readonly at: Micros;
 }
 
@@ -103,7 +105,7 @@ export const NO_PEERS: StatusState = {
   asked: [],
 };
 
-/** A state, field by field: made with a spread, each heartbeat takes so much longer that whole runs take half as long again. */
+/** Builds a state field by field: with a spread, whole runs take 50% longer. */
 export function makeStatus({
   peers,
   told,
@@ -117,34 +119,37 @@ export function makeStatus({
 }
 
 /**
- * What a controller sees of one other controller (`LocalState`, requirement S1.1). All times are of the own clock: a
- * peer's clock readings are echoed, never compared.
+ * A controller's observation of one peer (`LocalState`, requirement S1.1). Times are local unless noted: a peer's
+ * timestamps are echoed, never compared with local ones.
  */
 export interface PeerStatus {
-  /** Which member this is; a wiped disk comes back as another. */
+  /** The member's incarnation; a node with a wiped disk returns as another. */
   readonly incarnation: number;
   readonly online: boolean;
-  /** When the newest of the own heartbeats was sent that the peer has echoed: it was there after that. -1 for none yet. */
+  /** Send time of the newest local heartbeat that the peer has echoed: it was alive after that. -1 for none. */
   readonly provenAt: Micros;
   /** Before an echo arrives: when the wait for the first one began. */
   readonly awaitedAt: Micros;
-  /** Moving average of the one-way delay, in microseconds: each heartbeat that arrives is an observation, and counts for an eighth. */
+  /** Exponential moving average of the one-way delay, in microseconds; each heartbeat is a sample with weight 1/8. */
   readonly delay: number;
-  /** The peer's own clock when it sent the newest of its heartbeats that have arrived; -1 for none. */
+  /** The peer's timestamp in its newest received heartbeat; -1 for none. */
   readonly heardSentAt: Micros;
-  /** The heartbeat that arrived last: the peer's own clock when it sent it, and the own clock when it arrived; -1 for none, or if unknown. */
+  /**
+   * The heartbeat that arrived last: the peer's timestamp in it, and (`lastAt`) its local arrival time; -1 for none
+   * or unknown.
+   */
   readonly lastSentAt: Micros;
   readonly lastAt: Micros;
-  /** The peer's own clock when it said the newest word about others that has arrived, in a heartbeat or an answer; -1 for none. */
+  /** The peer's timestamp in its newest received heartbeat or sync response; -1 for none. */
   readonly saidAt: Micros;
-  /** It says of itself that it is preferred as leader. */
+  /** The peer reports that it is a preferred leader. */
   readonly prefers: boolean;
 }
 
-/** The moving average starts here, in microseconds: the mean of the documented profile's 50 to 200 ms. */
+/** Initial moving average, in microseconds: the mean of the documented profile's 50 to 200 ms. */
 export const FIRST_DELAY = 125_000;
 
-/** A peer of which nothing is known yet: offline until it is proven to be there. */
+/** A new peer: offline until proven alive. */
 export function unseenPeer(incarnation: number, now: Micros): PeerStatus {
   return makePeer({
     incarnation,
@@ -160,7 +165,7 @@ export function unseenPeer(incarnation: number, now: Micros): PeerStatus {
   });
 }
 
-/** A peer, field by field. */
+/** Builds a peer's status, always with the same object shape. */
 export function makePeer({
   incarnation,
   online,
@@ -187,12 +192,12 @@ export function makePeer({
   };
 }
 
-/** How long a peer may go without proof of being there: `base + 2 × moving average` (requirement S1.3). */
+/** How long a peer stays online without proof of liveness: `base + 2 × moving average` (requirement S1.3). */
 export function timeoutOf(peer: PeerStatus, settings: HeartbeatSettings): Micros {
   return settings.baseTimeout + (settings.dynamicAdjustment ? 2 * peer.delay : 0);
 }
 
-/** The own clock from which on the peer is offline, unless something proves it to be there before. */
+/** Local time at which the peer goes offline without new proof of liveness. */
 export function deadlineOf(peer: PeerStatus, settings: HeartbeatSettings): Micros {
   return peer.provenAt + timeoutOf(peer, settings);
 }

@@ -7,37 +7,37 @@ import type { ControllerSettings } from '../settings.ts';
 import { deadlineOf, makeStatus, NO_PEERS, timeoutOf, unseenPeer } from './status-state.ts';
 import type { Pace, PeerStatus, StatusMessage, StatusState } from './status-state.ts';
 
-/** What the status keeping wants done. */
+/** Effects of the status component. */
 export interface StatusOutbox {
   send(to: NodeId, message: StatusMessage): void;
-  /** Next heartbeats; next expiry; next repair: after so long, instead of what was asked for before. */
+  /** Set the heartbeat, expiry and repair timers, each replacing its previous setting. */
   beatAfter(delay: Micros): void;
   expireAfter(delay: Micros): void;
   repairAfter(delay: Micros): void;
-  /** Wants this leader to change a record, through the log. */
+  /** Proposes a status change to Raft. */
   propose(command: StatusCommand): void;
-  /** What this controller sees itself has changed. */
+  /** Reports a change of a peer's `LocalState`. */
   localStatus(node: NodeId, online: boolean, age: Micros): void;
 }
 
-/** What the status keeping reads of its controller. */
+/** The controller state that the status component reads. */
 export interface StatusContext {
   readonly raft: RaftState<Replicated>;
-  /** The highest index of a configuration that is kept as committed. */
+  /** The highest configuration index persisted as committed. */
   readonly settled: LogIndex;
   readonly settings: ControllerSettings;
   readonly now: Micros;
 }
 
 /**
- * Whether `node` is online, as this controller lists it. While a leader with a lease is in reach its word counts, so
- * that a broken link between two followers makes neither offline; otherwise what this controller sees itself.
+ * Whether this controller lists `node` as online. The view of a reachable leader with a lease takes precedence, so
+ * that a broken link between two followers makes neither offline; otherwise `LocalState` applies.
  */
 export function isOnline(status: StatusState, self: NodeId, node: NodeId): boolean {
   if (status.view === null && status.told !== null) {
     const { online } = status.told.view;
     const told = online[node];
-    // A leader that does not hear this controller is not in reach, although its word arrives.
+    // A leader that receives nothing from this controller is not reachable, although its heartbeats arrive.
     if (online[self] === true && told !== undefined) return told;
   }
   return isOnlineLocally(status, self, node);
@@ -48,12 +48,12 @@ export function isOnlineLocally(status: StatusState, self: NodeId, node: NodeId)
   return node === self || status.peers[node]?.online === true;
 }
 
-/** Whether there has been time enough to see whether the peer is there. */
+/** Whether the peer has responded, or the wait for its first response has timed out. */
 export function isDecided(peer: PeerStatus, context: StatusContext): boolean {
   return peer.provenAt >= 0 || context.now >= peer.awaitedAt + timeoutOf(peer, context.settings.heartbeat);
 }
 
-/** Begins to watch, and to be watched. */
+/** Starts the heartbeat and repair timers, and tracks the current members. */
 export function startStatus(context: StatusContext, out: StatusOutbox): StatusState {
   out.beatAfter(0);
   out.repairAfter(context.settings.stateSyncInterval);
@@ -61,9 +61,9 @@ export function startStatus(context: StatusContext, out: StatusOutbox): StatusSt
 }
 
 /**
- * The peers of the active configuration, and of the latest known to be committed: a peer is watched until its removal is committed.
- * New peers are unseen, and removed ones forgotten. A new member that still reads configurations from before its join
- * does not learn the present peers from them.
+ * Tracks the peers of the latest and of the last committed configuration: a peer is monitored until its removal is
+ * committed. New peers start as unseen, and removed ones are dropped. A new member that is still replaying
+ * configurations from before its join ignores them.
  */
 export function withMembers(status: StatusState, context: StatusContext): StatusState {
   const { raft, now } = context;
@@ -78,7 +78,7 @@ export function withMembers(status: StatusState, context: StatusContext): Status
     peers[member.id] =
       known?.incarnation === member.incarnation ? known : unseenPeer(member.incarnation, now);
   }
-  // A leader's view goes with its disk: the member may be back under the same id with another one, which is still unseen.
+  // A leader's view is dropped with its incarnation: the member may return under the same id with a new disk.
   const from = status.told?.from;
   const told = from !== undefined && peers[from] === status.peers[from] ? status.told : null;
   return makeStatus({
@@ -92,12 +92,12 @@ export function withMembers(status: StatusState, context: StatusContext): Status
   });
 }
 
-/** Forgets all peers: a node that is blank again watches none. */
+/** Forgets all peers, when a node is uninitialized again. */
 export function withoutPeers({ pace }: StatusState): StatusState {
   return makeStatus({ peers: [], told: null, view: null, pace, expiresAt: -1, proposed: [], asked: [] });
 }
 
-/** Time for the next heartbeats: to every peer, the leader's with what it sees. */
+/** Heartbeat timer: sends a heartbeat to every peer; a leader includes its view. */
 export function onBeat(status: StatusState, context: StatusContext, out: StatusOutbox): StatusState {
   out.beatAfter(context.settings.heartbeat.interval);
   const pace = { beatAt: context.now, catchingUp: isLate(status.pace, context) };
@@ -118,12 +118,12 @@ function paced(status: StatusState, pace: Pace): StatusState {
   });
 }
 
-/** Whether the beat timer ought to have gone off long ago. */
+/** Whether the heartbeat timer is long overdue. */
 function isLate(pace: Pace, context: StatusContext): boolean {
   return context.now - pace.beatAt > 2 * context.settings.heartbeat.interval;
 }
 
-/** Whether what is taken in now may have waited here for long. */
+/** Whether messages handled now may have been queued here for long. */
 export function hasWaited(status: StatusState, context: StatusContext): boolean {
   return status.pace.catchingUp || isLate(status.pace, context);
 }
@@ -151,7 +151,10 @@ export function sendHeartbeats(status: StatusState, context: StatusContext, out:
   }
 }
 
-/** What this controller tells the others: what it sees, while it leads with a lease. The same object while nothing changed. */
+/**
+ * Updates the view that this controller sends while it leads with a lease. Returns the same object if nothing
+ * changed.
+ */
 export function withView(status: StatusState, context: StatusContext): StatusState {
   const { raft, now } = context;
   if (!holdsLease(raft, now)) {
@@ -204,7 +207,7 @@ function same(a: readonly (boolean | undefined)[], b: readonly (boolean | undefi
   return true;
 }
 
-/** Arms the expiry timer for the earliest deadline of the peers that are online, unless it goes off earlier anyway. */
+/** Sets the expiry timer to the earliest deadline of the online peers, unless it already fires earlier. */
 export function armed(status: StatusState, context: StatusContext, out: StatusOutbox): StatusState {
   let earliest = Infinity;
   for (let id = 0; id < status.peers.length; id += 1) {

@@ -21,9 +21,9 @@ export interface ClusterPeer {
   /** Empty until it is known. */
   readonly addr: string;
   readonly version: string;
-  /** By API; null in a list of members, which only says who they are. */
+  /** By API; null in a member list. */
   readonly apiAddresses: Readonly<Record<string, readonly ApiAddress[]>> | null;
-  /** As far as the peer has said so. */
+  /** As last reported by the peer. */
   readonly isPreferredLeader: boolean;
 }
 
@@ -38,7 +38,7 @@ export interface ClusterEvent {
   readonly eventType: ClusterEventType;
   /** The controller that observes it. */
   readonly source: NodeId;
-  /** Own clock, in microseconds. */
+  /** Local time, in microseconds. */
   readonly at: Micros;
   /** With `members.changed`: the log index of the configuration. */
   readonly index?: number;
@@ -46,7 +46,7 @@ export interface ClusterEvent {
   readonly leader?: NodeId;
 }
 
-/** What a controller sees of its cluster. */
+/** A controller's view of its cluster. */
 export interface ClusterView {
   readonly id: NodeId;
   /** Raft's term: leadership is gained once in each. */
@@ -62,17 +62,17 @@ export interface ClusterView {
   readonly connected: readonly ClusterPeer[];
   /** Whether writes are refused because versions are mixed. */
   readonly isReadOnly: boolean;
-  /** Who will be reported as no member. */
+  /** Connected non-members that will be reported with `peer.not_member`. */
   readonly strangers: readonly Stranger[];
 }
 
 /**
- * The events that lead from one view to the next, in the order in which they are to be reported: connections, members,
- * leadership (requirement S0.6). `before` is null at the start, when only what is there is reported, and that no leader is.
+ * The events between two views, in reporting order: connections, members, leadership (requirement S0.6). `before` is
+ * null at startup, which reports the current state, including a missing leader.
  *
- * Each side of a view is compared as a whole, so that what goes and comes back in between is no event, and nothing is
- * reported twice: leadership is gained once for each node and term (OpenZiti #2684). An empty list of members is never
- * published: a node that has none does not know them yet (#2692).
+ * Only the two views are compared, so a change that is reverted in between is no event, and nothing is reported
+ * twice: leadership is gained once per node and term (OpenZiti #2684). An empty member list is never published: it
+ * means that the node does not know the members yet (#2692).
  */
 export function clusterEvents(
   before: ClusterView | null,
@@ -85,7 +85,7 @@ export function clusterEvents(
   };
   peerEvents(before, after, event);
   const { members, index } = after;
-  // Each configuration has an index of its own: what else is learnt of the same members is no change of theirs.
+  // Each configuration has its own index: new details about the same members are not a membership change.
   const same = before !== null && before.index === index && before.members.length > 0;
   if (members.length > 0 && !same) event('members.changed', { index, peers: members });
   const ledBefore = before !== null && before.isLeader;
@@ -124,8 +124,8 @@ export function has(peers: readonly ClusterPeer[], id: NodeId): boolean {
 }
 
 /**
- * The event in OpenZiti's JSON, its keys in OpenZiti's order. `epoch` is the wall clock, in microseconds since 1970, at
- * which the own clock showed 0; `nameOf` says what operators call a node.
+ * The event as OpenZiti's JSON, with its key order. `epoch` is the Unix time, in microseconds, at local time 0;
+ * `nameOf` returns a node's display name.
  */
 export function clusterEventJson(
   event: ClusterEvent,

@@ -9,7 +9,7 @@ import type { PeerStatus } from '../status/status-state.ts';
 import { clusterEvents, has } from './cluster-event.ts';
 import type { ClusterEvent, ClusterPeer, ClusterView } from './cluster-event.ts';
 
-/** What a controller sees of its cluster now. */
+/** A controller's current view of its cluster. */
 function clusterView(state: ControllerState): ClusterView {
   const { raft, view } = state;
   const { index, members } = knownConfiguration(state);
@@ -23,20 +23,20 @@ function clusterView(state: ControllerState): ClusterView {
     index,
     members: left ? [] : peersOf(members, state),
     connected: connectedNodes(state).map((id) => connectedPeer(id, state)),
-    // Clusters of mixed versions are not built: joining refuses a node of another version.
+    // Mixed-version clusters are not implemented: a join refuses a node of another major version.
     isReadOnly: false,
     strangers: [],
   };
 }
 
-/** Whether the time has come to report a node that has not joined, although nothing has happened. */
+/** Whether a `peer.not_member` event is due, which needs no change of the view. */
 export function isReportDue({ view }: ControllerState, now: Micros): boolean {
   return view !== null && view.strangers.length > 0 && nextReport(view) <= now;
 }
 
 /**
- * What has happened since `state.view`, oldest first, and the view as it is now. Of several configurations that were
- * committed in one step each is an event of its own (requirement S0.6).
+ * The current view, and the events since `state.view`, oldest first. Configurations committed in the same step each
+ * get an event (requirement S0.6).
  */
 export function viewMoved(
   state: ControllerState,
@@ -94,12 +94,14 @@ export function connectedNodes(state: ControllerState): readonly NodeId[] {
   return nodes.sort((a, b) => a - b);
 }
 
-/** Whether a member is so new that heartbeats need not have proven it yet. The wait ends with a beat. */
+/** Whether a member is so new that it need not have responded yet. Evaluated at heartbeat times. */
 function isAwaited(peer: PeerStatus, { fixed }: ControllerState, beatAt: Micros): boolean {
   return beatAt < peer.awaitedAt + fixed.settings.heartbeat.baseTimeout;
 }
 
-/** Whether a beat ends the wait for a new member that is reported as connected, and is not online. */
+/**
+ * Whether, at this heartbeat, the wait has expired for a new member that is reported as connected but is not online.
+ */
 export function hasAwaitedInVain(state: ControllerState, beatAt: Micros): boolean {
   for (const { id } of state.view?.connected ?? []) {
     const peer = state.status.peers[id];
@@ -108,7 +110,7 @@ export function hasAwaitedInVain(state: ControllerState, beatAt: Micros): boolea
   return false;
 }
 
-/** Where a node can be reached: as the log says it, else the charter of the founding, else the gossip; empty if none does. */
+/** A node's address: from the log, else the initial configuration, else gossip; empty if unknown. */
 export function addressIn(state: ControllerState, node: NodeId): string {
   const { fixed, raft, membership } = state;
   if (node === raft.fixed.self) return fixed.settings.address;
@@ -136,15 +138,15 @@ function connectedPeer(id: NodeId, state: ControllerState): ClusterPeer {
   return { ...peer, apiAddresses: { 'health-checks': [{ url, version: 'v1' }] } };
 }
 
-/** Whether a controller is preferred as leader, as far as it has said so. */
+/** Whether a controller is a preferred leader, as last reported by it. */
 export function isPreferred(id: NodeId, { raft, fixed, status }: ControllerState): boolean {
   return id === raft.fixed.self ? fixed.settings.preferredLeader : status.peers[id]?.prefers === true;
 }
 
-/** A node that has connected to this leader without being a member, and is connected still. */
+/** A non-member that has connected to this leader and is still connected. */
 export interface Stranger {
   readonly id: NodeId;
-  /** Own clock at the time. */
+  /** Local time at which it connected. */
   readonly since: Micros;
 }
 
@@ -164,14 +166,14 @@ export function strangersIn(before: ClusterView, after: ClusterView, at: Micros)
   return strangers.length === 0 ? NONE : strangers;
 }
 
-/** Own clock when the next of them is to be reported; infinite where there is none. */
+/** Local time of the next `peer.not_member` event; `Infinity` for none. */
 export function nextReport({ strangers }: ClusterView): Micros {
   let next = Infinity;
   for (const { since } of strangers) next = Math.min(next, since + STRANGER_GRACE);
   return next;
 }
 
-/** Reports those whose time is over, each once, and returns the others. */
+/** Adds an event for each non-member whose grace period has expired, and returns the others. */
 export function reportStrangers(view: ClusterView, at: Micros, events: ClusterEvent[]): readonly Stranger[] {
   if (nextReport(view) > at) return view.strangers;
   return view.strangers.filter(({ id, since }) => {
@@ -182,7 +184,7 @@ export function reportStrangers(view: ClusterView, at: Micros, events: ClusterEv
   });
 }
 
-/** Without members of its own a node cannot say of another that it is none. */
+/** A node that knows no members cannot classify another as a non-member. */
 function isStranger({ members, connected }: ClusterView, id: NodeId): boolean {
   return members.length > 0 && has(connected, id) && !has(members, id);
 }

@@ -3,13 +3,13 @@ import { listedMembers } from '../known-configuration.ts';
 import type { ControllerState } from '../state.ts';
 import { addressIn, connectedNodes, isPreferred } from './cluster-view.ts';
 
-/** Asks for the members of the cluster (`ziti agent cluster list`), answered by any controller from what it knows. */
+/** Requests the cluster's members (`ziti agent cluster list`); served by any controller from its local state. */
 export interface MembersRequest {
   readonly kind: 'list-members';
   readonly tag: number;
 }
 
-/** The answer. */
+/** The member list. */
 export interface MembersResponse {
   readonly kind: 'members';
   readonly tag: number;
@@ -22,19 +22,16 @@ export interface ListedMember {
   readonly addr: string;
   readonly isVoter: boolean;
   readonly isLeader: boolean;
-  /** {@link NOT_CONNECTED} for a peer that is away: only the peer itself says what it runs. */
+  /** {@link NOT_CONNECTED} for a disconnected peer: only the peer itself reports its version. */
   readonly version: string;
   readonly isConnected: boolean;
   readonly isPreferredLeader: boolean;
   readonly isSelf: boolean;
-  /**
-   * Connections for Raft. Simulated members have one with each other that is connected; a controller has none with itself,
-   * or with a node that is no member.
-   */
+  /** Number of Raft connections: 1 to each connected member, 0 to this node itself and to non-members. */
   readonly raftConnCount: number;
 }
 
-/** OpenZiti's word for the version of a peer that is away. */
+/** OpenZiti's placeholder for the version of a disconnected peer. */
 const NOT_CONNECTED = '<not connected>';
 
 /**
@@ -68,7 +65,7 @@ export function listMembers(state: ControllerState): readonly ListedMember[] {
   return listed.sort((a, b) => a.id - b.id);
 }
 
-/** The list in OpenZiti's JSON. `nameOf` says what operators call a node. */
+/** The list as OpenZiti's JSON. `nameOf` returns a node's display name. */
 export function memberListJson(members: readonly ListedMember[], nameOf: (node: NodeId) => string): string {
   return JSON.stringify(
     members.map((member) => ({
