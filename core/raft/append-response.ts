@@ -16,7 +16,10 @@ import { onLaterTerm } from './step-down.ts';
 import { announceTransfer } from './transfer.ts';
 import { narrowed, widened } from './window.ts';
 
-/** An answer to an append or a snapshot. Only current members count, and only answers of this very term. */
+/**
+ * Handles a response to AppendEntries or InstallSnapshot. Only responses from current members in the current term
+ * count.
+ */
 export function onAppendResponse<M extends MachineTypes>(
   state: RaftState<M>,
   from: NodeId,
@@ -67,7 +70,7 @@ export function onAppendResponse<M extends MachineTypes>(
   return after.membershipChange === null ? announced : advanceMembershipChange(announced, from, now, out);
 }
 
-/** The peer with the contact that the answer proves; the same object if nothing is new. */
+/** The peer's progress, updated with the contact that the response proves; the same object if nothing changed. */
 function contacted(
   peer: Progress,
   message: AppendResponse,
@@ -105,7 +108,7 @@ function contacted(
   });
 }
 
-/** What is still on its way when everything up to `match` has been answered. */
+/** The appends still in flight once everything up to `match` is acknowledged. */
 function unanswered(inflight: readonly LogIndex[], match: LogIndex): readonly LogIndex[] {
   let answered = 0;
   while (answered < inflight.length && (inflight[answered] ?? match) <= match) answered += 1;
@@ -113,7 +116,7 @@ function unanswered(inflight: readonly LogIndex[], match: LogIndex): readonly Lo
   return answered === inflight.length ? NO_INFLIGHT : inflight.slice(answered);
 }
 
-/** The logs agree up to `message.index`. */
+/** Handles a success response: the logs match up to `message.index`. */
 function accepted<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
@@ -133,7 +136,7 @@ function accepted<M extends MachineTypes>(
   switch (mode) {
     case 'replicate': {
       const advanced = match > peer.match;
-      // What was sent long after the oldest append in flight has been answered, and that append has not.
+      // A message sent long after the oldest append in flight has a response, and that append has none.
       const lost = !advanced && isLongAfter(message, peer, state);
       const left = lost ? NO_INFLIGHT : unanswered(inflight, match);
       const next = lost || peer.next <= match ? match + 1 : peer.next;
@@ -156,7 +159,7 @@ function accepted<M extends MachineTypes>(
         return sendAppends(dispatchOf(state, role.round, now), from, after, out);
       }
       const after = contacted(peer, message, mode, match, peer.next, inflight, peer.sentAt, peer.since);
-      // The snapshot was lost, or it has it, but the log has been compacted beyond that meanwhile.
+      // The snapshot was lost, or the peer has it but the log has since been compacted beyond it.
       return match >= peer.next - 1 || isLongAfter(message, peer, state)
         ? sendSnapshot(dispatchOf(state, role.round, now), from, after, out)
         : after;
@@ -164,7 +167,10 @@ function accepted<M extends MachineTypes>(
   }
 }
 
-/** Whether an answer is to something sent so long after what the peer has not answered that this is taken for lost. */
+/**
+ * Whether the response is to a message sent so long after the oldest unacknowledged one that the latter counts as
+ * lost.
+ */
 function isLongAfter<M extends MachineTypes>(
   message: AppendResponse,
   peer: Progress,
@@ -173,7 +179,10 @@ function isLongAfter<M extends MachineTypes>(
   return message.sentAt >= peer.sentAt + 2 * fixed.options.heartbeatInterval;
 }
 
-/** The logs disagree at `message.index`, or the peer's is shorter: go back as far as its hint allows (paper, end of 5.3). */
+/**
+ * Handles a rejection: the logs differ at `message.index`, or the peer's is shorter. Moves `next` back as far as the
+ * conflict hint allows (paper, end of 5.3).
+ */
 function refused<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
@@ -183,9 +192,9 @@ function refused<M extends MachineTypes>(
   now: Micros,
   out: RaftOutbox<M>,
 ): Progress {
-  // Late refusals of guesses given up long ago lie below what has been acknowledged since, or are not the last guess. A
-  // refusal of what was sent before the present pipeline began says nothing of that: each one would set the whole pipeline
-  // off again, and with it as many refusals.
+  // Stale rejections are at or below `match`, or are not for the latest probe. Those of appends sent before the
+  // current pipeline began are ignored too: each would restart the whole pipeline, and cause as many rejections
+  // again.
   const timely =
     message.index > peer.match &&
     ((peer.mode === 'replicate' && message.sentAt >= peer.since) ||
@@ -199,14 +208,17 @@ function refused<M extends MachineTypes>(
   return probe(dispatchOf(state, role.round, now), from, after, next, out);
 }
 
-/** Behind the leader's last entry of the conflicting term if it has one, otherwise where the peer's entries of it begin. */
+/**
+ * The index after the leader's last entry of the conflicting term, if it has one; else the peer's first index of that
+ * term.
+ */
 function nextFromHint<M extends MachineTypes>(log: Log<M>, message: AppendResponse): LogIndex {
   if (message.conflictTerm === 0) return message.conflictIndex;
   const own = lastIndexOfTerm(log, message.conflictTerm);
   return own < 0 ? message.conflictIndex : own + 1;
 }
 
-/** A staging peer may have caught up; a removed one that knows is dropped. */
+/** Promotes a staging peer that has caught up, and drops a removed peer that has its removal entry. */
 function advanceMembershipChange<M extends MachineTypes>(
   state: RaftState<M>,
   from: NodeId,

@@ -91,7 +91,7 @@ function reply<M extends MachineTypes>(
   const { term, incarnation } = durable;
   const index = message.prevIndex;
   if (agrees) {
-    // What is committed equals the leader's log as well, which spares a leader that knows less the search for it.
+    // Committed entries match the leader's log too; reporting them saves the leader from probing.
     const held = Math.max(index + message.entries.length, commit);
     answer(out, to, term, incarnation, message, true, held, 0, 0);
   } else if (index > lastIndex(log)) {
@@ -102,12 +102,12 @@ function reply<M extends MachineTypes>(
   }
 }
 
-/** What a refusal of an earlier term's message echoes: no round and no time. */
+/** The echo in a rejection of a stale term: no round and no time. */
 const NOTHING_HEARD = { round: 0, sentAt: -1 };
 
 /**
- * Answers a leader of an earlier term with the present one. It echoes nothing: by the time this arrives the leader
- * may lead that later term, and would count an answer to its earlier term as contact in the new one.
+ * Responds to a leader of an earlier term with the current term. Echoes nothing: by the time this arrives that node
+ * may lead the later term, and would count the response as contact in it.
  */
 export function refuseStale<M extends MachineTypes>(
   out: RaftOutbox<M>,
@@ -118,7 +118,7 @@ export function refuseStale<M extends MachineTypes>(
   answer(out, to, term, incarnation, NOTHING_HEARD, false, 0, 0, 0);
 }
 
-/** Echoes round and time, so that the leader knows what it was that reached this member. */
+/** Sends an append response. It echoes round and time, so that the leader knows which request arrived. */
 export function answer<M extends MachineTypes>(
   out: RaftOutbox<M>,
   to: NodeId,
@@ -143,7 +143,7 @@ export function answer<M extends MachineTypes>(
   });
 }
 
-/** The consistency check. What is compacted is committed, and so agrees with every leader's log. */
+/** The consistency check. Compacted entries are committed, and so match every leader's log. */
 function agreesAt<M extends MachineTypes>(
   log: Log<M>,
   prevIndex: LogIndex,
@@ -172,7 +172,10 @@ function firstMissing<M extends MachineTypes>(
   return Math.min(i, entries.length);
 }
 
-/** The latest configuration in the log whose entries from `first` on are new: it comes into force, and goes, with its entry. */
+/**
+ * The latest configuration after the entries from `first` on were replaced: one takes effect, and is rolled back,
+ * with its entry.
+ */
 function configurationAfter<M extends MachineTypes>(
   state: RaftState<M>,
   log: Log<M>,

@@ -21,7 +21,7 @@ export function applyCommitted<M extends MachineTypes>(
   return state.replica.applied < before ? state : applyBatch(state, out);
 }
 
-/** Applies the next batch, and arms the timer if more is left. Proposals applied are answered. */
+/** Applies the next batch and responds to its proposals. Sets the timer if entries remain. */
 export function applyBatch<M extends MachineTypes>(state: RaftState<M>, out: RaftOutbox<M>): RaftState<M> {
   const { maxApplyBatch, applyDelay } = state.fixed.options;
   const applied = state.replica.applied;

@@ -10,9 +10,9 @@ import { releaseReads } from './read.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * Commits what a quorum of the active configuration holds, if its last entry is of the leader's own term (paper,
- * 5.4.2); earlier entries are committed with it. The leader counts its own log, which is durable: a step takes no input
- * before the save of the step before is. So this must follow the save, if the step that calls it has one.
+ * Commits the entries that a quorum of the active configuration holds, if the last is of the leader's own term
+ * (paper, 5.4.2). The leader counts its own log as durable, because no input is handled before the previous step's
+ * save completes. A step that saves must therefore call this after the save.
  */
 export function advanceCommit<M extends MachineTypes>(
   state: RaftState<M>,
@@ -22,7 +22,7 @@ export function advanceCommit<M extends MachineTypes>(
   const role = state.role;
   if (role.kind !== 'leader') return state;
   const own = lastIndex(state.durable.log);
-  // Most answers do not complete a quorum: counting shows that at less cost than finding the index.
+  // Most responses do not complete a quorum: counting shows that more cheaply than finding the index.
   if (!quorumHoldsMore(state.configuration, role.progress, state.fixed.self, own, state.commit)) return state;
   const index = quorumMatch(state.configuration, role.progress, state.fixed.self, own);
   if (index < role.firstIndex) return state;

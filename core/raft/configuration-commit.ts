@@ -8,8 +8,8 @@ import { dispatchOf, sendNew } from './replicate.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * After a leader's commit index has moved from `before`, and perhaps over the active configuration: then it is sent to
- * the peers from which it was withheld.
+ * Called when a leader's commit index has advanced from `before`. If that commits the active configuration, sends it
+ * to the peers from which it was withheld.
  */
 export function configurationCommitted<M extends MachineTypes>(
   state: RaftState<M>,

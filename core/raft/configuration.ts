@@ -11,9 +11,9 @@ import type { LogIndex } from './log.ts';
 export type Suffrage = 'voter' | 'staging' | 'learner';
 
 /**
- * A member, identified by (id, incarnation). The incarnation is saved at the first start with a blank disk, and
- * survives restarts. A node that lost its disk returns as a different member: messages to the old one do not reach it,
- * and its votes and acknowledgements do not count for the old one.
+ * A member, identified by (id, incarnation). The incarnation is saved at the first start with an empty disk, and
+ * survives restarts. A node that lost its disk returns as a different member: messages to the old one do not reach
+ * it, and its votes and acknowledgements do not count for the old one.
  */
 export interface Member {
   readonly id: NodeId;
@@ -22,8 +22,8 @@ export interface Member {
 }
 
 /**
- * A member that was removed. It can come back only blank, that is with another incarnation: its log still holds its
- * removal, so that it would retire once more on the way to where it was added again.
+ * A removed member. Its node can rejoin only with an empty disk, as another incarnation: otherwise it would replay
+ * its own removal before reaching the entry that adds it again.
  */
 export interface RemovedMember {
   readonly id: NodeId;
@@ -35,7 +35,7 @@ export interface RemovedMember {
  * or not (Raft dissertation, 4.1), and is rolled back if the entry is truncated.
  */
 export interface Configuration {
-  /** Index of the entry that set it; 0 for the empty configuration of a blank node. */
+  /** Index of the entry that set it; 0 for the empty configuration of an uninitialized node. */
   readonly index: LogIndex;
   readonly members: readonly Member[];
   /**
@@ -46,14 +46,15 @@ export interface Configuration {
 }
 
 /**
- * One step of membership change (dissertation, 4.2: one server at a time).
+ * A single-server membership change (dissertation, 4.2).
  * - `add`: a new member, as `learner`, or as `staging` to become a voter once it has caught up; refused with
  *   `INCARNATION_REMOVED` for one that was removed.
- * - `promote`: a learner becomes staging, a staging or caught-up learner a voter; refused with `NOT_CAUGHT_UP` for `voter` when it lags.
+ * - `promote`: a learner becomes staging, a staging or caught-up learner a voter; refused with `NOT_CAUGHT_UP` for
+ *   `voter` when it lags.
  * - `demote`: a voter becomes a learner.
- * - `remove`: it is no member any more.
+ * - `remove`: removes the member.
  *
- * Neither of the last two is made, but refused with `NOT_CAUGHT_UP`, while no majority of the voters that would be left answers.
+ * The last two are refused with `NOT_CAUGHT_UP` unless a majority of the remaining voters is responding.
  */
 export type MembershipChange =
   | {

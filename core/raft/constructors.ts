@@ -11,9 +11,9 @@ import type {
   Transfer,
 } from './state.ts';
 
-// Every wide value is built here and nowhere else: one literal each, so one hidden class each, and no spread.
+// All large state objects are built here: one literal per type, so one hidden class per type, and no spread.
 
-/** A state, field by field. */
+/** Builds a member's state. */
 export function makeState<M extends MachineTypes>({
   fixed,
   durable,
@@ -27,7 +27,7 @@ export function makeState<M extends MachineTypes>({
   return { fixed, durable, configuration, role, leader, heardAt, commit, replica };
 }
 
-/** A durable image, field by field. */
+/** Builds the persistent state. */
 export function makeDurable<M extends MachineTypes>({
   incarnation,
   term,
@@ -39,7 +39,7 @@ export function makeDurable<M extends MachineTypes>({
   return { incarnation, term, vote, log, snapshot, removed };
 }
 
-/** A leader's role, field by field. */
+/** Builds a leader's role. */
 export function makeLeader<M extends MachineTypes>({
   progress,
   firstIndex,
@@ -65,7 +65,7 @@ export function makeLeader<M extends MachineTypes>({
   };
 }
 
-/** What is known of a peer, field by field. */
+/** Builds a peer's replication progress. */
 export function makeProgress({
   incarnation,
   mode,
@@ -97,10 +97,10 @@ export function makeProgress({
 /** A follower without a pending leadership transfer. */
 export const FOLLOWER: Follower = { kind: 'follower', transfer: null };
 
-/** Nothing is on its way. */
+/** No appends in flight. */
 export const NO_INFLIGHT: readonly LogIndex[] = [];
 
-/** The state with another role. */
+/** Replaces the role. */
 export function withRole<M extends MachineTypes>(state: RaftState<M>, role: Role<M>): RaftState<M> {
   return makeState({
     fixed: state.fixed,
@@ -114,7 +114,7 @@ export function withRole<M extends MachineTypes>(state: RaftState<M>, role: Role
   });
 }
 
-/** The role with other peers. */
+/** Replaces the peers' progress. */
 export function withProgress<M extends MachineTypes>(
   role: Leader<M>,
   progress: readonly (Progress | undefined)[],
@@ -132,7 +132,7 @@ export function withProgress<M extends MachineTypes>(
   });
 }
 
-/** The role with other proposals. */
+/** Replaces the pending proposals. */
 export function withProposals<M extends MachineTypes>(
   role: Leader<M>,
   proposals: readonly Proposal[],
@@ -150,7 +150,7 @@ export function withProposals<M extends MachineTypes>(
   });
 }
 
-/** The role with other reads. */
+/** Replaces the pending reads. */
 export function withReads<M extends MachineTypes>(
   role: Leader<M>,
   reads: readonly PendingRead<M>[],
@@ -168,7 +168,7 @@ export function withReads<M extends MachineTypes>(
   });
 }
 
-/** The role with another transfer, or none. */
+/** Replaces or clears the leadership transfer. */
 export function withTransfer<M extends MachineTypes>(
   role: Leader<M>,
   transfer: Transfer | null,
@@ -187,7 +187,7 @@ export function withTransfer<M extends MachineTypes>(
   });
 }
 
-/** The peer in another membership change, or none. */
+/** Replaces or clears the peer's membership change. */
 export function withMembershipChange(
   peer: Progress,
   membershipChange: Progress['membershipChange'],

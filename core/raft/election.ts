@@ -15,7 +15,7 @@ import type { PreCandidate, RaftState } from './state.ts';
 import { refuse } from './step-down.ts';
 import { armElectionTimer, ELECTION, HEARTBEAT, TRANSFER } from './timers.ts';
 
-/** No leader for a while, or a candidacy that was not decided in time (paper, 5.2). */
+/** Election timeout: no contact with a leader, or an undecided election (paper, 5.2). */
 export function onElectionTimer<M extends MachineTypes>(
   state: RaftState<M>,
   now: Micros,
@@ -28,12 +28,12 @@ export function onElectionTimer<M extends MachineTypes>(
     return state;
   }
   if (isVoter(state)) return startPreVote(state, now, out);
-  // A learner, or no member at all: it notices that there is no leader, and never campaigns.
+  // A learner or non-member forgets the leader, but never campaigns.
   armElectionTimer(options, out);
   return forgetLeader(state, out);
 }
 
-/** Asks first whether an election could be won (dissertation, 9.6), unless this is the only voter. */
+/** Starts a pre-vote (dissertation, 9.6); the only voter elects itself at once. */
 function startPreVote<M extends MachineTypes>(
   state: RaftState<M>,
   now: Micros,
@@ -141,7 +141,7 @@ function requestVotes<M extends MachineTypes>(
   }
 }
 
-/** The only voter needs no answers: one save for term, vote and first entry, then it leads. */
+/** The only voter needs no votes: it saves term, vote and first entry together, then leads. */
 function electOnlyVoter<M extends MachineTypes>(
   state: RaftState<M>,
   term: Term,
@@ -172,7 +172,7 @@ function becomeLeader<M extends MachineTypes>(
   const before = state.durable;
   const log = appendEntry(before.log, { kind: 'noop', term });
   const durable = withLog(state.fixed, state.replica, before, term, state.fixed.self, log, before.removed);
-  // Peers may store the entry before this node does, but nothing of a new term leaves before the term is durable.
+  // Peers may store the entry before this node does, but no message of a new term is sent before the term is durable.
   const early = term === before.term;
   if (!early) saveLog(before, durable, out);
   const dispatch = {

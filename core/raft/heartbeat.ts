@@ -8,7 +8,10 @@ import type { Leader, RaftState } from './state.ts';
 import { stepDown } from './step-down.ts';
 import { HEARTBEAT } from './timers.ts';
 
-/** A leader's next round, unless it has been out of contact with a quorum for too long (check-quorum; dissertation, 6.2). */
+/**
+ * Sends a leader's next heartbeat round, or steps down after too long without quorum contact (check-quorum;
+ * dissertation, 6.2).
+ */
 export function onHeartbeatTimer<M extends MachineTypes>(
   state: RaftState<M>,
   now: Micros,
@@ -23,7 +26,7 @@ export function onHeartbeatTimer<M extends MachineTypes>(
   return withRole(state, startRound(state, role, now, out));
 }
 
-/** The only voter is a quorum, and hears itself. */
+/** A single voter is its own quorum, so it always has quorum contact. */
 function recordOwnContact<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
@@ -43,7 +46,7 @@ function recordOwnContact<M extends MachineTypes>(
   });
 }
 
-/** Gives up telling removed peers that do not answer. */
+/** Stops replicating to removed peers that have not acknowledged their removal within the timeout. */
 function dropSilentPeers<M extends MachineTypes>(role: Leader<M>, now: Micros, patience: Micros): Leader<M> {
   let changed: typeof role.progress | null = null;
   for (let id = 0; id < role.progress.length; id += 1) {

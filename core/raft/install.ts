@@ -58,7 +58,7 @@ export function onSnapshot<M extends MachineTypes>(
       committed: configuration.index <= snapshot.index,
     });
   }
-  // An older snapshot is not needed: everything that is committed here equals the leader's log already.
+  // An older snapshot is not needed: the committed entries already match the leader's log.
   const commit = news ? snapshot.index : state.commit;
   answer(out, from, durable.term, durable.incarnation, message, true, commit, 0, 0);
   const newer = now !== state.heardAt || durable !== before || role !== state.role || from !== state.leader;
@@ -79,7 +79,7 @@ export function onSnapshot<M extends MachineTypes>(
   return removed ? retire(heard, snapshot.configuration.index, out) : heard;
 }
 
-/** What follows the snapshot is kept only if the log agrees with it there; otherwise the whole log is dropped. */
+/** The log after a snapshot: later entries are kept only if the log matches the snapshot's index and term. */
 function logBehind<M extends MachineTypes>(log: Log<M>, snapshot: Snapshot<M>): Log<M> {
   const { index, term } = snapshot;
   return index <= lastIndex(log) && termAt(log, index) === term

@@ -2,11 +2,11 @@ import type { Micros } from '../process/process.ts';
 import type { RaftOptions } from './options.ts';
 
 /**
- * How long a leader may rely on a quorum's guard, on its own clock, from the time it *sent* what the quorum answered:
- * `min(leaderLeaseTimeout, guard × (1 − ρ) / (1 + ρ))`, ρ the bound on a clock's rate error. A voter's guard of
- * `heartbeatTimeout` on a clock that runs fast by ρ ends after `heartbeatTimeout / (1 + ρ)` of true time, and the
- * leader's own clock may run slow by ρ (dissertation, 6.4.1). Clocks are read in whole microseconds, so a voter may have
- * noted the contact up to one microsecond too early: its guard counts one less.
+ * The lease duration on the leader's clock, from the time it *sent* the messages that a quorum acknowledged:
+ * `min(leaderLeaseTimeout, guard × (1 − ρ) / (1 + ρ))`, where ρ is the max clock drift and the guard is the time for
+ * which a voter refuses votes. A guard of `heartbeatTimeout` on a clock that is fast by ρ ends after
+ * `heartbeatTimeout / (1 + ρ)` of true time, and the leader's clock may be slow by ρ (dissertation, 6.4.1). Clocks
+ * have microsecond resolution, so a voter may record the contact up to 1 µs early: the guard counts 1 µs less.
  */
 export function leaseDuration(options: RaftOptions): Micros {
   const guard = Math.floor(

@@ -2,7 +2,7 @@ import { assert } from './invariant.ts';
 import type { Entry, Log, LogIndex, Term } from './log.ts';
 import type { MachineTypes } from './machine.ts';
 
-/** A log whose prefix up to `baseIndex` is compacted and that holds nothing yet. */
+/** An empty log, compacted up to `baseIndex`. */
 export function emptyLog<M extends MachineTypes>(baseIndex: LogIndex, baseTerm: Term): Log<M> {
   return { baseIndex, baseTerm, entries: [], length: 0 };
 }
@@ -59,8 +59,8 @@ export function appendEntries<M extends MachineTypes>(
 }
 
 /**
- * The array to append to. The longest view of an array may grow it in place: the shorter ones never look that far. A caller that
- * freezes states has the array copied.
+ * The array to append to. The longest view of an array may grow it in place: shorter views never read that far. A
+ * frozen array is copied.
  */
 function appendable<M extends MachineTypes>(log: Log<M>): Entry<M>[] {
   const growable = log.entries.length === log.length && Object.isExtensible(log.entries);
@@ -90,7 +90,7 @@ export function entriesFrom<M extends MachineTypes>(
 ): readonly Entry<M>[] {
   const start = first - log.baseIndex - 1;
   assert(start >= 0, 'compacted entries are never sent');
-  // Most often it is the newest one alone, for which a literal is far cheaper than a general copy.
+  // The common case is the newest entry alone, for which a literal is far cheaper than a slice.
   const newest = log.entries[start];
   if (newest !== undefined && start === log.length - 1 && limit > 0) return [newest];
   return log.entries.slice(start, Math.min(start + limit, log.length));
@@ -106,7 +106,7 @@ export function firstIndexOfTermAt<M extends MachineTypes>(log: Log<M>, index: L
 
 /** Last index with exactly this term, the compacted prefix's last entry included; -1 if there is none. */
 export function lastIndexOfTerm<M extends MachineTypes>(log: Log<M>, term: Term): LogIndex {
-  // Terms never fall along a log, so the last entry of at most this term can be found by halving.
+  // Terms never decrease along a log, so binary search finds the last entry of at most this term.
   let low = log.baseIndex - 1;
   let high = lastIndex(log);
   while (low < high) {

@@ -8,12 +8,12 @@ export type Term = number;
 /** A position in the log: the first entry is 1; 0 means none. */
 export type LogIndex = number;
 
-/** The session of a command that is applied as often as it is in the log. Sessions are named by indexes, which are above it. */
+/** The session of commands that are not deduplicated. Real session ids are log indexes, which are greater. */
 export const NO_SESSION = 0;
 
 /** One log entry. Its index is its position in the log. */
 export type Entry<M extends MachineTypes> =
-  /** What a new leader appends first, so that it can commit in its own term (paper, section 8). */
+  /** A new leader's first entry, so that it can commit in its own term (paper, section 8). */
   | { readonly kind: 'noop'; readonly term: Term }
   | {
       readonly kind: 'command';
@@ -73,6 +73,6 @@ export interface Durable<M extends MachineTypes> {
   readonly vote: number;
   readonly log: Log<M>;
   readonly snapshot: Snapshot<M>;
-  /** Whether this member knows that it was removed. It then stays passive, and can rejoin only with a blank disk. */
+  /** Whether this member knows that it was removed. It then stays passive, and can rejoin only with an empty disk. */
   readonly removed: boolean;
 }

@@ -22,19 +22,19 @@ export function memberWithId(configuration: Configuration, id: NodeId): Member |
   return undefined;
 }
 
-/** Whether this very member, not only its id, is in the configuration. */
+/** Whether the configuration has this id with this incarnation. */
 export function hasMember(configuration: Configuration, id: NodeId, incarnation: number): boolean {
   const member = memberWithId(configuration, id);
   return member !== undefined && member.incarnation === incarnation;
 }
 
-/** Whether this very member votes in the configuration. */
+/** Whether this id with this incarnation is a voter in the configuration. */
 export function hasVoter(configuration: Configuration, id: NodeId, incarnation: number): boolean {
   const member = memberWithId(configuration, id);
   return member !== undefined && member.incarnation === incarnation && member.suffrage === 'voter';
 }
 
-/** Whether this very member was removed from the cluster. */
+/** Whether this id with this incarnation was removed from the cluster. */
 export function wasRemoved(configuration: Configuration, id: NodeId, incarnation: number): boolean {
   return configuration.removed.some((each) => each.id === id && each.incarnation === incarnation);
 }

@@ -14,13 +14,14 @@ import { refuse } from './step-down.ts';
 import { beginTransfer, mostUpToDate } from './transfer.ts';
 
 /**
- * A membership change (dissertation, 4.1 and 4.2): one member at a time.
+ * Handles a membership change (dissertation, 4.1 and 4.2): one member at a time.
  *
  * No member holds an uncommitted configuration that removes its own vote: a leader transfers leadership before it is
- * removed or demoted, and other members receive such a configuration only when it is committed. So a leader is always a
- * voter, and a member that must win an election for the cluster to go on may be a candidate. The dissertation (4.2.2)
- * lets such a leader go on, and must then accept candidates that are no voters in their own configuration: otherwise the
- * member with the longest log neither campaigns nor votes, and an even number of voters is stuck with half of them and one.
+ * removed or demoted, and other members receive such a configuration only when it is committed. So a leader is always
+ * a voter, and a member that must win an election for the cluster to make progress can campaign. The dissertation
+ * (4.2.2) lets such a leader continue, and must then accept candidates that are not voters in their own
+ * configuration: otherwise the member with the longest log neither campaigns nor votes, and an even number of voters
+ * is stuck although half of them plus one are up.
  */
 export function onChange<M extends MachineTypes>(
   state: RaftState<M>,
@@ -53,7 +54,7 @@ export function onChange<M extends MachineTypes>(
     return state;
   }
   if (request.change.id === self) {
-    // A leader transfers leadership before it loses its vote; the next one makes the change when it is asked again.
+    // A leader transfers leadership before it loses its vote; the next leader makes the change on the retry.
     const handingOver = beginTransfer(state, role, mostUpToDate(state, role), -1, -1, out);
     refuse(out, id, request.tag, 'BUSY', self);
     return handingOver;
@@ -63,14 +64,14 @@ export function onChange<M extends MachineTypes>(
 }
 
 /**
- * The next change may begin when the last one is committed and an entry of the leader's own term is too. Without the
- * second, two leaders could each work with a configuration of which the other knows nothing (the bug of 2015).
+ * A change may start once the previous one and an entry of the leader's own term are committed. Without the second
+ * condition, two leaders could each use a configuration unknown to the other (the single-server change bug of 2015).
  */
 function mayChange<M extends MachineTypes>(state: RaftState<M>, role: Leader<M>): boolean {
   return state.configuration.index <= state.commit && role.firstIndex <= state.commit;
 }
 
-/** The members after a change, and those removed up to then. */
+/** A configuration without its index: the members, and all removed members. */
 type Roll = Pick<Configuration, 'members' | 'removed'>;
 
 function entryFor<M extends MachineTypes>(state: RaftState<M>, roll: Roll): ConfigurationEntry {
@@ -82,7 +83,10 @@ function entryFor<M extends MachineTypes>(state: RaftState<M>, roll: Roll): Conf
   };
 }
 
-/** The roll after the change; the active configuration itself if it is in force already; or why it cannot be made. */
+/**
+ * The members after the change; the active configuration itself if the change is a no-op; or the reason for refusing
+ * it.
+ */
 function changed<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
@@ -134,9 +138,9 @@ function changed<M extends MachineTypes>(
 }
 
 /**
- * The roll without a voter, if a quorum of those that are left has answered within a lease. Of three voters, one of whom has
- * lost its disk, an operator may remove the lost one alone: without one of the others, nothing would ever be committed
- * again, not even this change or another one that undoes it.
+ * Accepts the loss of a voter only if a quorum of the remaining ones has responded within the lease timeout. Of three
+ * voters, one of which has lost its disk, only that one may be removed: without one of the others nothing could ever
+ * commit again, neither this change nor one that undoes it.
  */
 function leftWithQuorum<M extends MachineTypes>(
   state: RaftState<M>,
@@ -158,7 +162,7 @@ function withSuffrage(configuration: Configuration, member: Member, suffrage: Su
   return { members, removed: configuration.removed };
 }
 
-/** Whether the peer holds all that is committed and has answered something sent less than an election timeout ago. */
+/** Whether the peer has all committed entries and has acknowledged a message sent within the last election timeout. */
 function keepsUp<M extends MachineTypes>(
   state: RaftState<M>,
   peer: Progress | undefined,
@@ -169,9 +173,9 @@ function keepsUp<M extends MachineTypes>(
 }
 
 /**
- * Whether the leader, with a new voter counted too, hears a quorum as often as check-quorum asks. A new voter that
- * still works off a backlog has caught up in entries, while its answers are old: as the second voter of two, or the fourth
- * of six with two of them down, it would make the leader step down at the next heartbeat.
+ * Whether the leader would still pass check-quorum with the new voter. A voter that is working off a backlog may have
+ * all entries while its responses are old: as the second voter of two, or the fourth of six with two down, it would
+ * make the leader step down at the next heartbeat.
  */
 function hasQuorumContact<M extends MachineTypes>(
   state: RaftState<M>,
@@ -185,8 +189,9 @@ function hasQuorumContact<M extends MachineTypes>(
 }
 
 /**
- * After an answer of a staging peer: when the round is over it becomes a voter if that took less than an election timeout
- * and the leader has quorum contact with it, and otherwise begins the next round (dissertation, 4.2.1).
+ * Called after a staging peer's response. At the end of a catch-up round, promotes the peer if the round took less
+ * than an election timeout and the leader keeps quorum contact; otherwise starts the next round (dissertation,
+ * 4.2.1).
  */
 export function catchUp<M extends MachineTypes>(
   state: RaftState<M>,

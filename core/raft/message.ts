@@ -24,7 +24,7 @@ export interface VoteRequest {
   /** The candidate's incarnation. */
   readonly incarnation: number;
   readonly preVote: boolean;
-  /** Campaigns after a TimeoutNow of the leader of `term - 1`: voters that have heard only that leader waive their guard. */
+  /** The election follows a TimeoutNow from the leader of `term - 1`: voters in that term skip their vote guard. */
   readonly transfer: boolean;
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
@@ -33,7 +33,7 @@ export interface VoteRequest {
 /** The response to a vote request. */
 export interface VoteResponse {
   readonly kind: 'vote-response';
-  /** The voter's term; for a granted pre-vote the term asked for. */
+  /** The voter's term; for a granted pre-vote, the requested term. */
   readonly term: Term;
   /** The candidate's incarnation. */
   readonly to: number;
@@ -54,7 +54,7 @@ export interface AppendRequest<M extends MachineTypes> {
   readonly term: Term;
   /** Incarnation of the member that this is addressed to. */
   readonly to: number;
-  /** The leader's round number and its own clock when it sent this: echoed, meaningless to other nodes. */
+  /** The leader's round number and local send time: only echoed by other nodes. */
   readonly round: number;
   readonly sentAt: Micros;
   readonly prevIndex: LogIndex;

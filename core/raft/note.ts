@@ -4,7 +4,7 @@ import type { LogIndex, Term } from './log.ts';
 
 /** An event that a member reports about itself, such as a role change or a compaction. */
 export type RaftNote =
-  /** Asks for pre-votes; `term` is the term that it would campaign in. */
+  /** Starts a pre-vote; `term` is the term that the member would campaign in. */
   | { readonly kind: 'pre-candidate'; readonly term: Term }
   | { readonly kind: 'candidate'; readonly term: Term; readonly transfer: boolean }
   | { readonly kind: 'leadership-gained'; readonly term: Term }

@@ -16,8 +16,8 @@ export function isLeader<M extends MachineTypes>(state: RaftState<M>): boolean {
 }
 
 /**
- * The own clock at which a leader's lease ends (it is valid strictly before that); -1 when there is none: not a leader,
- * no quorum has answered yet, or leadership is being transferred.
+ * Local time at which a leader's lease ends (exclusive); -1 without a lease: not a leader, no quorum has responded
+ * yet, or leadership is being transferred.
  */
 export function leaseUntil<M extends MachineTypes>(state: RaftState<M>): Micros {
   const role = state.role;
@@ -31,8 +31,8 @@ export function holdsLease<M extends MachineTypes>(state: RaftState<M>, now: Mic
 }
 
 /**
- * The own clock until which this member grants no vote and no pre-vote, and does not campaign: a heartbeat timeout
- * after it heard the leader of its term or started; for a leader, after it sent what a quorum answered or was elected.
+ * Local time until which this member grants no vote or pre-vote, and does not campaign: one heartbeat timeout after
+ * its last contact with the leader, or its start. A leader counts from its last quorum contact, or its election.
  */
 export function guardUntil<M extends MachineTypes>(state: RaftState<M>): Micros {
   const role = state.role;

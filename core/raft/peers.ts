@@ -18,8 +18,8 @@ export function peersAtElection<M extends MachineTypes>(state: RaftState<M>, now
 }
 
 /**
- * What a leader knows of its peers when the configuration `active` follows `previous`: of new ones nothing, so it
- * guesses that their logs equal its own before `next`.
+ * The peers' progress when configuration `active` follows `previous`. New peers are assumed to match the leader's log
+ * before `next`.
  */
 export function peersUnder(
   previous: Configuration,
@@ -52,7 +52,7 @@ function losesVote(member: Member | undefined, later: Member | undefined): boole
   );
 }
 
-/** Puts a member at its id, with what is known of it, and leaves no holes. */
+/** Stores a member's progress at its id, keeping any existing progress, and leaves no holes in the array. */
 function place(
   peers: (Progress | undefined)[],
   member: Member,

@@ -19,9 +19,9 @@ import { refuse } from './step-down.ts';
 type ClientProposal<M extends MachineTypes> = Extract<RaftRequest<M>, { kind: 'command' | 'open-session' }>;
 
 /**
- * A client's command, or its request for a session. One that is repeated while its entry is pending waits for that entry.
- * If each repetition were appended, clients that ask again sooner than a log which is behind can answer would keep it
- * behind for good, long after whatever made it so.
+ * Handles a client's command or session request. A retry waits for the pending entry instead of appending another.
+ * Otherwise clients that retry faster than a backlogged log responds would sustain the backlog long after its cause
+ * is gone.
  */
 export function onPropose<M extends MachineTypes>(
   state: RaftState<M>,
@@ -54,7 +54,7 @@ function clientOf<M extends MachineTypes>(request: ClientProposal<M>): number {
   return request.kind === 'open-session' ? (request.client ?? NOBODY.client) : NOBODY.client;
 }
 
-/** Where among the proposals one waits for the very entry that the request asks for; -1 if none does. */
+/** Position of the pending proposal that this request is a retry of; -1 for none. */
 function positionOfRepeated<M extends MachineTypes>(
   proposals: readonly Proposal[],
   request: ClientProposal<M>,
@@ -96,10 +96,10 @@ export function proposeOwn<M extends MachineTypes>(
   return appended(state, role, log, state.configuration, role.proposals, now, out);
 }
 
-/** The leader itself wants an entry: there is no request to answer. */
+/** The requester of an entry that the leader appends on its own: no response is sent. */
 export const NOBODY = { request: -1, tag: -1, client: -1 } as const satisfies Asker;
 
-/** A leader's own append: to its peers first, then to its disk, and only then does it count itself. */
+/** Appends an entry at the leader: sends it to the peers, saves it, and only then counts its own copy. */
 export function appendOwn<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,

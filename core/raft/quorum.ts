@@ -4,7 +4,7 @@ import type { LogIndex } from './log.ts';
 import { voterCount } from './members.ts';
 import type { Progress } from './state.ts';
 
-/** What a leader knows of its peers, by node id. */
+/** The progress of a leader's peers, by node id. */
 type Peers = readonly (Progress | undefined)[];
 
 /** Size of the smallest majority of the configuration's voters. */
@@ -14,7 +14,7 @@ export function quorumSize(configuration: Configuration): number {
 
 /** The largest value that a majority of `values` reaches, for at least one value. Sorts them in place. */
 export function reachedByMajority(values: number[]): number {
-  // Few and nearly sorted: insertion beats the general sort, which would call back for every comparison.
+  // Few, nearly sorted values: insertion sort beats `sort`, which calls back for every comparison.
   for (let i = 1; i < values.length; i += 1) {
     const value = values[i] ?? 0;
     let at = i;
@@ -64,7 +64,7 @@ export function quorumHoldsMore(
   return more > voters - more;
 }
 
-/** The last round that a quorum has answered; `own` is the leader's own last round. */
+/** The last round that a quorum has acknowledged; `own` is the leader's last round. */
 export function quorumRound(configuration: Configuration, peers: Peers, self: NodeId, own: number): number {
   const values: number[] = [];
   const members = configuration.members;
@@ -76,7 +76,10 @@ export function quorumRound(configuration: Configuration, peers: Peers, self: No
   return reachedByMajority(values);
 }
 
-/** The latest time such that a quorum has answered something sent at or after it; `own` is the leader's own clock. */
+/**
+ * The latest time such that a quorum has acknowledged a message sent at or after it; `own` is the leader's local
+ * time.
+ */
 export function quorumSentAt(
   { members }: Pick<Configuration, 'members'>,
   peers: Peers,
@@ -93,8 +96,8 @@ export function quorumSentAt(
 }
 
 /**
- * {@link quorumSentAt}, if that is later than `than`; otherwise `than`. Answers come one at a time, so whenever a later
- * time is reached it is by just a quorum, and then its oldest answer is the one looked for: that takes no sorting.
+ * The later of {@link quorumSentAt} and `than`. Responses arrive one at a time, so a later time is first reached by
+ * exactly a quorum, whose oldest send time is the result: no sorting is needed.
  */
 export function laterQuorumSentAt(
   configuration: Configuration,

@@ -21,7 +21,7 @@ export type RaftOutbox<M extends MachineTypes> = Outbox<
 export interface RaftProcess<M extends MachineTypes> {
   /** Names of the timers; a timer is its position in this list. */
   readonly timers: readonly string[];
-  /** Returns the state after power-on. A member with a blank or corrupt disk adopts `incarnation` permanently. */
+  /** Returns the state after power-on. A member with an empty or corrupt disk adopts `incarnation` permanently. */
   start(
     self: NodeId,
     disk: Disk<Durable<M>>,

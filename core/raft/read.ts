@@ -42,7 +42,7 @@ export function onRead<M extends MachineTypes>(
     const waiting = withReads(role, [...role.reads, pending(id, read, state.commit, BY_LEASE)]);
     return serveReads(withRole(state, waiting), out);
   }
-  // Only answers to something sent after the read arrived can show that no other leader had been elected before it did.
+  // Only responses to messages sent after the read arrived prove that no other leader was elected before it.
   const started = startRound(state, role, now, out);
   const waiting = withReads(started, [...role.reads, pending(id, read, state.commit, started.round)]);
   return serveReads(withRole(state, waiting), out);
@@ -58,8 +58,8 @@ function pending<M extends MachineTypes>(
 }
 
 /**
- * After the commit index has moved from `before`: reads that waited for the first entry of the own term get their
- * index, and all that have one are served if they can be.
+ * Called when the commit index has advanced from `before`: assigns a read index to reads that waited for the first
+ * commit of this term, and serves those that are ready.
  */
 export function releaseReads<M extends MachineTypes>(
   state: RaftState<M>,

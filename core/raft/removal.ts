@@ -24,7 +24,7 @@ export function isRemovedBy<M extends MachineTypes>(
   return wasRemoved(committed, state.fixed.self, state.durable.incarnation);
 }
 
-/** Notes each configuration in `(before, commit]`; `active` is the latest in the log. */
+/** Emits a note for each configuration committed in `(before, commit]`; `active` is the latest in the log. */
 export function noteCommitted<M extends MachineTypes>(
   log: Log<M>,
   active: Configuration,
@@ -41,7 +41,7 @@ export function noteCommitted<M extends MachineTypes>(
   }
 }
 
-/** Takes no part any more. After the save that says so. `index` is that of the configuration without this member. */
+/** Makes a removed member passive. Call after its removal is saved. `index` is that of the configuration without it. */
 export function retire<M extends MachineTypes>(
   state: RaftState<M>,
   index: LogIndex,
@@ -68,7 +68,7 @@ export function retire<M extends MachineTypes>(
   });
 }
 
-/** The durable image of a member that has learned of its removal. */
+/** The state with the persistent `removed` flag set; the caller saves it. */
 export function asRemoved<M extends MachineTypes>(state: RaftState<M>): RaftState<M> {
   const before = state.durable;
   const durable = makeDurable({

@@ -7,7 +7,7 @@ import type { RaftOptions } from './options.ts';
 import type { RaftOutbox } from './raft-process.ts';
 import type { Leader, Progress, RaftState } from './state.ts';
 
-/** What all that a leader sends in one step has in common. */
+/** The values common to all messages that a leader sends in one step. */
 export interface Dispatch<M extends MachineTypes> {
   readonly options: RaftOptions;
   readonly term: Term;
@@ -19,7 +19,7 @@ export interface Dispatch<M extends MachineTypes> {
   readonly commit: LogIndex;
 }
 
-/** A dispatch of the state's own log, in the present round. */
+/** A dispatch of the state's own log, in the current round. */
 export function dispatchOf<M extends MachineTypes>(
   state: RaftState<M>,
   round: number,
@@ -61,8 +61,8 @@ function sendAppend<M extends MachineTypes>(
 }
 
 /**
- * Starts a round: something to every peer. To one in `probe` it is the next probe, without entries. Otherwise it names
- * the last entry known to agree, so that no message still on its way can make the peer refuse it.
+ * Sends a heartbeat to every peer. In `probe` mode it is the next probe, without entries. Otherwise its `prevIndex`
+ * is the last entry known to match, so that messages still in flight cannot cause a rejection.
  */
 function broadcastHeartbeat<M extends MachineTypes>(
   dispatch: Dispatch<M>,
@@ -93,7 +93,7 @@ function sendHeartbeat<M extends MachineTypes>(
   }
   if (peer.mode === 'probe' && peer.next <= log.baseIndex) return sendSnapshot(dispatch, id, peer, out);
   const agreed = peer.mode === 'probe' ? peer.next - 1 : peer.match;
-  // Below the compacted prefix no term is known any more, but the empty prefix always agrees.
+  // Terms in the compacted prefix are unknown, but index 0 always matches.
   if (agreed < log.baseIndex) sendAppend(dispatch, id, peer.incarnation, 0, 0, NO_ENTRIES, out);
   else sendAppend(dispatch, id, peer.incarnation, agreed, termAt(log, agreed), NO_ENTRIES, out);
   return peer;
@@ -104,7 +104,7 @@ function sendableUpTo<M extends MachineTypes>(log: Log<M>, peer: Progress): LogI
   return peer.membershipChange?.kind === 'withheld' ? peer.membershipChange.before - 1 : lastIndex(log);
 }
 
-/** Tries whether the logs agree before `next`, and brings entries in case they do. */
+/** Sends a probe: tests whether the logs match before `next`, and includes entries in case they do. */
 export function probe<M extends MachineTypes>(
   dispatch: Dispatch<M>,
   id: NodeId,
@@ -132,7 +132,7 @@ export function probe<M extends MachineTypes>(
   });
 }
 
-/** Sends what the window has room for to a peer in `replicate`; others are left alone. */
+/** Sends as many appends as the window allows to a peer in `replicate`; does nothing in other modes. */
 export function sendAppends<M extends MachineTypes>(
   dispatch: Dispatch<M>,
   id: NodeId,
@@ -168,7 +168,7 @@ export function sendAppends<M extends MachineTypes>(
   });
 }
 
-/** Sends what is new: to peers in `replicate`, and a first probe to peers that have been sent nothing yet. */
+/** Sends new entries to peers in `replicate`, and a first probe to peers that have been sent nothing yet. */
 export function sendNew<M extends MachineTypes>(
   dispatch: Dispatch<M>,
   progress: readonly (Progress | undefined)[],
@@ -217,7 +217,7 @@ export function sendSnapshot<M extends MachineTypes>(
   });
 }
 
-/** The leader's role after it has started the next round at all its peers. */
+/** Sends the next heartbeat round to all peers, and returns the updated role. */
 export function startRound<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,

@@ -45,7 +45,7 @@ export type Refusal =
   | 'SESSION_EXPIRED'
   /** A later command of the session has been applied; this one's result is gone. */
   | 'STALE_SEQUENCE'
-  /** The member to be added was removed before: its node can rejoin only with a blank disk. */
+  /** The member to be added was removed before: its node can rejoin only with an empty disk. */
   | 'INCARNATION_REMOVED'
   /** The change is invalid: an existing or unknown member, the last voter, or the leader as transfer target. */
   | 'INVALID_CHANGE';

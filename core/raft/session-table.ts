@@ -14,7 +14,7 @@ export function findSession<M extends MachineTypes>(sessions: Sessions<M>, id: n
   return sessions[low]?.id === id ? low : -1;
 }
 
-/** Opens the session that the entry at `index` asks for. When there are `limit` already, the one unused for longest goes. */
+/** Opens the session of the entry at `index`. At `limit` sessions, the least recently used one is evicted. */
 export function openSession<M extends MachineTypes>(
   sessions: Sessions<M>,
   index: LogIndex,

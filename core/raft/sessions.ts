@@ -1,13 +1,15 @@
 import type { LogIndex } from './log.ts';
 import type { MachineTypes } from './machine.ts';
 
-/** What the replicated state remembers of one client, so that a retry is applied exactly once (dissertation, 6.3). */
+/**
+ * The replicated state of one client session, so that a retried command is applied exactly once (dissertation, 6.3).
+ */
 export interface Session<M extends MachineTypes> {
   /** Index of the entry that opened it. */
   readonly id: number;
   /** The highest sequence number applied; 0 before the first. */
   readonly sequence: number;
-  /** The result of that command, answered again to a retry; undefined before the first. */
+  /** The result of that command, returned again for a retry; undefined before the first. */
   readonly result: M['Result'] | undefined;
   /** Index of the last entry that used it: the least recently used session is dropped when there are too many. */
   readonly usedAt: LogIndex;

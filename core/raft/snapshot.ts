@@ -7,8 +7,8 @@ import type { RaftOutbox } from './raft-process.ts';
 import type { Fixed, RaftState, Replica } from './state.ts';
 
 /**
- * The durable image with a new log, and with a snapshot of what has been applied once that is enough (paper,
- * section 7). A snapshot rides on a save that is due anyway, so that it never costs one of its own.
+ * The persistent state with a new log, and with a new snapshot once enough entries are applied (paper, section 7). A
+ * snapshot is included in a save that is needed anyway, so it never costs an extra one.
  */
 export function withLog<M extends MachineTypes>(
   fixed: Fixed<M>,
@@ -72,7 +72,7 @@ function snapshotOf<M extends MachineTypes>(
   };
 }
 
-/** Saves the image that `withLog` made, and says so when it holds a new snapshot. */
+/** Saves the state that `withLog` built, and emits a note if it has a new snapshot. */
 export function saveLog<M extends MachineTypes>(
   before: Durable<M>,
   durable: Durable<M>,

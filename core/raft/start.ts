@@ -11,8 +11,8 @@ import type { RaftState } from './state.ts';
 import { armElectionTimer } from './timers.ts';
 
 /**
- * Powers a member on. A blank or corrupt disk makes it a new member, of no cluster yet, that waits to be added. The
- * guard runs from here: before the crash it may have heard a leader that still relies on it.
+ * Starts a member. With an empty or corrupt disk it is a new member of no cluster, and waits to be added. The vote
+ * guard starts now: a leader's lease may still rely on this member's response from before the crash.
  */
 export function start<M extends MachineTypes>(
   options: RaftOptions,

@@ -8,7 +8,7 @@ import type { Sessions } from './sessions.ts';
 /** The whole state of a member. Immutable; a step that changes nothing returns the same object. */
 export interface RaftState<M extends MachineTypes> {
   readonly fixed: Fixed<M>;
-  /** Equal to what was saved last. */
+  /** The persistent state, as last saved. */
   readonly durable: Durable<M>;
   /** The latest configuration in log or snapshot, committed or not. */
   readonly configuration: Configuration;
@@ -24,12 +24,12 @@ export interface RaftState<M extends MachineTypes> {
   readonly replica: Replica<M>;
 }
 
-/** What never changes during an incarnation. */
+/** The part of the state that is constant while the member runs. */
 export interface Fixed<M extends MachineTypes> {
   readonly self: NodeId;
   readonly options: RaftOptions;
   readonly machine: Machine<M>;
-  /** How long a lease lasts from the time that the messages were sent which a quorum answered (see `lease.ts`). */
+  /** Lease duration, from the send time of the messages that a quorum acknowledged (see `lease.ts`). */
   readonly lease: Micros;
 }
 
@@ -46,14 +46,17 @@ export type Role<M extends MachineTypes> = Follower | PreCandidate | Candidate |
 /** Follows the leader of its term, known or not (paper, 5.2). */
 export interface Follower {
   readonly kind: 'follower';
-  /** A transfer that it announced as leader and whose outcome it has not seen yet; its request is still to be answered. */
+  /**
+   * A transfer for which this node, as leader, sent TimeoutNow; its request gets a response once the outcome is
+   * known.
+   */
   readonly transfer: Transfer | null;
 }
 
 /** Runs a pre-vote, without raising its term. */
 export interface PreCandidate {
   readonly kind: 'pre-candidate';
-  /** Voters of the own configuration that said yes, itself included, by node id. */
+  /** Ids of the voters that granted the pre-vote, including this node. */
   readonly granted: readonly NodeId[];
 }
 
@@ -71,13 +74,13 @@ export interface Leader<M extends MachineTypes> {
   readonly progress: readonly (Progress | undefined)[];
   /** Index of the no-op of its own term: before it is committed there are no reads and no membership changes. */
   readonly firstIndex: LogIndex;
-  /** Own clock at election. */
+  /** Local time of the election. */
   readonly electedAt: Micros;
   /** Number of the last round of appends. */
   readonly round: number;
   /**
-   * A quorum of the active configuration (itself included, if a voter) has answered something sent at or after this
-   * time of the own clock; -1 before that. The lease and check-quorum run from here.
+   * Local time such that a quorum of the active configuration (including this node, if a voter) has acknowledged a
+   * message sent at or after it; -1 until then. The lease and check-quorum count from here.
    */
   readonly quorumSentAt: Micros;
   readonly transfer: Transfer | null;
@@ -90,10 +93,10 @@ export interface Leader<M extends MachineTypes> {
 }
 
 /**
- * What the leader knows of one peer.
- * - `probe`: finds where the logs agree: one append with entries on each new guess, then heartbeats at the same place.
- * - `replicate`: pipelined; `next` runs ahead of what is acknowledged.
- * - `snapshot`: a snapshot is on its way, nothing else is sent but heartbeats.
+ * The leader's replication progress for one peer.
+ * - `probe`: finds where the logs match: one append with entries for each new `next`, then heartbeats at that index.
+ * - `replicate`: pipelined; `next` runs ahead of `match`.
+ * - `snapshot`: a snapshot is in flight; only heartbeats are sent.
  */
 export interface Progress {
   readonly incarnation: number;
@@ -101,21 +104,24 @@ export interface Progress {
   /** The peer's durable log equals the leader's up to here. `0 <= match < next`. */
   readonly match: LogIndex;
   readonly next: LogIndex;
-  /** Last index of each append with entries that is on its way, oldest first; at most `maxInflight`. Only in `replicate`. */
+  /** Last index of each append with entries in flight, oldest first; at most `maxInflight`. Only in `replicate`. */
   readonly inflight: readonly LogIndex[];
-  /** How many appends may be on their way while refusals keep that below `maxInflight`; otherwise undefined. */
+  /** Max appends in flight while rejections keep the limit below `maxInflight`; otherwise undefined. */
   readonly window?: number | undefined;
-  /** Highest round answered, and the own clock when the newest answered message was sent; -1 before the first answer. */
+  /**
+   * Highest acknowledged round, and local send time of the newest acknowledged message; -1 before the first response.
+   */
   readonly ackedRound: number;
   readonly ackedSentAt: Micros;
   /**
-   * Own clock when a snapshot was last sent, or when the oldest append in flight was sent or the one before it answered. Both are
-   * taken for lost when something sent much later is answered; a snapshot is also sent again after a heartbeat timeout.
+   * Local time at which a snapshot was last sent, or the oldest append in flight was sent or its predecessor
+   * acknowledged. Either counts as lost when a much later message is acknowledged; a snapshot is also resent after a
+   * heartbeat timeout.
    */
   readonly sentAt: Micros;
-  /** Own clock when the present pipeline or guess began: refusals of what was sent before say nothing about it. */
+  /** Local time at which the current pipeline or probe began: rejections of earlier messages are ignored. */
   readonly since: Micros;
-  /** Null for a peer that just stays what it is. */
+  /** Null unless a membership change concerns this peer. */
   readonly membershipChange: CatchingUp | WithheldConfiguration | Leaving | null;
 }
 
@@ -127,19 +133,19 @@ export interface CatchingUp {
   readonly kind: 'catching-up';
   /** Last index when the round began. */
   readonly target: LogIndex;
-  /** Own clock when the round began. */
+  /** Local time at which the round began. */
   readonly since: Micros;
 }
 
 /**
- * A peer that the active configuration removes or takes the vote from is not sent that configuration before it is
- * committed. If it were, its log could be too long for it to vote for any candidate, and it may not campaign itself.
+ * A configuration that removes or demotes a peer is not sent to that peer before it is committed. Otherwise the
+ * peer's log could be too long for it to vote for any candidate, while it may not campaign itself.
  */
 interface WithheldConfiguration {
   readonly kind: 'withheld';
-  /** Index of the configuration: what comes before is sent. */
+  /** Index of the configuration: only earlier entries are sent. */
   readonly before: LogIndex;
-  /** No member any more, rather than a learner. */
+  /** The peer is removed, rather than demoted to a learner. */
   readonly removed: boolean;
 }
 
@@ -148,7 +154,7 @@ export interface Leaving {
   readonly kind: 'leaving';
   /** Index of the configuration without it, which is committed. */
   readonly index: LogIndex;
-  /** Own clock when that was. */
+  /** Local time of that commit. */
   readonly since: Micros;
 }
 
@@ -162,27 +168,27 @@ export interface Transfer {
   readonly announced: boolean;
 }
 
-/** Who wants an entry in the log. */
+/** The request that an entry is appended for. */
 export interface Asker {
   readonly request: number;
   readonly tag: number;
-  /** The client whose session is being opened; -1 or absent for others, and for clients that do not name themselves. */
+  /** The client whose session is being opened; -1 or absent for other requests, and for clients without an id. */
   readonly client?: number;
 }
 
-/** A request that is answered when the entry at `index` is applied: the one that it was appended for, or a repetition. */
+/** A request that gets its response when the entry at `index` is applied: the original request, or a retry. */
 export interface Proposal extends Asker {
   readonly index: LogIndex;
   readonly kind: 'command' | 'open-session' | 'change';
 }
 
-/** A read that waits for confirmation, or for what it must see to be applied. */
+/** A read that waits for confirmation of leadership, or for its read index to be applied. */
 export interface PendingRead<M extends MachineTypes> {
   readonly request: number;
   readonly tag: number;
   readonly query: M['Query'];
-  /** The commit index when it arrived (or when the own-term entry was committed); -1 while the latter is still waited for. */
+  /** The read index: the commit index at arrival, or at the first commit of this term; -1 until that commit. */
   readonly index: LogIndex;
-  /** Confirmed once a quorum has answered this round or a later one; -1 while not started. */
+  /** Confirmed once a quorum has acknowledged this round or a later one; -1 while not started. */
   readonly round: number;
 }

@@ -12,7 +12,7 @@ import { armElectionTimer, HEARTBEAT, TRANSFER } from './timers.ts';
 
 type Reason = Extract<RaftNote, { kind: 'leadership-lost' }>['reason'];
 
-/** Answers that a request was not served. */
+/** Responds with a refusal; does nothing for request -1. */
 export function refuse<M extends MachineTypes>(
   out: RaftOutbox<M>,
   request: number,
@@ -25,8 +25,8 @@ export function refuse<M extends MachineTypes>(
 }
 
 /**
- * Ends a node's leadership: answers what is pending, and stops its timers. To be called after the save that ends it.
- * `successor` is the next leader, or -1 while unknown.
+ * Ends this node's leadership: responds to pending requests and resets the timers. Call after any save of the new
+ * term. `successor` is the next leader, or -1 if unknown.
  */
 function endLeadership<M extends MachineTypes>(
   state: RaftState<M>,
@@ -47,14 +47,16 @@ function endLeadership<M extends MachineTypes>(
   out.note({ kind: 'leadership-lost', term: state.durable.term, reason });
   const transfer = role.transfer;
   if (transfer === null) return FOLLOWER;
-  // The higher term may be the target's: whether it is elected will show, or the transfer's timer ends the wait.
+  // The higher term may be the target's: wait for its election, or for the transfer timeout.
   if (transfer.announced && reason === 'higher-term') return { kind: 'follower', transfer };
   out.clearTimer(TRANSFER);
   refuse(out, transfer.request, transfer.tag, 'TRANSFER_FAILED', successor);
   return FOLLOWER;
 }
 
-/** Steps down within the term, which goes on without a leader. The vote stays, because it was given in this term. */
+/**
+ * Steps down without changing the term, which then has no leader. The vote is kept, because it was cast in this term.
+ */
 export function stepDown<M extends MachineTypes>(
   state: RaftState<M>,
   role: Leader<M>,
@@ -90,7 +92,10 @@ function endRole<M extends MachineTypes>(state: RaftState<M>, leader: NodeId, ou
   }
 }
 
-/** Takes over a higher term (or just gives up a candidacy in the present one), whose leader is unknown. After its save. */
+/**
+ * Becomes a follower with no known leader, in a higher term or after giving up a candidacy. Call after the term is
+ * saved.
+ */
 export function becomeFollower<M extends MachineTypes>(
   state: RaftState<M>,
   term: Term,
@@ -101,7 +106,7 @@ export function becomeFollower<M extends MachineTypes>(
   return role;
 }
 
-/** Becomes, or stays, the follower of `leader`, which leads `term`. After the save of that term. */
+/** Becomes or stays the follower of `leader` in `term`. Call after the term is saved. */
 export function followLeader<M extends MachineTypes>(
   state: RaftState<M>,
   leader: NodeId,
@@ -125,8 +130,8 @@ export function followLeader<M extends MachineTypes>(
 }
 
 /**
- * An answer names a higher term. A leader or candidate adopts it, unless it comes from a node that is no member: a removed
- * one cannot depose the leader whose notice it has not received. A follower waits until it hears the leader of that term.
+ * Handles a response with a higher term. A leader or candidate adopts it, unless the sender is not a member: a node
+ * that has missed its removal must not depose the leader. A follower waits for a message from that term's leader.
  */
 export function onLaterTerm<M extends MachineTypes>(
   state: RaftState<M>,

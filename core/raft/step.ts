@@ -18,7 +18,7 @@ import { APPLY, ELECTION, HEARTBEAT, TRANSFER } from './timers.ts';
 import { onTimeoutNow, onTransfer, onTransferTimer } from './transfer.ts';
 import { onVote, onVoteResponse } from './vote.ts';
 
-/** One step of a member: what happens to it, and the state that follows. */
+/** Handles one input event of a member, and returns the next state. */
 export function step<M extends MachineTypes>(
   state: RaftState<M>,
   input: RaftInput<M>,

@@ -12,7 +12,7 @@ import type { Leader, RaftState } from './state.ts';
 import { refuse, stepDown } from './step-down.ts';
 import { TRANSFER } from './timers.ts';
 
-/** Hands leadership over (dissertation, 3.10). Proposals are refused until it has taken place or failed. */
+/** Handles a leadership transfer request (dissertation, 3.10). Proposals are refused until it succeeds or fails. */
 export function onTransfer<M extends MachineTypes>(
   state: RaftState<M>,
   id: number,
@@ -68,7 +68,10 @@ export function mostUpToDate<M extends MachineTypes>(state: RaftState<M>, role: 
   return best;
 }
 
-/** Once the target has the whole log, it is sent TimeoutNow. From then on another leader may exist, so the lease is gone. */
+/**
+ * Sends TimeoutNow once the target has the whole log. From then on another leader may exist, so the lease is
+ * forfeited.
+ */
 export function announceTransfer<M extends MachineTypes>(
   state: RaftState<M>,
   out: RaftOutbox<M>,
@@ -83,8 +86,8 @@ export function announceTransfer<M extends MachineTypes>(
 }
 
 /**
- * The transfer has taken too long. If no TimeoutNow was sent, leadership goes on. If it was, the leader can have no lease
- * any more and steps down.
+ * Transfer timeout. If no TimeoutNow was sent, this node stays leader. Otherwise it has forfeited its lease, and
+ * steps down.
  */
 export function onTransferTimer<M extends MachineTypes>(
   state: RaftState<M>,
@@ -103,7 +106,7 @@ export function onTransferTimer<M extends MachineTypes>(
   return stepDown(state, role, 'transfer-failed', out);
 }
 
-/** The leader transfers leadership: campaigns at once, in the next term. */
+/** Handles TimeoutNow: campaigns at once, in the next term. */
 export function onTimeoutNow<M extends MachineTypes>(
   state: RaftState<M>,
   message: TimeoutNow,

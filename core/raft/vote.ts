@@ -29,7 +29,7 @@ export function onVote<M extends MachineTypes>(
     reply(out, from, request, before.term, before.incarnation, false, removedAt);
     return state;
   }
-  // Only the leader that all of them have just heard can have announced the very next term, and it gave up its lease first.
+  // Only the current term's leader can have started a transfer into the next term, and it gave up its lease first.
   const announced = request.transfer && !request.preVote && request.term === before.term + 1;
   if (!announced && now < guardUntil(state)) return state;
 
@@ -75,9 +75,9 @@ export function onVote<M extends MachineTypes>(
 }
 
 /**
- * The index of the committed configuration if a member asks for a pre-vote that was removed by then; otherwise 0. That the
- * node is missing from the configuration would not do: it may have joined later than this member has heard. Followers
- * tell it as well, because the leader may not be a voter in the configuration that the removed member still holds.
+ * For a pre-vote from a removed member: the index of the committed configuration that lists its removal; otherwise 0.
+ * Absence from the configuration is not enough: this member may not have received the node's addition yet. Followers
+ * report it too, because the leader may not be a voter in the removed member's old configuration.
  */
 function removalOf<M extends MachineTypes>(
   state: RaftState<M>,
@@ -109,7 +109,7 @@ function reply<M extends MachineTypes>(
   });
 }
 
-/** An answer to a candidacy or pre-candidacy. To others it says no more than that there is a later term. */
+/** Handles a vote or pre-vote response. In other roles only a later term in it matters. */
 export function onVoteResponse<M extends MachineTypes>(
   state: RaftState<M>,
   from: NodeId,
@@ -118,7 +118,7 @@ export function onVoteResponse<M extends MachineTypes>(
   out: RaftOutbox<M>,
 ): RaftState<M> {
   if (response.to !== state.durable.incarnation) return state;
-  // A granted pre-vote names a term that does not exist yet.
+  // A granted pre-vote carries a term that does not exist yet.
   const learns = !response.granted && response.removedAt === 0 && response.term > state.durable.term;
   if (learns) return onLaterTerm(state, from, response, out);
   const role = state.role;

@@ -3,21 +3,21 @@ import type { RaftOptions } from './options.ts';
 import type { Progress } from './state.ts';
 
 /**
- * No refusal narrows a window below this, the default of `maxInflight`. Where messages overtake each other, a narrower one
- * saves messages, but a peer takes longer to catch up.
+ * Rejections never shrink a window below this, the default of `maxInflight`. When messages are reordered, a smaller
+ * window saves messages, but a peer takes longer to catch up.
  */
 const NARROWEST = 16;
 
 /**
- * The peer after it has refused an append of the pipeline: with half the window. A peer refuses all that overtakes another
- * append, so a wide pipeline may bring only one or two entries before it is sent again as a whole.
+ * Halves the peer's window after a rejected append. A peer rejects every append that overtakes another, so a wide
+ * pipeline may deliver only one or two entries before it is resent whole.
  */
 export function narrowed(peer: Progress, options: RaftOptions): Progress {
   const half = Math.ceil((peer.window ?? options.maxInflight) / 2);
   return withWindow(peer, Math.max(NARROWEST, half), options);
 }
 
-/** The peer after it has acknowledged so many appends: each makes room for one more, as in TCP's slow start. */
+/** Grows the peer's window by one for each acknowledged append, as in TCP slow start. */
 export function widened(peer: Progress, answered: number, options: RaftOptions): Progress {
   return peer.window === undefined ? peer : withWindow(peer, peer.window + answered, options);
 }
