@@ -47,7 +47,7 @@ import { zlibModule } from './zlib/zlib.ts';
 
 type Require = (name: string) => unknown;
 
-/** Packages in whose place Lockstep has something: they need a thread. */
+/** Packages that Lockstep replaces, because they need a real thread. */
 const REPLACED: readonly string[] = ['thread-stream'];
 
 /** `node:timers`. */
@@ -55,7 +55,7 @@ const timersModule = Object.fromEntries(
   Object.entries(timers).filter(([name]) => name in process.getBuiltinModule('node:timers')),
 );
 
-/** Node's modules that programs can use, each made for a program when it asks for it. */
+/** Factories of the supported Node modules, called when a program first loads one. */
 const MODULES: Readonly<Record<string, (require: Require) => unknown>> = {
   assert: assertModule,
   'assert/strict': (require) => (require('assert') as { strict: object }).strict,
@@ -116,7 +116,7 @@ const MODULES: Readonly<Record<string, (require: Require) => unknown>> = {
   zlib: zlibModule,
 };
 
-/** Parts of Node's own code that old packages ask for. */
+/** Node's legacy internal modules, which old packages require. */
 const INSIDE: Readonly<Record<string, (require: Require) => object>> = {
   _http_agent: (require) => require('http') as object,
   _http_client: (require) => require('http') as object,
@@ -147,7 +147,7 @@ function insideOf(name: string): object {
   return process.getBuiltinModule(name) ?? {};
 }
 
-/** A module that the program may change, without changing it for others. */
+/** A shallow copy of a module, which the program may modify without affecting others. */
 function ownCopy(module: object): object {
   return Object.defineProperties({}, Object.getOwnPropertyDescriptors(module));
 }
@@ -163,7 +163,7 @@ const PACKAGES: ReadonlySet<string> = new Set([
   'node:sqlite',
 ]);
 
-/** Whether a specifier names a module of Node, or a package in whose place Lockstep has something. */
+/** Whether a specifier names a Node module, or a package that Lockstep replaces. */
 export function isProvided(specifier: string): boolean {
   return isBuiltin(specifier) || PACKAGES.has(specifier);
 }
@@ -188,7 +188,7 @@ export function requireFor(): Require {
   return require;
 }
 
-/** `process.getBuiltinModule`: undefined for what is no module of Node. */
+/** `process.getBuiltinModule`: undefined for anything but a Node module. */
 export function builtinOf(require: Require): Require {
   return (name: unknown) => {
     if (typeof name !== 'string') throw invalidType('id', 'of type string', name);

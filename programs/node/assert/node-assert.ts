@@ -3,16 +3,16 @@ import { sync } from '../fs/sync.ts';
 
 type Callee = (...given: unknown[]) => void;
 
-/** What a place in a stack looks like, as a program sees it. */
+/** Matches a source location in a program's stack trace. */
 const PLACE = /\(?file:\/\/(\/.*):(\d+):(\d+)\)?$/m;
 
 const PAIRS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
 
-/** Texts, templates, comments and regular expressions: what is in them closes no bracket. */
+/** Strings, templates, comments and regular expressions: brackets inside them do not count. */
 const OPAQUE =
   /'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|`(?:\\.|[^`\\])*`|\/\/.*|\/\*[^]*?\*\/|(?<=[(,=:[!&|?{};]\s*)\/(?:\\.|\[(?:\\.|[^\]\\])*\]|[^/\\\n])+\//y;
 
-/** The call that begins in a text at a place, up to its last bracket; null if it has none. */
+/** The source of the call that starts at offset `from`, up to its closing parenthesis; null if there is none. */
 function callAt(text: string, from: number): string | null {
   const open: string[] = [];
   for (let at = from; at < text.length; at += 1) {
@@ -29,7 +29,7 @@ function callAt(text: string, from: number): string | null {
   return null;
 }
 
-/** The call of a function as it stands in the program; null if there is no text of it. */
+/** The source text of the program's call of `callee`; null if it is unavailable. */
 function callOf(callee: Callee): string | null {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 1;
@@ -42,7 +42,7 @@ function callOf(callee: Callee): string | null {
     const lines = String(sync.readFileSync(file))
       .split('\n')
       .slice(Number(line) - 1);
-    // The place of a method is its name.
+    // For a method call, the column points at the method name.
     const before = /[\w$.\]['"]*$/.exec((lines[0] ?? '').slice(0, Number(column) - 1))?.[0] ?? '';
     const start = Number(column) - 1 - before.length;
     const [first, ...others] = (callAt(lines.join('\n'), start) ?? '').split('\n');
@@ -53,7 +53,10 @@ function callOf(callee: Callee): string | null {
   }
 }
 
-/** `assert.ok`, which says what was asserted, as Node does: it would look for that in a file of this machine. */
+/**
+ * `assert.ok` with the asserted expression in its message. Node's own would read the source from the real file
+ * system.
+ */
 function saying(own: Callee): Callee {
   const made: Callee = (...given) => {
     const [actual, message] = given;

@@ -8,13 +8,13 @@ import { coded } from '../internal/argument-errors.ts';
 import { copied } from './message-copies.ts';
 import type { Message } from './message-copies.ts';
 
-/** What keeps a program running does so for longer than any run. */
+/** Delay of a timer that only keeps the program alive: longer than any run. */
 const FOR_EVER = 1e13;
 
 const missing = (name: string): Error =>
   coded(new TypeError(`The "${name}" argument must be specified`), 'ERR_MISSING_ARGS');
 
-/** @throws if this is no channel */
+/** @throws if `this` is not a `BroadcastChannel` */
 function own(channel: BroadcastChannel): BroadcastChannel {
   if (channel instanceof BroadcastChannel) return channel;
   throw coded(new TypeError('Value of "this" must be of type BroadcastChannel'), 'ERR_INVALID_THIS');
@@ -48,12 +48,12 @@ export class BroadcastChannel extends EventTarget {
     if (given.length === 0) throw missing('message');
     if (!channels.has(this)) throw new DOMException('BroadcastChannel is closed.', 'InvalidStateError');
     const others = [...channels].filter((each) => each !== this);
-    // What cannot be sent is refused even if nobody hears it.
+    // An uncloneable message throws even without a receiver.
     if (others.length === 0) copied(given[0], [], this.#owner);
     for (const each of others) each.#receive(copied(given[0], [], each.#owner));
   }
 
-  /** The next message, if it has come. */
+  /** Dequeues the next message, if any. */
   take(): { readonly message: unknown } | undefined {
     const next = this.#queue.shift();
     return next && { message: next.data };

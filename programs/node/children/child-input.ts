@@ -3,17 +3,17 @@ import { notify } from '../../os/processes/notify.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 
-/** What keeps a program running does so for longer than any run. */
+/** Delay of a timer that only keeps the program alive: longer than any run. */
 const FOR_EVER = 1e13;
 
-/** The input of a thread or a child process. */
+/** The stdin of a worker thread or a child process. */
 interface ChildInput {
-  /** What its parent writes to. */
+  /** The parent's end of the pipe. */
   readonly stdin: Writable;
   readonly giveTo: (process: object) => void;
 }
 
-/** The input of another program on the machine. One that reads it waits for its end. */
+/** Creates the stdin pipe of a child. Reading it keeps the child alive until EOF. */
 export function inputOf(child: () => RunningProgram): ChildInput {
   let waiting: Timer | null = null;
   const inside = new Readable({

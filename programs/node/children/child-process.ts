@@ -24,22 +24,22 @@ import { MessagePort } from './message-ports.ts';
 import { AS_NODE, synchronousCalls } from './missing-commands.ts';
 import { clearTimeout, setTimeout } from '../timers/timers.ts';
 
-/** What `fork` can be told. */
+/** Options of `fork`, `spawn`, `exec` and `execFile`. */
 export interface ChildOptions {
   readonly cwd?: unknown;
   readonly env?: Readonly<Record<string, string>>;
   readonly silent?: boolean;
   readonly stdio?: unknown;
   readonly signal?: AbortSignal;
-  /** After so many milliseconds, the child is ended. */
+  /** Milliseconds after which the child is killed. */
   readonly timeout?: number;
-  /** Ends it then, or when the signal is aborted. */
+  /** The signal sent on timeout or abort. */
   readonly killSignal?: unknown;
   readonly serialization?: string;
-  /** What the child finds as its own name. */
+  /** The child's `process.argv0`. */
   readonly argv0?: string;
   readonly execArgv?: readonly string[];
-  /** In bytes, of the output and of the errors, where they are collected. */
+  /** Max bytes of buffered stdout, and of buffered stderr. */
   readonly maxBuffer?: number;
   readonly encoding?: string | null;
 }
@@ -52,12 +52,12 @@ const STREAMS = [1, 2] as const;
 type Serialise = (message: unknown) => unknown;
 
 const byJson: Serialise = (message) => JSON.parse(JSON.stringify(message)) as unknown;
-/** The port copies it. */
+/** No serialization: the message port clones the value. */
 const asItIs: Serialise = (message) => message;
 
 const MESSAGES = ['string', 'object', 'function', 'number', 'boolean'];
 
-/** One end of what a parent and its child talk over. */
+/** One end of the IPC channel between parent and child. */
 interface End {
   readonly connected: boolean;
   emit(name: string, error: Error): unknown;
@@ -103,12 +103,15 @@ type Call = (...given: unknown[]) => unknown;
 const isRecord = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Node looks at the name of the signal last: without one, it says what else is wrong, and starts nothing. */
+/**
+ * An invalid signal. Node validates `killSignal` last, so it checks all other arguments and then throws instead of
+ * spawning.
+ */
 const NO_SIGNAL = 'none';
-/** Nothing could start there. */
+/** A `cwd` in which no process can start. */
 const NOWHERE = '/dev/null/nowhere';
 
-/** Has Node look at what a child is started with. `start`: its own function. @throws what Node says */
+/** Validates spawn arguments with Node's own function, `start`. @throws Node's validation error */
 function expectStart(start: unknown, [file, ...given]: readonly unknown[]): void {
   const at = given[0] === undefined || given[0] === null || Array.isArray(given[0]) ? 1 : 0;
   const values = [...given];
@@ -126,7 +129,7 @@ function expectStart(start: unknown, [file, ...given]: readonly unknown[]): void
   if (killSignal !== undefined && killSignal !== null) expectSignal(killSignal);
 }
 
-/** What a child writes, as a socket gives it. */
+/** A child's stdout or stderr, which behaves like a socket. */
 class Output extends Duplex {
   constructor() {
     super({ allowHalfOpen: false, emitClose: false, read() {}, write: (_chunk, _encoding, done) => done() });
@@ -138,20 +141,20 @@ class Output extends Duplex {
   }
 }
 
-/** What a child is started with. */
+/** The parameters of a child process. */
 interface ChildStart {
-  /** As the parent has named it. */
+  /** The command and arguments as the parent passed them. */
   readonly spawned: readonly [file: string, ...args: string[]];
   readonly source: Source;
   readonly args: readonly string[];
-  /** What Node itself is told. */
+  /** Options for the `node` executable itself. */
   readonly execArgv: readonly string[];
   readonly options: ChildOptions;
-  /** For its input, output, errors, and more: `pipe`, `inherit`, `ignore` or `ipc`. */
+  /** By file descriptor: `pipe`, `inherit`, `ignore` or `ipc`. */
   readonly stdio: readonly unknown[];
 }
 
-/** `child_process.ChildProcess`: another program of Node on the same machine. */
+/** `child_process.ChildProcess`: another Node program on the same machine. */
 export class ChildProcess extends EventEmitter {
   readonly pid: number;
   readonly stdin: Writable | null;
@@ -172,7 +175,7 @@ export class ChildProcess extends EventEmitter {
   private isReferenced = true;
   private isSpawned = false;
   private readonly serialise: Serialise;
-  /** Writes in the place of the child, which has ended. */
+  /** Writes to the child's output on its behalf, after it has exited. */
   private readonly output: (descriptor: number, text: string) => void;
 
   constructor({ spawned, source, args, execArgv, options, stdio }: ChildStart) {
@@ -194,14 +197,14 @@ export class ChildProcess extends EventEmitter {
     this.port = own;
     this.serialise = options.serialization === 'advanced' ? asItIs : byJson;
     this.connected = own !== null;
-    // Without a channel, there is nothing to send with.
+    // `send` and `disconnect` exist only with an IPC channel.
     if (own !== null)
       Object.assign(this, {
         channel: { ref: () => own.ref(), unref: () => own.unref() },
         send: (...values: unknown[]) => sendFrom(this, own, this.serialise, values),
         disconnect: () => this.disconnectFrom(own),
       });
-    // No handles of sockets come with it.
+    // Messages never carry a `sendHandle`.
     own?.on('message', (message) => this.emit('message', message, undefined));
     own?.on('close', () => this.disconnected());
     own?.unref();
@@ -238,7 +241,7 @@ export class ChildProcess extends EventEmitter {
       prepare: (started) => {
         given?.giveTo(started.process);
         const { argv } = started.process;
-        // What is given as text has no name.
+        // With `--eval`, `argv` has no script name.
         if (source.text !== undefined) Object.assign(started.process, { argv: argv.toSpliced(1, 1) });
         Object.assign(started.process, { execArgv: [...execArgv] });
         if (inside !== null) connectTo(started, inside, this.serialise);
@@ -263,7 +266,7 @@ export class ChildProcess extends EventEmitter {
     process.nextTick(() => this.emit('disconnect'));
   }
 
-  /** Ends the child when its time is over, or its signal is aborted. */
+  /** Kills the child on timeout, or when the `AbortSignal` is aborted. */
   private endWith({ timeout, signal, killSignal }: ChildOptions): void {
     if (timeout) {
       const timer = setTimeout(() => this.kill(killSignal ?? undefined), timeout);
@@ -303,7 +306,7 @@ export class ChildProcess extends EventEmitter {
     this.isReferenced = false;
   }
 
-  /** Also of a child that is ended before it has begun. */
+  /** Emits `spawn` once, even for a child that is killed before it starts. */
   private hasSpawned(): void {
     if (this.isSpawned) return;
     this.isSpawned = true;
@@ -327,7 +330,7 @@ export class ChildProcess extends EventEmitter {
     for (const stream of outputs) stream?.push(null);
     this.stdin?.destroy();
     this.emit('exit', this.exitCode, signal);
-    // What nobody has read so far is read now, so that it ends.
+    // Drains unread output, so that the streams close.
     process.nextTick(() => outputs.forEach((stream) => stream?.resume()));
     let open = outputs.length;
     const closed = (): void => {
@@ -344,7 +347,7 @@ export class ChildProcess extends EventEmitter {
   }
 }
 
-/** Gives a child what it has to talk with its parent. */
+/** Adds the IPC channel to a child's `process`. */
 function connectTo(child: RunningProgram, port: MessagePort, serialise: Serialise): void {
   const { process: own } = child;
   const end: End = {
@@ -367,7 +370,7 @@ function connectTo(child: RunningProgram, port: MessagePort, serialise: Serialis
     Object.assign(own, { connected: false });
     own.emit('disconnect');
   });
-  // It keeps the child running from when the child listens.
+  // The channel keeps the child alive once it has a listener.
   own.on('newListener', (name) => {
     if (name === 'message' && port.listenerCount('message') === 0)
       port.on('message', (message) => own.emit('message', message, undefined));
@@ -396,7 +399,7 @@ export function fork(file: unknown, ...given: unknown[]): ChildProcess {
   return new ChildProcess({ spawned, source, args, execArgv, options, stdio: [...stdio, 'ipc'] });
 }
 
-/** What `node ARGS` runs; null: nothing that is simulated. */
+/** The script or code that `node ARGS` runs; null if there is none. */
 function sourceIn(args: readonly string[]): Pick<ChildStart, 'source' | 'args' | 'execArgv'> | null {
   const at = args.findIndex((each) => !each.startsWith('-') || /^(?:-e|--eval|-p|--print)$/.test(each));
   const first = args[at];
@@ -412,7 +415,7 @@ function sourceIn(args: readonly string[]): Pick<ChildStart, 'source' | 'args' |
 
 const NODE = /(?:^|\/)node$/;
 
-/** `child_process.spawn`, for programs of Node. */
+/** `child_process.spawn`, for Node programs only. */
 function spawn(command: unknown, ...given: unknown[]): ChildProcess {
   expectStart(real.spawn, [command, ...given]);
   const args = Array.isArray(given[0]) ? given[0].map(String) : [];
@@ -429,7 +432,7 @@ const optionsIn = (given: readonly unknown[]): ChildOptions => given.find(isReco
 const doneIn = (given: readonly unknown[]): Done | undefined =>
   given.find((value) => typeof value === 'function') as Done | undefined;
 
-/** `child_process.execFile`, for programs of Node. */
+/** `child_process.execFile`, for Node programs only. */
 function execFile(command: unknown, ...given: unknown[]): ChildProcess {
   const args = Array.isArray(given[0]) ? given[0].map(String) : [];
   if (!NODE.test(String(command)) || sourceIn(args) === null)
@@ -439,7 +442,7 @@ function execFile(command: unknown, ...given: unknown[]): ChildProcess {
   return collected(child, [command, ...args].join(' '), options, doneIn(given));
 }
 
-/** `child_process.exec`, for programs of Node whose arguments a shell would not change. */
+/** `child_process.exec`, for Node programs whose arguments need no shell expansion. */
 function exec(command: unknown, ...given: unknown[]): ChildProcess {
   const words = [...String(command).matchAll(/"([^"$`\\]*)"|'([^']*)'|([^\s"'$`\\|&;<>*?()]+)|(\S)/g)];
   const [name = '', ...args] = words.map(([, double, single, bare]) => double ?? single ?? bare ?? '');

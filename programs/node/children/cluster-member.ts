@@ -5,26 +5,26 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 /** A server that a worker has opened. */
 export type SharedServer = EventEmitter & { close?(done: () => void): unknown };
 
-/** What a program is in which a cluster has a worker. */
+/** The state of a program that is a `node:cluster` worker. */
 export interface Member {
   readonly id: number;
-  /** The ports that workers have got where they asked for any: the same for each, in the order in which it asks. */
+  /** Ports assigned for `listen(0)`, shared by all workers: each worker's nth call gets the nth port. */
   readonly anyPorts: number[];
-  /** How often this one has asked. */
+  /** Number of this worker's `listen(0)` calls. */
   asked: number;
   readonly servers: Set<SharedServer>;
-  /** Tells the program that has started it. */
+  /** Notifies the primary that a server is listening. */
   readonly listening: (address: object | string | null) => void;
 }
 
 const members = new WeakMap<RunningProgram, Member>();
 
-/** The program whose step it is, as a worker; undefined: it is none. */
+/** The current program's worker state; undefined if it is not a worker. */
 export function member(): Member | undefined {
   return members.get(program());
 }
 
-/** This program is a worker of a cluster. */
+/** Registers a program as a cluster worker. */
 export function joinCluster(worker: RunningProgram, as: Member): void {
   members.set(worker, as);
 }

@@ -13,7 +13,7 @@ type Messenger = SimulatedProcess & {
   disconnect?(): void;
 };
 
-/** What is the same in the program that starts workers and in the workers. */
+/** Properties common to the primary and the workers. */
 const POLICIES = { SCHED_NONE: 1, SCHED_RR: 2, schedulingPolicy: 2 };
 
 /** `cluster.Worker`, as either end sees it. */
@@ -53,7 +53,7 @@ class Worker extends EventEmitter {
     this.kill(signal);
   }
 
-  /** Has the worker take no more connections, and end when those that it has are closed. */
+  /** Makes the worker stop accepting connections, and exit once its open ones have closed. */
   disconnect(): this {
     this.exitedAfterDisconnect = true;
     const { process: child } = this;
@@ -63,7 +63,7 @@ class Worker extends EventEmitter {
   }
 }
 
-/** The worker whose step it is closes its servers, and then the channel to the program that has started it. */
+/** In the current worker: closes its servers, then the IPC channel to the primary. */
 function leave(): void {
   const own = program().process as Messenger & { exitsAfterDisconnect?: boolean };
   own.exitsAfterDisconnect = true;
@@ -82,7 +82,7 @@ interface Settings extends ChildOptions {
   readonly args?: readonly string[];
 }
 
-/** `cluster` in the program that starts the workers. */
+/** `cluster` in the primary. */
 class Primary extends EventEmitter {
   readonly isPrimary = true;
   readonly isMaster = true;
@@ -154,7 +154,7 @@ class Primary extends EventEmitter {
     Reflect.deleteProperty(this.workers, id);
   }
 
-  /** Tells the worker's object, and then this one. */
+  /** Emits an event on the worker object, then on the cluster. */
   private both(worker: Worker, event: string, ...given: unknown[]): void {
     worker.emit(event, ...given);
     this.emit(event, worker, ...given);
@@ -167,7 +167,7 @@ function workerEnd({ id }: Member): object {
   const worker = new Worker(id, own);
   own.once('disconnect', () => {
     worker.emit('disconnect');
-    // The program that has started it is gone.
+    // The primary has exited.
     if (own.exitsAfterDisconnect !== true) own.exit(0);
   });
   return Object.assign(new EventEmitter(), {

@@ -1,12 +1,12 @@
 import { coded } from '../internal/argument-errors.ts';
 import type { ChildOptions, ChildProcess } from './child-process.ts';
 
-/** What `execFile` calls back. */
+/** The callback of `execFile`. */
 export type Done = (error: Error | null, stdout: unknown, stderr: unknown) => void;
 
 const USUAL_BUFFER = 2 ** 20;
 
-/** Collects what a child writes, as far as there is room, and calls back when it has ended. */
+/** Buffers a child's output up to `maxBuffer`, and calls back when the child closes. */
 export function collected(
   child: ChildProcess,
   command: string,

@@ -2,17 +2,17 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 import { coded } from '../internal/argument-errors.ts';
 import { MessagePort } from './message-ports.ts';
 
-/** What a port has been told, as the other thread gets it. */
+/** A posted message, as the receiving thread gets it. */
 export interface Message {
   readonly data: unknown;
-  /** Those that have changed hands with it. */
+  /** The ports transferred with it. */
   readonly ports: readonly MessagePort[];
 }
 
 const notIterable = (name: string): TypeError =>
   coded(new TypeError(`Optional ${name} argument must be an iterable`), 'ERR_INVALID_ARG_TYPE');
 
-/** What changes hands with a message, in either of its forms. @throws if it has neither */
+/** The transfer list, from an iterable or from `{ transfer }`. @throws if it is neither */
 export function transferIn(given: unknown): readonly unknown[] {
   if (given === undefined || given === null) return [];
   if (typeof given !== 'object') throw notIterable('transferList');
@@ -27,9 +27,10 @@ export function transferIn(given: unknown): readonly unknown[] {
 const refused = (why: string): DOMException => new DOMException(why, 'DataCloneError');
 
 /**
- * A value as another thread gets it. `from`: the port that sends it.
+ * Clones a value for another thread. `from` is the sending port.
  *
- * Node copies it. It takes simulated ports for empty objects, in whose places come new ports for the other thread.
+ * Node's `structuredClone` copies simulated ports as empty objects, which are then replaced with new ports for the
+ * receiver.
  */
 export function copied(
   value: unknown,
@@ -50,7 +51,7 @@ export function copied(
   return { data: sent.length === 0 ? data : withPorts(value, data, moved), ports: [...moved.values()] };
 }
 
-/** Node says what it says of a port of its own. */
+/** Throws Node's error for a port that is missing from the transfer list. */
 function refuseUnlisted(): void {
   const { port1 } = new globalThis.MessageChannel();
   try {
@@ -60,7 +61,7 @@ function refuseUnlisted(): void {
   }
 }
 
-/** What a value consists of; null: nothing that can have ports in it. */
+/** The child values of a container; null for a value that cannot contain ports. */
 function partsOf(value: unknown): readonly unknown[] | null {
   if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return null;
   if (value instanceof Map) return [...(value as Map<unknown, unknown>)].flat();
@@ -76,7 +77,7 @@ function portsIn(value: unknown, known = new Set<unknown>()): MessagePort[] {
   return parts.flatMap((part) => portsIn(part, known));
 }
 
-/** The copy, with the new ports where the value has the old ones. */
+/** The clone, with the new ports wherever the original has the old ones. */
 function withPorts(
   value: unknown,
   copy: unknown,
@@ -107,13 +108,13 @@ function movesAnything(options: unknown): options is { readonly transfer: Iterab
   return typeof transfer === 'object' && transfer !== null && Symbol.iterator in transfer;
 }
 
-/** `structuredClone`, which knows the ports of programs. */
+/** `structuredClone` with support for simulated ports. */
 export function simulatedClone(to: () => RunningProgram): typeof structuredClone {
   function clone(...given: unknown[]): unknown {
-    // To Node, the variables of a program are no plain object.
+    // Node cannot clone the proxy that implements a program's `process.env`.
     if (given.length > 0 && given[0] === to().process.env) given[0] = { ...to().process.env };
     const [value, options] = given;
-    // Node also says what is wrong with what it is given.
+    // Node also validates the arguments.
     const isPlain = !movesAnything(options) && portsIn(value).length === 0;
     if (given.length === 0 || isPlain) return Reflect.apply(structuredClone, undefined, given) as unknown;
     return copied(value, movesAnything(options) ? [...options.transfer] : [], to()).data;

@@ -11,7 +11,7 @@ import type { Message } from './message-copies.ts';
 
 type Listener = (value: never) => void;
 
-/** What Node's own ports inherit: a target of events that can be used as an emitter, too. */
+/** The base class of Node's ports: an `EventTarget` with the methods of an `EventEmitter`. */
 interface NodeEventTarget extends EventTarget {
   on(name: string, listener: Listener): this;
   once(name: string, listener: Listener): this;
@@ -22,9 +22,9 @@ interface NodeEventTarget extends EventTarget {
 
 const NodeEventTarget = Object.getPrototypeOf(RealPort) as new () => NodeEventTarget;
 
-/** What keeps a program running does so for longer than any run. */
+/** Delay of a timer that only keeps the program alive: longer than any run. */
 const FOR_EVER = 1e13;
-/** A message to the same thread comes before the next turn of the event loop. */
+/** A message within a thread arrives before the next event loop iteration. */
 const SAME_THREAD_MICROS = 1;
 
 class MessagePortCloseEvent extends Event {
@@ -33,10 +33,10 @@ class MessagePortCloseEvent extends Event {
   }
 }
 
-/** The last thing that an end is told. */
+/** The last item in an end's queue: the other end has closed. */
 const CLOSED = Symbol('closed');
 
-/** One end of a channel. The port that stands for it is another one in each thread to which it goes. */
+/** One end of a channel. Each thread to which it is transferred gets a new port object for it. */
 class End {
   port: MessagePort | null = null;
   owner = program();
@@ -46,7 +46,7 @@ class End {
   private readonly inOwnContext = inContextOf('MESSAGEPORT');
   waiting: Timer | null = null;
 
-  /** The next message, if it has come. */
+  /** Dequeues the next message, if any. */
   take(): Message | undefined {
     const [next] = this.queue;
     if (next === undefined || next === CLOSED) return undefined;
@@ -59,13 +59,13 @@ class End {
     this.deliver();
   }
 
-  /** Has the port hear of the next message, if it listens. */
+  /** Schedules delivery of the next message, if the port is started. */
   deliver(): void {
     const isNear = this.owner === program();
     notify(this.owner, () => this.next(), isNear ? SAME_THREAD_MICROS : undefined);
   }
 
-  /** It is no longer used. The program hears of it before it ends. */
+  /** Closes this end. The program stays alive until it has received the `close` event. */
   close(): void {
     const { port, owner } = this;
     this.port = null;
@@ -105,14 +105,14 @@ class End {
   }
 }
 
-/** The methods by which a target learns that it has one listener more or less. */
+/** Symbols of `EventTarget`'s internal hooks: listener added, listener removed, create event. */
 const [ADDED, REMOVED, CREATE] = ['kNewListener', 'kRemoveListener', 'kCreateEvent'].map((name) =>
   Object.getOwnPropertySymbols(EventTarget.prototype).find(({ description }) => description === name),
 ) as [symbol, symbol, symbol];
 
 type Hook = (this: MessagePort, size: number, name: string, ...more: unknown[]) => void;
 
-/** Has a port do something, too, when it has one listener for messages more or less. */
+/** Also calls `action` when a `message` listener is added to or removed from the port. */
 function hook(port: MessagePort, method: symbol, action: (size: number) => void): void {
   const own = Reflect.get(port, method) as Hook;
   const hooked: Hook = function (size, name, ...more) {
@@ -125,7 +125,7 @@ function hook(port: MessagePort, method: symbol, action: (size: number) => void)
 /** `MessagePort`: one end of a channel between threads, or within one. */
 export class MessagePort extends NodeEventTarget {
   #end: End | null;
-  /** Those that the message has brought which is heard now. */
+  /** The ports transferred with the message that is being dispatched. */
   #received: readonly MessagePort[] = [];
 
   constructor(end?: unknown) {
@@ -134,7 +134,7 @@ export class MessagePort extends NodeEventTarget {
     super();
     this.#end = end;
     end.port = this;
-    // Node's own ports have these, too, and are asked for their names.
+    // Node's ports have these listeners too, which `eventNames()` shows.
     for (const name of ['newListener', 'removeListener']) this.on(name, () => undefined);
     hook(this, ADDED, (size) => {
       if (size !== 1) return;
@@ -148,7 +148,7 @@ export class MessagePort extends NodeEventTarget {
     });
   }
 
-  /** Two ends that belong together. */
+  /** Creates two connected ports. */
   static pair(): [MessagePort, MessagePort] {
     const [one, two] = [new End(), new End()];
     one.other = two;
@@ -198,13 +198,13 @@ export class MessagePort extends NodeEventTarget {
     return this.isOpen && this.#end?.waiting !== null;
   }
 
-  /** The next message, if it has come. */
+  /** Dequeues the next message, if any. */
   take(): { readonly message: unknown } | undefined {
     const next = this.isOpen ? this.#end?.take() : undefined;
     return next && { message: next.data };
   }
 
-  /** From now on, it is used by another thread. */
+  /** Transfers the port to another thread. */
   moveTo(owner: RunningProgram): void {
     const end = this.#end as End;
     const wasReferenced = this.hasRef();
@@ -213,7 +213,7 @@ export class MessagePort extends NodeEventTarget {
     if (wasReferenced) end.ref();
   }
 
-  /** A port that takes the place of this one. */
+  /** Detaches this port, and returns a new one for its end of the channel. */
   renewed(): MessagePort {
     const end = this.#end as End;
     end.unref();
@@ -222,7 +222,7 @@ export class MessagePort extends NodeEventTarget {
     return new MessagePort(end);
   }
 
-  /** A message has come. */
+  /** Dispatches a received message. */
   receive({ data, ports }: Message): void {
     this.#received = ports;
     this.emit('message', data);
@@ -245,7 +245,7 @@ export class MessagePort extends NodeEventTarget {
         if (name !== 'message' && name !== 'messageerror')
           return Reflect.apply(createEvent, this, [data, name]);
         const event = new MessageEvent(name, { data });
-        // Node's own class takes no simulated ports.
+        // Node's `MessageEvent` constructor rejects simulated ports.
         return this.#received.length === 0
           ? event
           : Object.defineProperty(event, 'ports', { value: this.#received });

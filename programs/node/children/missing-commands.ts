@@ -13,10 +13,12 @@ export interface CommandNote {
 export const AS_NODE =
   "Only programs of Node run on a simulated machine. Start the other program as a node of its own: program('./other.ts').";
 
-/** Commands that only ask about the terminal, the machine or the checkout. Their callers expect that they may be missing. */
+/**
+ * Commands that only query the terminal, the machine or the checkout. Their callers expect that they may be missing.
+ */
 const PROBE = /^(?:tput|resize|stty|ldd|getconf|uname|sysctl|which|git (?:rev-parse|describe))(?: |$)/;
 
-/** How programs ask whether an optional tool is installed. */
+/** Matches a version query, with which programs check whether an optional tool is installed. */
 const VERSION_QUERY = /^\S+ -{0,2}version$/;
 
 type Call = (command: unknown, args?: unknown) => unknown;

@@ -4,13 +4,13 @@ import { MessagePort } from './message-ports.ts';
 import { Worker } from './worker-threads.ts';
 
 interface ThreadStreamOptions {
-  /** The module that makes the stream to which the thread writes. */
+  /** The module that creates the thread's destination stream. */
   readonly filename: string;
   readonly workerData?: object;
   readonly workerOpts?: object;
 }
 
-/** What runs in the thread. */
+/** The source code of the worker thread. */
 const FORWARDING = `
 const { parentPort, workerData } = require('node:worker_threads');
 const { filename, input } = workerData;
@@ -41,7 +41,7 @@ import(filename).then(async (found) => {
 });
 `;
 
-/** Ends when it has written everything, even if that is after the program: this waits for it in reality. */
+/** A worker that may outlive the program until it has written everything, since the real `end()` blocks until then. */
 class Forwarder extends Worker {
   isEnding = false;
 
@@ -51,8 +51,8 @@ class Forwarder extends Worker {
 }
 
 /**
- * The package `thread-stream`, by which pino gives lines to a thread that forwards them. The real one hands them over in shared memory,
- * and waits for the other thread without letting its own go on, which no program of the simulation can.
+ * Replacement for the package `thread-stream`, with which pino passes lines to a transport thread. The real one uses
+ * shared memory and blocks until the other thread responds, which a simulated program cannot do.
  */
 export class ThreadStream extends EventEmitter {
   ready = false;
@@ -103,7 +103,7 @@ export class ThreadStream extends EventEmitter {
     else this.output.postMessage({ flush: this.flushes.push(done) - 1 });
   }
 
-  /** What was written reaches the thread by itself. */
+  /** A no-op: written lines reach the thread without a flush. */
   flushSync(): void {}
 
   ref(): void {
@@ -144,12 +144,12 @@ export class ThreadStream extends EventEmitter {
   }
 }
 
-/** What the thread tells. */
+/** A message from the worker thread. */
 interface Message {
   readonly code: 'READY' | 'ERROR' | 'FLUSHED' | 'EVENT';
   readonly err?: unknown;
   readonly flush?: number;
-  /** Of an event of the stream. */
+  /** The event name, for `EVENT`. */
   readonly name?: string;
   readonly args?: unknown;
 }

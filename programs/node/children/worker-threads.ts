@@ -16,7 +16,7 @@ import { pathOf } from '../fs/arguments.ts';
 import { copied } from './message-copies.ts';
 import { MessageChannel, MessagePort } from './message-ports.ts';
 
-/** What a thread knows of itself. */
+/** The values that `worker_threads` exposes inside a worker. */
 export interface Thread {
   readonly threadId: number;
   readonly parentPort: MessagePort;
@@ -51,7 +51,7 @@ const NOT_YET_KNOWN = {
 };
 const USUAL_LIMITS = { maxYoungGenerationSizeMb: 48, maxOldGenerationSizeMb: 2096, codeRangeSizeMb: 0 };
 
-/** Thrown when Node has looked at everything that a thread is started with. */
+/** Thrown to abort Node's `Worker` constructor once it has validated all options. */
 const ENOUGH = new Error('enough');
 const enough = {
   get: (): never => {
@@ -59,10 +59,11 @@ const enough = {
   },
 };
 
-/** Has Node look at what a thread is started with. @throws what it says */
+/** Validates the arguments with Node's `Worker` constructor. @throws Node's validation error */
 function expectStart(file: unknown, options: WorkerOptions): void {
   const { execArgv = [], env } = { ...options };
-  // What is asked for last before Node makes a thread, or before it starts that: a look at its flags needs one.
+  // The last option that Node reads before it creates the thread or, since validating flags needs a thread, before it
+  // starts it.
   const hasFlags = execArgv.length > 0 || 'NODE_OPTIONS' in Object(env ?? {});
   const last = hasFlags ? 'stdin' : 'trackUnmanagedFds';
   try {
@@ -74,7 +75,7 @@ function expectStart(file: unknown, options: WorkerOptions): void {
   }
 }
 
-/** What `process` cannot do in a thread. */
+/** Methods of `process` that are unavailable in a worker. */
 const UNAVAILABLE = ['abort', 'chdir', 'initgroups', 'setegid', 'seteuid', 'setgid', 'setgroups', 'setuid'];
 
 function restrict(own: object): void {
@@ -89,7 +90,7 @@ function restrict(own: object): void {
   });
 }
 
-/** What a thread writes, as its parent reads it. */
+/** A worker's stdout or stderr, on the parent's side. */
 function output(): Readable {
   return new Readable({ read() {} });
 }
@@ -190,13 +191,13 @@ export class Worker extends EventEmitter {
         });
       },
       ended: ({ exitCode, thrown }) => {
-        // The error comes as a message, before the thread is gone.
+        // The error is emitted before the `exit` event.
         notify(parent, () => this.#ended(exitCode));
         if (thrown !== null) this.emit('error', thrown.error);
       },
       left: () => this.left(),
     });
-    // What nobody reads is not kept.
+    // Uncaptured output is discarded.
     if (!stdout) streams.stdout.resume();
     if (!stderr) streams.stderr.resume();
     process.nextTick(() => parent.process.emit('worker', this));
@@ -223,7 +224,7 @@ export class Worker extends EventEmitter {
     return this.#hasEnded ? {} : this.#limits;
   }
 
-  /** The program has ended that the thread is a part of. */
+  /** Called when the parent program has exited. */
   protected left(): void {
     this.#thread.termination.stop(TERMINATED);
   }
@@ -243,7 +244,7 @@ export class Worker extends EventEmitter {
       if (!this.#hasEnded) this.once('exit', (code) => (done as (...given: unknown[]) => void)(null, code));
     }
     if (this.#hasEnded) return Promise.resolve();
-    // A thread that has not begun yet has nothing to be told.
+    // A worker that is terminated before it is online exits with code 0.
     this.#thread.termination.stop(this.#isOnline ? TERMINATED : 0);
     return new Promise((resolve) => this.once('exit', resolve));
   }
@@ -279,7 +280,7 @@ function expectPort(port: unknown): asserts port is MessagePort {
     throw coded(new TypeError('The "port" argument must be a MessagePort instance'), 'ERR_INVALID_ARG_TYPE');
 }
 
-/** `node:worker_threads`, as the thread sees it that asks for it. */
+/** `node:worker_threads` for the current thread. */
 export function workerThreads(): object {
   const { thread, childProcesses } = program();
   const { shared } = childProcesses;

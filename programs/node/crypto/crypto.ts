@@ -18,7 +18,7 @@ type Call = (...given: unknown[]) => unknown;
 const MAX_BYTES = 2 ** 31 - 1;
 
 function randomBytes(size: number, done?: Done<Buffer>): Buffer | undefined {
-  // Whatever is wrong, Node says.
+  // Node validates the arguments.
   if (!(size >= 0 && size <= MAX_BYTES) || typeof size !== 'number') crypto.randomBytes(size);
   if (done !== undefined) expectFunction('callback', done);
   const bytes = bytesOf(Math.trunc(size));
@@ -41,7 +41,7 @@ function overwrite<B extends Fillable>(target: B, offset = 0, size?: number): B 
 }
 
 function randomFillSync<B extends Fillable>(target: B, offset?: number, size?: number): B {
-  // Whatever is wrong, Node says. What it fills in is replaced.
+  // Node validates the arguments; its random bytes are then overwritten.
   crypto.randomFillSync(target as NodeJS.ArrayBufferView, offset, size);
   return overwrite(target, offset, size);
 }
@@ -72,7 +72,7 @@ function randomInt(...given: unknown[]): number | undefined {
   const isFromZero = typeof given[1] === 'undefined' || typeof given[1] === 'function';
   const [min, max, done] = isFromZero ? [0, ...given] : given;
   if (done !== undefined) expectFunction('callback', done);
-  // Whatever is wrong, Node says.
+  // Node validates the arguments.
   if (isFromZero) crypto.randomInt(max as number);
   else crypto.randomInt(min as number, max as number);
   const number = program().kernel.random.int(min as number, (max as number) - 1);
@@ -83,10 +83,10 @@ function randomInt(...given: unknown[]): number | undefined {
 
 const SETTINGS = 'This would change the process that simulates all nodes.';
 
-/** Functions that take their time in another thread if they are given a callback. */
+/** Functions that run in the thread pool if they are given a callback. */
 const WITH_CALLBACK = ['decapsulate', 'diffieHellman', 'verify'];
 
-/** The same, which do their work at once and call back later. */
+/** Wraps such a function: it does the work at once, and calls back later. */
 function calledBackLater(name: string): [name: string, call: unknown][] {
   const work = Reflect.get(crypto, name) as ((...given: unknown[]) => unknown) | undefined;
   if (work === undefined) return [];
@@ -95,7 +95,7 @@ function calledBackLater(name: string): [name: string, call: unknown][] {
   return [[name, call]];
 }
 
-/** Whether Node is asked to be as it is. */
+/** `crypto.setFips`: only a call that changes nothing is supported. */
 function setFips(isWanted: unknown): void {
   if (Boolean(isWanted) !== (crypto.getFips() === 1)) refusing('crypto.setFips', SETTINGS)();
 }
@@ -112,7 +112,10 @@ const CACHED = Object.fromEntries(
     .map((name) => [name, withCache(name, Reflect.get(crypto, name) as Call)]),
 );
 
-/** A class of Node, and the functions by these names, whose objects come from `make`: their random numbers follow from the seed. */
+/**
+ * Replaces a Node class and its factory `functions` with versions that use `make`, whose random numbers come from the
+ * seed.
+ */
 function madeBy(name: string, make: (...given: never[]) => object, ...functions: string[]): object {
   const create = (...given: unknown[]): object =>
     Object.defineProperty(make(...(given as never[])), 'constructor', { value: type, configurable: true });
@@ -124,7 +127,7 @@ function madeBy(name: string, make: (...given: never[]) => object, ...functions:
   return { [name]: type, ...Object.fromEntries(functions.map((each) => [each, create])) };
 }
 
-/** Has Node say what is wrong with the object of which a function of `crypto` is taken for a method. */
+/** Wraps a method of the global `crypto`, so that a wrong `this` throws Node's error. */
 function asMethod(name: string, call: (...given: never[]) => unknown): Call {
   return function (this: unknown, ...given) {
     const real = Reflect.get(crypto.webcrypto, name) as Call;
@@ -146,7 +149,7 @@ export const webCrypto = Object.create(
   ),
 ) as typeof crypto.webcrypto;
 
-/** `node:crypto`, with random numbers that follow from the seed, and without other threads. */
+/** `node:crypto`, with seeded random numbers and without the thread pool. */
 export const simulatedCrypto = {
   ...crypto,
   ...CACHED,
@@ -162,7 +165,7 @@ export const simulatedCrypto = {
       ),
     ]),
   ),
-  // Old versions have these, and do not list them.
+  // Old versions have these as non-enumerable properties.
   ...Object.fromEntries(
     ['createCipher', 'createDecipher']
       .filter((name) => name in crypto)

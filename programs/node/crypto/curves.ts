@@ -4,11 +4,11 @@ import { bitsOf, bytesFor, numberIn } from './numbers.ts';
 
 const orders = new Map<string, bigint>();
 
-/** How many points an elliptic curve has that keys can be. */
+/** The order of an elliptic curve's base point. */
 export function orderOf(namedCurve: string): bigint {
   const known = orders.get(namedCurve);
   if (known !== undefined) return known;
-  // A key that names no curve describes it.
+  // A key with explicit parameters contains the order.
   const { publicKey } = crypto.generateKeyPairSync('ec', {
     namedCurve,
     paramEncoding: 'explicit',
@@ -20,7 +20,7 @@ export function orderOf(namedCurve: string): bigint {
   return order;
 }
 
-/** The public key that belongs to a private one: a point of the curve, uncompressed. */
+/** The public key for a private key: an uncompressed curve point. */
 export function pointOf(namedCurve: string, key: bigint): Buffer {
   const curve = crypto.createECDH(namedCurve);
   curve.setPrivateKey(bytesFor(key, Math.ceil(bitsOf(orderOf(namedCurve)) / 8)));

@@ -1,20 +1,20 @@
-/** What DER is made of: a kind, and a content, which may have such elements itself. */
+/** A DER element: a tag, and content that may consist of further elements. */
 export interface Element {
   readonly tag: number;
-  /** A part of the whole: what is written to it changes that. */
+  /** A view into `whole`: writing to it changes the encoding. */
   readonly content: Buffer;
   readonly whole: Buffer;
 }
 
 const INTEGER = 0x02;
-/** The kind of an element with bytes, */
+/** The tag of an OCTET STRING. */
 export const OCTETS = 0x04;
-/** and of one with other elements. */
+/** The tag of a SEQUENCE. */
 export const SEQUENCE = 0x30;
 
 const LONG = 0x80;
 
-/** The elements that follow each other in these bytes. */
+/** Parses consecutive DER elements. */
 export function elementsIn(der: Buffer): readonly Element[] {
   const found: Element[] = [];
   let at = 0;
@@ -30,7 +30,7 @@ export function elementsIn(der: Buffer): readonly Element[] {
   return found;
 }
 
-/** The element at a place: each number stands for one among those of the element before. */
+/** The nested element at `path`, a list of child indexes. */
 export function elementAt(der: Buffer, ...path: readonly number[]): Element {
   let content = der;
   let found: Element | undefined;
@@ -43,7 +43,7 @@ export function elementAt(der: Buffer, ...path: readonly number[]): Element {
   return found;
 }
 
-/** An element with these parts. */
+/** Encodes a DER element. */
 export function element(tag: number, ...parts: readonly Buffer[]): Buffer {
   const content = Buffer.concat(parts);
   const { length } = content;
@@ -55,10 +55,10 @@ export function element(tag: number, ...parts: readonly Buffer[]): Buffer {
   ]);
 }
 
-/** A number that is not negative, as an element. */
+/** Encodes a non-negative INTEGER. */
 export function integer(value: bigint): Buffer {
   const digits = value.toString(16);
   const bytes = Buffer.from(digits.padStart(digits.length + (digits.length % 2), '0'), 'hex');
-  // The first bit would be taken for a sign.
+  // A leading 1 bit would be read as a sign.
   return element(INTEGER, ...((bytes[0] ?? 0) >= LONG ? [Buffer.alloc(1)] : []), bytes);
 }

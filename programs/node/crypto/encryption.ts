@@ -3,7 +3,7 @@ import type { KeyObject } from 'node:crypto';
 import { masked, rawRsa } from './padding.ts';
 import { seededBytes } from './seeded-bytes.ts';
 
-/** How a message is filled up to the length of the key. */
+/** RSA padding options. */
 export interface EncryptionOptions {
   readonly padding?: number;
   readonly oaepHash?: string;
@@ -12,12 +12,12 @@ export interface EncryptionOptions {
 
 const { RSA_PKCS1_PADDING, RSA_PKCS1_OAEP_PADDING } = crypto.constants;
 
-/** What only the owner of the private key can read. The random parts follow from the seed. */
+/** RSA public-key encryption, with seeded random padding. */
 export function encryptedFor(key: KeyObject, message: Buffer, options: EncryptionOptions): Buffer {
   const { padding = RSA_PKCS1_OAEP_PADDING, oaepHash = 'sha1', oaepLabel = Buffer.alloc(0) } = options;
   const size = Math.ceil((key.asymmetricKeyDetails?.modulusLength ?? 0) / 8);
   if (padding === RSA_PKCS1_PADDING) {
-    // The first byte that is 0 ends what is random.
+    // A zero byte would terminate the random padding.
     const filling = seededBytes(size - message.length - 3).map((byte) => (byte === 0 ? 1 : byte));
     return rawRsa(key, Buffer.concat([Buffer.from([2]), filling, Buffer.alloc(1), message]));
   }

@@ -4,7 +4,7 @@ import { elementAt } from './der.ts';
 import { numberIn } from './numbers.ts';
 import { seededBytes } from './seeded-bytes.ts';
 
-/** How a key is to be written, as `KeyObject.export` takes it. */
+/** The options of `KeyObject.export`. */
 export interface Encoding {
   readonly type?: string;
   readonly format?: string;
@@ -15,7 +15,7 @@ export interface Encoding {
 const exportOf = (key: KeyObject, encoding: object): Buffer | string =>
   key.export(encoding as { type: 'pkcs8'; format: 'der' });
 
-/** A private key as `export` writes it. Where a passphrase protects it, the random parts follow from the seed. */
+/** Exports a private key. With a passphrase, the salt and IV come from the seed. */
 export function exportedKey(key: KeyObject, encoding: Encoding): Buffer | string {
   const { type, format, cipher, passphrase } = encoding;
   const example = exportOf(key, encoding);
@@ -46,7 +46,7 @@ function encrypted(plain: Buffer | string, cipher: string, key: Buffer, start: B
   return Buffer.concat([made.update(plain as Buffer), made.final()]);
 }
 
-/** As keys were written before PKCS #8: the head names the cipher and the random bytes that it starts with. */
+/** Legacy PEM encryption (before PKCS #8): the `DEK-Info` header has the cipher and the IV. */
 function inOldForm(plain: Buffer | string, example: string, secret: Buffer, cipher: string): string {
   const { keyLength = 0, ivLength = 0 } = crypto.getCipherInfo(cipher) ?? {};
   const start = seededBytes(ivLength);

@@ -7,7 +7,7 @@ import { bitsOf, bytesFor, numberIn, randomBelow, randomPrime } from './numbers.
 /** OpenSSL refuses shorter primes, and there may be none. */
 export const MIN_PRIME_BITS = 512;
 
-/** `crypto.createECDH`, whose keys follow from the seed. */
+/** `crypto.createECDH`, with seeded keys. */
 export function createECDH(curve: string): ECDH {
   const made = crypto.createECDH(curve);
   const order = orderOf(curve);
@@ -18,7 +18,7 @@ export function createECDH(curve: string): ECDH {
   return Object.defineProperty(made, 'generateKeys', { value: generateKeys });
 }
 
-/** `crypto.createDiffieHellman`, whose keys follow from the seed, and so does the prime if only its length is given. */
+/** `crypto.createDiffieHellman`, with seeded keys, and a seeded prime if only its length is given. */
 export function createDiffieHellman(...given: unknown[]): DiffieHellman {
   const [first, ...others] = given;
   const real = crypto.createDiffieHellman as (...values: unknown[]) => DiffieHellman;
@@ -28,7 +28,7 @@ export function createDiffieHellman(...given: unknown[]): DiffieHellman {
   return seeded(real(bytesFor(prime, Math.ceil(first / 8)), ...others));
 }
 
-/** `crypto.getDiffieHellman`: the group is known, so nobody sets keys. */
+/** `crypto.getDiffieHellman`: a predefined group, which has no `setPrivateKey`. */
 export function getDiffieHellman(name: string): DiffieHellman {
   const group = crypto.getDiffieHellman(name);
   const made = seeded(crypto.createDiffieHellman(group.getPrime(), group.getGenerator()));
@@ -51,7 +51,7 @@ function seeded(made: DiffieHellman): DiffieHellman {
     },
     generateKeys: {
       value(encoding?: BinaryToTextEncoding) {
-        // What belongs to a private key that is set, is no secret of chance.
+        // Once a private key is set, `generateKeys` is deterministic.
         const prime = made.getPrime();
         if (!hasKey)
           setPrivateKey(bytesFor(randomBelow(program().kernel.random, numberIn(prime) >> 1n), prime.length));

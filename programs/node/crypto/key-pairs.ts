@@ -7,7 +7,7 @@ import { bytesFor, numberIn, power, randomBelow, randomPrime } from './numbers.t
 import { rsaKey } from './rsa.ts';
 import { seededBytes } from './seeded-bytes.ts';
 
-/** What keys are made with, by the names that Node has for it. */
+/** Key generation options, with Node's names. */
 export interface KeyOptions {
   readonly modulusLength?: number;
   readonly publicExponent?: number;
@@ -19,7 +19,7 @@ export interface KeyOptions {
   readonly namedCurve?: string;
 }
 
-/** Two keys that belong together. */
+/** A public key and its private key. */
 export interface KeyPair<K = KeyObject> {
   readonly publicKey: K;
   readonly privateKey: K;
@@ -27,14 +27,14 @@ export interface KeyPair<K = KeyObject> {
 
 const realPair = crypto.generateKeyPairSync as (type: string, options?: object) => KeyPair;
 
-/** Longer keys are made from shorter examples, which are there soon. */
+/** Modulus length of the template for longer keys, which is quick to generate. */
 const EXAMPLE_BITS = 1024;
 const USUAL_EXPONENT = 0x10001;
 const USUAL_DIVISOR_BITS = 224;
 
 /**
- * A key pair as `crypto.generateKeyPairSync` makes it, which follows from the seed: Node's own is the example, and the numbers in it are
- * others. What is wrong with the options, Node says.
+ * A seeded key pair, as from `crypto.generateKeyPairSync`. Node validates the options and generates a template, whose
+ * numbers are then replaced.
  */
 export function newKeyPair(type: string, options?: KeyOptions): KeyPair {
   const { modulusLength, primeLength } = options ?? {};
@@ -65,7 +65,7 @@ export function newKeyPair(type: string, options?: KeyOptions): KeyPair {
   return pairOf(der);
 }
 
-/** In PKCS #8. */
+/** The key pair for a private key in PKCS #8. */
 function pairOf(der: Buffer): KeyPair {
   const privateKey = crypto.createPrivateKey({ key: der, format: 'der', type: 'pkcs8' });
   return { privateKey, publicKey: crypto.createPublicKey(privateKey) };
@@ -75,13 +75,13 @@ function wrapped(algorithm: Buffer, key: Buffer): Buffer {
   return element(SEQUENCE, integer(0n), algorithm, element(OCTETS, key));
 }
 
-/** `key`: the private number, and the point that belongs to it. */
+/** Overwrites the private scalar and the public point in the DER of an EC key. */
 function changeCurveKey(key: Buffer, namedCurve: string): void {
   const number = randomBelow(program().kernel.random, orderOf(namedCurve));
   const { content } = elementAt(key, 0, 1);
   content.set(bytesFor(number, content.length));
   const last = elementsIn(elementAt(key, 0).content).at(-1);
-  // The first byte says that the length is no fraction of a byte.
+  // The first byte of a BIT STRING is its count of unused bits.
   if (last !== undefined) elementAt(last.content, 0).content.set(pointOf(namedCurve, number), 1);
 }
 

@@ -23,7 +23,7 @@ interface OldOptions extends KeyOptions {
 
 type RealPair = (type: string, options?: object) => unknown;
 
-/** To make long keys takes long: Node checks the other options with short ones. */
+/** Long keys are slow to generate, so Node validates the other options with short ones. */
 const SHORT = { modulusLength: 1024, divisorLength: 160 };
 
 const MAX_PRIME_BITS = 2 ** 14;
@@ -31,7 +31,7 @@ const MAX_PRIME_BITS = 2 ** 14;
 /** Above this, no length is valid. */
 const MAX_BITS = 2 ** 31 - 1;
 
-/** Whether options of Diffie-Hellman say how long a prime is to be, and nothing that could be wrong. */
+/** Whether Diffie-Hellman options give only a valid prime length and generator. */
 function isLengthAlone({ primeLength = 0, prime, group, generator = 2 }: PairOptions = {}): boolean {
   return (
     [primeLength, generator].every((each) => Number.isInteger(each) && each > 0 && each < MAX_PRIME_BITS) &&
@@ -41,7 +41,7 @@ function isLengthAlone({ primeLength = 0, prime, group, generator = 2 }: PairOpt
   );
 }
 
-/** The options by their new names: of the old ones, Node would warn again. */
+/** Renames deprecated options, about which Node would warn a second time. */
 function renamed({ hash, mgf1Hash, ...others }: OldOptions): KeyOptions {
   return {
     ...(hash !== undefined && { hashAlgorithm: hash }),
@@ -50,13 +50,13 @@ function renamed({ hash, mgf1Hash, ...others }: OldOptions): KeyOptions {
   };
 }
 
-/** `crypto.generateKeyPairSync`. What is wrong with the options, Node says. */
+/** `crypto.generateKeyPairSync`. Node validates the options. */
 export function generateKeyPairSync(type: string, options?: PairOptions): KeyPair<unknown> {
   const short = Object.entries(SHORT).filter(([name, least]) => {
     const bits: unknown = Reflect.get(Object(options) as object, name);
     return Number.isInteger(bits) && Number(bits) > least && Number(bits) <= MAX_BITS;
   });
-  // Node would look for a prime.
+  // Otherwise Node would search for a prime, which is slow.
   if (type !== 'dh' || !isLengthAlone(options))
     (crypto.generateKeyPairSync as RealPair)(
       type,
@@ -113,7 +113,7 @@ const SHORT_PRIME = 32;
 
 /** `crypto.generatePrimeSync`. */
 export function generatePrimeSync(size: number, options: PrimeOptions = {}): bigint | ArrayBuffer {
-  // Whether the step fits depends on the size.
+  // Whether `add` is valid depends on the size.
   const checked =
     size > SHORT_PRIME && Number.isInteger(size) && size <= MAX_BITS && options?.add === undefined
       ? SHORT_PRIME

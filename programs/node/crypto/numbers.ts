@@ -1,17 +1,17 @@
 import { checkPrimeSync } from 'node:crypto';
 import type { Stream } from '../../../sim/index.ts';
 
-/** The number that bytes stand for, the highest first. */
+/** Decodes a big-endian unsigned integer. */
 export function numberIn(bytes: Uint8Array): bigint {
   return BigInt(`0x0${Buffer.from(bytes).toString('hex')}`);
 }
 
-/** The same back, in so many bytes. */
+/** Encodes a big-endian unsigned integer in `size` bytes. */
 export function bytesFor(value: bigint, size: number): Buffer {
   return Buffer.from(value.toString(16).padStart(2 * size, '0'), 'hex');
 }
 
-/** How many bits a number has. */
+/** The bit length of a number. */
 export function bitsOf(value: bigint): number {
   return value.toString(2).length;
 }
@@ -27,7 +27,7 @@ export function power(base: bigint, exponent: bigint, modulus: bigint): bigint {
   return result;
 }
 
-/** What gives 1 when it is multiplied by `value`, without multiples of `modulus`. */
+/** The modular multiplicative inverse. */
 export function inverse(value: bigint, modulus: bigint): bigint {
   let [a, b] = [((value % modulus) + modulus) % modulus, modulus];
   let [x, y] = [1n, 0n];
@@ -39,14 +39,14 @@ export function inverse(value: bigint, modulus: bigint): bigint {
   return ((x % modulus) + modulus) % modulus;
 }
 
-/** A random number with at most so many bits. */
+/** A random number of at most `bits` bits. */
 export function randomNumber(random: Stream, bits: number): bigint {
   const bytes = Buffer.alloc(Math.ceil(bits / 8));
   for (let at = 0; at < bytes.length; at += 1) bytes[at] = random.int(0, 255);
   return numberIn(bytes) >> BigInt(8 * bytes.length - bits);
 }
 
-/** A random number from 1 up to, and without, a limit. */
+/** A random number in `[1, limit)`. */
 export function randomBelow(random: Stream, limit: bigint): bigint {
   for (;;) {
     const found = randomNumber(random, bitsOf(limit));
@@ -56,28 +56,28 @@ export function randomBelow(random: Stream, limit: bigint): bigint {
 
 const MAX_SMALL = 2000;
 
-/** Most numbers have one of these as a factor, which is found soon. */
+/** Small primes for trial division, which quickly rejects most candidates. */
 const SMALL_PRIMES = Array.from({ length: MAX_SMALL }, (_, at) => at).filter((each) => {
   for (let factor = 2; factor * factor <= each; factor += 1) if (each % factor === 0) return false;
   return each > 2;
 });
-/** Smaller numbers may be such a prime themselves. */
+/** No trial division below this size: the candidate may be one of the small primes. */
 const MIN_BITS = 12;
-/** So far from a random number is looked for a prime. */
+/** Candidates tried from each random starting point. */
 const WINDOW = 2 ** 13;
 
-/** What is asked of a prime. */
+/** Constraints on a generated prime. */
 export interface Wanted {
-  /** `safe`: one less is twice a prime. */
+  /** `safe`: `(prime - 1) / 2` is prime too. */
   readonly kind?: 'any' | 'safe';
-  /** The prime is a multiple of it, and the rest. */
+  /** `prime % factor === rest`. */
   readonly factor?: bigint;
-  /** Absent: 1. With one, only the first bit is sure to be 1. */
+  /** Default 1. If given, only the top bit is guaranteed to be set. */
   readonly rest?: bigint;
   readonly isWanted?: (prime: bigint) => boolean;
 }
 
-/** A random prime with so many bits, of which the first two are 1: two such primes have a product of twice the length. */
+/** A random prime of `bits` bits with the top two set, so that the product of two has twice the length. */
 export function randomPrime(random: Stream, bits: number, wanted: Wanted = {}): bigint {
   const { kind = 'any', factor = 2n, rest: offset, isWanted = () => true } = wanted;
   const first = bits > 2 && offset === undefined ? 3n << BigInt(bits - 2) : 1n << BigInt(bits - 1);

@@ -4,7 +4,7 @@ import { elementAt } from './der.ts';
 
 const { RSA_NO_PADDING } = crypto.constants;
 
-/** Changes each byte of a block by one that follows from the seed (MGF1). */
+/** XORs a block with the MGF1 mask of `seed`. */
 export function masked(block: Buffer, seed: Buffer, hash: string): Buffer {
   const parts: Buffer[] = [];
   for (let made = 0; made < block.length; made += parts.at(-1)?.length ?? 1) {
@@ -16,7 +16,7 @@ export function masked(block: Buffer, seed: Buffer, hash: string): Buffer {
   return Buffer.from(block.map((byte, at) => byte ^ (mask[at] ?? 0)));
 }
 
-/** What RSA makes of a block that is as long as the key: with a private key a signature, and else something that only its owner reads. */
+/** RSA without padding: signs with a private key, encrypts with a public one. */
 export function rawRsa(key: KeyObject, block: Buffer): Buffer {
   const { modulusLength = 0 } = key.asymmetricKeyDetails ?? {};
   const whole = Buffer.concat([Buffer.alloc(Math.ceil(modulusLength / 8) - block.length), block]);
@@ -27,7 +27,7 @@ export function rawRsa(key: KeyObject, block: Buffer): Buffer {
     : crypto.publicEncrypt(options, whole);
 }
 
-/** A key that may only be used with PSS, as one that may be used for everything. */
+/** Converts an RSA-PSS key to an unrestricted RSA key. */
 function withoutRules(key: KeyObject): KeyObject {
   const der = key.export({ type: 'pkcs8', format: 'der' });
   return crypto.createPrivateKey({ key: elementAt(der, 0, 2).content, format: 'der', type: 'pkcs1' });

@@ -4,7 +4,7 @@ import { streams } from '../../../sim/index.ts';
 import { bytesFor, inverse, randomPrime } from './numbers.ts';
 import { seededBytes } from './seeded-bytes.ts';
 
-/** Keys by what they follow from. A run may be repeated many times, and to find primes takes long. */
+/** Cache of keys by seed and parameters: a run may be repeated many times, and finding primes is slow. */
 const known = new Map<string, KeyObject>();
 const MAX_KNOWN = 200;
 
@@ -15,7 +15,7 @@ function commonFactor(a: bigint, b: bigint): bigint {
   return b === 0n ? a : commonFactor(b, a % b);
 }
 
-/** A private key of RSA, which follows from the seed. `bits`: the length of its modulus. */
+/** A seeded RSA private key. `bits` is the modulus length. */
 export function rsaKey(bits: number, exponent: number): KeyObject {
   const seed = seededBytes(16).toString('hex');
   const name = `${seed} ${bits} ${exponent}`;

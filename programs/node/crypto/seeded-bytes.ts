@@ -1,6 +1,6 @@
 import { program } from '../../runtime/current.ts';
 
-/** Random bytes that follow from the seed. */
+/** Random bytes from the run's seed. */
 export function seededBytes(size: number): Buffer {
   const bytes = Buffer.alloc(size);
   const { random } = program().kernel;

@@ -7,7 +7,7 @@ import { bitsOf, bytesFor, inverse, numberIn, power, randomBelow } from './numbe
 import { masked, rawRsa } from './padding.ts';
 import { seededBytes } from './seeded-bytes.ts';
 
-/** What else can be said about a signature. */
+/** Signature options. */
 export interface SigningOptions {
   readonly padding?: number;
   readonly saltLength?: number;
@@ -16,12 +16,12 @@ export interface SigningOptions {
 
 const { RSA_PKCS1_PSS_PADDING, RSA_PSS_SALTLEN_DIGEST } = crypto.constants;
 
-/** Whether two signatures of the same data with this key are different. */
+/** Whether signatures with this key and padding are randomized. */
 export function isRandom({ asymmetricKeyType: type }: KeyObject, { padding }: SigningOptions): boolean {
   return type === 'ec' || type === 'dsa' || type === 'rsa-pss' || padding === RSA_PKCS1_PSS_PADDING;
 }
 
-/** Such a signature, whose random parts follow from the seed. `hash`: the name of the function that has given the digest. */
+/** A randomized signature whose nonce or salt comes from the seed. `hash` is the algorithm of `digest`. */
 export function randomSignature(
   digest: Buffer,
   hash: string,
@@ -59,7 +59,7 @@ function dsaSignature(digest: Buffer, key: KeyObject, { dsaEncoding }: SigningOp
   );
 }
 
-/** Two numbers: `first` makes one from a random number, and both prove that the secret is known. */
+/** A DSA or ECDSA signature (r, s); `first` computes r from the nonce. */
 function pairSignature(
   digest: Buffer,
   order: bigint,

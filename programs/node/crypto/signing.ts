@@ -9,12 +9,12 @@ import { callbackify } from '../internal/callbackify.ts';
 type Given = Parameters<typeof crypto.createPrivateKey>[0];
 type Data = NodeJS.ArrayBufferView;
 
-/** What is said about a key besides the key. */
+/** The options of a key given as `{ key, … }`. */
 function optionsIn(given: unknown): object {
   return typeof given === 'object' && given !== null && 'key' in given ? given : {};
 }
 
-/** A key, in any of the forms that Node takes, by what makes one of a text. */
+/** A `KeyObject` from any form of key that Node accepts; `read` parses encoded keys. */
 function keyIn(given: unknown, read: (given: never) => KeyObject): KeyObject {
   const { key = given } = optionsIn(given) as { key?: unknown };
   if (key instanceof crypto.KeyObject) return key;
@@ -23,7 +23,7 @@ function keyIn(given: unknown, read: (given: never) => KeyObject): KeyObject {
     : read(given as never);
 }
 
-/** What Node has signed, or the same with random parts that follow from the seed. */
+/** Node's signature if it is deterministic; otherwise a new one with seeded randomness. */
 function reproducible(made: Buffer, given: Given, hash: string, digest: () => Buffer): Buffer {
   const key = keyIn(given, crypto.createPrivateKey);
   const options = optionsIn(given) as SigningOptions;
@@ -32,7 +32,7 @@ function reproducible(made: Buffer, given: Given, hash: string, digest: () => Bu
 
 const USUAL_HASH = 'sha256';
 
-/** Signatures know one hash by another name, too. */
+/** `dss1` is an alias of `sha1` in signatures. */
 const hashCalled = (name: string): string => (/^dss1$/i.test(name) ? 'sha1' : name);
 
 const viewOf = <D>(data: D | ArrayBuffer): D | Buffer =>
@@ -82,7 +82,7 @@ export function createSign(...given: Parameters<typeof crypto.createSign>): cryp
 
 /** `crypto.publicEncrypt`. */
 export function publicEncrypt(given: never, data: Data | string): Buffer {
-  // Whatever is wrong, Node says.
+  // Node validates the arguments.
   crypto.publicEncrypt(given, data as Data);
   const found = keyIn(given, crypto.createPublicKey);
   const key = found.type === 'private' ? crypto.createPublicKey(found) : found;

@@ -23,10 +23,10 @@ interface Algorithm {
 
 const real = crypto.webcrypto.subtle;
 
-/** What was asked for last, while it is not done. */
+/** The most recently queued operation, while it is pending. */
 let last: Promise<unknown> | null = null;
 
-/** What is given as it is now: the program may change it while it waits for its turn. */
+/** Snapshots an argument: the program may change it while the operation is queued. */
 function copied(value: unknown): unknown {
   if (value instanceof ArrayBuffer) return value.slice(0);
   if (ArrayBuffer.isView(value)) return structuredClone(value);
@@ -37,7 +37,10 @@ function copied(value: unknown): unknown {
     : value;
 }
 
-/** Has Node's other threads do one thing after the other, so that all is done in the same order each time. No time passes meanwhile. */
+/**
+ * Serializes operations on Node's thread pool, so that they always complete in the same order. No simulated time
+ * passes meanwhile.
+ */
 function inTurn<W extends Work>(work: W): W {
   return ((...values: never[]) => {
     const given = values.map(copied) as never[];
@@ -139,7 +142,7 @@ async function generateKey(
   };
 }
 
-/** What `newKeyPair` is to make for an algorithm. */
+/** The arguments of `newKeyPair` for an algorithm. */
 function kindOf(
   { name, publicExponent, namedCurve }: Algorithm,
   modulusLength = 0,
@@ -166,7 +169,7 @@ const SAME = [
 
 const SUBTLE = 'Use the functions of node:crypto, such as createHash, createHmac and sign.';
 
-/** So many arguments each of its functions needs. */
+/** The number of required arguments of each method. */
 const NEEDED: Readonly<Record<string, number>> = {
   decrypt: 3,
   deriveBits: 2,
@@ -192,12 +195,12 @@ const methods = refusingAll('crypto.subtle', Object.getPrototypeOf(real) as obje
   wrapKey: inTurn(wrapKey),
 });
 
-/** `crypto.subtle`: Node's own, with random parts that follow from the seed. */
+/** `crypto.subtle`: Node's own, with seeded randomness. */
 export const subtle = Object.create(Object.getPrototypeOf(real) as object) as typeof real;
 for (const [name, method] of Object.entries(methods) as [string, Work][]) {
   const { [name]: least = 0 } = NEEDED;
   const value = function (this: unknown, ...given: never[]): unknown {
-    // What is missing, Node says.
+    // Node throws for missing arguments or a wrong `this`.
     const isWhole = this === subtle && given.length >= least;
     if (isWhole) return method(...given);
     return Reflect.apply(Reflect.get(real, name) as Work, this === subtle ? real : this, given);

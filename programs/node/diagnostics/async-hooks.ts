@@ -5,18 +5,18 @@ import { detailsOf, shownFor } from './resources.ts';
 
 const { AsyncResource } = hooks;
 
-/** Asynchronous resources of Node itself that are also those of programs: others are the simulator's. */
+/** Types of Node's own async resources that programs see; all others belong to the simulator. */
 const OF_PROGRAMS = /^(?:PROMISE|TickObject|Microtask|HTTP)/;
-/** Those that are done when they have been called. */
+/** Resource types that are destroyed after their callback. */
 const CALLED_ONCE = /^(?:TickObject|Microtask|Immediate|Timeout)$/;
 
-/** Whether it is none of the program's: its steps begin in one of the simulator's own. */
+/** Whether a resource is the simulator's own timer or immediate, in which the program's steps run. */
 function isForeign(resource: object): boolean {
   const { name } = resource.constructor as { readonly name?: string };
   return !(resource instanceof AsyncResource) && (name === 'Immediate' || name === 'Timeout');
 }
 
-/** The numbers of resources as one start of a program sees them. Those of the process depend on what else it has done. */
+/** Async ids for one start of a program. The real ids depend on what else the process has done. */
 class Ids {
   private readonly own = new Map<number, number>([[0, 0]]);
   private readonly real = new Map<number, number>();
@@ -30,7 +30,7 @@ class Ids {
     return made;
   }
 
-  /** What is no number of a resource stays as it is, and Node says so. */
+  /** An unknown id is passed through, for Node to validate. */
   realOf(own: unknown): unknown {
     return this.real.get(own as number) ?? own;
   }
@@ -43,17 +43,17 @@ export function asyncHooks(): object {
   const owner = program();
   owner.keepsContext = true;
   const ids = new Ids();
-  // The module of the program runs in the first one.
+  // The program's main module runs with async id 1.
   ids.of(hooks.executionAsyncId());
   const isFirst = (): boolean => ids.of(hooks.executionAsyncId()) === 1;
-  /** What is to be told of resources that are done, by hook: Node tells it when memory is collected, which no seed decides. */
+  /** The `destroy` callbacks by hook. Node calls them on garbage collection, which is not deterministic. */
   const destroyers = new Map<AsyncHook, (id: number) => void>();
   const destroyed = (id: number): void => {
     if (destroyers.size > 0) owner.kernel.after(0, () => destroyers.forEach((each) => each(id)));
   };
 
   const call = (callback: Given['init'], ...values: unknown[]): void => {
-    // In Node, an error here ends the process: this one simulates others, too.
+    // In Node an error in a hook exits the process; here it must fail only this program.
     try {
       callback?.(...values);
     } catch (error) {
@@ -62,7 +62,7 @@ export function asyncHooks(): object {
   };
 
   const createHook = (given: Given): AsyncHook => {
-    // Node says what is wrong with them.
+    // Node validates the callbacks.
     hooks.createHook(given);
     const { init, before, after, destroy, promiseResolve } = given;
     const types = new Map<number, string>();
@@ -107,7 +107,7 @@ export function asyncHooks(): object {
   };
 
   class OwnResource extends AsyncResource {
-    /** As the program has given it. */
+    /** The `triggerAsyncId` that the program passed. */
     readonly #trigger: number | undefined;
 
     constructor(type: string, given: AsyncResourceOptions | number = {}) {

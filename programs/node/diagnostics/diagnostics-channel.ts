@@ -2,7 +2,7 @@ import real from 'node:diagnostics_channel';
 import type { ChannelListener } from 'node:diagnostics_channel';
 import { program, running } from '../../runtime/current.ts';
 
-/** What is used of a channel. */
+/** The used part of a channel's interface. */
 interface Channel {
   readonly hasSubscribers: boolean;
   publish(message: unknown): void;
@@ -17,23 +17,23 @@ const OwnChannel = Made as new (name: string | symbol) => Channel;
 
 const TRACED = ['start', 'end', 'asyncStart', 'asyncEnd', 'error'];
 
-/** The channels that Node publishes to: a new one of the same name would take their place in its list. */
+/** Node's own channels, cached: a new channel of the same name would replace them in Node's registry. */
 const nodes = new Map<string | symbol, Channel>();
 
-/** Such a channel. */
+/** Node's own channel of this name. */
 export function channelOfNode(name: string | symbol): Channel {
   const found = nodes.get(name) ?? real.channel(name);
   nodes.set(name, found);
   return found;
 }
 
-/** Publishes to such a channel what simulated code does in the place of Node's. */
+/** Publishes to one of Node's channels, from simulated code that replaces Node's. */
 export function publishTo(name: string, message: object): void {
   const channel = channelOfNode(name);
   if (channel.hasSubscribers) channel.publish(message);
 }
 
-/** Has a program hear of what Node publishes while its code runs, until the run is over. */
+/** Subscribes the program to what Node publishes while that program's code runs, until the run ends. */
 export function subscribeTo<M>(name: string | symbol, listener: (message: M) => void): void {
   const owner = program();
   const channel = channelOfNode(name);
@@ -52,7 +52,7 @@ export function subscribeTo<M>(name: string | symbol, listener: (message: M) => 
 export function diagnosticsChannel(): object {
   const channels = new Map<string | symbol, Channel>();
   const made = (name: string | symbol): Channel => {
-    // Before there is one of the program, which would be found in the place of Node's.
+    // Subscribe first: the program's new channel replaces Node's in the registry.
     if (OF_NODE.test(String(name)))
       subscribeTo(name, (message) => {
         if (own.hasSubscribers) own.publish(message);
@@ -62,7 +62,7 @@ export function diagnosticsChannel(): object {
     return own;
   };
   const channel = (name: unknown): Channel => {
-    // What is wrong with a name, Node says.
+    // Node throws for an invalid name.
     if (typeof name !== 'string' && typeof name !== 'symbol') return real.channel(name as string);
     return channels.get(name) ?? made(name);
   };

@@ -7,7 +7,7 @@ import { coded } from '../internal/argument-errors.ts';
 type Callable = (this: unknown, ...values: unknown[]) => unknown;
 type Member = EventEmitter & { domain?: Domain | null };
 
-/** The domain in which code runs, and those around it. */
+/** The active domain, and the stack of enclosing ones. */
 interface Place {
   readonly domain: Domain;
   readonly around: Place | undefined;
@@ -20,7 +20,7 @@ const thrownIn = new WeakMap<object, Domain>();
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
-/** Says on an error itself what its domain is. */
+/** Sets the domain properties on an error. */
 function mark(error: unknown, domain: Domain, details: object): void {
   if (!isObject(error)) return;
   Object.defineProperty(error, 'domain', {
@@ -32,7 +32,7 @@ function mark(error: unknown, domain: Domain, details: object): void {
   Object.assign(error, details);
 }
 
-/** `domain.Domain`: takes the errors of what is started in it, and of the emitters that belong to it. */
+/** `domain.Domain`: handles the errors of operations started in it, and of its emitters. */
 class Domain extends EventEmitter {
   readonly members: Member[] = [];
 
@@ -58,7 +58,7 @@ class Domain extends EventEmitter {
     return Object.defineProperty(bound, 'domain', { value: this, configurable: true, writable: true });
   }
 
-  /** The same for a callback whose first value is an error: the domain takes it. */
+  /** Like `bind`, for an error-first callback: the domain handles the error. */
   intercept(callback: Callable): Callable {
     const bound = this.bind(callback);
     const take = (error: Error): void => {
@@ -83,7 +83,7 @@ class Domain extends EventEmitter {
     setDomain(member, null);
   }
 
-  /** Has its handlers take an error, outside of the domain. */
+  /** Emits an error to the domain's handlers, which run outside the domain. */
   take(error: unknown): boolean {
     return place.run(place.getStore()?.around, () => this.emit('error', error));
   }
@@ -103,7 +103,7 @@ class Domain extends EventEmitter {
 
 const emitOf = Reflect.get(EventEmitter.prototype, 'emit') as Callable;
 
-/** What a member of a domain emits: its listeners run in the domain, which takes errors that have none. */
+/** `emit` of a domain's member: listeners run in the domain, which also receives unhandled `error` events. */
 const emitWithin: Callable = function (this: unknown, name, ...values) {
   const member = this as Member;
   const { domain } = member;

@@ -3,7 +3,7 @@ import type { RecordableHistogram } from 'node:perf_hooks';
 import { program } from '../../runtime/current.ts';
 import { expectInteger, expectObject } from '../internal/argument-errors.ts';
 
-/** Milliseconds from the start of the process until Node runs the program: alike on all machines. */
+/** Milliseconds from process start until Node runs the program; the same on all machines. */
 export const BOOT_MS = 20;
 
 /** Milliseconds since the start of the process. */
@@ -12,7 +12,7 @@ export function elapsed(): number {
   return BOOT_MS + (kernel.read() - kernel.startedAt) / 1000;
 }
 
-/** `performance.nodeTiming`: how Node has started, and how long it has waited for something to do. */
+/** `performance.nodeTiming`: startup milestones and the idle time of the event loop. */
 export const nodeTiming = {
   name: 'node',
   entryType: 'node',
@@ -24,7 +24,7 @@ export const nodeTiming = {
   v8Start: 2,
   environment: 10,
   bootstrapComplete: BOOT_MS,
-  /** The module of the program comes first. */
+  /** -1 while the main module runs. */
   get loopStart(): number {
     const { kernel } = program();
     return kernel.now - kernel.busy > kernel.startedAt ? BOOT_MS : -1;
@@ -50,7 +50,7 @@ function utilization(idle: number, active: number): Utilization {
   return { idle, active, utilization: idle + active === 0 ? 0 : active / (idle + active) };
 }
 
-/** `performance.eventLoopUtilization`: which part of the time the program is busy. */
+/** `performance.eventLoopUtilization`: the fraction of time that the program is busy. */
 export function eventLoopUtilization(since?: Utilization, until?: Utilization): Utilization {
   const { loopStart, idleTime: idle } = nodeTiming;
   if (loopStart === -1) return utilization(0, 0);
@@ -64,8 +64,8 @@ const USUAL_MS = 10;
 const PER_MS = 1e6;
 
 /**
- * `perf_hooks.monitorEventLoopDelay`. Node looks at its clock again and again, and notes how late each look is. Here it is never late:
- * so many looks were made as there was time for.
+ * `perf_hooks.monitorEventLoopDelay`. Node samples a timer and records its delay. Here it is never late: each elapsed
+ * interval adds one sample.
  */
 export function monitorEventLoopDelay(options: { readonly resolution?: number } = {}): RecordableHistogram {
   const { resolution = USUAL_MS } = options;
@@ -86,7 +86,7 @@ export function monitorEventLoopDelay(options: { readonly resolution?: number } 
     if (isChanged) since = next;
     return isChanged;
   };
-  // It stays one of Node's own, which can be sent to another thread.
+  // The histogram stays a native one, which can be cloned to another thread.
   const prototype = Object.getPrototypeOf(Object.getPrototypeOf(histogram)) as object;
   for (const name of Object.getOwnPropertyNames(prototype)) {
     if (name === 'constructor') continue;

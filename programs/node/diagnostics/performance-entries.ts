@@ -6,12 +6,12 @@ import { elapsed } from './event-loop-load.ts';
 import { measureRequests } from '../http/measured-requests.ts';
 import { setImmediate } from '../timers/timers.ts';
 
-/** What the classes of entries are made with: programs cannot. */
+/** Token required by the entry constructors, so that programs cannot call them. */
 export const OWN = Symbol('own');
 
 /** `PerformanceEntry`. */
 export class PerformanceEntry {
-  /** Node makes some itself. */
+  /** Node creates some entries with its own classes. */
   static [Symbol.hasInstance](value: unknown): boolean {
     const own = Reflect.get(real, this.name) as () => void;
     return Function.prototype[Symbol.hasInstance].call(this, value) || value instanceof own;
@@ -35,15 +35,15 @@ export class PerformanceEntry {
   }
 }
 
-/** Something that has taken time. */
+/** The basic fields of a performance entry. */
 export type Measured = Pick<PerformanceEntry, 'name' | 'entryType' | 'startTime' | 'duration'>;
 
-/** Tells those who observe such entries. */
+/** Passes an entry to the program's observers. */
 export function notifyObservers(entry: Measured): void {
   for (const each of program().observers) each.notice(entry);
 }
 
-/** Tells them of something that has just ended, if any does. */
+/** Emits an entry for an operation that has just ended, if there are observers. */
 export function observed(type: string, name: string, startTime: number, detail: object): void {
   const { observers } = program();
   if (observers.size === 0) return;
@@ -56,10 +56,10 @@ interface MarkOptions {
   readonly detail?: unknown;
 }
 
-/** Has Node look at what a mark is made with. */
+/** Validates the arguments of a mark with Node's constructor. */
 function expectMark(given: readonly unknown[]): void {
   Reflect.construct(real.PerformanceMark, given);
-  // It remembers the time of each.
+  // Node's constructor stores the time of each mark.
   real.performance.clearMarks(`${given[0] as string}`);
 }
 
@@ -88,7 +88,7 @@ export class PerformanceMeasure extends PerformanceEntry {
 for (const each of [PerformanceMark, PerformanceMeasure])
   Object.defineProperty(each.prototype, Symbol.toStringTag, { configurable: true, value: each.name });
 
-/** A measure, for `performance`. */
+/** Creates a measure, for `performance.measure`. */
 export function newMeasure(
   name: string,
   startTime: number,
@@ -98,7 +98,7 @@ export function newMeasure(
   return new PerformanceMeasure(OWN, name, startTime, duration, detail);
 }
 
-/** What an observer is given. */
+/** The argument of an observer's callback. */
 export class PerformanceObserverEntryList {
   private readonly entries: readonly Measured[];
 
@@ -127,7 +127,7 @@ interface ObserveOptions {
   readonly buffered?: boolean;
 }
 
-/** `PerformanceObserver`: hears of marks, measures and functions. Nothing else takes time in a simulated program. */
+/** `PerformanceObserver`, for the entries of a simulated program. */
 export class PerformanceObserver {
   static readonly supportedEntryTypes = Reflect.get(
     real.PerformanceObserver,
@@ -136,7 +136,7 @@ export class PerformanceObserver {
   private readonly callback: (list: PerformanceObserverEntryList, observer: PerformanceObserver) => void;
   private types: ReadonlySet<string> = new Set();
   private entries: Measured[] = [];
-  /** Whether it has been told one kind; null: it observes nothing. */
+  /** Whether it observes with `type` rather than `entryTypes`; null if it observes nothing. */
   private isSingle: boolean | null = null;
 
   constructor(callback: unknown) {
@@ -145,7 +145,7 @@ export class PerformanceObserver {
   }
 
   observe(options: ObserveOptions = {}): void {
-    // What is wrong, Node says.
+    // Node validates the options.
     const looking = new real.PerformanceObserver(() => undefined);
     looking.observe({ ...options, buffered: false } as Parameters<typeof looking.observe>[0]);
     looking.disconnect();
@@ -174,7 +174,7 @@ export class PerformanceObserver {
     return this.entries.splice(0);
   }
 
-  /** Something has been measured. */
+  /** Queues an entry for the callback, if its type is observed. */
   notice(entry: Measured): void {
     if (!this.types.has(entry.entryType)) return;
     this.entries.push(entry);
@@ -204,7 +204,7 @@ export function timed(
     throw invalidType('options.histogram', 'an instance of RecordableHistogram', histogram);
   const told = (startTime: number, values: readonly unknown[]): void => {
     const duration = now() - startTime;
-    // What takes no time at all cannot be noted.
+    // A histogram cannot record 0.
     histogram?.record(Math.max(1, Math.ceil(duration * 1e6)));
     const entry = new PerformanceEntry(OWN, callee.name, 'function', startTime, duration);
     Object.assign(entry, { detail: values }, values);

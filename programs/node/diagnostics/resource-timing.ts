@@ -5,13 +5,13 @@ import { OWN, PerformanceEntry, notifyObservers } from './performance-entries.ts
 import type { Measured } from './performance-entries.ts';
 import { setImmediate } from '../timers/timers.ts';
 
-/** So many answers to `fetch` are remembered, unless the program says otherwise. */
+/** Default size of the resource timing buffer. */
 const USUAL_LIMIT = 250;
 
-/** What Node adds to the size of a body, for the headers. */
+/** Bytes that Node adds to a body's size for the headers. */
 const HEAD_BYTES = 300;
 
-/** The times of the parts of a request: only the answer as a whole takes some. */
+/** Timestamps of a request's phases: only the request as a whole has a duration. */
 const STARTS = [
   'fetchStart',
   'domainLookupStart',
@@ -71,11 +71,11 @@ Object.defineProperty(PerformanceResourceTiming.prototype, Symbol.toStringTag, {
   value: 'PerformanceResourceTiming',
 });
 
-/** What a program remembers of the answers that it has had. */
+/** The state of a program's resource timing buffer. */
 class Resources {
   limit = USUAL_LIMIT;
   count = 0;
-  /** What has come since there is no more room: the program is asked to make some. */
+  /** Entries that arrived while the buffer was full, until the program has had a chance to make room. */
   waiting: Measured[] = [];
 }
 
@@ -92,12 +92,12 @@ export function setLimit(limit: number): void {
   resourcesOf(program()).limit = limit;
 }
 
-/** `performance.clearResourceTimings`: so many are left. */
+/** For `performance.clearResourceTimings`: sets the number of entries left. */
 export function setCount(count: number): void {
   resourcesOf(program()).count = count;
 }
 
-/** Remembers an answer. `tellFull`: asks the program for room; null: it does not listen. */
+/** Buffers an entry. `tellFull` emits `resourcetimingbufferfull`; with null, an overflowing entry is dropped. */
 export function remember(entry: Measured, tellFull: (() => void) | null): void {
   const own = program();
   const known = resourcesOf(own);
@@ -121,13 +121,13 @@ export function remember(entry: Measured, tellFull: (() => void) | null): void {
   });
 }
 
-/** The time at which a program asks for something. It does not look at the clock itself. */
+/** The current `performance` time, without counting as a clock read of the program. */
 export function timeOfRequest(): number {
   const { kernel } = program();
   return BOOT_MS + (kernel.now - kernel.startedAt) / 1000;
 }
 
-/** Remembers an answer to `fetch`, which has come as a whole. */
+/** Records the resource timing of a completed `fetch`. */
 export function rememberResponse(url: string, startTime: number, bytes: number): void {
   const duration = timeOfRequest() - startTime;
   remember(new PerformanceResourceTiming(OWN, url, startTime, duration, bytes), null);

@@ -1,6 +1,6 @@
 import { AsyncResource } from 'node:async_hooks';
 
-/** The classes of what Node has inside, by the types of the resources. */
+/** Names of Node's internal classes, by resource type. */
 const CLASSES: Readonly<Record<string, string>> = {
   DERIVEBITSREQUEST: 'HKDFJob',
   DNSCHANNEL: 'ChannelWrap',
@@ -27,17 +27,17 @@ const CLASSES: Readonly<Record<string, string>> = {
   ZLIB: 'Zlib',
 };
 
-/** What is known of a resource before it is made: hooks hear of it while it is. */
+/** Details of a resource, available before construction completes because `init` hooks run during it. */
 interface Details {
   /** Whether it calls back more than once. */
   readonly repeats: boolean;
-  /** What programs see in its place, such as a timer. */
+  /** The object that programs see as the resource, such as a timer. */
   readonly shown: object;
 }
 
 let next: Details | null = null;
 
-/** What hooks for asynchronous resources see of something that calls back later. */
+/** The async resource of a simulated operation that calls back later. */
 export class LaterResource extends AsyncResource {
   readonly details: Details | undefined;
 
@@ -50,18 +50,18 @@ export class LaterResource extends AsyncResource {
   }
 }
 
-/** An object of a class that has the name of Node's own. */
+/** A placeholder object with the class name of Node's resource. */
 function standInFor(type: string): object {
   const constructor = Object.defineProperty(() => undefined, 'name', { value: CLASSES[type] ?? type });
   return Object.create({ constructor }) as object;
 }
 
-/** What is known of a resource; null: it is none that calls back later. */
+/** The details of a simulated resource; null for any other. */
 export function detailsOf(resource: object): Details | null {
   return resource instanceof LaterResource ? (resource.details ?? next) : null;
 }
 
-/** What a program sees in the place of a resource. */
+/** The object that a program sees for a resource. */
 export function shownFor(resource: object): object {
   return detailsOf(resource)?.shown ?? resource;
 }

@@ -15,7 +15,7 @@ import { inContext, inContextOf } from '../timers/timers.ts';
 type Call = (...given: unknown[]) => unknown;
 type Done = (error: Error | null, ...found: unknown[]) => void;
 
-/** Asked for it, Node answers at once, and says before what is wrong with the options. */
+/** Looking up an IP address makes Node validate the options and respond without a query. */
 const ANY_ADDRESS = '127.0.0.1';
 
 function asked(host: unknown): unknown {
@@ -27,7 +27,7 @@ function asked(host: unknown): unknown {
   return !host || typeof host === 'string' ? ANY_ADDRESS : host;
 }
 
-/** `family`: what Node has made of the options is not known, but they are right. */
+/** The addresses of `host`. Node has validated `options` but does not expose the family, so it is read again. */
 function found(host: unknown, options: unknown): Address[] {
   const { family = options } = Object(options) as { readonly family?: unknown };
   return typeof host === 'string' && host !== ''
@@ -35,7 +35,7 @@ function found(host: unknown, options: unknown): Address[] {
     : [];
 }
 
-/** Tells the observers of `performance`. */
+/** Emits the `dns` performance entry. */
 function noteLookup(hostname: unknown, given: unknown, found: readonly Address[], start: number): void {
   const {
     family = 0,
@@ -81,7 +81,7 @@ function promisedLookup(host: unknown, options?: unknown): Promise<unknown> {
   });
 }
 
-/** Looks at an address and a port as Node does: without a function to call, it always throws. */
+/** Validates an address and a port with Node's `lookupService`, which always throws without a callback. */
 function expectService(...given: unknown[]): void {
   try {
     (real.lookupService as Call)(...given, null);
@@ -121,7 +121,10 @@ interface Resolver {
 
 const MAX_INT32 = 2 ** 31 - 1;
 
-/** A class of resolvers that ask the nodes. Its methods are Node's own, whose constructor would open a channel of the real machine. */
+/**
+ * Creates a `Resolver` class that queries simulated nodes. It inherits Node's methods but not its constructor, which
+ * would open a real channel.
+ */
 function resolverOf(Real: { readonly prototype: object }): new (options?: ResolverOptions) => Resolver {
   class Resolver {
     _handle: NameServer;
@@ -141,7 +144,7 @@ function resolverOf(Real: { readonly prototype: object }): new (options?: Resolv
 const Resolver = resolverOf(real.Resolver);
 const PromisedResolver = resolverOf(real.promises.Resolver);
 
-/** The functions that ask without a resolver of the program's. */
+/** The module-level query functions, bound to the default resolver. */
 function queriesOf(resolver: Resolver): Record<string, unknown> {
   const names = Object.keys(real).filter((name) => /^(?:resolve|reverse|getServers|setServers)/.test(name));
   const isThere = (name: string): boolean => typeof Reflect.get(resolver, name) === 'function';
@@ -150,10 +153,10 @@ function queriesOf(resolver: Resolver): Record<string, unknown> {
   );
 }
 
-/** The codes of errors, which are the only texts in it. */
+/** The error codes, which are the module's only string exports. */
 const CODES = Object.fromEntries(Object.entries(real).filter(([, value]) => typeof value === 'string'));
 
-/** `node:dns`: it knows the nodes, by name and by address. */
+/** `node:dns`, which resolves the names and addresses of nodes. */
 export function dnsModule(): object {
   const [getDefaultResultOrder, setDefaultResultOrder] = settingOf(
     real.getDefaultResultOrder,

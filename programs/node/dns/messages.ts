@@ -1,4 +1,4 @@
-/** The kinds of records that can be asked for, by their numbers in a message of DNS. */
+/** DNS record types and their numbers. */
 const TYPES = {
   A: 1,
   NS: 2,
@@ -13,32 +13,32 @@ const TYPES = {
   CAA: 257,
 };
 
-/** The same by what Node calls a query for them. */
+/** The record type for the `syscall` name of a Node query. */
 export const typeOf = (syscall: string): number | undefined =>
   Reflect.get(TYPES, syscall === 'getHostByAddr' ? 'PTR' : syscall.slice('query'.length).toUpperCase()) as
     | number
     | undefined;
 
-/** What a server says is wrong, by its number, in the words of Node. */
+/** Node's error codes by DNS response code (RCODE). */
 const FAILURES = [null, 'EFORMERR', 'ESERVFAIL', 'ENOTFOUND', 'ENOTIMP', 'EREFUSED'];
 
 const HEAD = 12;
 const WANTS_RECURSION = 0x100;
 const INTERNET = 1;
-/** From here on, the length of a label says where the rest of the name is. */
+/** A label length of at least this is a compression pointer. */
 const POINTER = 0xc0;
 
 const words = (...values: readonly number[]): Buffer =>
   Buffer.from(values.flatMap((value) => [value >> 8, value & 0xff]));
 
-/** A question to a server. */
+/** Encodes a DNS query. */
 export function question(id: number, name: string, type: number): Buffer {
   const labels = [...name.split('.').filter((label) => label !== ''), ''].map((label) => Buffer.from(label));
   const text = labels.flatMap((label) => [Buffer.from([label.length]), label]);
   return Buffer.concat([words(id, WANTS_RECURSION, 1, 0, 0, 0), ...text, words(type, INTERNET)]);
 }
 
-/** Reads a message from its beginning. Each method throws at its end. */
+/** Sequential reader of a DNS message. Reading a number past the end throws. */
 class Reader {
   at: number;
   private readonly message: Buffer;
@@ -56,7 +56,7 @@ class Reader {
     return this.message.toString('utf8', this.at, (this.at += length));
   }
 
-  /** `before`: a name that leads to a later place could lead in a circle. */
+  /** A compression pointer must point before `before`, or it could form a loop. */
   name(before = this.at): string {
     const labels: string[] = [];
     for (let length = this.number(1); length > 0; length = this.number(1)) {
@@ -73,7 +73,7 @@ class Reader {
 
 type Content = (reader: Reader, end: number) => unknown;
 
-/** What Node makes of a record of each kind. */
+/** Decoders of record data into Node's result format, by type. */
 const CONTENTS: Readonly<Record<string, Content>> = {
   A: (reader) => Array.from({ length: 4 }, () => reader.number(1)).join('.'),
   AAAA(reader) {
@@ -104,7 +104,7 @@ const CONTENTS: Readonly<Record<string, Content>> = {
 
 interface NameRecord {
   readonly type: string;
-  /** For how many seconds it counts. */
+  /** In seconds. */
   readonly ttl: number;
   readonly content: unknown;
 }
@@ -126,17 +126,17 @@ function recordsIn(message: Buffer): readonly NameRecord[] {
   });
 }
 
-/** A record among those of all kinds. */
+/** A record in the format of `resolveAny`. */
 function withType({ type, ttl, content }: NameRecord): object {
   if (type === 'A' || type === 'AAAA') return { address: content, ttl, type };
   if (type === 'TXT') return { entries: content, type };
   return { ...(typeof content === 'string' ? { value: content } : (content as object)), type };
 }
 
-/** What a server has found, and for how long addresses count; or the code of an error. */
+/** The records with their TTLs, or an error code. */
 export type Answer = readonly [found: unknown, ages?: readonly number[]] | string;
 
-/** The answer to a question for records of this kind. */
+/** Decodes the response to a query of this type. */
 export function answerIn(message: Buffer, asked: number): Answer {
   try {
     const failure = FAILURES[message.readUInt8(3) & 0xf];

@@ -16,7 +16,7 @@ export interface Address {
   readonly family: number;
 }
 
-/** A query that the resolvers of Node have checked. */
+/** A query that Node's resolver has validated. */
 interface Request {
   readonly callback?: (error: Error) => void;
   readonly reject?: (error: Error) => void;
@@ -36,7 +36,7 @@ function failure(code: string, syscall: string, hostname: string, isOfNodes = tr
   });
 }
 
-/** What `getaddrinfo` finds. @throws if no node has the name */
+/** The result of `getaddrinfo`. @throws if no node has the name */
 export function addressesOf(kernel: Kernel, host: string, isSix: boolean): Address[] {
   if (isIP(host) !== 0) return [{ address: host, family: isIP(host) }];
   const outage = dnsFailure(kernel, host);
@@ -50,7 +50,7 @@ export function addressesOf(kernel: Kernel, host: string, isSix: boolean): Addre
 
 const SERVICES: Readonly<Record<number, string>> = { 22: 'ssh', 53: 'domain', 80: 'http', 443: 'https' };
 
-/** What `getnameinfo` finds: an address and a port stand for themselves if they have no name. */
+/** The result of `getnameinfo`: an address or port without a name is returned as is. */
 export function serviceOf(
   kernel: Kernel,
   address: string,
@@ -67,15 +67,15 @@ const AGE = 60;
 
 type Server = readonly [address: string, port: number];
 
-/** How long Node waits for a server that it has not heard from. */
+/** Node's default timeout for a server that has not responded yet. */
 const USUAL_TIMEOUT_MS = 2000;
 
-/** The name under which servers know an address of IPv4. */
+/** The reverse-lookup name of an IPv4 address. */
 const reversed = (address: string): string => `${address.split('.').reverse().join('.')}.in-addr.arpa`;
 
 /**
- * Stands in for what asks DNS servers, below Node's own resolvers. It asks those that are nodes. In the place of all others it knows the
- * addresses of the nodes.
+ * Replaces the c-ares channel under Node's resolvers. It queries DNS servers that are nodes; if none is configured,
+ * it resolves the names of nodes itself.
  */
 export class NameServer {
   #servers: readonly Server[] = [['10.0.0.254', 53]];
@@ -102,7 +102,7 @@ export class NameServer {
     return 'There are pending queries.';
   }
 
-  /** Nothing depends on them. */
+  /** Only validates the addresses, which have no effect. */
   setLocalAddress(first: string, second?: string): void {
     const given = second === undefined ? [first] : [first, second];
     const families = given.map((address) => isIP(address));
@@ -125,7 +125,7 @@ export class NameServer {
     return this.#ask(request, 'getHostByAddr', address, (node) => [program().kernel.nodes[node]]);
   }
 
-  /** `found`: what is known of a node; undefined if there is no such record. */
+  /** Starts a query. `found` returns a node's records; undefined if it has none of this type. */
   #ask(
     request: Request,
     syscall: string,

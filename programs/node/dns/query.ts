@@ -5,17 +5,17 @@ import type { Timer } from '../../runtime/timer-queue.ts';
 import { answerIn, question } from './messages.ts';
 import type { Answer } from './messages.ts';
 
-/** What is asked, and of whom. */
+/** A DNS query and the servers to send it to. */
 export interface Query {
   readonly name: string;
   readonly type: number;
   readonly servers: readonly (readonly [node: NodeIndex, port: number])[];
-  /** For the first answer of a server, and twice as long in each round that follows. */
+  /** Timeout per server in the first round; doubles in each further round. */
   readonly timeoutMs: number;
   readonly rounds: number;
 }
 
-/** Asks DNS servers that are nodes, one after the other until one answers. Returns what gives up. */
+/** Queries DNS servers that are nodes, in turn until one responds. Returns a function that cancels the query. */
 export function queryServers(query: Query, done: (answer: Answer) => void): () => void {
   const { name, type, servers, timeoutMs, rounds } = query;
   const { kernel } = program();

@@ -11,7 +11,7 @@ import {
   outOfRange,
 } from '../internal/argument-errors.ts';
 
-/** What many functions of `fs` take at last: an encoding, or an object with one and more. */
+/** The options of many `fs` functions. */
 export interface FileOptions {
   readonly encoding?: BufferEncoding | 'buffer' | null;
   readonly flag?: string | number;
@@ -25,14 +25,14 @@ export interface FileOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Those options, whichever way they are given. */
+/** Validates and normalizes options given as an object or an encoding. */
 export function optionsOf(given: unknown): FileOptions {
   if (given === null || given === undefined || typeof given === 'function') return {};
   if (typeof given !== 'string' && typeof given !== 'object')
     throw invalidType('options', 'one of type string or object', given);
   const options = (typeof given === 'string' ? { encoding: given } : given) as FileOptions;
   const { encoding, signal } = options;
-  // Any value that is false in a condition counts as none.
+  // A falsy encoding counts as none.
   if (Boolean(encoding) && encoding !== 'buffer' && !Buffer.isEncoding(encoding as string))
     throw invalidValue('encoding', encoding, 'is invalid encoding');
   if (signal !== undefined && !(typeof signal === 'object' && signal !== null && 'aborted' in signal))
@@ -47,7 +47,7 @@ interface RemovalOptions {
 
 const MAX_RETRIES = 2 ** 32 - 1;
 
-/** What `rm` and `rmdir` take: an object and nothing else. */
+/** Validates the options of `rm` and `rmdir`, which must be an object. */
 export function removalOptionsOf(given: unknown): RemovalOptions {
   if (given !== undefined) expectObject('options', given);
   const usual = { recursive: false, force: false, retryDelay: 100, maxRetries: 0 };
@@ -59,7 +59,7 @@ export function removalOptionsOf(given: unknown): RemovalOptions {
   return options;
 }
 
-/** A path as Node takes it: a text, bytes, or a URL. */
+/** Validates a path given as a string, a buffer or a URL. */
 export function pathOf(given: unknown, name = 'path'): string {
   const local = given instanceof URL ? fileURLToPath(given) : given;
   const path = local instanceof Uint8Array ? Buffer.from(local).toString() : local;
@@ -72,25 +72,25 @@ export function pathOf(given: unknown, name = 'path'): string {
 
 const MAX_INT = 2 ** 31 - 1;
 
-/** The number of an open file. */
+/** Validates a file descriptor. */
 export function descriptorOf(given: unknown): number {
   expectInteger('fd', given, 0, MAX_INT);
   return given;
 }
 
-/** Whether what stands in the place of a path is the number of an open file. */
+/** Whether a path argument is a file descriptor. */
 export function isDescriptor(given: unknown): given is number {
   return typeof given === 'number' && given === (given | 0);
 }
 
-/** What is to be written. */
+/** Converts data to write into bytes. */
 export function bytesOf(data: unknown, encoding?: FileOptions['encoding'], name = 'data'): Uint8Array {
   if (typeof data === 'string') return Buffer.from(data, encoding === 'buffer' ? 'utf8' : encoding || 'utf8');
   if (ArrayBuffer.isView(data)) return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
   throw invalidType(name, 'of type string or an instance of Buffer, TypedArray, or DataView', data);
 }
 
-/** A text that is to be written. What is no encoding counts as none. */
+/** Encodes a string to write. An invalid encoding counts as UTF-8. */
 export function textToWrite(text: string, given: unknown): Uint8Array {
   const encoding = typeof given === 'string' && Buffer.isEncoding(given) ? given : 'utf8';
   if (encoding.toLowerCase() === 'hex' && text.length % 2 !== 0)
@@ -98,12 +98,12 @@ export function textToWrite(text: string, given: unknown): Uint8Array {
   return Buffer.from(text, encoding);
 }
 
-/** What was read, as the caller wants it. */
+/** Decodes read data with the requested encoding. */
 export function decoded(data: Buffer, { encoding }: FileOptions): string | Buffer {
   return !encoding || encoding === 'buffer' ? data : data.toString(encoding);
 }
 
-/** A name or a path, as the caller wants it: as text, if nothing is said. */
+/** A file name or path in the requested encoding; a string by default. */
 export function namedAs(name: string, { encoding }: FileOptions): string {
   if (!encoding || encoding === 'utf8') return name;
   return decoded(Buffer.from(name), { encoding }) as string;
@@ -111,7 +111,7 @@ export function namedAs(name: string, { encoding }: FileOptions): string {
 
 const MAX_MODE = 2 ** 32 - 1;
 
-/** Permissions as they are given: a number, or a text with its octal digits. */
+/** Parses a file mode: a number or an octal string. */
 export function bitsOf(given: unknown, name = 'mode'): number {
   if (typeof given === 'string') {
     if (!/^[0-7]+$/.test(given))
@@ -125,7 +125,7 @@ export function bitsOf(given: unknown, name = 'mode'): number {
 
 const MAX_ACCESS = 7;
 
-/** What is asked about access, or of a copy. This is read by another part of Node, with errors of its own. */
+/** Validates the mode of `access` or `copyFile`. Node does this in native code, with different errors. */
 export function accessOf(given: unknown): number {
   if (given === undefined || given === null) return 0;
   if (typeof given !== 'number')
@@ -139,7 +139,7 @@ export function accessOf(given: unknown): number {
   return Math.trunc(given);
 }
 
-/** Permissions of something new, less those that the process withholds. */
+/** The mode of a new file or directory, with the umask applied. */
 export function modeOf(given: unknown, usual: number): number {
   return bitsOf(given ?? usual) & ~program().files.withheld;
 }
@@ -163,7 +163,7 @@ const FLAGS: Readonly<Record<string, number>> = {
   'as+': O_APPEND | O_CREAT | O_RDWR | O_SYNC,
 };
 
-/** How a file is to be opened: `'a+'`, or the number that stands for it. The letters after the first may come in any order. */
+/** Parses open flags: a number, or a string such as `'a+'`. An `s` or `x` may also come first. */
 export function flagsOf(given: unknown, usual = 'r'): number {
   if (typeof given === 'number') {
     expectInteger('flags', given, -(2 ** 31), MAX_INT);
@@ -175,7 +175,7 @@ export function flagsOf(given: unknown, usual = 'r'): number {
   return flags;
 }
 
-/** Seconds since 1970, from any form in which Node takes a time. */
+/** Unix time in seconds, from any form of time that Node accepts. */
 export function secondsOf(time: unknown, name = 'time'): number {
   if (typeof time === 'string' && !Number.isNaN(Number(time))) return Number(time);
   if (typeof time === 'number' && Number.isFinite(time))
@@ -184,7 +184,7 @@ export function secondsOf(time: unknown, name = 'time'): number {
   throw invalidType(name, 'an instance of Date or an Time in seconds', time);
 }
 
-/** A part of a buffer, and its position in the file; null stands for the one after what was read or written last. */
+/** A part of a buffer, and its position in the file; null means the current file position. */
 export interface Part {
   readonly part: Uint8Array;
   readonly position: number | null;
@@ -231,7 +231,7 @@ function positionToRead(given: unknown): number | null {
   return given < 0 ? null : Number(given);
 }
 
-/** A position as most functions take it: whatever is none means the one after what was read or written last. */
+/** Parses a position as most functions do: any invalid value means the current file position. */
 export function positionOf(given: unknown): number | null {
   return typeof given === 'number' && Number.isSafeInteger(given) && given >= 0 ? given : null;
 }

@@ -6,7 +6,7 @@ import { inContext } from '../timers/timers.ts';
 import { callLater } from './system-call.ts';
 import type { Outcome, SystemCall } from './system-call.ts';
 
-/** Has a thread of Node make a call of the system. */
+/** Runs a system call asynchronously, as Node's thread pool does. */
 export async function later<R>(action: SystemCall<R>): Promise<R> {
   try {
     return await new Promise<R>((resolve, reject) => {
@@ -17,13 +17,13 @@ export async function later<R>(action: SystemCall<R>): Promise<R> {
       callLater(action, PROMISED_CALL, inContext(done as (outcome: unknown) => void, 'FSREQPROMISE'));
     });
   } catch (error) {
-    // Here, and not where it was thrown, the stack has the functions that wait for this.
+    // A stack captured here includes the awaiting functions.
     if (error instanceof Error) Error.captureStackTrace(error, later);
     throw error;
   }
 }
 
-/** The form of a function that returns a promise. */
+/** The promise form of an `fs` function. */
 export function promised<A extends unknown[], R>(
   call: (...given: A) => () => R,
 ): (...given: A) => Promise<R> {
@@ -38,7 +38,7 @@ export function promised<A extends unknown[], R>(
   };
 }
 
-/** Makes an open file durable, while the program goes on. */
+/** Asynchronous `fsync`. */
 export async function synced(descriptor: number): Promise<void> {
   const { files, kernel } = program();
   const look = (): [Node, string] => [files.nodeOf('fsync', descriptor), files.pathOf('fsync', descriptor)];

@@ -3,18 +3,18 @@ import { expectFunction } from '../internal/argument-errors.ts';
 import { inContext } from '../timers/timers.ts';
 import { callLater } from './system-call.ts';
 
-/** Where a function of Node looks for its callback, and when. */
+/** The position of a Node function's callback, and when it is validated. */
 export interface CallbackForm {
-  /** So many arguments come before it. */
+  /** Number of required arguments before the callback. */
   readonly after: number;
-  /** With optional ones, so many. If nothing is said, it is the last of all that are given. */
+  /** Max arguments before it, including optional ones. If absent, the callback is the last argument. */
   readonly most?: number;
-  /** Whether a wrong argument is what Node complains of first. */
+  /** Whether Node validates the other arguments before the callback. */
   readonly isCheckedLast?: boolean;
   readonly name?: string;
 }
 
-/** Takes the callback from the arguments, with all that follows it. */
+/** Removes the callback, and all arguments after it, from `given`. */
 function callbackIn(given: unknown[], { after, most }: CallbackForm): unknown {
   if (most === undefined) return given.length > after ? given.pop() : undefined;
   const early = given.findIndex((value, at) => at >= after && at < most && typeof value === 'function');
@@ -24,7 +24,7 @@ function callbackIn(given: unknown[], { after, most }: CallbackForm): unknown {
 
 type Done = (...results: unknown[]) => void;
 
-/** Finds the callback, and has the arguments looked at: both throw at once. */
+/** Extracts the callback and validates the arguments; both throw synchronously. */
 function checked<A extends unknown[], C>(
   given: unknown[],
   check: (...rest: A) => C,
@@ -39,7 +39,10 @@ function checked<A extends unknown[], C>(
   return { done, rest, action };
 }
 
-/** A function with a callback. `resultsOf`: what the callback is given, if not the result alone; undefined: there is none. */
+/**
+ * The callback form of an `fs` function. `resultsOf` maps the result (undefined on error) to the callback's
+ * arguments.
+ */
 export function called<A extends unknown[], R>(
   call: (...given: A) => () => R,
   form: CallbackForm,
@@ -56,7 +59,7 @@ export function called<A extends unknown[], R>(
   };
 }
 
-/** The same, from a function that returns a promise. `check` throws at once for arguments that are invalid. */
+/** The callback form of a function that returns a promise. `check` throws synchronously for invalid arguments. */
 export function calledAfter<A extends unknown[], R>(
   work: (...given: A) => Promise<R>,
   check: (...given: A) => unknown,
@@ -65,7 +68,7 @@ export function calledAfter<A extends unknown[], R>(
   return (...given) => {
     const { done, rest } = checked(given, check, form);
     const response = inContext(done);
-    // What the callback throws is none of the promise.
+    // An exception in the callback must not become a rejection.
     void work(...rest).then(
       (result) => process.nextTick(response, null, ...(result === undefined ? [] : [result])),
       (error: unknown) => process.nextTick(response, error),

@@ -47,7 +47,7 @@ const files = (): Files => program().files;
 const statsFor = (node: Node, isLarge: boolean): AnyStats =>
   statsOf(node, files().storeOf(node).volume.namesOf(node.id), isLarge);
 
-/** What `stat` and its like take. Node looks at these properties only, whatever they belong to. */
+/** Options of the `stat` family. Node reads only these properties, of any value. */
 export interface StatOptions {
   readonly bigint?: unknown;
   readonly throwIfNoEntry?: unknown;
@@ -114,7 +114,7 @@ function removeAll(target: string, isForced: boolean, isRecursive: boolean): voi
   files().removeFolder(target);
 }
 
-/** What is at a path; null if nothing is. */
+/** The inode at a path; null on `ENOENT`. */
 export function foundAt(call: string, path: string, last: 'link' | 'target'): Node | null {
   try {
     return files().find(call, path, last);
@@ -133,11 +133,11 @@ function isThere(path: string, last: 'link' | 'target' = 'link'): boolean {
   }
 }
 
-/** Returns the first folder that it makes. */
+/** Recursive `mkdir`. Returns the first directory that it creates. */
 function makeFolders(path: string, mode: number): string | undefined {
   const found = foundAt('mkdir', path, 'link');
   if (found !== null) {
-    // A link to nothing is there, but leads to no folder.
+    // A dangling symlink exists, but is not a directory.
     if (files().find('mkdir', path).kind !== 'folder') throw systemError('EEXIST', 'mkdir', path);
     return undefined;
   }
@@ -152,19 +152,19 @@ export interface Times {
   readonly modified: number;
 }
 
-/** Says when a file was read and changed last. */
+/** Sets a file's atime and mtime. */
 export function changeTimes(path: string, node: Node, { accessed, modified }: Times): void {
   files().touch(path, node, { accessed: accessed * 1000, modified: modified * 1000 });
 }
 
-/** Gives a file or folder other permissions. */
+/** Sets the mode of a file or directory. */
 export function changeMode(path: string, node: Node, mode: number): void {
   files().touch(path, node, { mode });
 }
 
 const LINK_TYPES: readonly unknown[] = ['dir', 'file', 'junction', null, undefined];
 
-/** Types are for Windows, but must be right elsewhere, too. */
+/** The type matters only on Windows, but is validated everywhere. */
 function expectLinkType(type: unknown): void {
   if (LINK_TYPES.includes(type)) return;
   if (NODE_VERSION >= 24)
@@ -174,7 +174,7 @@ function expectLinkType(type: unknown): void {
   throw coded(new Error(message), 'ERR_FS_INVALID_SYMLINK_TYPE');
 }
 
-/** What is to be done by the system. */
+/** A validated system call that has not run yet. */
 type Action<R> = () => R;
 
 function statAt(
@@ -192,7 +192,7 @@ function statAt(
   };
 }
 
-/** Does as one call of the system what is several here. */
+/** Runs several operations as one system call: errors are reported under its name. */
 function asCall<R>(call: string, paths: readonly [string, string?], action: () => R): R {
   try {
     return action();
@@ -203,8 +203,8 @@ function asCall<R>(call: string, paths: readonly [string, string?], action: () =
 }
 
 /**
- * The functions of `fs`. Each checks its arguments, and returns what is to be done: at once, or later by a thread of Node. So all forms
- * of a function throw the same errors, and do so when they are called.
+ * The `fs` functions. Each validates its arguments and returns the system call, to be run synchronously or
+ * asynchronously. All forms of a function thus throw the same errors, at the time of the call.
  */
 export const calls = withUses({
   access: (path: unknown, mode?: unknown): Action<void> => {
@@ -212,7 +212,7 @@ export const calls = withUses({
     const mustRun = (accessOf(mode) & constants.X_OK) !== 0;
     return () => {
       const found = files().find('access', at);
-      // Nobody may run what nobody has declared a program.
+      // `X_OK` needs at least one execute bit.
       if (mustRun && found.kind === 'file' && (found.mode & 0o111) === 0)
         throw systemError('EACCES', 'access', at);
     };
@@ -330,7 +330,7 @@ export const calls = withUses({
     return () => {
       const found: (string | Dirent)[] = [];
       const folders = [''];
-      // Folders that are found meanwhile come last.
+      // Breadth-first: subdirectories are appended during the loop.
       for (const below of folders) {
         for (const [name, node] of files().entriesOf(below === '' ? top : posix.join(top, below))) {
           const inside = posix.join(below, name);
@@ -374,7 +374,10 @@ export const calls = withUses({
     const [options, at] = [optionsOf(given), pathOf(path)];
     return () => namedAs(files().realPath(at), options);
   },
-  /** Made in Node of calls for each folder on the way: their errors name what is missing. It takes anything for a path. */
+  /**
+   * Node implements this with a call per path component, so errors name the missing one. It converts any value to a
+   * path.
+   */
   realpath: (path: unknown, given?: unknown): Action<string> => {
     const options = optionsOf(given);
     const at = files().resolved(pathOf(path instanceof URL ? path : String(path)));
@@ -443,7 +446,7 @@ export const calls = withUses({
     const times = { accessed: secondsOf(accessed), modified: secondsOf(modified) };
     return () => changeTimes(at, files().find('utime', at), times);
   },
-  /** `given`: for bytes as in `read`, for a text its position and encoding. */
+  /** `given`: as in `read` for a buffer; position and encoding for a string. */
   write: (descriptor: unknown, data: unknown, ...given: unknown[]): Action<number> => {
     const open = descriptorOf(descriptor);
     if (typeof data === 'string') {
@@ -475,7 +478,7 @@ export const calls = withUses({
   },
 });
 
-/** Whether there is more below. Links are followed unless the kinds of entries are asked for, which say that it is one. */
+/** Whether a recursive `readdir` descends into an entry. Symlinks are followed only without `withFileTypes`. */
 function leadsOn(path: string, { kind }: Node, withKinds: boolean): boolean {
   return kind === 'folder' || (kind === 'link' && !withKinds && isFolderAt(path));
 }

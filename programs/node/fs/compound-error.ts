@@ -1,14 +1,14 @@
-/** What has gone wrong in a function that Node makes of several calls of the system. */
+/** The `info` of an error from a function that Node builds from several system calls. */
 export interface Problem {
   readonly code: string;
   readonly message: string;
   readonly path: string;
-  /** The function, in the place of a call. */
+  /** The function's name, instead of a system call's. */
   readonly syscall: 'cp' | 'rm';
   readonly errno: number;
 }
 
-/** The error of such a function. `summary`: what its code means. */
+/** Builds Node's `SystemError` for such a function. `summary` describes `code`. */
 export function compoundError(code: string, summary: string, info: Problem): Error {
   const { message, path, syscall, errno } = info;
   const error = new Error(`${summary}: ${syscall} returned ${info.code} (${message}) ${path}`);

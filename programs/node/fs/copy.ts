@@ -62,7 +62,7 @@ function isIn(folder: string, path: string): boolean {
   return way !== '..' && !way.startsWith('../');
 }
 
-/** Looks at what is copied and what is there already. */
+/** Validates the source against the existing destination. */
 function expectPossible(from: string, source: Node, to: string, there: Node | null): void {
   if (there === source) throw failure('ERR_FS_CP_EINVAL', 'EINVAL', to, 'src and dest cannot be the same');
   const isFolder = source.kind === 'folder';
@@ -85,7 +85,7 @@ function expectPossible(from: string, source: Node, to: string, there: Node | nu
     throw failure('ERR_FS_CP_EINVAL', 'EINVAL', to, `cannot copy ${from} to a subdirectory of self ${to}`);
 }
 
-/** Copies entry by entry, and asks before each whether it is wanted. */
+/** Copies entry by entry, yielding each pair of paths to the filter first. */
 function* copying(from: string, to: string, options: Options): Generator<[string, string], void, boolean> {
   if (!(yield [from, to])) return;
   const { files } = program();
@@ -175,7 +175,7 @@ export function copySync(...given: Given): void {
   }
 }
 
-/** `fs.promises.cp`: others may come between two entries. */
+/** `fs.promises.cp`: other operations may interleave between entries. */
 export async function copy(...given: Given): Promise<void> {
   const [steps, filter] = begun(...given);
   for (let step = steps.next(); step.done !== true;) {

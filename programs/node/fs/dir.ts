@@ -15,7 +15,7 @@ export class Dir {
   readonly path: string;
   private readonly left: Dirent[];
   private isClosed = false;
-  /** So much goes on, one after the other. */
+  /** Number of queued asynchronous operations, which run in order. */
   private waiting = 0;
   private last: Promise<unknown> = Promise.resolve();
 
@@ -111,7 +111,7 @@ export function openFolder(path: unknown, given?: unknown): () => Dir {
     try {
       return new Dir(at, read() as Dirent[]);
     } catch (error) {
-      // What reads the names is another call of the system.
+      // The error must name `opendir`, not the call that reads the entries.
       throw openingError(error, at);
     }
   };

@@ -7,9 +7,9 @@ const CHANGING = new Set(
   `chmod chown copyFile fchmod fchown ftruncate futimes lchown link lutimes mkdir mkdtemp rename rm rmdir symlink truncate unlink
   utimes write writeFile writev`.split(/\s+/),
 );
-/** They change what their second argument names. */
+/** Functions that modify the path in their second argument. */
 const TO_SECOND = new Set(['copyFile', 'symlink']);
-/** A sync takes its own time. */
+/** Calls without disk latency here; `fsync` has its own. */
 const WITHOUT_DISK = new Set(['close', 'fsync']);
 
 function useOf(name: string, [, flags]: readonly unknown[]): DiskUse {
@@ -19,16 +19,16 @@ function useOf(name: string, [, flags]: readonly unknown[]): DiskUse {
 }
 
 function targetOf(name: string, given: readonly unknown[]): unknown {
-  // To close a file, a program need not ask its server.
+  // Closing a file needs no request to a file server.
   return name === 'close' ? undefined : given[TO_SECOND.has(name) ? 1 : 0];
 }
 
-/** A call that changes what is at a path. */
+/** Marks a system call as modifying `target`. */
 export function changing<R>(target: unknown, call: () => R): SystemCall<R> {
   return Object.assign(call, { use: 'change', target } as const);
 }
 
-/** The same functions of `fs`, whose calls say what they need the disk for. */
+/** Annotates the system calls of `fs` functions with their disk use and target. */
 export function withUses<C extends Record<string, (...given: never[]) => SystemCall<unknown>>>(calls: C): C {
   const entries = Object.entries(calls).map(([name, call]) => [
     name,

@@ -1,7 +1,7 @@
 import { calls } from './calls.ts';
 import type { SystemCall } from './system-call.ts';
 
-/** Whether something is at a path. What is no path leads to nothing. */
+/** Whether a path exists; false for an invalid path. */
 export function exists(path?: unknown): SystemCall<boolean> {
   const look = (): boolean => {
     try {

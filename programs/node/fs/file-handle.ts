@@ -19,7 +19,7 @@ interface ReadOptions {
   readonly buffer?: Uint8Array;
 }
 
-/** The functions of a file handle, as errors call them. */
+/** The `syscall` names in the errors of a file handle. */
 type Operation =
   | 'fchmod'
   | 'fchown'
@@ -35,14 +35,14 @@ type Operation =
   | 'writeFile'
   | 'writev';
 
-/** An object like those that Node answers with, which inherits nothing. */
+/** An object with a null prototype, like Node's results. */
 const response = <A extends object>(values: A): A => Object.assign(Object.create(null), values) as A;
 
-/** What `open` of `fs/promises` returns. */
+/** The `FileHandle` of `fs/promises`. */
 export class FileHandle extends EventEmitter {
   /** -1 when the file is closed. */
   fd: number;
-  /** So much goes on: the file is closed when all of it is done. */
+  /** Number of pending operations; `close` waits for them. */
   private working = 0;
   private isLocked = false;
   private closing: Promise<void> | null = null;
@@ -86,7 +86,7 @@ export class FileHandle extends EventEmitter {
 
   read(into?: unknown, ...given: unknown[]): Promise<{ bytesRead: number; buffer: Uint8Array }> {
     return this.doing('read', async (fd) => {
-      // All can be told in one object, and the buffer can be left to Node.
+      // All arguments may be given in one object, and the buffer is optional.
       const isBuffer = ArrayBuffer.isView(into);
       if (!isBuffer && into !== undefined && into !== null) expectObject('options', into);
       const named = (isBuffer ? {} : (into ?? {})) as ReadOptions;
@@ -174,7 +174,7 @@ export class FileHandle extends EventEmitter {
     return new WriteStream('', { ...options, fd: this });
   }
 
-  /** Gives the file in pieces. */
+  /** Streams the file in chunks. */
   readableWebStream(): ReadableStream {
     const problem =
       this.fd < 0 ? 'closed' : this.closing !== null ? 'closing' : this.isLocked ? 'locked' : null;
@@ -200,7 +200,7 @@ export class FileHandle extends EventEmitter {
   }
 }
 
-/** The functions that streams use, on an open file. */
+/** The `fs` functions that streams need, on a file handle. */
 export function callsOn(handle: FileHandle): object {
   const answered = <R>(work: Promise<R>, done: Done, resultsOf: (result: R) => readonly unknown[]): void => {
     work.then(

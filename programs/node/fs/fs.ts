@@ -27,7 +27,10 @@ const isCheckedLast = true;
 
 type Pair = readonly [name: string, other: string];
 
-/** A function whose callback gets the buffer, too. As a promise it gives both, by these names. */
+/**
+ * The callback form of a function that also passes the buffer. Promisified, it resolves to an object with these two
+ * keys.
+ */
 function withBuffer<A extends unknown[]>(call: (...given: A) => () => number, [name, other]: Pair): unknown {
   const form = { after: 2, isCheckedLast };
   const callback = called(call, form, (count = 0, [, buffer]) => [count, buffer]);
@@ -54,7 +57,7 @@ Object.defineProperty(exists, promisify.custom, {
   value: promised(isThere),
 });
 
-/** `read` can be told all in one object, which may have the buffer, too, or leave that to Node. */
+/** `fs.read`, which also accepts one options object with an optional buffer. */
 function read(descriptor: unknown, ...given: unknown[]): void {
   const done = given.pop();
   const [first, ...others] = given;
@@ -69,7 +72,7 @@ Object.defineProperty(read, promisify.custom, {
   value: Reflect.get(readPart as object, promisify.custom) as unknown,
 });
 
-/** Node reads such a file when the content is asked for. This blob has it from the beginning. */
+/** Node reads the file lazily; this blob reads it at once. */
 function openAsBlob(path: unknown, options: unknown = {}): Promise<Blob> {
   expectObject('options', options);
   const { type = '' } = options as { readonly type?: unknown };
@@ -82,7 +85,7 @@ function openAsBlob(path: unknown, options: unknown = {}): Promise<Blob> {
   }
 }
 
-/** Looks at the size at once, and not when the file is open. */
+/** Validates the length synchronously, before the file is opened. */
 const truncate = (path: unknown, size: unknown = 0): (() => void) => {
   expectInteger('len', size);
   return calls.truncate(path, size);
@@ -92,7 +95,7 @@ const truncate = (path: unknown, size: unknown = 0): (() => void) => {
 const ONE = { after: 1, most: 1 };
 const TWO = { after: 2, most: 2 };
 const THREE = { after: 3, most: 3 };
-/** After one that has to be there and another. */
+/** The callback follows one required and one optional argument. */
 const ONE_OR_TWO = { after: 1, most: 2 };
 
 /** The functions with callbacks. */
@@ -147,7 +150,7 @@ const callbacks = {
 
 const HINT = 'Programs can read, write, move, watch and sync files and folders. Use these functions.';
 
-/** `node:fs`, on the disk of the program's machine. Made for each program, which may change it. */
+/** `node:fs`, on the disk of the program's machine. Created per program, which may modify it. */
 export function fsModule(): object {
   const module: object = {};
   const { ReadStream, WriteStream } = streamsFor(module);

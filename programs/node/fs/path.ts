@@ -7,10 +7,10 @@ import { warnOnce } from '../internal/deprecation.ts';
 /** The working directory of the program. */
 const directory = (): string => running()?.files.directory ?? '/';
 
-/** `node:path` and `node:url` ask the machine for its working directory when a path is relative. A program has its own. */
+/** `node:path` resolves relative paths against the real working directory. This copy uses the program's. */
 function inProgram(paths: PlatformPath): PlatformPath {
   const isValid = (part: unknown): boolean => typeof part === 'string';
-  // What is wrong, Node says, without a look at the directory.
+  // Node throws for invalid arguments before it reads the working directory.
   const resolve = (...parts: string[]): string =>
     parts.every(isValid) ? paths.resolve(directory(), ...parts) : paths.resolve(...parts);
   return {
@@ -23,13 +23,13 @@ function inProgram(paths: PlatformPath): PlatformPath {
 
 const posix = inProgram(path.posix);
 const win32 = inProgram(path.win32);
-/** Each of the two has both. */
+/** `posix` and `win32` each expose both. */
 export const simulatedPath: PlatformPath = Object.assign(posix, {
   posix,
   win32: Object.assign(win32, { posix, win32 }),
 });
 
-/** The port of such a URL is no number: Node takes it for a part of the path. */
+/** Matches a URL with a non-numeric port, which Node parses as part of the path. */
 const WRONG_PORT = /^\s*[a-z][a-z\d+.-]*:\/\/(?:[^/?#]*@)?[^/?#@:[]+:\d*[^\d/?#@]/i;
 
 const parse = Reflect.get(url, 'parse') as (...given: unknown[]) => url.Url;

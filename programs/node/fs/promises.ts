@@ -23,7 +23,7 @@ async function writeFile(file: unknown, data: unknown, given?: unknown): Promise
     : writeWhole(pathAfter(given, file), data, given);
 }
 
-/** Looks at the options first. The number of an open file is no path here. */
+/** Validates the options before the path. A file descriptor is not accepted as a path here. */
 function pathAfter(options: unknown, path: unknown): unknown {
   optionsOf(options);
   return typeof path === 'number' ? pathOf(path) : path;
@@ -39,7 +39,7 @@ export const promises = {
   constants,
   copyFile: promised(calls.copyFile),
   cp: copy,
-  // Linux has none.
+  // Not implemented on Linux.
   lchmod: (): Promise<never> =>
     Promise.reject(coded(new Error('The lchmod() method is not implemented'), 'ERR_METHOD_NOT_IMPLEMENTED')),
   lchown: promised(calls.lchown),

@@ -8,7 +8,7 @@ const { S_IFDIR, S_IFLNK, S_IFMT, S_IFREG, S_IFSOCK } = constants;
 
 const KINDS: Readonly<Record<Node['kind'], number>> = { file: S_IFREG, folder: S_IFDIR, link: S_IFLNK };
 
-/** What a file or folder is. */
+/** The file type predicates. */
 abstract class Kind {
   protected abstract kindBits(): number;
 
@@ -59,7 +59,7 @@ const NUMBERS = [
 ] as const;
 const TIMES = ['atime', 'mtime', 'ctime', 'birthtime'] as const;
 
-/** `fs.Stats`, made of its numbers in the order that Node has. */
+/** `fs.Stats`; the constructor takes its numbers in Node's order. */
 export class Stats extends Kind {
   declare readonly dev: number;
   declare readonly mode: number;
@@ -91,7 +91,7 @@ export class Stats extends Kind {
   }
 }
 
-/** The same with large numbers, and times in nanoseconds besides. */
+/** `fs.BigIntStats`, which also has times in nanoseconds. */
 export class BigIntStats extends Kind {
   constructor(stats: Stats) {
     super();
@@ -106,15 +106,15 @@ export class BigIntStats extends Kind {
   }
 }
 
-/** Either of the two. */
+/** The result of `stat`, with or without `bigint`. */
 export type AnyStats = Stats | BigIntStats;
 
 function modeOf({ kind, mode }: Node): number {
-  // A socket has a file of its own kind.
+  // A socket's mode already has its file type bits.
   return (mode & S_IFMT) === 0 ? mode | KINDS[kind] : mode;
 }
 
-/** What `stat` says of a node. `names`: how many it has. */
+/** The `stat` result of an inode. `names` is its link count. */
 export function statsOf(node: Node, names: number, areLarge = false): AnyStats {
   const size = node.kind === 'file' ? node.size : node.kind === 'link' ? node.target.length : BLOCK_SIZE;
   const times = [node.accessed, node.modified, node.changed, node.created];
@@ -141,7 +141,7 @@ class StatFs {
   }
 }
 
-/** All disks are alike: this is a part of what ext4 says of one. */
+/** The `statfs` values of every disk, modelled on ext4. */
 const FILE_SYSTEM = {
   type: 61267,
   bsize: BLOCK_SIZE,
@@ -152,7 +152,7 @@ const FILE_SYSTEM = {
   ffree: 2 ** 19,
 };
 
-/** What `statfs` says. */
+/** The result of `statfs`. */
 export function fileSystemStats(areLarge: boolean): object {
   const entries = Object.entries(FILE_SYSTEM);
   return new StatFs(

@@ -6,7 +6,7 @@ import { FileHandle, callsOn } from './file-handle.ts';
 
 type StreamClass<S> = new (path: PathLike, options?: object) => S;
 
-/** Node's streams of files, which take the functions that they use as an option: those of a program's own `fs`, unless it names others. */
+/** Node's file streams, with the `fs` option defaulting to the program's own `fs`. */
 export function streamsFor(own: object): {
   readonly ReadStream: StreamClass<ReadStream>;
   readonly WriteStream: StreamClass<WriteStream>;

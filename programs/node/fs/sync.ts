@@ -4,12 +4,12 @@ import { exists } from './exists.ts';
 import { callNow } from './system-call.ts';
 import { appending } from './whole-files.ts';
 
-/** The form of a function that is done when it returns. */
+/** The synchronous form of an `fs` function. */
 function now<A extends unknown[], R>(call: (...given: A) => () => R): (...given: A) => R {
   return (...given) => callNow(call(...given));
 }
 
-/** The functions of `fs` that are done when they return. The others do the same later. */
+/** The synchronous `fs` functions. */
 export const sync = {
   accessSync: now(calls.access),
   appendFileSync: (path: unknown, data: unknown, options?: unknown): void =>

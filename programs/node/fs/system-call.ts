@@ -9,33 +9,33 @@ import type { TimerOwner } from '../../runtime/timer-queue.ts';
 import { unsupported } from '../unsupported/unsupported.ts';
 import { pathOf } from './arguments.ts';
 
-/** What is to be done by the system. */
+/** A validated system call that has not run yet. */
 export interface SystemCall<R> {
   (): R;
-  /** Absent: it looks something up. */
+  /** Default `look`: a read-only access. */
   readonly use?: DiskUse;
-  /** The path or the descriptor that it is about. */
+  /** The path or descriptor that it operates on. */
   readonly target?: unknown;
 }
 
-/** How a call has ended. */
+/** The result or error of a call. */
 export type Outcome<R> = { readonly result: R } | { readonly error: unknown };
 
-/** Node writes a whole file in pieces of this size. */
+/** Node writes a whole file in chunks of this size. */
 const PIECE_BYTES = 512 * 1024;
 
-/** A program that makes so many synchronous calls in one step is taken to wait for something. */
+/** Synchronous calls per step after which a program counts as busy-waiting. */
 const MAX_CALLS = 100_000;
 
-/** The piece that is written next, when so many bytes have been. */
+/** The next chunk to write after `written` bytes. */
 export function pieceOf(data: Uint8Array, written: number): Uint8Array {
   return data.subarray(written, written + PIECE_BYTES);
 }
 
-/** Makes a call while the program does nothing else. */
+/** Runs a system call synchronously, blocking the program. */
 export function callNow<R>(call: SystemCall<R>): R {
   const { files, kernel } = program();
-  // What is written to a standard stream is logged, which takes no time.
+  // Writes to stdout and stderr are logged, which takes no time.
   if (kernel.isObserved || isLogged(call)) return call();
   const store = storeFor(call);
   expectProgress(store, kernel);
@@ -43,14 +43,15 @@ export function callNow<R>(call: SystemCall<R>): R {
   kernel.spend(waitFor(call, store));
   if (!store.isReachedBy(kernel)) kernel.waitUntil(() => store.isReachedBy(kernel));
   const outcome = outcomeOf(() => files.inCall(store, call));
-  // A crash has ended the program. Its next call throws: a loop that tries this one again after any error would never end.
+  // The program crashed during the call. Its next call throws instead: a loop that retries this one on any error
+  // would never end.
   if (outcome === null) return undefined as R;
   kernel.spend(restOf(store));
   if ('error' in outcome) throw outcome.error;
   return outcome.result;
 }
 
-/** Has a thread of Node make a call: it is done after a while, and what was asked for later may be done sooner. */
+/** Runs a system call as Node's thread pool does: it completes after a delay, and later calls may complete first. */
 export function callLater<R>(
   call: SystemCall<R>,
   owner: TimerOwner,
@@ -64,7 +65,7 @@ export function callLater<R>(
   const act = (hasWaited = false): void => {
     const wait = waitFor(call, store);
     if (wait > 0 && !hasWaited) return after(wait, () => act(true));
-    // It takes its turn now, or a program that is always ahead would keep it waiting for ever.
+    // No second deferral, or a program that is always ahead would starve this call.
     kernel.spend(wait);
     const outcome = outcomeOf(() => files.inCall(store, call));
     if (outcome === null) return;
@@ -91,13 +92,13 @@ function waitFor(call: SystemCall<unknown>, store: FileStore): Micros {
   return useOf(call) === 'change' ? (store.timeline?.waitAt(store.clock) ?? 0) : 0;
 }
 
-/** How long it takes from the effect of a call until the program has the answer. */
+/** The delay from a call's effect until the program gets its result. */
 function restOf(store: FileStore): Micros {
   const { files, kernel } = program();
   return transferMicros(files.takeTransferred(), store.latency, kernel.diskRandom) + store.wayMicros();
 }
 
-/** Ends the run if the program waits for another one without letting that run. */
+/** Ends the run if the program busy-waits for another one, which then cannot run. */
 function expectProgress(store: FileStore, kernel: Kernel): void {
   kernel.calls += 1;
   if (store.timeline === null || kernel.calls < MAX_CALLS) return;
@@ -106,7 +107,7 @@ function expectProgress(store: FileStore, kernel: Kernel): void {
   unsupported('a loop of synchronous file operations that waits for another program', hint, callNow);
 }
 
-/** Null: the program has ended in it. */
+/** Null if the program exited during the call. */
 function outcomeOf<R>(call: () => R): Outcome<R> | null {
   try {
     return { result: call() };

@@ -14,7 +14,7 @@ import { exists } from './exists.ts';
 import { BigIntStats, Stats } from './stats.ts';
 import type { AnyStats } from './stats.ts';
 
-/** What each action is called by those who watch; others change nothing. */
+/** The watcher event for each file action; other actions emit none. */
 const EVENTS: Partial<Readonly<Record<FileAction['kind'], 'change' | 'rename'>>> = {
   create: 'rename',
   folder: 'rename',
@@ -27,9 +27,9 @@ const EVENTS: Partial<Readonly<Record<FileAction['kind'], 'change' | 'rename'>>>
   write: 'change',
 };
 
-/** So long the system takes to tell of a change. */
+/** Latency of a change notification. */
 const NOTIFY_MICROS = 50;
-/** A watcher keeps its program running for longer than any run. */
+/** Delay of a timer that only keeps the program alive: longer than any run. */
 const FOR_EVER = 1e13;
 
 interface WatchOptions extends FileOptions {
@@ -60,7 +60,7 @@ export class FSWatcher extends EventEmitter {
     const told = (kind: FileAction['kind'], ...paths: (string | undefined)[]): void => {
       if (owner.isGone) watchers.delete(told);
       const event = owner.isGone ? undefined : EVENTS[kind];
-      // Of a link, only the new name is one.
+      // For a link, only the new name has changed.
       const changed = kind === 'link' ? paths.slice(1) : paths;
       for (const each of event === undefined ? [] : changed) {
         const name = each === undefined ? null : nameOf(each);
@@ -140,13 +140,13 @@ export async function* watched(path: unknown, given?: unknown): AsyncGenerator<o
 }
 
 const USUAL_INTERVAL_MS = 5007;
-/** What is said of a file that is not there. */
+/** The stats of a missing file. */
 const NOTHING = Array.from({ length: 14 }, () => 0);
 
-/** What tells that a file has changed. */
+/** The fields that indicate a change. */
 const TELLING = ['ino', 'mtimeMs', 'ctimeMs'];
 
-/** `fs.StatWatcher`: looks at a file again and again. */
+/** `fs.StatWatcher`: polls a file. */
 export class StatWatcher extends EventEmitter {
   private readonly timer: Timeout;
 

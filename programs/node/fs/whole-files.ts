@@ -6,12 +6,12 @@ import { calls } from './calls.ts';
 import { later, synced } from './async-calls.ts';
 import { pieceOf } from './system-call.ts';
 
-/** @throws if the signal says that the result is not wanted any more */
+/** @throws if the signal is aborted */
 function expectWanted({ signal }: FileOptions): void {
   if (signal?.aborted === true) throw abortError(signal);
 }
 
-/** Reads a file, given by its path or open, as a whole. */
+/** Reads a whole file, by path or descriptor. */
 export async function readWhole(file: unknown, given?: unknown): Promise<string | Buffer> {
   const options = optionsOf(given);
   expectWanted(options);
@@ -20,7 +20,7 @@ export async function readWhole(file: unknown, given?: unknown): Promise<string 
   return data;
 }
 
-/** Opens the file first, which empties it, and writes to it later, as Node does: a crash or a reader may come between. */
+/** Opens and truncates the file first, and writes later, as Node does: a crash or a reader may come in between. */
 export async function writeWhole(file: unknown, data: unknown, given?: unknown): Promise<void> {
   const options = optionsOf(given);
   const parts = partsOf(data);
@@ -70,7 +70,7 @@ export function appending(given: unknown): FileOptions {
   return { ...options, flag: options.flag || 'a' };
 }
 
-/** What is to be written may also come from a stream, or from any other source of parts. Null: it is there as a whole. */
+/** The chunks of data given as a stream or other iterable; null for any other data. */
 function partsOf(data: unknown): Iterable<unknown> | AsyncIterable<unknown> | null {
   const isWhole = typeof data !== 'object' || data === null || ArrayBuffer.isView(data);
   return isWhole || !(Symbol.iterator in data || Symbol.asyncIterator in data)

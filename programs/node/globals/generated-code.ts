@@ -5,7 +5,7 @@ import { CONTEXT } from '../../runtime/modules/compile/transformed-module.ts';
 import { rewrittenCode } from '../../runtime/modules/module-context.ts';
 import { defineConstructor } from '../../runtime/patches/constructor-property.ts';
 
-/** What code made from text is wrapped in: `function`, `async function` … */
+/** The keyword of a generated function: `function`, `async function` … */
 type Kind = string;
 
 type Compiled = (...values: unknown[]) => unknown;
@@ -28,7 +28,7 @@ function runWithGlobals(body: string, ...args: unknown[]): unknown {
   return known.run.call(global, loader?.generatedContext(), ...values, ...args);
 }
 
-/** A function made from text, as `new Function` does. */
+/** Compiles a function from strings, as `new Function` does. */
 function made(kind: Kind, given: readonly unknown[]): unknown {
   const parameters = given.slice(0, -1).map(String).join(',');
   const [body = ''] = given.slice(-1).map(String);
@@ -66,8 +66,8 @@ const CONSTRUCTORS = [
 let areGuarded = false;
 
 /**
- * Every function leads to its constructor: `(() => {}).constructor`. From now on, a program finds its own there. Everything else
- * in the process finds the real one.
+ * Every function exposes its constructor: `(() => {}).constructor`. Patches that, so that programs get the simulated
+ * one and all other code the real one.
  */
 export function guardConstructors(): void {
   if (areGuarded) return;

@@ -46,7 +46,7 @@ const navigator = {
   userAgent: 'Node.js',
 };
 
-/** `Atomics.wait`. No other thread can end the wait: it is how programs sleep without letting anything else happen. */
+/** `Atomics.wait`, as programs use it for a blocking sleep. No other thread can notify it. */
 function waitInVain(cells: Int32Array, at: number, value: number, ms = Infinity): string {
   if (Atomics.load(cells, at) !== value) return 'not-equal';
   if (!Number.isFinite(Number(ms))) return unsupported('Atomics.wait', WAITING, waitInVain);
@@ -63,7 +63,7 @@ function storage(api: string): object {
   return methods;
 }
 
-/** What can be calculated with times. The present is that of the real machine. Undefined before Node 26. */
+/** `Temporal` without `Temporal.Now`, which would read the real clock. Undefined before Node 26. */
 function simulatedTemporal(): object | undefined {
   const real = Reflect.get(globalThis, 'Temporal') as { readonly Now: object } | undefined;
   const now =
@@ -114,12 +114,12 @@ const STAND_INS = {
   structuredClone: simulatedClone(program),
 };
 
-/** The globals that stand in for Node's. Packages look whether a version has them. */
+/** The simulated globals, limited to those of this Node version, because packages feature-detect them. */
 const GLOBALS: Readonly<Record<string, unknown>> = Object.fromEntries(
   Object.entries(STAND_INS).filter(([name]) => name in globalThis),
 );
 
-/** The globals that programs share with the process that simulates them: they reach nothing of the machine. */
+/** The globals that programs share with the simulator's process: they do not access the real machine. */
 const SHARED =
   `Object Array Number parseFloat parseInt Infinity NaN undefined Boolean String Symbol Promise RegExp Error
   AggregateError EvalError RangeError ReferenceError SyntaxError TypeError URIError JSON Intl ArrayBuffer SharedArrayBuffer Uint8Array
@@ -133,17 +133,17 @@ const SHARED =
   CryptoKey Crypto SubtleCrypto Performance Navigator Storage URLPattern ErrorEvent QuotaExceededError Float16Array SuppressedError
   DisposableStack AsyncDisposableStack`.split(/\s+/);
 
-/** Those that Node reads by a getter until they are set. */
+/** Globals that Node defines as accessors. */
 const READ = ['process', 'Buffer', 'performance', 'localStorage', 'sessionStorage'];
 
-/** A global in the form that Node has it in; null: each start has one of its own. */
+/** A global with its property descriptor as in Node; null if each start needs its own. */
 interface GlobalForm {
   readonly name: string;
   readonly value: unknown;
   readonly form: PropertyDescriptor | null;
 }
 
-/** In Node's order. They are always the same, and programs start often. */
+/** Cached, in Node's order: they never change, and programs start often. */
 let forms: readonly GlobalForm[] | undefined;
 
 function formsOfGlobals(own: readonly string[]): readonly GlobalForm[] {
@@ -173,7 +173,7 @@ function nestedBuiltins(): readonly unknown[] {
   return [...iterators, DateTimeFormat, NumberFormat, webCrypto.subtle];
 }
 
-/** `globalThis`, for one start of a program. `changed`: told when the program gives one of them another value. */
+/** `globalThis`, for one start of a program. `changed` is called when the program reassigns a global. */
 export function globalObject(process: unknown, console: object, changed: (name: string) => void): object {
   const global = {};
   // Programs replace `Math.random`, and `reflect-metadata` adds to `Reflect`.

@@ -4,7 +4,7 @@ import { program } from '../../runtime/current.ts';
 import { refusing, unsupported } from '../unsupported/unsupported.ts';
 import { SimulatedFunction, simulatedEval } from './generated-code.ts';
 
-/** Globals of the language that reach something of the machine, or depend on it: contexts have those of the program. */
+/** ECMAScript globals that access or depend on the real machine: contexts get the program's versions. */
 const OF_PROGRAM = [
   'Atomics',
   'Date',
@@ -15,7 +15,7 @@ const OF_PROGRAM = [
   'WeakRef',
   'WebAssembly',
 ];
-/** The same for functions that read the language of the machine. */
+/** Code that does the same for locale-dependent methods. */
 const LOCALE_DEPENDENT =
   'for (const [name, keys] of given) for (const key of keys) globalThis[name].prototype[key] = own[name].prototype[key]';
 const LOCALE_VARIABLES = [
@@ -45,14 +45,17 @@ function createContext(given?: unknown, options?: object): Context {
   return context;
 }
 
-/** Node measures how long code takes by the real clock. What ends at all has ended by then, on any machine. */
+/**
+ * Min real timeout: Node measures it on the real clock. Code that terminates at all is assumed to do so by then, on
+ * any machine.
+ */
 const ENDLESS_MS = 5000;
 
 interface Limited {
   readonly timeout?: number;
 }
 
-/** Runs code that may be told to end after a while. */
+/** Runs code with an optional `timeout`. */
 function limited(options: unknown, run: (options: unknown) => unknown): unknown {
   const { timeout } = (typeof options === 'object' && options !== null ? options : {}) as Limited;
   if (typeof timeout !== 'number' || !(timeout > 0)) return run(options);
@@ -66,7 +69,7 @@ function limited(options: unknown, run: (options: unknown) => unknown): unknown 
   }
 }
 
-/** Has Node look at the options of a run. */
+/** An empty script, with which Node validates run options. */
 const NOTHING = new real.Script('0');
 
 /** `vm.Script`. */
@@ -77,7 +80,7 @@ class Script {
   constructor(code: string, options?: object | string) {
     this.#script = new real.Script(code, options);
     this.#code = `${code}`;
-    // What it says of cached data.
+    // Copies the cached-data properties.
     Object.assign(this, this.#script);
   }
 
@@ -110,7 +113,7 @@ function compileFunction(
       'Give the values as parameters.',
       compileFunction,
     );
-  // It says what is wrong with the code.
+  // Node throws for a syntax error.
   const compiled = real.compileFunction(code, parameters, options);
   return options.parsingContext === undefined ? SimulatedFunction(...parameters, code) : compiled;
 }

@@ -1,4 +1,4 @@
-/** `WeakRef`, as if memory were never short: when a real one loses its target is decided by no seed. */
+/** A `WeakRef` whose target is never collected: garbage collection is not deterministic. */
 export class SimulatedWeakRef<T extends object> {
   readonly #target: T;
 

@@ -2,7 +2,7 @@ import { refusing } from '../unsupported/unsupported.ts';
 
 type Bytes = ArrayBuffer | NodeJS.ArrayBufferView;
 
-/** The part of `WebAssembly` that works at once. */
+/** The synchronous part of `WebAssembly`. */
 interface Synchronous {
   readonly Module: new (bytes: Bytes) => object;
   readonly Instance: new (module: object, imports?: object) => object;

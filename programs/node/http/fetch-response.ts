@@ -10,15 +10,15 @@ const UTF_8 = new TextDecoder();
 
 let isResponse = false;
 
-/** Where an answer came from. */
+/** The final URL of a response. */
 interface Origin {
   readonly url: string;
   readonly redirected: boolean;
 }
 
 /**
- * The response of `fetch`. Its body is read where it arrives: a stream of the web's kind is made only for programs that ask for
- * it, since that takes longer than all the rest.
+ * The response of `fetch`. A web stream for its body is created only on demand, since that takes longer than all the
+ * rest.
  */
 export class FetchResponse implements Response {
   readonly type = 'basic';
@@ -32,7 +32,7 @@ export class FetchResponse implements Response {
   private stream: ReadableStream<Uint8Array> | null = null;
 
   constructor(response: ClientResponse, { url, redirected }: Origin) {
-    // For `response instanceof Response`. Not sooner: Node loads its whole client for that name.
+    // For `response instanceof Response`. Done lazily: accessing `Response` makes Node load its whole HTTP client.
     if (!isResponse) Object.setPrototypeOf(FetchResponse.prototype, Response.prototype);
     isResponse = true;
     this.url = url;
@@ -84,7 +84,7 @@ export class FetchResponse implements Response {
 
   async formData(): Promise<FormData> {
     const body = new Response(await this.bytes(), { headers: this.headers });
-    // Node advises against it, and it is the program's choice.
+    // Node deprecates this method, but programs may use it.
     return (await Reflect.apply(Reflect.get(body, 'formData') as () => unknown, body, [])) as FormData;
   }
 
@@ -139,7 +139,7 @@ function streamOf(source: Readable): ReadableStream<Uint8Array> {
       source.resume();
     },
     cancel() {
-      // What has arrived already would still be told.
+      // Buffered data would otherwise still be emitted.
       source.removeAllListeners('data').removeAllListeners('end').destroy();
     },
   });

@@ -11,7 +11,7 @@ import type { CookieJar } from '../../runtime/requests/cookie-jar.ts';
 
 type Options = RequestInit & { readonly signal?: AbortSignal | null };
 
-/** A request as it goes out. */
+/** An outgoing request. */
 interface Sent {
   readonly url: URL;
   readonly method: string;
@@ -29,7 +29,7 @@ const HEADERS = {
 };
 const HEADERS_WITH_TEXT = { ...HEADERS, 'content-type': 'text/plain;charset=UTF-8' };
 
-/** How the headers travel that most requests have: only the program's own need a check. */
+/** The default headers, already serialized: only a program's own headers need validation. */
 const USUAL_LINES: ReadonlyMap<object, string> = new Map(
   [HEADERS, HEADERS_WITH_TEXT].map((headers) => [headers, linesOf(headers)]),
 );
@@ -39,7 +39,7 @@ export function fetch(input: string | URL | Request, options: Options = {}): Pro
   return fetchWithCookies(null, input, options);
 }
 
-/** The same for a client that keeps cookies, also those of redirects. */
+/** `fetch` with a cookie jar, which also stores the cookies of redirects. */
 export async function fetchWithCookies(
   jar: CookieJar | null,
   input: string | URL | Request,
@@ -92,7 +92,7 @@ function withOwn(usual: Readonly<Record<string, string>>, own: object): Readonly
   return all;
 }
 
-/** What `Request` rejects: most requests are made without one. */
+/** The validation of the `Request` constructor, which most requests bypass. */
 function check({ url, method, body }: Sent): void {
   if (url.username !== '' || url.password !== '')
     throw new TypeError(`Request cannot be constructed from a URL that includes credentials: ${url.href}`);
@@ -100,7 +100,7 @@ function check({ url, method, body }: Sent): void {
     throw new TypeError('Request with GET/HEAD method cannot have body.');
 }
 
-/** The addresses that were asked for last, which programs never get to see: most are asked for again. */
+/** Cache of parsed URLs, which are never exposed to programs: most are requested repeatedly. */
 const urls = new Map<string, URL>();
 const MAX_URLS = 256;
 
@@ -123,7 +123,7 @@ function parsed(input: string): URL {
   }
 }
 
-/** The request, in whichever form it is given. The signal is left out: it would be watched by another one. */
+/** The request, from any form of arguments. The signal is left out: `Request` would attach its own to it. */
 async function anyRequest(input: string | URL | Request, options: Options): Promise<Sent> {
   const request = new Request(input, { ...options, signal: null });
   const body = request.body === null ? null : Buffer.from(await request.arrayBuffer());
@@ -135,7 +135,7 @@ async function anyRequest(input: string | URL | Request, options: Options): Prom
   return body === null ? sent : { ...sent, ...withOwnBoundary(headers, body) };
 }
 
-/** What stands between the parts of a form: Node draws its last digits from random numbers of the real machine. */
+/** Matches the multipart boundary, whose last digits Node draws from the real random generator. */
 const BOUNDARY = /(?<=^multipart\/form-data; boundary=)----formdata-undici-\d{12}$/;
 
 function withOwnBoundary(headers: Sent['headers'], body: Buffer): Pick<Sent, 'headers' | 'body'> {
@@ -186,10 +186,10 @@ function answered(sent: Sent, signal: AbortSignal | null): Promise<ClientRespons
   });
 }
 
-/** Methods for which a length is said even where there is no body. */
+/** Methods that send `Content-Length` even without a body. */
 const WITH_BODY: ReadonlySet<string> = new Set(['POST', 'PUT', 'PATCH']);
 
-/** The request as it travels. */
+/** Serializes a request. */
 function bytesOf({ url, method, headers, body }: Sent): Bytes {
   const lines = USUAL_LINES.get(headers) ?? linesOf(headers);
   const head = `${method} ${url.pathname}${url.search} HTTP/1.1\r\nhost: ${url.host}\r\n${lines}`;
@@ -201,7 +201,7 @@ function bytesOf({ url, method, headers, body }: Sent): Bytes {
   return Buffer.concat([Buffer.from(whole, 'latin1'), Buffer.from(body)]);
 }
 
-/** @throws {TypeError} if there is a header that HTTP cannot carry */
+/** @throws {TypeError} if a header name or value is invalid */
 function linesOf(headers: Readonly<Record<string, string>>): string {
   let lines = '';
   for (const [name, value] of Object.entries(headers)) {
@@ -232,7 +232,10 @@ export function timeoutSignal(ms: number): AbortSignal {
   return controller.signal;
 }
 
-/** Made without a stack, which takes longer than all the rest: most of these errors come after the answer, and nobody sees them. */
+/**
+ * Created without a stack trace, which is the main cost: most of these errors come after the response and are never
+ * seen.
+ */
 function timeoutError(): DOMException {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 0;

@@ -9,7 +9,7 @@ import { callable } from '../internal/callable-class.ts';
 import { RequestLimits, whenClosed } from './request-limits.ts';
 import type { ServedSocket } from './request-limits.ts';
 
-/** The date that was written last: most responses are of the same second as the one before. */
+/** Cache of the last `Date` header: most responses fall in the same second as the previous one. */
 let lastDate = { second: NaN, text: '' };
 
 /** The date of a response, by the program's clock. */
@@ -19,7 +19,7 @@ export function dateHeader(): string {
   return lastDate.text;
 }
 
-/** Headers as Node writes them: by name, or names and values in turn or in pairs. */
+/** Headers in the forms that Node accepts: an object, alternating names and values, or pairs. */
 type Head = Readonly<Record<string, unknown>> | readonly unknown[] | null | undefined;
 
 const isList = (head: Head): head is readonly unknown[] => Array.isArray(head);
@@ -65,10 +65,10 @@ class Agent extends http.Agent {
 }
 Object.assign(Agent.prototype, { createConnection: connect });
 
-/** The interval in which Node looks for requests that take too long, by the real clock. */
+/** The key of Node's real-clock interval that checks request timeouts. */
 const REAL_INTERVAL = 'Symbol(http.server.connectionsCheckingInterval)';
 
-/** Node's list of the connections, which orders them by their places in memory. */
+/** The key of Node's connection list, which is ordered by memory address. */
 const CONNECTIONS = 'Symbol(http.server.connections)';
 
 interface ConnectionsList {
@@ -95,7 +95,7 @@ export class Server extends http.Server {
     this.#after('listening', () => {
       const interval = this.#hidden(REAL_INTERVAL) as NodeJS.Timeout;
       clearInterval(interval);
-      // Node ends it again when the server closes, where programs can see that.
+      // Node clears it again when the server closes, which programs can observe.
       Object.assign(interval, { _destroyed: false, _onTimeout: () => undefined });
       limits.begin();
     });
@@ -106,7 +106,7 @@ export class Server extends http.Server {
     });
   }
 
-  /** Has something done after what Node does with an event, and by the same listener: programs can count them. */
+  /** Runs `action` after Node's listener for an event, within the same listener: programs can count listeners. */
   #after(event: string, action: (...given: never[]) => void): void {
     const own = this.listeners(event)[0] as (...given: unknown[]) => void;
     this.removeListener(event, own);
@@ -133,7 +133,7 @@ export class Server extends http.Server {
       if (idle.has(socket) && socket._httpMessage?.writableEnded !== false) socket.destroy();
   }
 
-  /** What Node keeps under a symbol of its own. */
+  /** Reads a property that Node stores under a private symbol. */
   #hidden(name: string): unknown {
     const key = Object.getOwnPropertySymbols(this).find((symbol) => String(symbol) === name);
     return key === undefined ? undefined : Reflect.get(this, key);
@@ -142,7 +142,7 @@ export class Server extends http.Server {
 
 type Arguments = [target: string | URL | RequestOptions, ...rest: unknown[]];
 
-/** The arguments of a request with an agent for those that name none: it says how to connect. */
+/** The arguments of a request, with `agent` as the default agent. */
 function withAgent(agent: http.Agent, given: readonly unknown[]): Arguments {
   const callback = given.find((value) => typeof value === 'function') as
     | ((response: IncomingMessage) => void)
@@ -157,7 +157,7 @@ function withAgent(agent: http.Agent, given: readonly unknown[]): Arguments {
     : [settings, callback];
 }
 
-/** Makes a request, with this agent if it names none. */
+/** Creates a request, with `agent` as the default agent. */
 export function requestWith(agent: http.Agent, given: readonly unknown[]): ClientRequest {
   return Reflect.construct(http.ClientRequest, withAgent(agent, given)) as ClientRequest;
 }
@@ -178,7 +178,7 @@ function get(...given: unknown[]): ClientRequest {
   return made;
 }
 
-/** An agent for a program that has not made one itself. */
+/** Creates a program's default agent. */
 export function newAgent(): http.Agent {
   return new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5000 });
 }
@@ -187,7 +187,7 @@ const SimulatedAgent = callable(Agent);
 const SimulatedResponse = callable(ServerResponse);
 const SimulatedServer = callable(Server);
 
-/** Packages look whether a version has them. */
+/** Unsupported exports, only where this Node version has them: packages feature-detect them. */
 const NOT_SIMULATED = Object.fromEntries(
   Object.entries({
     setGlobalProxyFromEnv: 'Give the requests an agent of their own.',
@@ -197,7 +197,7 @@ const NOT_SIMULATED = Object.fromEntries(
     .map(([name, hint]) => [name, refusing(`http.${name}`, hint)]),
 );
 
-/** `node:http`: Node's own, on the simulated network. Made for each program, which may change it. */
+/** `node:http`: Node's own, on the simulated network. Created per program, which may modify it. */
 export function httpModule(): object {
   return {
     ...http,

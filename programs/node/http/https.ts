@@ -37,19 +37,19 @@ class Agent extends https.Agent {
   }
 }
 
-/** An agent for a program that has not made one itself. */
+/** Creates a program's default agent. */
 export function newSecureAgent(): AnyAgent {
   return new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5000 });
 }
 
-/** `https.Server`: one of http, for which connections are made secure. */
+/** `https.Server`: an HTTP server over TLS. */
 class Server extends PlainServer {
   constructor(...given: unknown[]) {
     super(...given);
     const [first] = given;
     const options = typeof first === 'object' && first !== null ? (first as SecureServerOptions) : {};
     const isChosen = Boolean(options.ALPNProtocols) || Boolean(options.ALPNCallback);
-    // Node's http serves what is secure, and not what only connects.
+    // Node's HTTP listener must run on `secureConnection`, not on `connection`.
     const serve = this.listeners('connection');
     this.removeAllListeners('connection');
     for (const each of serve) this.on('secureConnection', each as () => void);
@@ -72,7 +72,7 @@ function get(...given: unknown[]): ClientRequest {
   return made;
 }
 
-/** `node:https`: http over secure connections. Made for each program, which may change it. */
+/** `node:https`. Created per program, which may modify it. */
 export function httpsModule(): object {
   return {
     Agent: SimulatedAgent,

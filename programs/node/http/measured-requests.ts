@@ -6,10 +6,10 @@ import { elapsed } from '../diagnostics/event-loop-load.ts';
 import { observed } from '../diagnostics/performance-entries.ts';
 import type { Socket } from '../net/socket.ts';
 
-/** Those whose requests are measured. */
+/** The entry types being measured, by program. */
 const measuring = new WeakMap<RunningProgram, Set<string>>();
 
-/** What is published on a channel of http. */
+/** A message on an HTTP diagnostics channel. */
 interface Exchange {
   readonly request: ClientRequest & IncomingMessage;
   readonly response: IncomingMessage & ServerResponse;
@@ -27,7 +27,7 @@ const answerOf = (
   ...{ statusCode, statusMessage, headers },
 });
 
-/** What is measured of each kind, once an observer asks for it. */
+/** By entry type: starts measuring, once an observer requests that type. */
 const MEASURES: Readonly<Record<string, () => void>> = {
   http() {
     const starts = new WeakMap<object, readonly [time: number, request: object]>();
@@ -59,7 +59,7 @@ const MEASURES: Readonly<Record<string, () => void>> = {
   },
 };
 
-/** Has the requests of a program measured, of the kinds that an observer asks for. */
+/** Starts measuring the program's requests for the given entry types. */
 export function measureRequests(types: Iterable<string>): void {
   const own = program();
   const known = measuring.get(own) ?? new Set();

@@ -5,13 +5,13 @@ import { program } from '../../runtime/current.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import type { Socket } from '../net/socket.ts';
 
-/** How long a server waits for a request, which its program can change at any time. 0 stands for ever. */
+/** A server's request timeouts, which its program can change at any time. 0 disables one. */
 interface Limits {
   /** In milliseconds, from the first byte to the end of the headers. */
   readonly headersTimeout: number;
-  /** The same to the end of the body. */
+  /** In milliseconds, from the first byte to the end of the body. */
   readonly requestTimeout: number;
-  /** Node looks no more once it has stopped. */
+  /** Node stops checking once the server is closed. */
   readonly listening: boolean;
 }
 
@@ -22,19 +22,19 @@ export type ServedSocket = Socket & {
   /** Absent once the connection is used for something else than HTTP. */
   readonly parser?: {
     readonly incoming: IncomingMessage | null;
-    /** 0 between two requests. */
+    /** 0 between requests. */
     duration?(): number;
   } | null;
 };
 
-/** How often Node looks for requests that take too long. */
+/** Node's default `connectionsCheckingInterval`. */
 const USUAL_INTERVAL_MS = 30_000;
 
-/** Ends connections whose requests take too long to arrive, in the place of Node, which would look at the real clock. */
+/** Enforces `headersTimeout` and `requestTimeout` instead of Node, which would use the real clock. */
 export class RequestLimits {
   private readonly limits: Limits;
   private readonly interval: Micros;
-  /** When the server has begun to listen. */
+  /** When the server started listening. */
   private since: Micros = 0;
 
   constructor(limits: Limits, intervalMs = USUAL_INTERVAL_MS) {
@@ -46,7 +46,7 @@ export class RequestLimits {
     this.since = program().kernel.now;
   }
 
-  /** A client has connected: it has to say in time what it wants. */
+  /** Starts enforcing the timeouts on a new connection. */
   watch(socket: ServedSocket): void {
     if (this.interval <= 0) return;
     const { kernel } = program();
@@ -81,20 +81,20 @@ export class RequestLimits {
     whenClosed(socket, () => wait(null));
   }
 
-  /** When Node looks next, at this time or later. */
+  /** The time of Node's first periodic check at or after `time`. */
   private nextLook(time: Micros): Micros {
     return this.since + Math.ceil((time - this.since) / this.interval) * this.interval;
   }
 }
 
-/** Has Node's http handle the error as one of the connection: it answers with 408. */
+/** Passes the timeout to Node's socket error handler, which responds with 408. */
 function timedOut(socket: ServedSocket): void {
   const error = Object.assign(new Error('Request timeout'), { code: 'ERR_HTTP_REQUEST_TIMEOUT' });
   const handle = socket.listeners('error').find(({ name }) => name === 'socketOnError');
   if (handle !== undefined && !socket.destroyed) Reflect.apply(handle, socket, [error]);
 }
 
-/** Calls back when a connection is closed. Programs give servers other streams, too. */
+/** Calls back when a connection closes. Programs may pass any stream to a server as a connection. */
 export function whenClosed(
   socket: Partial<Pick<Socket, 'whenClosed'>> & EventEmitter,
   action: () => void,

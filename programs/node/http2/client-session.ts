@@ -8,7 +8,7 @@ import type { Carrier, SessionOptions } from './session.ts';
 import { ClientHttp2Stream } from './stream.ts';
 import type { RequestOptions } from './stream.ts';
 
-/** So many requests are sent before the server has told how many it takes. */
+/** Max concurrent streams until the server's SETTINGS arrive. */
 const MAX_CONCURRENT = 100;
 
 /** `ClientHttp2Session`. */
@@ -20,7 +20,7 @@ export class ClientHttp2Session extends Http2Session {
   private next = 1;
   private isSettled = false;
 
-  /** @param place what requests ask for that do not say it themselves */
+  /** @param place the default `:authority` and `:scheme` of requests */
   constructor(
     carrier: Carrier,
     options: SessionOptions,
@@ -86,10 +86,10 @@ export class ClientHttp2Session extends Http2Session {
     super.begin();
   }
 
-  /** Requests do not begin any more: the server would not take them. */
+  /** A client ignores headers on unknown streams. */
   protected override takeNew(): void {}
 
-  /** Sends the requests that wait, as many as the server takes. */
+  /** Opens queued streams, up to the server's concurrency limit. */
   private openWaiting(): void {
     if (this.connecting || this.destroyed) return;
     const most = this.isSettled ? this.remoteSettings.maxConcurrentStreams : this.mostBefore;

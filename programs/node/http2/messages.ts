@@ -8,7 +8,7 @@ import type { ServerHttp2Stream } from './server-stream.ts';
 
 type Done = () => void;
 
-/** `http2.Http2ServerRequest`: a request as servers of `node:http` get it. */
+/** `http2.Http2ServerRequest`: the compatibility API for `node:http` handlers. */
 export class Http2ServerRequest extends Readable {
   readonly httpVersion = '2.0';
   readonly httpVersionMajor = 2;
@@ -34,7 +34,7 @@ export class Http2ServerRequest extends Readable {
       this.rawTrailers.push(...raw);
     });
     stream.on('end', () => this.push(null));
-    // Those who serve a request hear of its end by other events.
+    // Request handlers learn of a failure through other events.
     stream.on('error', () => {});
     stream.on('timeout', () => this.emit('timeout'));
     stream.on('aborted', () => {
@@ -100,7 +100,7 @@ export class Http2ServerRequest extends Readable {
   }
 }
 
-/** `http2.Http2ServerResponse`: a response as servers of `node:http` give it. */
+/** `http2.Http2ServerResponse`: the compatibility API for `node:http` handlers. */
 export class Http2ServerResponse extends Stream {
   writable = true;
   sendDate = true;
@@ -144,7 +144,7 @@ export class Http2ServerResponse extends Stream {
     return this.stream.headersSent;
   }
 
-  /** Packages look whether there is any. */
+  /** Packages test this to see whether the headers are sent. */
   get _header(): boolean {
     return this.headersSent;
   }
@@ -195,7 +195,7 @@ export class Http2ServerResponse extends Stream {
   setHeader(name: string, value: unknown): void {
     this.expectUnsent();
     const key = nameOf(name, value);
-    // Of a connection, there is nothing to say here.
+    // HTTP/2 has no `connection` header.
     if (key !== 'connection') this.headers[key] = value;
   }
 
@@ -323,13 +323,13 @@ export class Http2ServerResponse extends Stream {
   }
 }
 
-/** Headers in pairs, or as names and values in turn. */
+/** Header pairs, from pairs or from alternating names and values. */
 function pairsOf(list: readonly unknown[]): readonly (readonly [string, unknown])[] {
   if (Array.isArray(list[0])) return list as readonly (readonly [string, unknown])[];
   return list.flatMap((name, at) => (at % 2 === 0 ? [[String(name), list[at + 1]] as const] : []));
 }
 
-/** The name of a header as it is kept. */
+/** Validates a header, and returns its normalized name. */
 function nameOf(name: string, value: unknown): string {
   const key = name.trim().toLowerCase();
   if (key.startsWith(':'))

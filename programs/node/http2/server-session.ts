@@ -16,7 +16,7 @@ export class ServerHttp2Session extends Http2Session {
   readonly altsvc = refusing('http2.ServerHttp2Session.altsvc', UNUSED);
   readonly origin = refusing('http2.ServerHttp2Session.origin', UNUSED);
   readonly server: EventEmitter | undefined;
-  /** What the client has to send first. */
+  /** The part of the client preface that is still expected. */
   private awaited = PREFACE;
 
   constructor(carrier: Carrier, options: SessionOptions, server?: EventEmitter) {

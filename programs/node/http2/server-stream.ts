@@ -9,14 +9,14 @@ import { dateHeader } from '../http/http.ts';
 import type { Http2Session } from './session.ts';
 import { Http2Stream } from './stream.ts';
 
-/** What `respond` is given besides headers. */
+/** The options of `respond`. */
 export interface ResponseOptions {
   readonly endStream?: boolean;
   readonly waitForTrailers?: boolean;
   readonly sendDate?: boolean;
 }
 
-/** These have no body. */
+/** Status codes without a body. */
 const EMPTY: readonly number[] = [204, 205, 304];
 
 const FILES = 'Send the file as a stream: fs.createReadStream(path).pipe(stream).';
@@ -55,7 +55,7 @@ export class ServerHttp2Stream extends Http2Stream {
     if (isEmpty) this.end();
   }
 
-  /** Sends what comes before the response. */
+  /** Sends an informational (1xx) response. */
   additionalHeaders(headers: Headers): void {
     if (this.destroyed || this.closed) throw http2Error('ERR_HTTP2_INVALID_STREAM');
     if (this.headersSent) throw http2Error('ERR_HTTP2_HEADERS_AFTER_RESPOND');
@@ -77,7 +77,7 @@ export class ServerHttp2Stream extends Http2Stream {
     this.sendHeaders(fields, false);
   }
 
-  /** The request has come, or its trailers. */
+  /** Handles the trailers of the request. */
   override receivedHeaders(fields: readonly Field[], flags: number): void {
     if (this.destroyed) return;
     this.touch();

@@ -14,7 +14,7 @@ import { Timeout } from '../timers/timers.ts';
 import { Server as TlsServer } from '../tls/tls.ts';
 
 interface ServerOptions extends SessionOptions {
-  /** Whether clients are served that speak HTTP/1 only. */
+  /** Whether HTTP/1 clients are served. */
   readonly allowHTTP1?: boolean;
   readonly unknownProtocolTimeout?: number;
   readonly Http2ServerRequest?: typeof Http2ServerRequest;
@@ -30,7 +30,7 @@ const FORBIDDEN =
 
 const MAX_CUSTOM_SETTINGS = 10;
 
-/** @throws if settings that a program has invented are given, but not as a list, or too many */
+/** @throws if `remoteCustomSettings` is not an array, or is too long */
 export function expectCustomSettings(options: object): void {
   const { remoteCustomSettings: given } = options as { remoteCustomSettings?: unknown };
   if (given === undefined) return;
@@ -40,7 +40,7 @@ export function expectCustomSettings(options: object): void {
 
 const COUNTS = ['maxSessionInvalidFrames', 'maxSessionRejectedStreams', 'unknownProtocolTimeout'];
 
-/** @throws if a server cannot be made with what is given */
+/** @throws if the server options are invalid */
 function expectOptions(given: unknown): void {
   if (typeof given === 'function') return;
   expectObjectIfGiven('options', given);
@@ -59,7 +59,7 @@ class Sessions {
   private readonly options: ServerOptions;
   private readonly open = new Set<ServerHttp2Session>();
   private settings: Partial<Settings>;
-  /** Serves those that speak HTTP/1. */
+  /** Serves HTTP/1 clients. */
   private older: HttpServer | null = null;
 
   constructor(server: Served, given: readonly unknown[]) {
@@ -136,14 +136,17 @@ class Sessions {
 
 type ServerClass = new (...given: unknown[]) => PlainServer;
 
-/** What a server with sessions has besides. */
+/** The members that an HTTP/2 server adds to its base class. */
 interface Serving {
   timeout: number;
   setTimeout(ms: number, listener?: () => void): this;
   updateSettings(settings: Partial<Settings>): void;
 }
 
-/** Servers that speak HTTP/2 over each connection with which this event comes. `optionsOf`: those of the server below. */
+/**
+ * Creates a server class that starts an HTTP/2 session on each `event`. `optionsOf` returns the options of the base
+ * class.
+ */
 function speaking(
   Base: ServerClass,
   event: 'connection' | 'secureConnection',
@@ -178,10 +181,10 @@ function speaking(
   };
 }
 
-/** `Http2Server`: over connections as they are. */
+/** `Http2Server`, over plain TCP. */
 export class Http2Server extends speaking(PlainServer, 'connection', (options) => options) {}
 
-/** `Http2SecureServer`: over secure connections. */
+/** `Http2SecureServer`, over TLS. */
 export class Http2SecureServer extends speaking(TlsServer, 'secureConnection', (options) => ({
   ...options,
   ...(!('ALPNCallback' in options) && {

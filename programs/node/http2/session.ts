@@ -31,7 +31,7 @@ import { guarded } from './socket.ts';
 import { IdleTimeout } from '../net/idle-timeout.ts';
 import { setImmediate } from '../timers/timers.ts';
 
-/** What a session goes over: a socket, or another stream. */
+/** The transport of a session: a socket, or another duplex stream. */
 export interface Carrier extends Duplex {
   readonly alpnProtocol?: string | false | null;
   readonly connecting?: boolean;
@@ -44,10 +44,10 @@ export interface Carrier extends Duplex {
   unref?(): unknown;
 }
 
-/** What sessions are made with. */
+/** Session options. */
 export interface SessionOptions {
   readonly settings?: Partial<Settings>;
-  /** How many requests a client sends before the server has told how many it takes. */
+  /** Max concurrent streams until the server's SETTINGS arrive. */
   readonly peerMaxConcurrentStreams?: number;
 }
 
@@ -70,11 +70,11 @@ export abstract class Http2Session extends EventEmitter {
   goawayLastStreamID = 0;
   localSettings = FIRST_SETTINGS;
   remoteSettings = FIRST_SETTINGS;
-  /** How much the other end takes at present, on all streams together. */
+  /** The connection-level send window, in bytes. */
   window = FIRST_WINDOW;
   protected readonly streams = new Map<number, Http2Stream>();
   readonly carrier: Carrier;
-  /** The number of the last stream that the other end has begun. */
+  /** The id of the last stream that the peer opened. */
   protected lastStream = 0;
   private readonly options: SessionOptions;
   private readonly guardedSocket: object;
@@ -93,13 +93,13 @@ export abstract class Http2Session extends EventEmitter {
 
   constructor(carrier: Carrier, options: SessionOptions) {
     super();
-    // What is wrong with them is said before anything is sent.
+    // Validates the settings before anything is sent.
     packedSettings({ ...options.settings });
     this.carrier = carrier;
     this.options = options;
     this.guardedSocket = guarded(carrier, this);
     carrier.on('error', (error: NodeJS.ErrnoException) => {
-      // The other end has said that it closes the connection.
+      // A reset is expected after the peer's GOAWAY.
       const isExpected = error.code === 'ECONNRESET' && this.goawayLastStreamID > 0;
       this.turns.add(() => this.destroy(isExpected ? undefined : error));
     });
@@ -117,7 +117,7 @@ export abstract class Http2Session extends EventEmitter {
     return this.unsettled.length > 0;
   }
 
-  /** What can be asked for over this connection. */
+  /** The origins that this connection serves. */
   get originSet(): readonly string[] | undefined {
     const { carrier } = this;
     if (this.encrypted !== true || this.destroyed) return undefined;
@@ -141,7 +141,7 @@ export abstract class Http2Session extends EventEmitter {
     };
   }
 
-  /** With which code the session has ended, or will. */
+  /** The error code with which the session closed, or is closing. */
   get endCode(): number {
     return this.goawayCode || this.destroyCode;
   }
@@ -236,7 +236,7 @@ export abstract class Http2Session extends EventEmitter {
     this.write(encodedFrame({ type, flags, stream, payload }));
   }
 
-  /** What is written in one go travels together. */
+  /** Writes within one tick are sent together. */
   protected write(bytes: Buffer): void {
     const { carrier } = this;
     if (this.destroyed || carrier.destroyed || carrier.writableEnded) return;
@@ -257,19 +257,19 @@ export abstract class Http2Session extends EventEmitter {
       this.send(frame.type, frame.flags, id, frame.payload);
   }
 
-  /** The other end may send so many bytes more, on this stream or, if it is 0, on all together. */
+  /** Sends a WINDOW_UPDATE for a stream, or with 0 for the connection. */
   grant(stream: number, bytes: number): void {
     const payload = Buffer.alloc(4);
     payload.writeUInt32BE(bytes);
     this.send(FRAME.windowUpdate, 0, stream, payload);
   }
 
-  /** Does this when all has settled that has come before. */
+  /** Queues an action behind all earlier tasks. */
   afterwards(action: () => void): void {
     this.turns.add(action);
   }
 
-  /** A stream is over. */
+  /** Called when a stream is destroyed. */
   ended(stream: Http2Stream): void {
     if (stream.id !== undefined) this.streams.delete(stream.id);
     this.afterwards(() => this.destroyIfOver());
@@ -279,16 +279,16 @@ export abstract class Http2Session extends EventEmitter {
     this.idle.touch();
   }
 
-  /** The number of the next stream that this end begins. */
+  /** The id of the next stream that this endpoint opens. */
   protected abstract get nextStream(): number;
 
   /** Whether requests wait until they can be sent. */
   protected abstract get hasWaiting(): boolean;
 
-  /** Gives up those that wait. */
+  /** Cancels the queued requests. */
   protected abstract cancelWaiting(reason: Error): void;
 
-  /** Headers have come on a stream that is not known. */
+  /** Handles HEADERS on an unknown stream. */
   protected abstract takeNew(id: number, fields: readonly Field[], flags: number): void;
 
   protected begin(): void {
@@ -302,7 +302,7 @@ export abstract class Http2Session extends EventEmitter {
     process.nextTick(() => this.emit('connect', this, carrier));
   }
 
-  /** Handles what has come. */
+  /** Handles received bytes. */
   protected take(data: Buffer): void {
     const frames = this.reader.read(data, this.localSettings.maxFrameSize);
     if (frames === null) this.turns.add(() => this.destroy(protocolError(), CODE.frameSize));
@@ -359,7 +359,7 @@ export abstract class Http2Session extends EventEmitter {
     }
   }
 
-  /** Sends what waits, as far as the other end takes it: a frame of each stream in turn. */
+  /** Sends queued data as far as flow control allows, one frame per stream in turn. */
   private transmit(): void {
     for (let hasSent = true; hasSent;) {
       hasSent = false;
@@ -377,7 +377,7 @@ export abstract class Http2Session extends EventEmitter {
     this.transmit();
   }
 
-  /** The other end has taken settings over. */
+  /** Handles a SETTINGS ACK. */
   private settled(): void {
     const taken = this.unsettled.shift();
     if (taken === undefined) return;
@@ -396,7 +396,7 @@ export abstract class Http2Session extends EventEmitter {
     this.goawayCode = code;
     this.goawayLastStreamID = last;
     this.emit('goaway', code, last, payload.length > 8 ? payload.subarray(8) : undefined);
-    // What the other end has not begun with can be asked for again elsewhere.
+    // Streams that the peer has not processed can be retried elsewhere.
     for (const [id, stream] of [...this.streams])
       if (id > last && id % 2 === this.nextStream % 2) stream.resetByOther(CODE.refused);
     if (code === CODE.none) this.close();
@@ -414,11 +414,11 @@ export abstract class Http2Session extends EventEmitter {
     if (this.closed && this.streams.size === 0 && !this.hasWaiting) this.destroy();
   }
 
-  /** The connection is closed. */
+  /** Handles the close of the underlying connection. */
   private lost(): void {
     if (this.destroyed) return;
     const error = this.connecting ? http2Error('ERR_SOCKET_CLOSED') : undefined;
-    // What has come whole can still be read.
+    // Completely received streams stay readable.
     for (const [id, stream] of [...this.streams])
       if (stream.isComplete) this.streams.delete(id);
       else stream.close(CODE.cancel);
@@ -426,7 +426,7 @@ export abstract class Http2Session extends EventEmitter {
     this.destroy(error, CODE.none);
   }
 
-  /** Closes the connection, and says that the session is over. */
+  /** Closes the connection, then emits any `error` and `close`. */
   private finish(error: Error | undefined): void {
     const { carrier } = this;
     const say = (): void => {

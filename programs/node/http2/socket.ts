@@ -2,10 +2,10 @@ import { http2Error } from './protocol/errors.ts';
 import type { Carrier, Http2Session } from './session.ts';
 import type { Http2Stream } from './stream.ts';
 
-/** Those that a program uses of the session when it asks its socket for them. */
+/** Socket methods that are forwarded to the session. */
 const OF_SESSION: readonly PropertyKey[] = ['ref', 'setTimeout', 'unref'];
 
-/** Those that would come between the session and the other end. */
+/** Socket methods that would interfere with the session. */
 const FORBIDDEN: readonly PropertyKey[] = [
   'destroy',
   'emit',
@@ -19,7 +19,7 @@ const FORBIDDEN: readonly PropertyKey[] = [
   'write',
 ];
 
-/** The socket of a session, as a program gets it: it cannot read or write there. */
+/** The proxy for `session.socket`, which forbids reading and writing. */
 export function guarded(carrier: Carrier, session: Http2Session): object {
   const ownerOf = (name: PropertyKey): object => {
     if (FORBIDDEN.includes(name)) throw http2Error('ERR_HTTP2_NO_SOCKET_MANIPULATION');
@@ -35,7 +35,7 @@ export function guarded(carrier: Carrier, session: Http2Session): object {
   });
 }
 
-/** The same for the socket of a request, where they mean the stream. */
+/** Properties of a request's socket that are forwarded to the stream. */
 const OF_STREAM: readonly PropertyKey[] = [
   'destroy',
   'destroyed',
@@ -48,7 +48,7 @@ const OF_STREAM: readonly PropertyKey[] = [
 ];
 const FORBIDDEN_FOR_STREAMS: readonly PropertyKey[] = ['pause', 'read', 'resume', 'write'];
 
-/** The socket of a request or a response, as servers of `node:http` get it. */
+/** The proxy for `request.socket` and `response.socket` in the compatibility API. */
 export function socketOf(stream: Http2Stream): object {
   const ownerOf = (name: PropertyKey): object => {
     if (FORBIDDEN_FOR_STREAMS.includes(name)) throw http2Error('ERR_HTTP2_NO_SOCKET_MANIPULATION');

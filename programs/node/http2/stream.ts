@@ -12,12 +12,12 @@ import { inContextOf } from '../timers/timers.ts';
 
 type Done = (error?: Error | null) => void;
 
-/** The same in each version of Node, whose own differ. */
+/** Fixed, because Node's default differs between versions. */
 const BUFFERED_BYTES = 65_536;
 
 const NOTHING = Buffer.alloc(0);
 
-/** What a program has written, as far as it has not been sent. */
+/** Written data that has not been sent yet. */
 interface Unsent {
   readonly data: Buffer;
   readonly done: Done;
@@ -26,7 +26,7 @@ interface Unsent {
 /** `Http2Stream`: a request and its response, at one end. */
 export abstract class Http2Stream extends Duplex {
   id: number | undefined;
-  /** Undefined once the stream is over. */
+  /** Undefined once the stream is destroyed. */
   session: Http2Session | undefined;
   override closed = false;
   aborted = false;
@@ -36,16 +36,16 @@ export abstract class Http2Stream extends Duplex {
   endAfterHeaders = false;
   sentHeaders: Headers | undefined;
   sentTrailers: Headers | undefined;
-  /** How much the other end takes at present. */
+  /** The stream's send window, in bytes. */
   window = 0;
   protected waitsForTrailers = false;
   protected areTrailersReady = false;
-  /** What has been said by each end. */
+  /** Whether END_STREAM has been sent, and received. */
   protected hasSentEnd = false;
   protected hasReceivedEnd = false;
   private readonly idle = new IdleTimeout(this);
   private readonly allowance: ReceiveWindow;
-  /** So many bytes wait for the program to read them. */
+  /** Received bytes that the program has not read yet. */
   private unread = 0;
   private unsent: Unsent | null = null;
 
@@ -71,12 +71,12 @@ export abstract class Http2Stream extends Duplex {
     return { localClose, remoteClose, localWindowSize: this.allowance.size };
   }
 
-  /** Whether all has come that the other end has to say. */
+  /** Whether the stream is closed and all of the peer's data has arrived. */
   get isComplete(): boolean {
     return this.hasReceivedEnd && this.closed;
   }
 
-  /** It has a number, and so it can send. */
+  /** Assigns the stream id, after which the stream can send. */
   protected opened(id: number, session: Http2Session): void {
     this.id = id;
     this.window = session.remoteSettings.initialWindowSize;
@@ -108,12 +108,12 @@ export abstract class Http2Stream extends Duplex {
     if (done !== undefined) this.once('close', done);
     const isUnfinished = this.writableEnded && !this.writableFinished;
     this.markClosed(code);
-    // What has been written is still sent.
+    // Pending writes are still sent.
     if (isUnfinished && code === CODE.none) this.once('finish', () => this.reset(code));
     else this.reset(code);
   }
 
-  /** Data has come. */
+  /** Handles a DATA frame. */
   received(data: Buffer, isLast: boolean): void {
     if (this.destroyed) return;
     this.touch();
@@ -124,22 +124,22 @@ export abstract class Http2Stream extends Duplex {
     if (isLast) this.receivedEnd();
   }
 
-  /** Headers have come: those of a response, or trailers. */
+  /** Handles received response headers or trailers. */
   abstract receivedHeaders(fields: readonly Field[], flags: number): void;
 
-  /** Handles what has come for this stream. */
+  /** Runs a frame handler in the stream's async context. */
   within(action: () => void): void {
     action();
   }
 
-  /** The other end has given up, or does not take the request. */
+  /** Handles an RST_STREAM, or a refusal by GOAWAY. */
   resetByOther(code: number): void {
     this.hasSentEnd = true;
     this.hasReceivedEnd = true;
     this.over(code, true);
   }
 
-  /** Sends one frame of what waits. Returns whether there was anything to send, and room for it. */
+  /** Sends one frame of queued data. Returns whether there was data and window for it. */
   sendNext(): boolean {
     const { unsent, session, id } = this;
     if (unsent === null || session === undefined || id === undefined || this.hasSentEnd) return false;
@@ -176,7 +176,7 @@ export abstract class Http2Stream extends Duplex {
       return;
     }
     done();
-    // One that was closed before it had said all has no end.
+    // An aborted stream sends no END_STREAM.
     if (this.hasSentEnd || this.aborted || this.pending) return;
     if (this.waitsForTrailers) process.nextTick(() => this.askForTrailers());
     else this.sendEnd();
@@ -210,7 +210,7 @@ export abstract class Http2Stream extends Duplex {
     if (isLast) this.sentEnd();
   }
 
-  /** Has an event emitted with headers that have come. */
+  /** Emits an event with received headers. */
   protected emitHeaders(event: string, fields: readonly Field[], flags: number): void {
     this.emit(event, headersOf(fields), flags, rawHeadersOf(fields));
   }
@@ -226,7 +226,7 @@ export abstract class Http2Stream extends Duplex {
     this.closeIfSaid();
   }
 
-  /** The program has read what has come, so the other end may send more. */
+  /** Grants the peer window for the data that the program has read. */
   private allowMore(): void {
     if (this.unread === 0) return;
     const granted = this.allowance.take(this.unread);
@@ -249,7 +249,7 @@ export abstract class Http2Stream extends Duplex {
       this.session?.afterwards(() => this.within(() => this.over(CODE.none, false)));
   }
 
-  /** Nothing more is said by either end. */
+  /** Closes the stream: neither side sends any more. */
   private over(code: number, isReset: boolean): void {
     if (this.destroyed) return;
     if (!this.closed) this.markClosed(code);
@@ -257,7 +257,7 @@ export abstract class Http2Stream extends Duplex {
       this.destroy();
       return;
     }
-    // What has come can still be read.
+    // Received data stays readable.
     this.push(null);
     if (isReset && this.readable) this.once('end', () => this.destroy());
     else if (isReset) this.destroy();
@@ -266,13 +266,13 @@ export abstract class Http2Stream extends Duplex {
     this.destroyIfOver();
   }
 
-  /** Whether nobody reads the body of a request. */
+  /** Whether the request body has no reader. */
   protected abstract get isUnread(): boolean;
 
   private destroyIfOver(): void {
     if (this.destroyed || !this.writableFinished) return;
     if (this.closed && !this.readable) this.destroy();
-    // The response is complete, so nobody needs the rest of the request.
+    // The response is complete, so the rest of the request is not needed.
     else if (this.hasSentEnd && !this.hasReceivedEnd && this.isUnread) this.close();
   }
 
@@ -302,7 +302,7 @@ export abstract class Http2Stream extends Duplex {
   }
 }
 
-/** What `request` is given besides headers. */
+/** The options of `request`. */
 export interface RequestOptions {
   readonly endStream?: boolean;
   readonly waitForTrailers?: boolean;
@@ -331,7 +331,7 @@ export class ClientHttp2Stream extends Http2Stream {
     if (signal) addAbortSignal(signal, this);
   }
 
-  /** Sends the request: there is a connection, and the server takes one more. */
+  /** Sends the request, once the session is connected and below its concurrency limit. */
   open(id: number, session: Http2Session): void {
     this.opened(id, session);
     this.sendHeaders(this.fields, this.isEmpty && !this.waitsForTrailers);
@@ -339,7 +339,7 @@ export class ClientHttp2Stream extends Http2Stream {
     while (this.sendNext());
   }
 
-  /** What comes is handled in the context in which the request was made. */
+  /** Frames are handled in the async context of the request. */
   override within(action: () => void): void {
     this.inOwnContext(action);
   }

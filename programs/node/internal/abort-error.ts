@@ -3,7 +3,7 @@ class AbortError extends Error {
   override readonly name = 'AbortError';
 }
 
-/** The error of an operation that a signal has ended. */
+/** The error of an operation aborted by a signal. */
 export function abortError({ reason }: { readonly reason?: unknown } = {}): Error {
   return new AbortError('The operation was aborted', reason === undefined ? {} : { cause: reason });
 }

@@ -6,7 +6,7 @@ const CUT_AT = 25;
 const shortened = (text: string): string =>
   text.length > MAX_CHARACTERS ? `${text.slice(0, CUT_AT)}...` : text;
 
-/** What was given, as errors of Node describe it: `type number (5)`. */
+/** Describes a value as Node's errors do: `type number (5)`. */
 export function received(value: unknown): string {
   if (value === null || value === undefined) return String(value);
   if (typeof value === 'function') return `function ${value.name}`;
@@ -21,7 +21,7 @@ export function received(value: unknown): string {
   return `type ${typeof value} (${inspect(value, { colors: false })})`;
 }
 
-/** Gives an error a code, which its stack names, too. */
+/** Adds a code to an error, and to its stack. */
 export function coded<E extends Error>(error: E, code: string): E {
   const { name } = error;
   Object.defineProperty(error, 'name', { value: `${name} [${code}]`, configurable: true });
@@ -36,7 +36,7 @@ export function coded<E extends Error>(error: E, code: string): E {
   return Object.assign(error, { code });
 }
 
-/** `ERR_INVALID_ARG_TYPE`. `name`: of an argument, or of a property if it has a dot. */
+/** `ERR_INVALID_ARG_TYPE`. A `name` with a dot is a property, otherwise an argument. */
 export function invalidType(name: string, expected: string, value: unknown): TypeError {
   const kind = name.includes('.') ? 'property' : 'argument';
   const message = `The "${name}" ${kind} must be ${expected}. Received ${received(value)}`;
@@ -67,51 +67,51 @@ export function unknownSignal(signal: unknown): TypeError {
   return coded(new TypeError(`Unknown signal: ${String(signal)}`), 'ERR_UNKNOWN_SIGNAL');
 }
 
-/** @throws if the value is no function */
+/** @throws if the value is not a function */
 export function expectFunction(name: string, value: unknown): asserts value is (...given: unknown[]) => void {
   if (typeof value !== 'function') throw invalidType(name, 'of type function', value);
 }
 
-/** @throws if the value is neither true nor false */
+/** @throws if the value is not a boolean */
 export function expectBoolean(name: string, value: unknown): asserts value is boolean {
   if (typeof value !== 'boolean') throw invalidType(name, 'of type boolean', value);
 }
 
-/** @throws if the value is no text */
+/** @throws if the value is not a string */
 export function expectString(name: string, value: unknown): asserts value is string {
   if (typeof value !== 'string') throw invalidType(name, 'of type string', value);
 }
 
-/** @throws if the value is no number */
+/** @throws if the value is not a number */
 export function expectNumber(name: string, value: unknown): asserts value is number {
   if (typeof value !== 'number') throw invalidType(name, 'of type number', value);
 }
 
-/** @throws if the value holds no bytes */
+/** @throws if the value is not a Buffer, TypedArray or DataView */
 export function expectBuffer(name: string, value: unknown): asserts value is Uint8Array {
   if (!ArrayBuffer.isView(value))
     throw invalidType(name, 'an instance of Buffer, TypedArray, or DataView', value);
 }
 
-/** @throws if the value is no object, or a list */
+/** @throws if the value is not an object, or is an array */
 export function expectObject(name: string, value: unknown): asserts value is object {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw invalidType(name, 'of type object', value);
 }
 
-/** @throws if something is given that is no object */
+/** @throws if the value is neither undefined nor an object */
 export function expectObjectIfGiven(name: string, value: unknown, expected = 'of type object'): void {
   if (value !== undefined && (value === null || typeof value !== 'object'))
     throw invalidType(name, expected, value);
 }
 
-/** @throws if what a server is made with is neither options nor the function that it calls */
+/** @throws if a server's first argument is neither an options object nor a listener */
 export function expectServerOptions(first: unknown = {}): void {
   if ((typeof first !== 'object' && typeof first !== 'function') || Array.isArray(first))
     throw invalidType('options', 'of type object', first);
 }
 
-/** @throws if the value is no whole number in this range */
+/** @throws if the value is not an integer in this range */
 export function expectInteger(
   name: string,
   value: unknown,
@@ -123,10 +123,10 @@ export function expectInteger(
   if (value < least || value > most) throw outOfRange(name, `>= ${least} && <= ${most}`, value);
 }
 
-/** The longest delay that Node's timers know, in milliseconds. */
+/** The max delay of Node's timers, in milliseconds. */
 const MAX_DELAY = 2 ** 31 - 1;
 
-/** The milliseconds that something may be idle, as far as Node can count them. @throws if they are no such number */
+/** Validates an idle timeout in milliseconds, and caps it at the max delay. @throws if it is invalid */
 export function expectDelay(given: unknown): number {
   if (typeof given !== 'number') throw invalidType('msecs', 'of type number', given);
   if (given < 0 || !Number.isFinite(given)) throw outOfRange('msecs', 'a non-negative finite number', given);

@@ -1,14 +1,14 @@
 import { expectFunction } from './argument-errors.ts';
 import { afterTurn } from '../timers/timers.ts';
 
-/** Errors of those who do the work, and not of those who look at what is given. */
+/** Whether an error comes from the operation, rather than from argument validation. */
 const isOfWork = (error: unknown): boolean =>
   !(error instanceof TypeError && !('code' in error)) &&
   /^(?!ERR_)|^ERR_(?:OSSL|SSL|CRYPTO_OPERATION_FAILED|BUFFER_TOO_LARGE)/.test(
     String((error as NodeJS.ErrnoException).code),
   );
 
-/** What Node calls the work of its functions, where it is not named like them. */
+/** Node's async resource type for each function. */
 const TYPES: Readonly<Record<string, string>> = {
   checkPrime: 'CHECKPRIMEREQUEST',
   generateKey: 'KEYGENREQUEST',
@@ -27,9 +27,9 @@ const typeOf = (real: unknown): string => TYPES[(real as { readonly name: string
 type Call = (...given: unknown[]) => unknown;
 
 /**
- * A function with a callback, from the synchronous one. Node has such work done in other threads, whose order no seed decides.
- * This does it at once, and calls back in the next turn of the event loop. `real`: Node's own, which throws if it is given no function.
- * `resultsOf`: what the callback is given, after `noError`.
+ * The callback form of a synchronous function. Node runs such work in the thread pool, in a nondeterministic order;
+ * this runs it at once and calls back in the next event loop iteration. `real` is Node's version, used to throw when
+ * the callback is missing. `resultsOf` returns the callback's arguments after `noError`.
  */
 export function callbackify<R>(
   work: (...values: never[]) => R,

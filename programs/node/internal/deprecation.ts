@@ -2,18 +2,18 @@ import { program, running } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { invalidType } from './argument-errors.ts';
 
-/** What Node says of `fs.truncate` with a descriptor. */
+/** Node's warning for `fs.truncate` with a descriptor. */
 export const TRUNCATE =
   'Using fs.truncate with a file descriptor is deprecated. Please use fs.ftruncate with a file descriptor instead.';
 
-/** What Node says of `fs.rmdir` of a folder with all that is in it. */
+/** Node's warning for a recursive `fs.rmdir`. */
 export const RMDIR =
   'In future versions of Node.js, fs.rmdir(path, { recursive: true }) will be removed. Use fs.rm(path, { recursive: true }) instead';
 
-/** What each start of a program has been warned of: a code, or a function that has none. */
+/** The warnings emitted in each start of a program: by code, or by function if there is no code. */
 const warned = new WeakMap<RunningProgram, Set<unknown>>();
 
-/** Warns a program that what it uses will be gone. */
+/** Emits a deprecation warning in the program. */
 export function warnOfDeprecated(message: string, code: string | undefined, what: unknown = code): void {
   const own = program();
   const before = warned.get(own) ?? new Set();
@@ -21,7 +21,7 @@ export function warnOfDeprecated(message: string, code: string | undefined, what
   own.process.emitWarning(message, 'DeprecationWarning', code);
 }
 
-/** The same, unless the program has been warned of it, or wants no such warnings. Outside programs it does nothing. */
+/** Emits a deprecation warning once per program, unless `noDeprecation` is set. Does nothing outside programs. */
 export function warnOnce(message: string, code: string | undefined, what: unknown = code): void {
   const own = running();
   if (own === null || warned.get(own)?.has(code ?? what) === true) return;

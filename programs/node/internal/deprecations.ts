@@ -1,7 +1,7 @@
 import { warnOnce } from './deprecation.ts';
 import { NODE_VERSION } from '../process/version.ts';
 
-/** The place of a function or a property in its module, the code of its deprecation, and what Node says. */
+/** The path of a function or property in its module, its deprecation code, and Node's message. */
 type Deprecation = readonly [
   place: string,
   code: string,
@@ -21,9 +21,9 @@ const ofPrototype = (type: string, code: string, names: readonly string[], base 
 const HEADERS = ['_headers', '_headerNames'];
 
 /**
- * What is deprecated in Node's modules. Node says so once in a process, which would be to one program alone.
+ * The deprecations in Node's modules. Node warns once per process, which would reach only one program.
  *
- * Functions of which only some calls are deprecated warn themselves.
+ * Functions of which only some calls are deprecated emit their own warnings.
  */
 const DEPRECATIONS: Readonly<Record<string, readonly Deprecation[]>> = {
   assert: [
@@ -61,7 +61,7 @@ const DEPRECATIONS: Readonly<Record<string, readonly Deprecation[]>> = {
   ],
 };
 
-/** What is deprecated since Node 22. */
+/** Deprecations added in Node 22. */
 const SINCE_22: Readonly<Record<string, readonly Deprecation[]>> = {
   crypto: [
     ['Hash', 'DEP0179', 'crypto.Hash constructor is deprecated.'],
@@ -94,10 +94,10 @@ const OLD_MODULES: Readonly<Record<string, readonly [code: string, text: string]
 
 type Callable = (...given: unknown[]) => unknown;
 
-/** Functions that warn already: classes are the same ones for all programs. */
+/** Functions that are already wrapped: classes are shared by all programs. */
 const warning = new WeakSet<object>();
 
-/** Has what is deprecated in a module that a program loads warn each program once. */
+/** Wraps a module's deprecated members, so that each warns once per program. */
 export function withDeprecations<M>(name: string, module: M): M {
   const [moduleCode, moduleText = ''] = OLD_MODULES[name] ?? [];
   if (moduleCode !== undefined) warnOnce(moduleText, moduleCode);
@@ -119,7 +119,7 @@ export function withDeprecations<M>(name: string, module: M): M {
 
 type Warn = (given: readonly unknown[]) => void;
 
-/** Node's own prototypes may not let their properties change: those that inherit from them get one of their own. */
+/** Makes a property warn on use. If it is non-configurable on a Node prototype, `owner` gets its own copy. */
 function haveWarn(owner: object, key: string, warn: Warn): void {
   let holder: object | null = owner;
   while (holder !== null && !Object.hasOwn(holder, key))

@@ -1,12 +1,12 @@
-/** Unwrapped: these are no changes of a program, for `isolation/` to undo. */
+/** The unpatched function: these changes are not a program's, so `isolation/` must not undo them. */
 const { defineProperty } = Reflect;
 
-/** What has them already: most functions are the same ones for all programs. */
+/** Functions that are already processed: most are shared by all programs. */
 const detailed = new WeakSet<object>();
 
 /**
- * Gives the functions and classes of a simulated module the name and the number of parameters that Node's own have, and lists methods
- * where Node does: libraries that wrap functions look at them. What is Node's own stays as it is.
+ * Copies `name`, `length` and enumerability from Node's functions, classes and methods to those of a simulated
+ * module, because libraries that wrap functions read them. Node's own objects are not changed.
  */
 export function withDetailsOf<M>(own: unknown, simulated: M): M {
   if (!isObject(own) || !isObject(simulated) || (own as unknown) === simulated) return simulated;
@@ -25,8 +25,9 @@ export function withDetailsOf<M>(own: unknown, simulated: M): M {
 }
 
 /**
- * A property of this value in the form that it has in Node, where it may be read by a getter, or not be listed. `isReplaceable`: whether
- * that getter stays. Others with a setter go when they are first read.
+ * A descriptor for `value` shaped like Node's property, which may be an accessor or non-enumerable. With
+ * `isReplaceable`, a getter with a setter stays an accessor; otherwise it becomes a data property, as Node's lazy
+ * ones do when first read.
  */
 export function likeOwn(
   own: object,
@@ -51,7 +52,7 @@ function isObject(value: unknown): value is object {
   return (typeof value === 'object' && value !== null) || typeof value === 'function';
 }
 
-/** Without a call of a getter. */
+/** An own property's value, without invoking a getter. */
 function valueOf(owner: object, key: PropertyKey): unknown {
   return Reflect.getOwnPropertyDescriptor(owner, key)?.value;
 }
@@ -59,7 +60,7 @@ function valueOf(owner: object, key: PropertyKey): unknown {
 function describe(made: object, real: object): void {
   for (const key of ['name', 'length']) {
     const value = valueOf(real, key);
-    // Stacks name functions by it: those of Node without a name have one there from where they stand.
+    // Keeps the name where Node's function is anonymous: stack traces use it, and Node's show an inferred one.
     if (value !== '') defineProperty(made, key, { value, configurable: true });
   }
 }

@@ -3,7 +3,7 @@ import { lookup } from '../dns/dns.ts';
 import { refusingAll, unsupported } from '../unsupported/unsupported.ts';
 import { UdpHandle } from './udp-handle.ts';
 
-/** What Node's own class keeps of a socket, under symbols. */
+/** The internal state of Node's socket, stored under a symbol. */
 interface State {
   handle: object | null;
 }
@@ -12,7 +12,7 @@ type Given = object & { readonly lookup?: unknown };
 
 type RealSocket = new (options: Given, listener?: unknown) => real.Socket;
 
-/** A property of Node's own code, by what the symbol says. */
+/** Finds one of Node's private symbols by its description. */
 function inside(owner: object, description: string): symbol | undefined {
   return Object.getOwnPropertySymbols(owner).find((each) => each.description === description);
 }
@@ -23,7 +23,7 @@ export class Socket extends (Reflect.get(real, 'Socket') as RealSocket) {
     const options = (typeof given === 'object' && given !== null ? given : { type: given }) as Given;
     super(options.lookup === undefined ? { ...options, lookup } : options, listener);
     const state = Reflect.get(this, inside(this, 'state symbol') ?? '') as State;
-    // One of the process, which would be another one in the next run.
+    // The real async id would differ between runs.
     Reflect.set(this, inside(this, 'async_id_symbol') ?? '', 1);
     const { handle } = state;
     if (handle === null) return;
@@ -45,13 +45,13 @@ export class Socket extends (Reflect.get(real, 'Socket') as RealSocket) {
 
 const ofReal = Object.entries(Object.getOwnPropertyDescriptors(real.Socket.prototype));
 
-// Programs look for methods here, and replace them for themselves alone.
+// Programs look up methods on this prototype, and may patch them.
 Object.defineProperties(Socket.prototype, {
   ...Object.fromEntries(ofReal.map(([name, form]) => [name, { ...form, configurable: true }])),
   ...Object.getOwnPropertyDescriptors(Socket.prototype),
 });
 
-/** What Node's own code has noted in the handle of a socket. */
+/** The properties that Node has set on a socket's handle. */
 function ownOf(handle: object): object {
   const noted = [...Object.getOwnPropertySymbols(handle), 'lookup'];
   return Object.fromEntries(noted.map((name) => [name, Reflect.get(handle, name) as unknown]));

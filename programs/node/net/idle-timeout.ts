@@ -3,17 +3,17 @@ import type { Micros } from '../../../sim/index.ts';
 import { expectDelay, expectFunction } from '../internal/argument-errors.ts';
 import { Timeout } from '../timers/timers.ts';
 
-/** It is set anew with all data, and is none of the program's own timers. */
+/** A timeout without random lateness: it restarts on all activity, and is not one of the program's own timers. */
 class OwnTimeout extends Timeout {
   protected override wait(): Micros {
     return this._idleTimeout * 1000;
   }
 }
 
-/** It may have a method that decides whether it is idle. */
+/** An owner with `_onTimeout` decides itself whether to emit `timeout`. */
 type Owner = EventEmitter & { _onTimeout?(): void };
 
-/** Has a connection, or what goes over it, emit `timeout` when nothing has happened for so long. */
+/** Makes a socket, session or stream emit `timeout` after a period of inactivity. */
 export class IdleTimeout {
   private readonly owner: Owner;
   private timer: Timeout | null = null;
@@ -22,7 +22,7 @@ export class IdleTimeout {
     this.owner = owner;
   }
 
-  /** Begins anew, with what `setTimeout` is given. Returns the milliseconds; 0: for ever. */
+  /** Restarts the timeout with the arguments of `setTimeout`. Returns the milliseconds; 0 disables it. */
   set(given: unknown, listener?: unknown): number {
     const ms = expectDelay(given);
     if (listener !== undefined) {
@@ -40,7 +40,7 @@ export class IdleTimeout {
     else this.owner._onTimeout();
   }
 
-  /** Something has happened. */
+  /** Restarts the timer on activity. */
   touch(): void {
     this.timer?.refresh();
   }

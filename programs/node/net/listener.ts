@@ -14,19 +14,19 @@ import { normalised } from './socket-options.ts';
 import { expectHost, expectPort, isOwnAddress } from './socket-target.ts';
 import { claimPath, pathIn, portAt, releasePath } from './unix-socket.ts';
 
-/** What the system calls a socket, for those who look whether it is open. */
+/** A dummy file descriptor, for packages that check whether the server is open. */
 const DESCRIPTOR = 19;
 
 interface ListenOptions {
   readonly port?: unknown;
   readonly host?: string;
-  /** Of something that is open already. */
+  /** An already open descriptor. */
   readonly fd?: number;
   readonly backlog?: number;
   readonly signal?: AbortSignal;
   readonly readableAll?: boolean;
   readonly writableAll?: boolean;
-  /** Of a server whose port is taken over. */
+  /** The handle of a server whose port is taken over. */
   readonly _handle?: unknown;
 }
 
@@ -35,7 +35,7 @@ function noSocket(): Error {
   return Object.assign(new Error('listen EINVAL: invalid argument'), details);
 }
 
-/** Why a server cannot listen at a host; null if it is its own machine. */
+/** The error for listening on a host; null if the host is the program's own machine. */
 function unownedHost(host: string, port: number): Error | null {
   if (isOwnAddress(host)) return null;
   const isKnown = isIP(host) !== 0 || nodeOf(program().kernel, host) !== null;
@@ -48,13 +48,13 @@ function unownedHost(host: string, port: number): Error | null {
   return Object.assign(new Error(text), details);
 }
 
-/** What can be told to `listen`, in the forms that Node takes. */
+/** The port in the arguments of `listen`. */
 function portOf([first]: readonly unknown[]): number {
   if (typeof first === 'object' && first !== null && 'port' in first) return Number(first.port);
   return typeof first === 'number' || typeof first === 'string' ? Number(first) : 0;
 }
 
-/** @throws if it does not say where to listen */
+/** @throws if the arguments of `listen` do not specify a valid address */
 function expectPlace([first, second]: readonly unknown[]): void {
   if (first === undefined || first === null || typeof first === 'function' || pathIn(first) !== null) return;
   if (first instanceof ServerHandle) return;
@@ -77,19 +77,19 @@ function expectPlace([first, second]: readonly unknown[]): void {
 
 type Accept = (connection: Connection, inContext: (action: () => void) => void) => void;
 
-/** What a server does for a connection has the context in which it has begun to listen. */
+/** Handles each connection in the async context of the `listen` call. */
 function inServersContext(accept: Accept, hasPath: boolean): (connection: Connection) => void {
   const inServers = inContextOf(hasPath ? 'PIPESERVERWRAP' : 'TCPSERVERWRAP');
   return (connection, inOwn = inContextOf(hasPath ? 'PIPEWRAP' : 'TCPWRAP')) =>
     inServers(() => accept(connection, inOwn));
 }
 
-/** What Node notes in a server, where its own methods look. */
+/** The internal fields of a server, which Node's own methods read. */
 interface Noted extends EventEmitter {
   _handle: ServerHandle | null;
   _connections: number;
   readonly _unref: boolean;
-  /** Node counts it up when the server is closed. */
+  /** Node increments it when the server is closed. */
   _listeningId: number;
   readonly noDelay: boolean;
   readonly keepAlive: boolean;
@@ -106,14 +106,14 @@ interface Noted extends EventEmitter {
   address: Server['address'];
 }
 
-/** What is below a server in Node: its own methods ask it. */
+/** Replaces a server's native handle, which Node's own methods call. */
 class ServerHandle {
   readonly port: number | string;
   readonly host: string;
   readonly #closed: () => void;
   #isReferenced = true;
   readonly fd = DESCRIPTOR;
-  /** Absent where it has a path. */
+  /** Absent for a Unix domain socket. */
   getsockname?: (address: object) => number;
 
   constructor(port: number | string, host: string, closed: () => void) {
@@ -148,14 +148,14 @@ class ServerHandle {
     if (done !== undefined) process.nextTick(done);
   }
 
-  /** Whether it keeps the program running. */
+  /** Sets whether the server keeps the program alive. */
   #refer(isReferenced: boolean): void {
     this.#isReferenced = isReferenced;
     program().kernel.ports.awaitPort(this.port, isReferenced);
   }
 }
 
-/** The part of a server that listens on a port: in the place of that of `net.Server`, whose other methods are Node's own. */
+/** Implements `listen` for a `net.Server`, whose other methods are Node's own. */
 export class Listener {
   private readonly server: Noted;
   /** 0: the default. */
@@ -193,7 +193,7 @@ export class Listener {
     } else if (path !== null) this.begin(portAt(path), path, claimPath(path, options));
     else if (options.fd !== undefined) this.begin(0, '', noSocket());
     else if (host === undefined || host === '') this.begin(portOf(given), '0.0.0.0');
-    // Node looks its address up first.
+    // Node resolves the host first.
     else
       process.nextTick(() => {
         if (Object.is(attempt, server._listeningId))
@@ -223,7 +223,7 @@ export class Listener {
     worker?.servers.add(server);
     if (worker !== undefined) server.once('listening', () => worker.listening(server.address()));
     process.nextTick(() => {
-      // It may be closed by now.
+      // The server may have been closed meanwhile.
       if (server._handle !== null) server.emit('listening');
     });
   }
@@ -272,7 +272,7 @@ export class Listener {
     publishTo('net.server.socket', { socket });
   }
 
-  /** It takes no more connections. Those that there are go on. */
+  /** Stops accepting connections. Existing ones stay open. */
   private closed(port: number | string): void {
     const { server } = this;
     program().kernel.ports.stopListening(port);

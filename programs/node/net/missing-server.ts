@@ -1,4 +1,4 @@
-/** What usually listens on a port. */
+/** Servers by their well-known ports. */
 const SERVERS: Readonly<Record<number, string>> = {
   25: 'SMTP',
   465: 'SMTP',
@@ -18,7 +18,7 @@ const SERVERS: Readonly<Record<number, string>> = {
   27_017: 'MongoDB',
 };
 
-/** The real ones can be nodes. */
+/** Servers that can run as real nodes. */
 const REAL: Readonly<Record<number, string>> = {
   3306: "mariadb({ database: '…' })",
   5432: 'postgres()',
@@ -28,7 +28,7 @@ const REAL: Readonly<Record<number, string>> = {
   27_017: 'mongodb()',
 };
 
-/** What to do about a host that there is not. `port`: absent for a mere query. */
+/** The hint for an unknown host. `port` is absent for a plain DNS query. */
 export function missingHost(host: string, port?: number): string {
   if (host.includes('.') && (port === 443 || port === 80))
     return `no node has this name: add a stand-in for that service, nodes: { api: httpService({ host: '${host}', … }) }`;
@@ -36,7 +36,7 @@ export function missingHost(host: string, port?: number): string {
   return `no node has this name: ${added(port, key, host)}`;
 }
 
-/** The same for a port on which nothing listens; empty for those of the program's own. */
+/** The hint for a port without a listener; empty unless the port is a well-known one. */
 export function missingServer(port: number): string {
   return port in SERVERS
     ? `: ${added(port, 'db', SERVERS[port] === 'SMTP' ? 'mail' : 'db')}, and connect to it by name`

@@ -14,12 +14,12 @@ export class Server extends real.Server {
   readonly #listener: Listener;
 
   constructor(...given: unknown[]) {
-    // What is wrong with the options, Node says.
+    // Node validates the options.
     super(...(given as []));
     this.#listener = new Listener(this);
   }
 
-  /** Servers of http are some, too: those extend Node's own. */
+  /** HTTP servers extend Node's own class, and must match too. */
   static override [Symbol.hasInstance](value: unknown): boolean {
     const isOne = Function.prototype[Symbol.hasInstance].call(this, value);
     return isOne || (this.prototype === Server.prototype && value instanceof real.Server);
@@ -66,13 +66,13 @@ export function netModule(): object {
 }
 
 const net = {
-  /** It has had no effect for long. */
+  /** A no-op in Node. */
   _setSimultaneousAccepts: deprecate(
     (): void => undefined,
     'net._setSimultaneousAccepts() is deprecated and will be removed.',
     'DEP0121',
   ),
-  /** Packages that stand in for sockets read arguments with it. */
+  /** Packages that mock sockets parse arguments with it. */
   _normalizeArgs: Reflect.get(real, '_normalizeArgs') as unknown,
   Socket: SimulatedSocket,
   Stream: SimulatedSocket,

@@ -1,6 +1,6 @@
 import type { Socket } from './socket.ts';
 
-/** Takes what comes in the place of the stream: the option `onread` of a socket. */
+/** A socket's `onread` option, which receives data instead of the stream. */
 export interface OnRead {
   readonly buffer: Uint8Array | (() => Uint8Array);
   readonly callback: (size: number, buffer: Uint8Array) => unknown;
@@ -8,14 +8,14 @@ export interface OnRead {
 
 const NOTHING = Buffer.alloc(0);
 
-/** Puts what comes on a socket into a buffer of the program, as often as it takes. */
+/** Delivers a socket's data through the program's `onread` buffer, in as many chunks as needed. */
 export class OnReadBuffer {
   private readonly socket: Socket;
   private readonly given: OnRead;
   private next: Uint8Array;
   private rest: Buffer = NOTHING;
   private isPaused = false;
-  /** Called once all has been handed over. */
+  /** Called once all data is delivered. */
   private whenEmpty: (() => void) | null = null;
 
   constructor(socket: Socket, given: OnRead) {
@@ -24,7 +24,7 @@ export class OnReadBuffer {
     this.next = this.nextBuffer();
   }
 
-  /** Returns whether more is welcome. */
+  /** Delivers data. Returns false for backpressure. */
   take(data: Buffer): boolean {
     this.rest = this.rest.length === 0 ? data : Buffer.concat([this.rest, data]);
     while (this.rest.length > 0 && !this.isPaused) {
@@ -52,7 +52,7 @@ export class OnReadBuffer {
     });
   }
 
-  /** Calls back now, or when the program has taken what is left, and wants more. */
+  /** Calls back now, or once the program has consumed the remaining data and is not paused. */
   end(action: () => void): void {
     if (this.rest.length === 0 && !this.isPaused) action();
     else this.whenEmpty = action;

@@ -8,17 +8,17 @@ import { familySettings, findTarget } from './socket-target.ts';
 import type { Target } from './socket-target.ts';
 import { portAt, unreachedPath } from './unix-socket.ts';
 
-/** Node waits at least so long for each address. */
+/** Node's min timeout per address. */
 const MIN_MS = 10;
 
-/** Connects a socket: tries the addresses of a name one after the other, until one of them answers. */
+/** Connects a socket: tries a host's addresses in turn until one accepts. */
 export class Attempts {
   private readonly socket: Socket;
   private readonly target: Target;
   private addresses: readonly string[] = [];
   private readonly tried: string[] = [];
   private readonly errors: Error[] = [];
-  /** What events say of the attempt that goes on: address, port and family. */
+  /** Event arguments of the current attempt: address, port and family. */
   private current: readonly unknown[] = [];
   private timer: Timer | null = null;
   private isOver = false;
@@ -28,7 +28,7 @@ export class Attempts {
     this.target = target;
   }
 
-  /** `path`: of a Unix domain socket. */
+  /** Starts connecting. `path` is that of a Unix domain socket, or null. */
   begin(path: string | null): void {
     const { socket, target } = this;
     if (path !== null) {
@@ -48,13 +48,13 @@ export class Attempts {
     });
   }
 
-  /** The attempt that goes on has failed. */
+  /** Handles the failure of the current attempt. */
   failed(error: Error): void {
     this.socket.emit('connectionAttemptFailed', ...this.current, error);
     this.tryNext(error);
   }
 
-  /** The socket is connected, or closed. */
+  /** Stops trying: the socket is connected or closed. */
   stop(): void {
     this.isOver = true;
     if (this.timer !== null) this.timer.callback = null;
@@ -71,7 +71,7 @@ export class Attempts {
       return;
     }
     socket.open(peer, port, target, address);
-    // The last one may take as long as the system waits.
+    // The last attempt has only the system's connect timeout.
     if (tried.length < addresses.length)
       this.timer = kernel.after(this.patienceMs * 1000, () => {
         socket.emit('connectionAttemptTimeout', ...this.current);

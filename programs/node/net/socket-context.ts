@@ -2,7 +2,7 @@ import type { User } from '../../os/tcp/connection.ts';
 import { program } from '../../runtime/current.ts';
 import { inContextOf } from '../timers/timers.ts';
 
-/** Has a socket hear of its connection with the values that `AsyncLocalStorage` has now, or in the context that is `given`, as Node does. */
+/** Runs a socket's connection callbacks in the current async context, or in the `given` one, as Node does. */
 export function inSocketContext(user: User, type: string, given?: (action: () => void) => void): User {
   if (!program().keepsContext) return user;
   const tell = given ?? inContextOf(type);

@@ -4,18 +4,18 @@ import type { End, Ends } from './socket-ends.ts';
 import type { Handle } from './socket-handle.ts';
 import type { SocketOptions } from './socket-options.ts';
 
-/** What a socket tells of itself, and what is set for it. None of this moves any data. */
+/** The addresses and options of a socket, without its data transfer. */
 export class SocketDetails extends Duplex {
   connecting = false;
   _handle: Handle | null = null;
-  // Node notes these, where packages look.
+  // Internal fields of Node that packages read.
   _host: string | null = null;
   _hadError = false;
   _parent: object | null = null;
   _server: object | null = null;
   server: object | null | undefined = null;
   #ends: Ends | null = null;
-  /** That of the other end, if the program has asked for it by then. */
+  /** The peer's address, cached once the program has read it. */
   #knownPeer: End | undefined;
   #hasNoDelay: boolean;
   #keepsAlive: boolean;
@@ -99,7 +99,7 @@ export class SocketDetails extends Duplex {
     return this;
   }
 
-  /** There is a connection: its handle is told what has been set. */
+  /** Applies the stored options to the handle of a new connection. */
   protected tune(): void {
     if (this.#hasNoDelay) this._handle?.setNoDelay(true);
     if (this.#keepsAlive) this._handle?.setKeepAlive(true, this.#keepAliveSeconds);

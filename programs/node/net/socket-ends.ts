@@ -2,7 +2,7 @@ import type { Kernel } from '../../runtime/kernel.ts';
 import { addressOf } from '../../os/tcp/addresses.ts';
 import type { Connection } from '../../os/tcp/connection.ts';
 
-/** An address, as sockets tell it. A Unix domain socket has none. */
+/** A socket address; empty for a Unix domain socket. */
 export interface End {
   readonly address?: string;
   readonly family?: string;
@@ -15,7 +15,7 @@ export interface Ends {
   readonly peer: End;
 }
 
-/** Where a socket is that has no connection. */
+/** The address of an unconnected socket. */
 export const NOWHERE: End = {};
 
 /** An address with its port. */
@@ -26,8 +26,8 @@ export const endAt = (address: string, port: number): End => ({
 });
 
 /**
- * The addresses of a connection, as its end on this machine sees them. `server`: the address that the client has asked for, or at which
- * the server listens. Machines reach each other by IPv4, whose addresses a socket of IPv6 shows in its own form.
+ * The addresses of a connection, seen from this machine. `server` is the address that the client connected to, or
+ * that the server listens on. Machines communicate over IPv4; an IPv6 socket shows IPv4-mapped addresses.
  */
 export function endsOf(kernel: Kernel, { side, peer, port, sender }: Connection, server = '0.0.0.0'): Ends {
   if (typeof port === 'string') return { own: NOWHERE, peer: NOWHERE };

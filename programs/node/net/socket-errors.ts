@@ -1,26 +1,26 @@
 import { coded } from '../internal/argument-errors.ts';
 
-/** A write has failed, with this code of the system. */
+/** The error of a failed write. */
 export const writeFailure = (code: string, errno: number): Error =>
   Object.assign(new Error(`write ${code}`), { errno, code, syscall: 'write' });
 
-/** The other end takes nothing any more. */
+/** The error of a write after the peer has closed. */
 export const brokenPipe = (): Error => writeFailure('EPIPE', -32);
 
-/** There is no connection to write to. */
+/** The error of an operation on a closed socket. */
 export const notOpen = (): Error => coded(new Error('Socket is closed'), 'ERR_SOCKET_CLOSED');
 
-/** It has a connection, or waits for one. */
+/** The error of `connect` on a connected or connecting socket. */
 export function connectedTwice(isConnecting: boolean): Error {
   const [code, errno] = isConnecting ? ['EALREADY', -114] : ['EISCONN', -106];
   return Object.assign(new Error(`connect ${code}`), { errno, code, syscall: 'connect' });
 }
 
-/** Only plain connections of TCP can be reset. */
+/** The error of a reset on anything but a plain TCP socket. */
 export const notResettable = (): Error =>
   coded(new TypeError('This handle type cannot be sent'), 'ERR_INVALID_HANDLE_TYPE');
 
-/** It was closed while it waited for one. */
+/** The error of a write on a socket that closed while connecting. */
 export const closedEarly = (): Error =>
   coded(
     new Error('Socket closed before the connection was established'),

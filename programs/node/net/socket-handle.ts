@@ -1,10 +1,10 @@
 import type { Socket } from './socket.ts';
 import { nodeKeepAlive } from '../../os/tcp/keep-alive.ts';
 
-/** What the system calls a socket, for those who look whether it is open. */
+/** A dummy file descriptor, for packages that check whether the socket is open. */
 const DESCRIPTOR = 20;
 
-/** What is below a socket in Node. Some packages look at it, replace its methods, or close it. */
+/** Replaces a socket's native handle. Some packages read it, patch its methods, or close it. */
 export class Handle {
   readonly fd = DESCRIPTOR;
   readonly #socket: Socket;
@@ -73,7 +73,7 @@ export class Handle {
 
   readStop(): void {}
 
-  /** Nothing is held back in any case. */
+  /** A no-op: Nagle's algorithm is not simulated. */
   setNoDelay(_isWanted: boolean): void {}
 
   setKeepAlive(isWanted: boolean, seconds: number): void {

@@ -5,28 +5,31 @@ import type { OnRead } from './onread-buffer.ts';
 import type { Handle } from './socket-handle.ts';
 import type { Target } from './socket-target.ts';
 
-/** What `net.connect` is given. */
+/** The options of `net.connect`. */
 export interface ConnectOptions extends DuplexOptions, Target {
   readonly timeout?: number | undefined;
   readonly onread?: OnRead | undefined;
 }
 
-/** What a socket is made with. */
+/** The options of the `Socket` constructor. */
 export interface SocketOptions extends DuplexOptions, Pick<ConnectOptions, 'onread'> {
   readonly handle?: Handle | undefined;
   readonly noDelay?: unknown;
   readonly keepAlive?: unknown;
   readonly keepAliveInitialDelay?: unknown;
-  /** There is nothing to do with it, but it may be wrong. */
+  /** Only validated. */
   readonly fd?: unknown;
 }
 
-/** Node's own reading of the arguments of `connect` and `listen`. Packages that wrap those are given the result, and pass it on. */
+/**
+ * Node's parser for the arguments of `connect` and `listen`. Packages that wrap those receive its result, and pass it
+ * on.
+ */
 export const normalised = Reflect.get(net, '_normalizeArgs') as (
   given: readonly unknown[],
 ) => readonly [options: ConnectOptions, listener: (() => void) | null];
 
-/** The arguments of `connect`, which may have been read already. */
+/** The arguments of `connect`, which may already be normalized. */
 export function connectArguments(given: readonly unknown[]): ReturnType<typeof normalised> {
   const [first] = given;
   const isRead = Array.isArray(first) && Object.getOwnPropertySymbols(first).length > 0;
@@ -36,7 +39,7 @@ export function connectArguments(given: readonly unknown[]): ReturnType<typeof n
 /** Sockets carry bytes. */
 const NOT_SUPPORTED = ['objectMode', 'readableObjectMode', 'writableObjectMode'];
 
-/** The options in the forms that Node takes. @throws if something is wrong with them */
+/** Normalizes socket options. @throws if they are invalid */
 export function socketOptions(given: unknown): SocketOptions {
   const options = (typeof given === 'number' ? { fd: given } : Object(given)) as SocketOptions;
   const { fd, keepAliveInitialDelay } = options;

@@ -27,11 +27,11 @@ const OWN_ADDRESS = /^(?:127\.|0\.0\.0\.0$|::1?$|localhost$)/;
 export interface Target {
   readonly host?: string | undefined;
   readonly port?: number | string | undefined;
-  /** Finds the address of a host, in the place of `dns.lookup`. */
+  /** Replaces `dns.lookup`. */
   readonly lookup?: LookupFunction | undefined;
   readonly family?: number | undefined;
   readonly hints?: number | undefined;
-  /** Of a Unix domain socket. */
+  /** The path of a Unix domain socket. */
   readonly path?: string | null | undefined;
   readonly localAddress?: string | undefined;
   readonly localPort?: number | undefined;
@@ -39,7 +39,7 @@ export interface Target {
   readonly autoSelectFamilyAttemptTimeout?: number | null | undefined;
 }
 
-/** @throws if a port cannot be one */
+/** @throws if the port is invalid */
 export function expectPort(name: string, port: unknown): void {
   const isValid =
     (typeof port === 'number' || (typeof port === 'string' && port.trim() !== '')) &&
@@ -51,12 +51,12 @@ export function expectPort(name: string, port: unknown): void {
   throw coded(new RangeError(message), 'ERR_SOCKET_BAD_PORT');
 }
 
-/** @throws if a host is no text */
+/** @throws if the host is not a string */
 export function expectHost(host: unknown): void {
   if (Boolean(host)) expectString('hostname', host);
 }
 
-/** @throws if it does not say where to connect to */
+/** @throws if the connect options are invalid */
 export function expectTarget(target: Target): void {
   const { port, host, localAddress, localPort, autoSelectFamily, autoSelectFamilyAttemptTimeout } = target;
   if (port === undefined)
@@ -76,7 +76,7 @@ export function expectTarget(target: Target): void {
   if (typeof host !== 'string' || isIP(host) === 0) expectLookup(target);
 }
 
-/** What is looked at only if there is an address to be found. */
+/** Validates the options that matter only for a DNS lookup. */
 function expectLookup({ host, lookup, family, hints }: Target): void {
   if (lookup !== undefined && lookup !== null) {
     expectFunction('options.lookup', lookup);
@@ -88,12 +88,12 @@ function expectLookup({ host, lookup, family, hints }: Target): void {
   if (hints && (hints & ~(ADDRCONFIG | ALL | V4MAPPED)) !== 0) throw invalidValue('hints', hints);
 }
 
-/** Told why there is no address, or those to try. */
+/** Callback with the lookup error, or the addresses to try. */
 type Found = (failure: Error | null, addresses: readonly string[]) => void;
 
 /**
- * Finds the addresses that a socket is to connect to, and has the socket emit what was looked up. It is told at the end of the step, or
- * when the program's own `lookup` has answered.
+ * Resolves the addresses that a socket connects to, and emits `lookup`. Calls `found` in the next tick, or when the
+ * program's own `lookup` has responded.
  */
 export function findTarget(socket: EventEmitter, target: Target, found: Found): void {
   const own = program();
@@ -118,19 +118,19 @@ export function findTarget(socket: EventEmitter, target: Target, found: Found): 
   });
 }
 
-/** What a program can set for all its sockets. */
+/** A program's defaults for `autoSelectFamily`. */
 interface FamilySettings {
   readonly selectsFamily: () => boolean;
   readonly attemptTimeout: () => number;
 }
 
-/** What programs have set with `net.setDefaultAutoSelectFamily`, and for the time of an attempt. */
+/** By program: the values of `net.setDefaultAutoSelectFamily` and of its attempt timeout. */
 export const familySettings = new WeakMap<RunningProgram, FamilySettings>();
 
 const selectsFamily = (): boolean =>
   (familySettings.get(program())?.selectsFamily ?? getDefaultAutoSelectFamily)();
 
-/** Has the program find the addresses. */
+/** Resolves the host with the program's own `lookup`. */
 function lookUp(
   socket: EventEmitter,
   target: Target & { readonly host: string; readonly port: number; readonly lookup: LookupFunction },
@@ -160,7 +160,7 @@ function lookUp(
 
 const isAddress = (value: unknown): value is string => typeof value === 'string' && isIP(value) !== 0;
 
-/** Each address once, those of the two families in turns. */
+/** Removes duplicate addresses, and alternates IPv4 and IPv6. */
 function inTurns(addresses: readonly string[]): readonly string[] {
   const all = [...new Set(addresses)];
   const first = all.filter((each) => isIP(each) === isIP(all[0] ?? ''));
@@ -172,7 +172,7 @@ function inTurns(addresses: readonly string[]): readonly string[] {
 export const isOwnAddress = (host: string): boolean =>
   OWN_ADDRESS.test(host) || nodeOf(program().kernel, host) === program().kernel.self;
 
-/** Why a socket cannot have the address that it is to have on its own machine; null if it can. */
+/** The bind error for `localAddress` and `localPort`; null if they are available. */
 function takenAddress(target: Target): Error | null {
   // Some packages give null.
   const [localAddress, localPort] = [target.localAddress ?? undefined, target.localPort ?? undefined];
@@ -189,13 +189,13 @@ function takenAddress(target: Target): Error | null {
   return Object.assign(new Error(`bind ${code} ${localAddress}:${localPort ?? 0}`), details);
 }
 
-/** The program has found an address of no family. */
+/** The error for an invalid family from the program's `lookup`. */
 function invalidFamily(family: unknown, host: string, port: number): Error {
   const error = new RangeError(`Invalid address family: ${String(family)} ${host}:${port}`);
   return Object.assign(error, { code: 'ERR_INVALID_ADDRESS_FAMILY', host, port });
 }
 
-/** The program has found what is no address. */
+/** The error for an invalid address from the program's `lookup`. */
 function invalidAddress(address: unknown): Error {
   const error = new TypeError(`Invalid IP address: ${String(address)}`);
   return coded(error, 'ERR_INVALID_IP_ADDRESS');

@@ -37,39 +37,39 @@ type Done = (error?: Error | null) => void;
 /** `net.Socket`, on the simulated network. */
 export class Socket extends SocketDetails implements User {
   bytesRead = 0;
-  /** The event in which data has come last. */
+  /** The event in which data last arrived. */
   #readIn = 0;
-  /** What has been handed to the connection; and what waits for it. */
+  /** Bytes passed to the connection, and (`#waitingBytes`) bytes written while connecting. */
   #sentBytes = 0;
   #waitingBytes = 0;
   declare timeout?: number;
   readonly #whenClosed: (() => void)[] = [];
-  /** In the place of the stream, if the program has said so. */
+  /** Receives data instead of the stream, with the `onread` option. */
   readonly #ownBuffer: OnReadBuffer | null;
-  /** Paused before anything was read, or full: nobody hears of what comes. */
+  /** Reading has stopped: the socket was paused before its first read, or its buffer is full. */
   #isHeld = false;
-  /** Whether the stream has ever asked for data. */
+  /** Whether the stream has ever called `_read`. */
   #isAsked = false;
   readonly #program: RunningProgram;
   #connection: Transport | null = null;
-  /** Written while the other end has no room. */
+  /** The callback of a write that is blocked by backpressure. */
   #waiting: Done | null = null;
   readonly #idle = new IdleTimeout(this);
   #referenced = true;
   #hasSeenEnd = false;
-  /** The other end has said all, and wants to hear nothing either. */
+  /** The peer has reset the connection after its FIN: writes fail with `EPIPE`. */
   #isBroken = false;
   #hasRead: (() => void) | null = null;
-  /** Who reads in the place of the stream. */
+  /** Receives data instead of the stream; see `divertTo`. */
   #reader: Reader | null = null;
   #attempts: Attempts | null = null;
   #hasPath = false;
-  /** So many bytes of what waits for room had not arrived when that was last looked at. */
+  /** The size of the write queue at the last check, to detect progress. */
   #lastQueued = 0;
 
   constructor(given?: SocketOptions | number | null) {
     const { signal, onread, ...others } = socketOptions(given);
-    // Texts are taken as they are, as Node's sockets do.
+    // Strings are not converted to buffers, as in Node's sockets.
     super({ allowHalfOpen: false, ...others, autoDestroy: true, decodeStrings: false, emitClose: false });
     this.#program = program();
     this.#program.sockets.add(this);
@@ -79,7 +79,7 @@ export class Socket extends SocketDetails implements User {
   }
 
   static {
-    // Undefined for what is no socket, such as the prototype.
+    // Undefined on non-sockets, such as the prototype.
     Object.defineProperty(this.prototype, 'bytesWritten', {
       get(this: Socket): number | undefined {
         return #sentBytes in this ? this.allWritten() : undefined;
@@ -88,12 +88,12 @@ export class Socket extends SocketDetails implements User {
   }
   declare readonly bytesWritten: number;
 
-  /** Called before the event 'close', as soon as it is known. */
+  /** Callbacks that run on destroy, before the `close` event. */
   get whenClosed(): (() => void)[] {
     return this.#whenClosed;
   }
 
-  /** Called when data has come, and has been handed over. */
+  /** Called after received data has been delivered. */
   set hasRead(action: () => void) {
     this.#hasRead = action;
   }
@@ -102,7 +102,7 @@ export class Socket extends SocketDetails implements User {
     return this.#sentBytes;
   }
 
-  /** So many bytes wait for room at the other end. */
+  /** Bytes blocked by backpressure. */
   get queued(): number {
     return this.#waiting === null ? 0 : (this.#connection?.queued ?? 0);
   }
@@ -111,12 +111,12 @@ export class Socket extends SocketDetails implements User {
     return !this.#isHeld;
   }
 
-  /** Whether the program wants to go on for it. */
+  /** False after `unref`. */
   get isReferenced(): boolean {
     return this.#referenced;
   }
 
-  /** From now on, what comes goes to this reader, and the stream hears of nothing: it is encrypted. Returns what has come before. */
+  /** Sends all further incoming data to `reader` instead of the stream, for TLS. Returns the data buffered so far. */
   divertTo(reader: Reader): Buffer {
     const parts: Buffer[] = [];
     while (this.readableLength > 0) parts.push(Buffer.from(this.read() as Buffer | string));
@@ -126,7 +126,7 @@ export class Socket extends SocketDetails implements User {
     return Buffer.concat(parts);
   }
 
-  /** What data goes over. */
+  /** The underlying transport. */
   protected set connection(connection: Transport) {
     this.#connection = connection;
   }
@@ -141,7 +141,10 @@ export class Socket extends SocketDetails implements User {
     return bytes;
   }
 
-  /** Whatever the program writes after both ends have said all is an error, which has words of its own. */
+  /**
+   * Handles the peer's FIN: without `allowHalfOpen`, a write after the local end fails with Node's specific `EPIPE`
+   * error.
+   */
   private endedByOther(): void {
     if (this.allowHalfOpen) return;
     const write = this.write.bind(this) as (...given: unknown[]) => boolean;
@@ -226,7 +229,7 @@ export class Socket extends SocketDetails implements User {
     });
   }
 
-  /** Gives up the attempt that goes on, if any, and begins one. */
+  /** Starts a connection attempt, abandoning any current one. */
   open(peer: NodeIndex, port: number | string, target: Target, address?: string): void {
     const { kernel } = program();
     const { localAddress = '', localPort } = target;
@@ -261,7 +264,7 @@ export class Socket extends SocketDetails implements User {
     return hasRoom;
   }
 
-  /** There is a connection: it is read, unless the program has paused the socket before. */
+  /** Starts reading a new connection, unless the program has paused the socket. */
   private begin(): void {
     if (!this.isPaused()) {
       this.read(0);
@@ -274,7 +277,7 @@ export class Socket extends SocketDetails implements User {
 
   ended(): void {
     const { kernel } = program();
-    // Node reads the end by itself, after the program has taken the data before it.
+    // Node reads EOF separately, after the program has handled the preceding data.
     if (this.#readIn === kernel.event) kernel.after(LOOP_TURN_MICROS, () => this.readEnd(), this);
     else this.readEnd();
   }
@@ -284,7 +287,7 @@ export class Socket extends SocketDetails implements User {
     const end = (): void => {
       if (this.destroyed) return;
       this.push(null);
-      // A socket that is not read would never notice.
+      // Otherwise a socket without a reader would never emit `end`.
       this.read(0);
     };
     if (this.#reader !== null) this.#reader.ended();
@@ -306,7 +309,7 @@ export class Socket extends SocketDetails implements User {
     this.#written(null);
   }
 
-  /** There is room again, or never will be. */
+  /** Completes the blocked write: the buffer has drained, or the connection has failed. */
   #written(error: Error | null): void {
     const waiting = this.#waiting;
     this.#waiting = null;
@@ -317,7 +320,7 @@ export class Socket extends SocketDetails implements User {
   failed(code: FailureCode): void {
     this.#connection = null;
     if (this.#hasSeenEnd && code === 'ECONNRESET') {
-      // Nobody reads any more: only who writes hears of it.
+      // Reading has ended, so only a write reports the reset.
       this.#isBroken = true;
       this.#written(brokenPipe());
       return;
@@ -335,7 +338,7 @@ export class Socket extends SocketDetails implements User {
     return this;
   }
 
-  /** Gives back what Node keeps for it. Nothing may be done with it any more. */
+  /** Frees Node's HTTP parser for this socket, which must not be used afterwards. */
   dispose(): void {
     const parser = Reflect.get(this, 'parser') as { close?(): void } | null | undefined;
     parser?.close?.();
@@ -351,7 +354,7 @@ export class Socket extends SocketDetails implements User {
     return this;
   }
 
-  /** Whether it keeps the program running: not while nothing is read or on its way to the other end. */
+  /** Whether the socket keeps the program alive: only while it is connecting, reading or writing. */
   hasRef(): boolean {
     const isActive = this.connecting || this.writableLength > 0 || !(this.#hasSeenEnd || this.#isHeld);
     return this.#referenced && isActive;
@@ -418,7 +421,7 @@ export class Socket extends SocketDetails implements User {
     this.#lastQueued = this.queued;
   }
 
-  /** What was written in one go travels together, as from a real machine. */
+  /** Corked writes are sent together, as on a real machine. */
   override _writev(chunks: { chunk: Buffer | string; encoding: BufferEncoding }[], done: Done): void {
     const parts = chunks.map(({ chunk, encoding }) => bytesOf(chunk, encoding));
     const whole = parts.every((part) => typeof part === 'string')
@@ -439,7 +442,7 @@ export class Socket extends SocketDetails implements User {
 
   override _destroy(error: Error | null, done: Done): void {
     const waiting = this.#waiting;
-    // What is on its way still arrives, and its callback is called.
+    // Data in flight still arrives, and its callback is called.
     if (waiting !== null) process.nextTick(waiting);
     this.#waiting = null;
     const wasOpened = this._handle !== null;
@@ -472,7 +475,7 @@ export class Socket extends SocketDetails implements User {
     this.begin();
   }
 
-  /** A write that takes long is no reason, as long as it gets on. */
+  /** A slow write does not time out while it makes progress. */
   _onTimeout(): void {
     const { queued } = this;
     if (queued > 0 && queued !== this.#lastQueued) {
@@ -481,13 +484,16 @@ export class Socket extends SocketDetails implements User {
     } else this.emit('timeout');
   }
 
-  /** Something has happened. */
+  /** Restarts the idle timeout. */
   _unrefTimer(): void {
     this.#idle.touch();
   }
 }
 
-/** What the system has done is told at the end of a turn of Node's loop, after what else was to be done in it. */
+/**
+ * Calls back after the pending ticks and microtasks, as Node reports completed operations at the end of a loop
+ * iteration.
+ */
 function afterTurn(tell: () => void): void {
   void Promise.resolve().then(() => process.nextTick(tell));
 }

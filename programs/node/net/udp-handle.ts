@@ -6,14 +6,14 @@ import type { Datagram } from '../../os/tcp/segment.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { inContextOf } from '../timers/timers.ts';
 
-/** What the system answers where something is wrong. */
+/** libuv error numbers: EBADF, EINVAL, EADDRINUSE, EADDRNOTAVAIL, EMSGSIZE. */
 const [NOT_OPEN, INVALID, TAKEN, NO_SUCH_ADDRESS, TOO_LONG] = [-9, -22, -98, -99, -90];
-/** More does not fit into one datagram. */
+/** Max payload of a datagram. */
 const MAX_BYTES = 65_507;
 const FOR_EVER = 1e13;
 const USUAL_BUFFER = 212_992;
 const MAX_BUFFER = 2 ** 22;
-/** For what is received, and for what is sent. */
+/** Min sizes of the receive and send buffers. */
 const MIN_BUFFERS = [2304, 4608];
 const MAX_HOPS = 255;
 
@@ -35,9 +35,9 @@ const placeOf = ({ address, port }: Place): Sender => ({
   port,
 });
 
-/** Stands in for the socket of the system, below Node's own `dgram.Socket`: its messages go over the simulated network. */
+/** Replaces the native handle under Node's `dgram.Socket`, and sends over the simulated network. */
 export class UdpHandle {
-  /** Node's own code listens with it. */
+  /** Set by Node, to receive messages. */
   onmessage?: (bytes: number, handle: UdpHandle, message: Buffer, from: Sender) => void;
   readonly #owner = program();
   readonly #groups = new Set<string>();
@@ -69,7 +69,7 @@ export class UdpHandle {
     return 0;
   }
 
-  /** `given`: port and address, unless it is connected; then whether something is called back. Returns one more than the bytes sent. */
+  /** `given`: port and address, unless connected; then whether there is a callback. Returns the bytes sent plus one. */
   send(_request: unknown, parts: readonly Uint8Array[], _count: number, ...given: unknown[]): number {
     const [port, address] = given;
     const to = given.length > 1 ? { port: Number(port), address: String(address) } : this.#remote;
@@ -131,7 +131,7 @@ export class UdpHandle {
     return this.#isReferenced;
   }
 
-  /** `isReceived`: whether the buffer is meant for what is received. A size of 0 asks for it. */
+  /** Sets the size of the receive (`isReceived`) or send buffer; a size of 0 only reads it. */
   bufferSize(size: number, isReceived: boolean, failure: object): number | undefined {
     const which = isReceived ? 0 : 1;
     if (this.#place === null) {
@@ -139,7 +139,7 @@ export class UdpHandle {
       Object.assign(failure, { errno: NOT_OPEN, code: 'EBADF', message: 'bad file descriptor', syscall });
       return undefined;
     }
-    // Linux sets twice as much.
+    // Linux doubles the requested size.
     const doubled = Math.max(2 * Math.min(size, MAX_BUFFER), MIN_BUFFERS[which] ?? 0);
     if (size > 0) this.#buffers[which] = doubled;
     return this.#buffers[which];
@@ -199,7 +199,7 @@ export class UdpHandle {
     return this.#place === null ? NOT_OPEN : 0;
   }
 
-  /** The system binds a socket for it. */
+  /** Validates a multicast membership, and binds an unbound socket as the system does. */
   #canJoin(group: unknown, at: unknown): boolean {
     if (isIP(String(group)) === 0) return false;
     if (this.#place === null) this.bind(isIPv4(String(group)) ? '0.0.0.0' : '::', 0);
@@ -209,7 +209,7 @@ export class UdpHandle {
   #receive(from: NodeIndex, { sender, data, group }: Datagram): void {
     if (group !== undefined && !this.#groups.has(group)) return;
     const { kernel } = this.#owner;
-    // One that is connected hears nobody else.
+    // A connected socket receives only from its peer.
     if (
       this.#remote !== null &&
       !(this.#remote.port === sender && nodeOf(kernel, this.#remote.address) === from)
@@ -227,7 +227,7 @@ export class UdpHandle {
     );
   }
 
-  // Those of the sixth version have other names.
+  // The IPv6 variants.
   bind6(...given: Parameters<UdpHandle['bind']>): number {
     return this.bind(...given);
   }

@@ -4,14 +4,14 @@ import { program } from '../../runtime/current.ts';
 const { O_CREAT, O_EXCL, O_WRONLY, S_IFSOCK } = constants;
 const [PERMISSIONS, READABLE, WRITABLE] = [0o777, 0o444, 0o222];
 
-/** The path of a Unix domain socket, where a port could be given; null if it is none. */
+/** The Unix domain socket path in an address argument; null if there is none. */
 export function pathIn(where: unknown): string | null {
   if (typeof where === 'string') return where.trim() !== '' && Number.isNaN(Number(where)) ? where : null;
   const { path } = (typeof where === 'object' && where !== null ? where : {}) as { readonly path?: unknown };
   return typeof path === 'string' && path !== '' ? path : null;
 }
 
-/** Such a path as a port of the machine. */
+/** The key of a socket path in the machine's port table. */
 export function portAt(path: string): string {
   return path.startsWith('\0') ? path : program().files.resolved(path);
 }
@@ -30,7 +30,7 @@ function refusal(code: string, errno: number, text: string, path: string): Error
   return Object.assign(new Error(`listen ${code}: ${text} ${path}`), details);
 }
 
-/** Why there is nothing to connect to at a path; null if there is. */
+/** The error for connecting to a path; null if a server listens there. */
 export function unreachedPath(path: string): Error | null {
   const { files, kernel } = program();
   if (kernel.ports.isTaken(portAt(path))) return null;
@@ -42,7 +42,7 @@ export function unreachedPath(path: string): Error | null {
   return failure('ECONNREFUSED', -111, path);
 }
 
-/** Makes the file that stands for a socket. Returns why that cannot be done; null if it is there. */
+/** Creates the socket file. Returns the error, or null on success. */
 export function claimPath(
   path: string,
   access: Partial<Record<'readableAll' | 'writableAll', boolean>>,
@@ -52,12 +52,12 @@ export function claimPath(
   const { readableAll = false, writableAll = false } = access;
   const { withheld } = files;
   try {
-    // Node opens it to others afterwards, whatever the mask withholds.
+    // Node applies these permissions afterwards, regardless of the umask.
     files.withheld &= ~((readableAll ? READABLE : 0) | (writableAll ? WRITABLE : 0));
     files.close(files.openFile(path, O_CREAT | O_EXCL | O_WRONLY, PERMISSIONS | S_IFSOCK));
     return null;
   } catch (error) {
-    // One that is left over from another start is in the way, as on a real machine.
+    // A stale socket file from an earlier start blocks the path, as on a real machine.
     return (error as NodeJS.ErrnoException).code === 'EEXIST'
       ? refusal('EADDRINUSE', -98, 'address already in use', path)
       : refusal('EACCES', -13, 'permission denied', path);
@@ -66,11 +66,11 @@ export function claimPath(
   }
 }
 
-/** Removes it. */
+/** Removes the socket file. */
 export function releasePath(path: string): void {
   try {
     program().files.unlink(path);
   } catch {
-    // The program has done that itself.
+    // The program has already removed it.
   }
 }

@@ -4,7 +4,7 @@ import { coded } from '../internal/argument-errors.ts';
 /** In these encodings, a character of ASCII is one byte. */
 const PLAIN: ReadonlySet<string> = new Set(['utf8', 'utf-8', 'latin1', 'ascii', 'binary']);
 
-/** What is written, as it travels. Most texts have only characters of ASCII: those need no conversion. */
+/** Converts a written chunk to bytes. Most strings are ASCII, and need no conversion. */
 export function bytesOf(chunk: Buffer | string, encoding: BufferEncoding | 'buffer'): Bytes {
   if (typeof chunk !== 'string') return chunk;
   if (encoding === 'buffer')

@@ -1,7 +1,7 @@
 import { program } from '../../runtime/current.ts';
 import { Immediate, Timeout, isTimerCalled } from '../timers/timers.ts';
 
-/** `process.getActiveResourcesInfo`: what keeps the program running, by the names that Node has for it. */
+/** `process.getActiveResourcesInfo`: Node's names for the resources that keep the program alive. */
 export function getActiveResourcesInfo(): string[] {
   const { ports, timers } = program().kernel;
   const connections = Math.max(ports.openConnections, activeSockets().length);

@@ -10,10 +10,10 @@ export interface LogNote {
   readonly text: string;
 }
 
-/** What the trace calls the lines of these functions. The others write to a stream, which says it. */
+/** Log levels of these console methods. For the others, the stream decides the level. */
 const LEVELS = { debug: 'debug', trace: 'debug', warn: 'warn' } as const;
 
-/** Of the function of a console that writes. */
+/** The level of the console method that is currently writing. */
 let current: LogNote['level'] | null = null;
 
 /** Writes a line to the trace. */
@@ -23,7 +23,7 @@ export function log(level: LogNote['level'], text: string): void {
     kernel.note({ kind: 'log', level: own, text: places?.inLog(entry) ?? entry } satisfies LogNote);
 }
 
-/** Writes a line to a stream of the program, which the trace calls by this level. */
+/** Runs `write`, logging its output at this level. */
 function writeAs(level: LogNote['level'], write: () => void): void {
   current = level;
   try {
@@ -33,7 +33,7 @@ function writeAs(level: LogNote['level'], write: () => void): void {
   }
 }
 
-/** Writes a warning where the program has its errors. */
+/** Writes a warning to the program's stderr. */
 export function logWarning(stderr: Writable, warning: Error): void {
   writeAs('warn', () => stderr.write(`${String(warning)}\n`));
 }
@@ -87,7 +87,7 @@ export function consoleOn(stdout: Writable, stderr: Writable): Console {
   );
 }
 
-/** What an inspector would hear of: there is none. */
+/** Inspector-only methods, as no-ops. */
 const INSPECTED = {
   profile() {},
   profileEnd() {},
@@ -96,7 +96,7 @@ const INSPECTED = {
   createTask: () => ({ run: <R>(action: () => R): R => action() }),
 };
 
-/** `console` has the methods of its class itself, and those by which it is inspected. */
+/** Like the global `console`, makes the class's symbol methods and the inspector methods own properties. */
 function likeGlobal(made: Console): Console {
   for (const key of Object.getOwnPropertySymbols(Console.prototype))
     Object.defineProperty(made, key, Object.getOwnPropertyDescriptor(Console.prototype, key) ?? {});

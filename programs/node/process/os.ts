@@ -13,7 +13,7 @@ function interfaceOf(address: string, internal: boolean): object {
   return { address, netmask, family: 'IPv4', mac: '00:00:00:00:00:00', internal, cidr };
 }
 
-/** Those that programs have set for themselves. */
+/** The priority that each program has set. */
 const priorities = new WeakMap<object, number>();
 const [MIN_PID, MAX_PID] = [-(2 ** 31), 2 ** 31 - 1];
 
@@ -29,14 +29,14 @@ function setPriority(...given: unknown[]): void {
   priorities.set(program(), priority);
 }
 
-/** With the option `buffer`, as bytes. */
+/** `os.userInfo`; with encoding `buffer`, strings are returned as buffers. */
 function userInfo({ encoding }: { readonly encoding?: unknown } = {}): object {
   const told = (value: string | number): unknown =>
     encoding === 'buffer' && typeof value === 'string' ? Buffer.from(value) : value;
   return Object.fromEntries(Object.entries(USER).map(([name, value]) => [name, told(value)]));
 }
 
-/** `node:os`: all machines are alike, but for their names and addresses. */
+/** `node:os`: all machines are identical except for their names and addresses. */
 export const os = {
   EOL: '\n',
   devNull: '/dev/null',

@@ -2,12 +2,12 @@ import { refusingAll } from '../unsupported/unsupported.ts';
 
 type Binding = (name: unknown) => object;
 
-/** Those that only know or tell apart, and do nothing. */
+/** Bindings with only constants and type checks, and no side effects. */
 const HARMLESS = ['config', 'constants', 'icu', 'natives', 'util', 'uv'];
 
 const HINT = 'Use the module of Node that has the same.';
 
-/** `process.binding`: the insides of Node, of which old packages read constants. What is no such part, Node says. */
+/** `process.binding`: Node's internals, from which old packages read constants. Node throws for an unknown name. */
 export function binding(name: unknown): object {
   const real = (Reflect.get(process, 'binding') as Binding).call(process, name);
   const part = String(name);

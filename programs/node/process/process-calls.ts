@@ -21,19 +21,19 @@ const REFUSED: Readonly<Record<string, string>> = {
   execve: "Start the other program as a node of its own: program('./other.ts').",
 };
 
-/** The numbers of errors of the system that `kill` can have. */
+/** Error codes of `kill`, by errno. */
 const KILL_ERRORS: Readonly<Record<number, string>> = { [-3]: 'ESRCH', [-22]: 'EINVAL' };
 const [NO_SUCH_PROCESS, INVALID] = [-3, -22];
 
-/** `process._kill`: sends a signal by its number to the program itself, or to another one on its machine. Returns 0, or that of an error. */
+/** `process._kill`: sends a signal by number to this program or another on its machine. Returns 0 or an errno. */
 function sendSignal(pid: number, number: number): number {
   const signal = number === 0 ? null : signalNamed(number);
   if (signal === undefined) return INVALID;
   const own = program();
-  // 0 is the group of processes that this one is in.
+  // Pid 0 is the caller's process group.
   const found = pid === 0 || pid === own.process.pid ? own : own.kernel.host.processWith(pid);
   if (found === undefined) {
-    // A process is not gone before all that it has done with files can be seen.
+    // A process does not count as exited before all its file operations are visible.
     own.kernel.spend(own.files.disk.timeline?.waitAt(own.kernel.now) ?? 0);
     return NO_SUCH_PROCESS;
   }
@@ -49,7 +49,7 @@ function sendSignal(pid: number, number: number): number {
   return 0;
 }
 
-/** `process.kill`, which asks the function that some replace. */
+/** `process.kill`. Calls `process._kill`, which some packages patch. */
 function kill(this: unknown, pid: unknown, given?: unknown): true {
   const isNumber = pid !== null && Number(pid) === (Number(pid) | 0);
   if (!isNumber) throw invalidType('pid', 'of type number', pid);
@@ -109,7 +109,7 @@ type Callee = (...given: never[]) => unknown;
 
 const isFunction = (value: unknown): value is Callee => typeof value === 'function';
 
-/** What a warning is told in one of the forms that it has. @throws if it has none */
+/** Normalizes the arguments of `emitWarning` to options. */
 function warningOptions(given: readonly unknown[]): WarningOptions {
   const [type, code, ctor] = given;
   if (typeof type === 'object' && type !== null && !Array.isArray(type)) {
@@ -120,7 +120,7 @@ function warningOptions(given: readonly unknown[]): WarningOptions {
   return isFunction(code) ? { type, ctor: code } : { type, code, ctor };
 }
 
-/** Makes a warning, logs it, and tells the program of it in the next tick. */
+/** `process.emitWarning`: logs the warning and emits it in the next tick. */
 function emitWarning(warning: unknown, ...given: unknown[]): void {
   const { process: own } = program();
   const { noDeprecation, throwDeprecation } = own as { noDeprecation?: boolean; throwDeprecation?: boolean };
@@ -170,7 +170,7 @@ function assert(value: unknown, message?: string): void {
   if (!value) throw Object.assign(new Error(message ?? 'assertion error'), { code: 'ERR_ASSERTION' });
 }
 
-/** What the system counts for a process, by the names that Node has for it. */
+/** The fields of `process.resourceUsage()`, all 0. */
 const NO_USAGE = Object.fromEntries(
   `userCPUTime systemCPUTime maxRSS sharedMemorySize unsharedDataSize unsharedStackSize minorPageFault majorPageFault swappedOut
   fsRead fsWrite ipcSent ipcReceived signalsCount voluntaryContextSwitches involuntaryContextSwitches`
@@ -224,7 +224,7 @@ export function itself<T>(this: T): T {
   return this;
 }
 
-/** `process.stdin`: nobody types anything. */
+/** `process.stdin`: an empty stream. */
 export function emptyInput(): Readable {
   const input = new Readable({
     read() {

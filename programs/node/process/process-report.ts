@@ -14,7 +14,7 @@ const expectSignal = (name: string, value: unknown): void => {
   if (signalNamed(value) === undefined) throw unknownSignal(value);
 };
 
-/** What can be set, to what at first, and what Node calls it where it complains of a wrong value. */
+/** The settings: name, default, validator, and the name in Node's error messages. */
 const SETTINGS = [
   ['compact', false, expectBoolean],
   ['directory', '', expectString],
@@ -26,13 +26,13 @@ const SETTINGS = [
   ['signal', 'SIGUSR2', expectSignal],
 ] as const;
 
-/** What a report says of an error, or of the place that asks for it. */
+/** The `javascriptStack` of a report. */
 function stackOf(error: Error): object {
   const [message, ...stack] = String(error.stack).split('\n');
   return { message, stack: stack.map((line) => line.trim()), errorProperties: {} };
 }
 
-/** What there is to say: a simulated process uses nothing of a real machine. */
+/** Builds a report, without any data of the real machine. */
 function reportOf(
   trigger: string,
   filename: string | null,
@@ -52,7 +52,7 @@ function reportOf(
     cwd: program().files.directory,
     commandLine: argv,
     nodejsVersion: process.version,
-    // Packages with native modules ask which library of C there is.
+    // Packages with native addons read this to detect the C library.
     glibcVersionRuntime: '2.36',
     ...{ wordSize: 64, arch: 'x64', platform: 'linux', componentVersions: process.versions },
     ...{ release: process.release, osName: 'Linux', host: program().name },
@@ -65,7 +65,7 @@ function reportOf(
   };
 }
 
-/** `process.report`, for one start of a program. Only the program itself has reports written. */
+/** `process.report`, for one start of a program. Reports are written only on explicit calls. */
 export function processReport(): object {
   let written = 0;
   const settings = new Map<string, string | boolean>();

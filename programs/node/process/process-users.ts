@@ -2,18 +2,18 @@ import { coded, expectInteger, invalidType } from '../internal/argument-errors.t
 
 /** The user of all programs, whose group has the same id. */
 export const USER_ID = 1000;
-/** Those that a machine has, each with a group of the same name. */
+/** The users of a machine, each with a group of the same name. */
 const IDS: Readonly<Record<string, number>> = { root: 0, node: USER_ID, nobody: 65_534 };
 
 const MAX_UINT32 = 2 ** 32 - 1;
 
-/** @throws if it can be no id, nor the name of something that has one */
+/** @throws if the value is neither a valid id nor a name */
 function expectId(name: string, given: unknown): void {
   if (typeof given === 'number') expectInteger(name, given, 0, MAX_UINT32);
   else if (typeof given !== 'string') throw invalidType(name, 'one of type number or string', given);
 }
 
-/** The id that is meant. @throws if the machine knows nobody of this name */
+/** Resolves a user or group to its id. @throws if the name is unknown */
 function idOf(name: string, kind: 'User' | 'Group', given: unknown): number {
   expectId(name, given);
   const id = typeof given === 'string' ? IDS[given] : Number(given);
@@ -21,7 +21,7 @@ function idOf(name: string, kind: 'User' | 'Group', given: unknown): number {
   throw coded(new Error(`${kind} identifier does not exist: ${String(given)}`), 'ERR_UNKNOWN_CREDENTIAL');
 }
 
-/** An ordinary user may only remain who he is. */
+/** Throws `EPERM` unless the id is the current one: an unprivileged user cannot change it. */
 function remain(syscall: string, id: number): void {
   if (id === USER_ID) return;
   const details = { errno: -1, code: 'EPERM', syscall };
@@ -33,7 +33,7 @@ const setting =
   (id: unknown): void =>
     remain(syscall, idOf('id', kind, id));
 
-/** The functions of `process` by which a program asks who its user is, and wants to be another one. */
+/** The functions of `process` that get and set the user and groups. */
 export const processUsers = {
   getuid: (): number => USER_ID,
   geteuid: (): number => USER_ID,

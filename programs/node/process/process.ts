@@ -18,26 +18,26 @@ const VERSIONS = Object.getOwnPropertyDescriptors(process.versions);
 /** The loader compiles TypeScript in every version of Node. */
 const FEATURES = { ...process.features, typescript: 'transform' };
 
-/** What a program is started with. */
+/** The startup parameters of a program. */
 export interface Invocation {
   readonly file: string;
-  /** What the program finds as the name of Node. Absent: the usual one. */
+  /** `process.argv0`; default `node`. */
   readonly argv0?: string;
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   /** Files with more variables. */
   readonly envFiles?: readonly string[];
-  /** What is on its disk at the first start. */
+  /** The files on its disk at the first start. */
   readonly files: InitialFiles;
   readonly restart?: Restart;
-  /** Those of a child process, or of the process that a thread belongs to. */
+  /** Set for a child process; a worker thread has the `pid` of its process. */
   readonly pid?: number;
   readonly ppid?: number;
-  /** Takes what is written to the output (1) or the errors (2). Returns false if it is to be logged. */
+  /** Intercepts writes to stdout (1) and stderr (2). Returns false if the text should be logged. */
   readonly output?: (descriptor: number, text: string) => boolean;
 }
 
-/** What the simulator itself uses of a program's `process`. */
+/** The part of a program's `process` that the simulator uses. */
 export type SimulatedProcess = EventEmitter & {
   readonly argv: readonly string[];
   readonly pid: number;
@@ -56,7 +56,7 @@ const ONLY_PLAIN = "'process.env' only accepts a configurable, writable, and enu
 
 const NO_ACCESSOR = "'process.env' does not accept an accessor(getter/setter) descriptor";
 
-/** `process.env`, whose values are texts. */
+/** `process.env`, which converts values to strings. */
 function environmentOf(variables: Readonly<Record<string, string>>): Record<string, string> {
   return new Proxy(Object.assign(Object.create({}) as Record<string, string>, variables), {
     set: (env, name, value) =>
@@ -73,7 +73,7 @@ function environmentOf(variables: Readonly<Record<string, string>>): Record<stri
   });
 }
 
-/** How Node was built: alike on all machines. */
+/** `process.config`: the same on all machines. */
 const CONFIG = Object.freeze({
   target_defaults: Object.freeze({}),
   variables: Object.freeze({ napi_build_version: '9', openssl_is_fips: false }),
@@ -97,7 +97,7 @@ function cpuUsage(before?: unknown): object {
   return { user: 0, system: 0 };
 }
 
-/** What Node makes of a code. @throws if it is none */
+/** Normalizes an exit code with Node's setter. @throws if it is invalid */
 function exitCodeIn(code: unknown): unknown {
   const before = process.exitCode;
   try {
@@ -120,7 +120,7 @@ function ownExitCode(): PropertyDescriptor {
   };
 }
 
-/** `process.title`, which is a text. */
+/** `process.title`, which converts values to strings. */
 function ownTitle(): PropertyDescriptor {
   let current = 'node';
   return {
@@ -133,7 +133,7 @@ function ownTitle(): PropertyDescriptor {
   };
 }
 
-/** The class of `process`, which nobody can make another one of. */
+/** The constructor of `process`, which cannot be instantiated. */
 const OWN_CLASS = Object.defineProperty(() => undefined, 'name', { value: 'process' });
 const PROTOTYPE = Object.create(EventEmitter.prototype, {
   constructor: { value: OWN_CLASS, writable: true, configurable: true },
@@ -144,7 +144,7 @@ interface StandardStream extends Writable {
   _undestroy(): void;
 }
 
-/** The output of a process is never closed, whatever it is told. */
+/** `_destroy` of stdout and stderr, which never close. */
 function stayOpen(this: StandardStream, error: Error | null, done: (error: Error | null) => void): void {
   done(error);
   this._undestroy();
@@ -154,13 +154,13 @@ function endsNever(this: Writable): void {
   this.destroy();
 }
 
-/** Whether a property of Node's `process` has the form that an assignment gives it. */
+/** Whether a property of Node's `process` is writable, enumerable and configurable. */
 function isUsual(name: string): boolean {
   const { writable, enumerable, configurable } = Reflect.getOwnPropertyDescriptor(process, name) ?? {};
   return writable === true && enumerable === true && configurable === true;
 }
 
-/** The other properties: always the same, and programs start often. */
+/** Cached names of the other properties: they never change, and programs start often. */
 let unusual: readonly string[] | undefined;
 
 /** `process`, for one start of a program. */
@@ -250,6 +250,6 @@ export function processOf(
     const value: unknown = Reflect.get(simulated, name);
     Object.defineProperty(simulated, name, checked[name] ?? likeOwn(process, name, value));
   }
-  // Packages tell Node from a browser by it.
+  // Packages use this to distinguish Node from a browser.
   return Object.defineProperty(simulated, Symbol.toStringTag, { value: 'process', configurable: true });
 }

@@ -1,7 +1,7 @@
 import real from 'node:tty';
 import { Socket } from '../net/socket.ts';
 
-/** Node says what is wrong with the number of a file that no terminal could have. */
+/** Node throws for an invalid descriptor. */
 function expectDescriptor(Real: new (descriptor: number) => unknown, descriptor: unknown): void {
   if (!Number.isInteger(descriptor) || Number(descriptor) < 0) void new Real(descriptor as number);
 }
@@ -20,7 +20,7 @@ class WriteStream extends Socket {
   }
 }
 
-/** What a terminal can do, by the variables of its program. */
+/** Node's colour detection, which reads environment variables. */
 for (const name of ['getColorDepth', 'hasColors'])
   Object.defineProperty(
     WriteStream.prototype,

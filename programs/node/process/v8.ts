@@ -37,7 +37,7 @@ const SPACES = ['read_only_space', 'new_space', 'old_space', 'code_space', 'larg
   }),
 );
 
-/** `v8.GCProfiler`: memory is never collected while it looks. */
+/** `v8.GCProfiler`, which never records a collection. */
 class GCProfiler {
   private startTime: number | null = null;
 
@@ -53,7 +53,7 @@ class GCProfiler {
   }
 }
 
-/** Looks at what a function is given, as Node's own does, which does nothing more with what is wrong. */
+/** Passes an invalid argument to Node's function, which then only throws its validation error. */
 function expectFor(
   name: 'setFlagsFromString' | 'setHeapSnapshotNearHeapLimit',
   isRight: boolean,
@@ -62,7 +62,7 @@ function expectFor(
   if (!isRight) (real[name] as (value: unknown) => void)(given);
 }
 
-/** `node:v8`: what copies values, and a memory of which the same part is always used. */
+/** `node:v8`: real serialization, and constant heap statistics. */
 export const v8 = refusingAll('v8', real, 'Measure the real program, outside the simulation.', {
   DefaultDeserializer: real.DefaultDeserializer,
   DefaultSerializer: real.DefaultSerializer,

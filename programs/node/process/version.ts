@@ -1,2 +1,2 @@
-/** The main version of the Node that runs this. Where versions differ, programs see what theirs does. */
+/** The major version of the running Node. Where versions differ, programs see the behaviour of this one. */
 export const NODE_VERSION = Number.parseInt(process.versions.node, 10);

@@ -7,10 +7,10 @@ import type { Measured } from '../diagnostics/performance-entries.ts';
 import { remember, setCount, setLimit } from '../diagnostics/resource-timing.ts';
 import { dateWith } from '../../os/locale/locale-date.ts';
 
-/** What each program has put into `Date`, such as a `now` of its own. */
+/** Each program's patches to `Date`, such as its own `now`. */
 const dateChanges = new WeakMap<object, object>();
 
-/** `Date`, with the time of the program's machine. It is one for all programs, as the constructor of dates is. */
+/** `Date`, on the clock of the program's machine. Shared by all programs, like the `constructor` of dates. */
 export const SimulatedDate: DateConstructor = new Proxy(
   dateWith(() => Math.floor(program().kernel.readMilliseconds())),
   {
@@ -18,7 +18,7 @@ export const SimulatedDate: DateConstructor = new Proxy(
       const changes = dateChanges.get(running() ?? shared);
       return Reflect.get(changes !== undefined && key in changes ? changes : shared, key) as unknown;
     },
-    // An assignment ends here, too.
+    // Assignments also reach this trap.
     defineProperty(_shared, key, descriptor) {
       const changes = dateChanges.get(program()) ?? (Object.create(null) as object);
       dateChanges.set(program(), changes);
@@ -29,10 +29,10 @@ export const SimulatedDate: DateConstructor = new Proxy(
 
 type Call = (...given: unknown[]) => unknown;
 
-/** What `performance` remembers. */
+/** An entry of the performance timeline. */
 export type Entry = Measured;
 
-/** What it can be told besides a name. */
+/** The options of `mark` and `measure`. */
 export interface EntryOptions {
   readonly detail?: unknown;
   readonly startTime?: number;
@@ -46,7 +46,7 @@ const timeOrigin = (): number => {
   return kernel.milliseconds - (kernel.now - kernel.startedAt) / 1000 - BOOT_MS;
 };
 
-/** Has Node look at what a measure is made of: the names of marks, it does not know. */
+/** Validates the arguments of `measure` with Node's own. Mark names are replaced, since Node does not know them. */
 function expectMeasure(given: readonly unknown[]): void {
   const [name, from, ...others] = given;
   const known = (at: unknown): unknown => (typeof at === 'string' ? 0 : at);
@@ -79,10 +79,10 @@ function measure(...given: [name: string, from?: string | EntryOptions, to?: str
 const missing = (name: string): Error =>
   coded(new TypeError(`The "${name}" argument must be specified`), 'ERR_MISSING_ARGS');
 
-/** In the order of their times. */
+/** The entries, sorted by start time. */
 const entries = (): Entry[] => [...program().measured].sort((a, b) => a.startTime - b.startTime);
 
-/** What each program listens to. */
+/** Each program's event target for `performance`. */
 const targets = new WeakMap<object, EventTarget>();
 
 function target(): EventTarget {
@@ -121,7 +121,7 @@ const methods = {
     clear('resource', name);
     setCount(program().measured.filter(({ entryType }) => entryType === 'resource').length);
   },
-  /** Node makes the entry, and remembers it, which is undone. */
+  /** Node creates the entry and buffers it; its buffer is cleared again. */
   markResourceTiming(...given: unknown[]): Entry {
     const make = Reflect.get(real.performance, 'markResourceTiming') as Call;
     const made = Reflect.apply(make, real.performance, given) as Entry;
@@ -167,7 +167,7 @@ function entered(entry: Entry): Entry {
   return entry;
 }
 
-/** A time, or that of a mark. */
+/** Resolves a timestamp or the name of a mark to a time. */
 function timeOf(at: string | number): number {
   if (typeof at === 'number') return at;
   const ofNode: unknown = Reflect.get(nodeTiming, at);

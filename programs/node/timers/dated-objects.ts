@@ -22,7 +22,7 @@ interface FilePropertyBag {
 
 let areEventsGuarded = false;
 
-/** Node notes the real time in each event. A program gets the time at which it first asks instead. */
+/** Node stamps each event with the real time. A program instead gets the simulated time of its first read. */
 export function guardEvents(): void {
   if (areEventsGuarded) return;
   areEventsGuarded = true;

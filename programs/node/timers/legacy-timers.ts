@@ -2,7 +2,7 @@ import { program } from '../../runtime/current.ts';
 import { expectDelay } from '../internal/argument-errors.ts';
 import { Timeout } from './timers.ts';
 
-/** An object that had a timer of its own in old versions of Node. */
+/** An object enrolled with the legacy timer API. */
 interface Enrolled {
   _idleTimeout?: number;
   _idleStart?: number;
@@ -13,7 +13,7 @@ interface Enrolled {
 
 const timers = new WeakMap<Enrolled, Timeout>();
 
-/** Whether it is an object that has a timer of its own. */
+/** Whether a value is an enrolled object with a timer. */
 export function isEnrolled(value: unknown): value is Enrolled {
   return typeof value === 'object' && value !== null && timers.has(value);
 }

@@ -1,6 +1,6 @@
 import type { Timeout } from './timers.ts';
 
-/** The timers of a program that have been used as numbers: they can be cancelled by these. */
+/** Numeric ids of the timers that a program has converted to numbers, with which it can cancel them. */
 export class TimerIds {
   private readonly timers: Timeout[] = [];
 

@@ -1,16 +1,16 @@
 import type { Micros } from '../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 
-/** A timer fires up to this much late, even on a machine with little to do: Node counts in milliseconds. */
+/** Max lateness of a timer, even on an idle machine: Node's timers have millisecond resolution. */
 const MAX_LATE_MICROS = 1000;
 
 /**
- * When the timers of a program fire. Those that are due at nearly the same time, or when data arrives, come in any order, with one
- * exception, as in Node: of timers with the same delay, the one that was set first fires first.
+ * Schedules a program's timers. Those due at nearly the same time, or when data arrives, fire in any order, with one
+ * exception, as in Node: timers with the same delay fire in the order in which they were set.
  */
 export class TimerLists {
   private readonly kernel: Kernel;
-  /** When the last timer of each delay is due, in milliseconds. */
+  /** By delay in milliseconds: when the last such timer is due. */
   private readonly last = new Map<number, Micros>();
 
   constructor(kernel: Kernel) {
@@ -22,7 +22,7 @@ export class TimerLists {
     return this.last.keys();
   }
 
-  /** After how long a timer fires that is set now. */
+  /** The actual delay of a timer that is set now. */
   waitFor(delay: number): Micros {
     const { now, random } = this.kernel;
     const due = Math.max(this.last.get(delay) ?? 0, now + delay * 1000 + random.int(0, MAX_LATE_MICROS));

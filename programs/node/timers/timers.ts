@@ -10,14 +10,14 @@ import { LaterResource } from '../diagnostics/resources.ts';
 
 type Callback = (...values: unknown[]) => void;
 
-/** Node notes by it whether a timer keeps its program running. */
+/** The key under which Node stores whether a timer is referenced. */
 const REFED = Symbol('refed');
 
 const NO_VALUES: readonly unknown[] = [];
 
 /** The longest delay that Node allows; a longer one becomes 1 ms there. */
 const MAX_MS = 2 ** 31 - 1;
-/** A turn of the event loop takes some time, or a program that waits for one after the other would stop the clock. */
+/** Duration of an event loop iteration. With 0, a program that keeps waiting for the next one would stop the clock. */
 export const LOOP_TURN_MICROS = 5;
 
 /** The timer that is being called now. */
@@ -27,18 +27,18 @@ function setCalled(timer: Timeout | null): void {
   called = timer;
 }
 
-/** Whether a timer is being called that keeps its program running: it is not over yet, unless the program has cancelled it. */
+/** Whether the running timer is referenced and not cancelled: it counts as active until its callback returns. */
 export const isTimerCalled = (): boolean => called?.hasRef() === true && !called._destroyed;
 
-/** What `setTimeout` and `setInterval` return. Packages look at what has an underscore. */
+/** The result of `setTimeout` and `setInterval`. Packages read the underscore fields. */
 export class Timeout {
-  /** Its delay; -1: it has been cancelled. */
+  /** The delay in milliseconds; -1 once cancelled. */
   _idleTimeout: number;
   _onTimeout: Callback | null;
   readonly _timerArgs: readonly unknown[] | undefined;
-  /** Programs make an interval of a timeout by it, and the other way round. */
+  /** The repeat interval. Programs set it to turn a timeout into an interval, or the reverse. */
   _repeat: number | null;
-  /** Whether it does not fire any more. */
+  /** Whether the timer will not fire again. */
   _destroyed = false;
   #timer: Timer | null = null;
   [REFED] = true;
@@ -58,7 +58,7 @@ export class Timeout {
     return this.begin(0);
   }
 
-  /** `passed`: how long ago its wait began. */
+  /** Schedules the timer. `passed` is the part of the delay that has already elapsed. */
   private begin(passed: Micros): this {
     this.stop();
     if (this._idleTimeout < 0) return this;
@@ -111,7 +111,7 @@ export class Timeout {
     return this[REFED];
   }
 
-  /** Node keeps timers in lists. What has no neighbour there is not set. */
+  /** Node keeps timers in linked lists; null means not scheduled. */
   get _idleNext(): object | null {
     return this.#timer;
   }
@@ -131,7 +131,7 @@ export class Timeout {
     return program().timerIds.idOf(this);
   }
 
-  /** After how long it fires. */
+  /** The actual delay until the timer fires. */
   protected wait(): Micros {
     return program().timerLists.waitFor(Math.trunc(this._idleTimeout));
   }
@@ -140,7 +140,7 @@ export class Timeout {
     this.close();
   }
 
-  /** What Node's own has. */
+  /** Shows the fields of Node's `Timeout`. */
   [inspect.custom](_depth: number, options: object, show: typeof inspect): string {
     const { _idleTimeout, _idleStart, _onTimeout, _timerArgs, _repeat, _destroyed } = this;
     const near = this.#timer === null ? null : new TimersList();
@@ -157,10 +157,10 @@ function warnOfOverflow(ms: number): void {
   program().process.emitWarning(message, 'TimeoutOverflowWarning');
 }
 
-/** Node's names for a timer and its neighbours, in what is shown of it. */
+/** Classes with Node's names, for `inspect`. */
 const SHOWN = { Timeout: shownClass('Timeout'), Immediate: shownClass('Immediate') };
 
-/** Bundlers would give another name to one of two classes with the same. */
+/** Names a class at run time: a bundler would rename one of two classes with the same name. */
 function shownClass(name: string): new () => object {
   return Object.defineProperty(class {}, 'name', { value: name });
 }
@@ -173,7 +173,7 @@ function shownAs(name: keyof typeof SHOWN, seen: object, options: object, show: 
   return show(Object.assign(new SHOWN[name](), seen), { ...options, depth: 0 });
 }
 
-/** What `setImmediate` returns. */
+/** The result of `setImmediate`. */
 export class Immediate {
   _onImmediate: Callback | null;
   readonly _argv: readonly unknown[] | undefined;
@@ -201,7 +201,7 @@ export class Immediate {
     this._onImmediate = null;
   }
 
-  /** Whether it is not called any more. */
+  /** Whether the immediate has run or was cancelled. */
   get _destroyed(): boolean {
     return this.#timer.callback === null;
   }
@@ -224,7 +224,7 @@ export class Immediate {
     this.close();
   }
 
-  /** What Node's own has. */
+  /** Shows the fields of Node's `Immediate`. */
   [inspect.custom](_depth: number, options: object, show: typeof inspect): string {
     const { _onImmediate, _argv, _destroyed } = this;
     const seen = { _idleNext: null, _idlePrev: null, _onImmediate, _argv, _destroyed };
@@ -233,8 +233,8 @@ export class Immediate {
 }
 
 /**
- * The callback, with the values that `AsyncLocalStorage` has now. `type`: what Node calls such a resource. `shown`: what programs see of
- * it, if that is something of theirs.
+ * Binds a callback to the current async context. `type` is Node's resource type; `shown` is the resource object that
+ * programs see, if it is one of theirs.
  */
 export function inContext(
   callback: Callback,
@@ -259,17 +259,20 @@ export function inContext(
   };
 }
 
-/** Does what it is given with the values that `AsyncLocalStorage` has now: what happens to a resource of this type, as often as it does. */
+/** Returns a function that runs actions in the current async context, as callbacks of one resource of this type. */
 export function inContextOf(type: string): (action: () => void) => void {
   return inContext((action) => (action as () => void)(), type, true);
 }
 
-/** Calls back in the next turn of the event loop, for something that Node has done in another thread. `type`: what Node calls it. */
+/**
+ * Calls back in the next event loop iteration, for work that Node does in the thread pool. `type` is Node's resource
+ * type.
+ */
 export function afterTurn(type: string, callback: Callback): void {
   afterWork(type, LOOP_TURN_MICROS, callback);
 }
 
-/** The same for work in another thread that takes longer. */
+/** Like `afterTurn`, for thread pool work that takes `micros`. */
 export function afterWork(type: string, micros: number, callback: Callback): void {
   program().kernel.after(micros, inContext(callback, type), CALL);
 }
@@ -293,7 +296,7 @@ export function setImmediate(callback: Callback, ...values: unknown[]): Immediat
   return new Immediate(callback, values);
 }
 
-/** `clearTimeout`, for timers and what Node takes for one: their numbers, and objects that have been enrolled. */
+/** `clearTimeout`, for timers, their numeric ids, and enrolled objects. */
 export function clearTimeout(timer: unknown): void {
   if (timer instanceof Timeout) timer.close();
   else if (typeof timer === 'number' || typeof timer === 'string')
@@ -301,7 +304,7 @@ export function clearTimeout(timer: unknown): void {
   else if (isEnrolled(timer)) unenroll(timer);
 }
 
-/** The same, by a name of its own. */
+/** `clearInterval`: a separate function, so that it has its own name. */
 export const clearInterval = (timer: unknown): void => clearTimeout(timer);
 
 /** `clearImmediate`. */
@@ -316,7 +319,7 @@ interface WaitOptions {
   readonly ref?: boolean;
 }
 
-/** @throws what Node says of them */
+/** @throws Node's errors for invalid options or an invalid delay */
 function expectWait(options: unknown, delay?: unknown): asserts options is WaitOptions {
   if (delay !== undefined && typeof delay !== 'number') throw invalidType('delay', 'of type number', delay);
   expectObject('options', options);
@@ -326,7 +329,7 @@ function expectWait(options: unknown, delay?: unknown): asserts options is WaitO
   if (ref !== undefined) expectBoolean('options.ref', ref);
 }
 
-/** Waits for what `start` starts. */
+/** A promise for the timer that `start` creates. */
 function waited<V>(
   start: (done: () => void) => Timeout | Immediate,
   value: V,
@@ -353,7 +356,7 @@ function waited<V>(
   });
 }
 
-/** `setInterval` of `timers/promises`: what fires while nobody waits for it is given later. */
+/** `setInterval` of `timers/promises`: ticks that occur while the consumer is busy are yielded later. */
 async function* intervals<V>(delay?: number, value?: V, options: unknown = {}): AsyncGenerator<V> {
   expectWait(options, delay);
   const { signal, ref = true } = options;

@@ -2,40 +2,40 @@ import type { X509Certificate } from 'node:crypto';
 import type { SecureVersion } from 'node:tls';
 import type { KeyExchange } from './key-exchange.ts';
 
-/** What an end of a secure connection knows after the handshake. */
+/** The negotiated parameters of a TLS connection, at one end. */
 export interface Agreement {
   readonly version: SecureVersion;
   readonly cipher: string;
   readonly isContinued: boolean;
-  /** What the two ends have in common, and nobody else: see `secrets.ts`. */
+  /** The connection's unique value, from which both ends derive secrets: see `secrets.ts`. */
   readonly text: string;
-  /** What is spoken above TLS; false: that was left open. */
+  /** The ALPN protocol; false for none. */
   readonly protocol: string | false;
-  /** The name by which the client has asked for the server. */
+  /** The server name that the client requested (SNI). */
   readonly servername: string | false;
-  /** The other end's certificate, and those of authorities that it has sent. */
+  /** The peer's certificate, and the CA certificates that it sent. */
   readonly certificates: readonly X509Certificate[];
-  /** Why they are not trusted. Null: they are, or nobody has asked for any. */
+  /** The verification error; null if the chain is trusted or none was requested. */
   readonly problem: Error | null;
-  /** Whether the server can have any name. */
+  /** Whether the server uses Lockstep's certificate, which is valid for any name. */
   readonly isProvided?: boolean;
   /** Null: no keys were exchanged. */
   readonly keyExchange: KeyExchange | null;
-  /** What the server says of its certificate. */
+  /** The stapled OCSP response. */
   readonly status: Buffer | null;
 }
 
 /** The socket that a handshake is for. */
 export interface SecureEnd {
   readonly destroyed: boolean;
-  /** There is a secure connection. The end may not want it, and destroy itself. */
+  /** Called when the handshake completes. The socket may reject the peer, and destroy itself. */
   secured(agreement: Agreement): void;
-  /** All is known of the server, which has not heard the client yet. */
+  /** Called on a client before TLS 1.3 once the server hello is processed, before the client responds. */
   agreed?(agreement: Agreement): void;
-  /** The client has asked for a server by this name. */
+  /** Called on a server with the requested name (SNI). */
   asked?(servername: string): void;
-  /** The client can continue the session later with each of these. */
+  /** Called on a client with its session tickets. */
   given?(tickets: readonly string[]): void;
-  /** There will be no secure connection. Undefined: the other end is sent away, and there is nothing more to say. */
+  /** Called when the handshake fails. Without an error, the socket is just closed. */
   refused(error?: Error): void;
 }

@@ -5,14 +5,14 @@ import { sync } from '../fs/sync.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { certificatesIn } from './certificate-chain.ts';
 
-/** The authorities that each program trusts where it does not say so itself. */
+/** Each program's default CA certificates. */
 const trusted = new WeakMap<RunningProgram, readonly X509Certificate[]>();
 
-/** How to trust more, since the machines of a simulation are all the same: they trust nobody. */
+/** Hint for adding a CA: simulated machines have no root certificates. */
 export const TRUST_HINT =
   ": a simulated machine trusts no authority of its own accord: set the option ca, or env: { NODE_EXTRA_CA_CERTS: 'ca.pem' } and files: { 'ca.pem': … }";
 
-/** Those of the file that `NODE_EXTRA_CA_CERTS` names at the start of the program. */
+/** The program's default CAs: initially those in the file that `NODE_EXTRA_CA_CERTS` names at its start. */
 export function machineAuthorities(): readonly X509Certificate[] {
   const own = program();
   const known = trusted.get(own);

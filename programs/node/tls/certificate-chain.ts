@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { revocationProblem } from './revocation.ts';
 import type { RevocationList } from './revocation.ts';
 
-/** Why a certificate is not trusted, by the codes and in the words of OpenSSL. */
+/** OpenSSL's certificate verification errors, by code. */
 const PROBLEMS = {
   CERT_HAS_EXPIRED: 'certificate has expired',
   CERT_NOT_YET_VALID: 'certificate is not yet valid',
@@ -18,10 +18,10 @@ const PROBLEMS = {
   UNABLE_TO_VERIFY_LEAF_SIGNATURE: 'unable to verify the first certificate',
 } as const;
 
-/** The code of a problem. */
+/** The code of a verification error. */
 export type ChainProblem = keyof typeof PROBLEMS;
 
-/** What the owner of a certificate does with it. */
+/** The extended key usage that a certificate is checked for. */
 export type Purpose = 'server' | 'client';
 
 const PURPOSES: Readonly<Record<Purpose, string>> = {
@@ -29,16 +29,19 @@ const PURPOSES: Readonly<Record<Purpose, string>> = {
   client: '1.3.6.1.5.5.7.3.2',
 };
 
-/** The problem as the error that Node makes of it. */
+/** Node's error for a verification failure. */
 export function chainError(code: ChainProblem, hint = ''): Error {
   return Object.assign(new Error(`${PROBLEMS[code]}${hint}`), { code });
 }
 
-/** Certificates by their DER, as base64. To read one takes longer than the rest of a handshake, and runs have the same ones. */
+/**
+ * Cache of certificates by base64 DER. Parsing one takes longer than the rest of a handshake, and runs use the same
+ * ones.
+ */
 const known = new Map<string, X509Certificate>();
 const MAX_KNOWN = 1000;
 
-/** The certificate that was sent as base64. */
+/** Parses a certificate from base64 DER. */
 export function sentCertificate(der: string): X509Certificate {
   const before = known.get(der);
   if (before !== undefined) return before;
@@ -48,7 +51,7 @@ export function sentCertificate(der: string): X509Certificate {
   return certificate;
 }
 
-/** All certificates of a text in PEM. */
+/** All certificates in a PEM string. */
 export function certificatesIn(pem: string): readonly X509Certificate[] {
   const blocks = pem.matchAll(/-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----([^-]*)-----END /g);
   return [...blocks].map(([, content = '']) => sentCertificate(content.replace(/\s+/g, '')));
@@ -63,7 +66,7 @@ export function certificateOf(own: X509Certificate, issuers: readonly X509Certif
   return certificate;
 }
 
-/** Certificates, followed by the issuers of the last one, as far as those are among the authorities. */
+/** Extends a chain with the issuers of its last certificate that are among `authorities`. */
 export function withIssuers(
   certificates: readonly X509Certificate[],
   authorities: readonly X509Certificate[],
@@ -73,15 +76,15 @@ export function withIssuers(
   return issuer === undefined ? certificates : withIssuers([...certificates, issuer], authorities);
 }
 
-/** Whom an end trusts. */
+/** The trusted CAs and the CRLs of an endpoint. */
 interface Trust {
   readonly trusted: readonly X509Certificate[];
   readonly revocations: readonly RevocationList[];
 }
 
 /**
- * Checks the certificates that the other end has sent, its own first. Like OpenSSL, it goes on after a problem, and the last one
- * counts: an expired certificate of an unknown authority has expired.
+ * Verifies the peer's chain, leaf first. Like OpenSSL it continues after an error, and reports the last: an expired
+ * certificate from an unknown CA is reported as expired.
  *
  * @param now milliseconds since 1970
  */
@@ -93,7 +96,7 @@ export function chainProblem(
 ): ChainProblem | null {
   const { chain, problem } = chainOf(sent, trusted);
   const [own] = chain;
-  // Without this extension, a certificate is for everything. `keyUsage` is what Node calls it.
+  // Without extended key usage, which Node calls `keyUsage`, a certificate is valid for any purpose.
   const uses = own.keyUsage as readonly string[] | undefined;
   const isMeant = uses === undefined || uses.includes(PURPOSES[purpose]);
   const hasInvalidIssuer = chain.some((each, at) => at > 0 && !each.ca);
@@ -110,7 +113,7 @@ interface Chain {
   readonly problem: ChainProblem | null;
 }
 
-/** From the certificate of the other end to one that has signed itself, as far as the issuers are known. */
+/** Builds the chain from the leaf to a self-signed certificate, as far as the issuers are known. */
 function chainOf(
   [own, ...others]: readonly [X509Certificate, ...X509Certificate[]],
   authorities: readonly X509Certificate[],
@@ -119,7 +122,7 @@ function chainOf(
   const isTrusted = (certificate: X509Certificate): boolean =>
     authorities.some(({ raw }) => raw.equals(certificate.raw));
   for (let last = own; ;) {
-    // One that is trusted itself need not be allowed to sign others.
+    // A directly trusted certificate need not be a CA.
     if (last.checkIssued(last) || (last.subject === last.issuer && isTrusted(last))) {
       if (isTrusted(last)) return { chain, problem: null };
       const isAlone = chain.length === 1;
@@ -139,7 +142,7 @@ function chainOf(
   }
 }
 
-/** The dates and signatures, of the other end's own certificate first. */
+/** Checks validity dates and signatures, leaf first. */
 function contentProblem(chain: readonly X509Certificate[], now: number): ChainProblem | null {
   for (const [at, each] of chain.entries()) {
     if (now > Date.parse(each.validTo)) return 'CERT_HAS_EXPIRED';

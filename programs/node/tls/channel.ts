@@ -5,37 +5,37 @@ import { decoded, encoded, isHandshake } from './handshake.ts';
 import type { Handshake } from './handshake.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 
-/** Who agrees with the other end on a secure connection. */
+/** The client's or server's side of a handshake. */
 export interface Negotiator {
   take(message: Handshake, channel: Channel): void;
-  /** The other end does not speak TLS: this has come from it. */
+  /** Called with data from a peer that does not speak TLS. */
   foreign(data: Buffer, channel: Channel): void;
 }
 
 const NOTHING = Buffer.alloc(0);
 
-/** A connection above another stream: first messages of the handshake go over it, and then the data as it is. */
+/** Simulated TLS over a stream: handshake messages first, then the application data unencrypted. */
 export class Channel implements Transport {
   private readonly stream: Duplex;
-  /** Null: this end has not begun. */
+  /** Null until this end starts the handshake. */
   private negotiator: Negotiator | null = null;
   private user: User | null = null;
-  /** The beginning of a message. */
+  /** A partially received handshake message. */
   private part: Buffer = NOTHING;
-  /** What comes is data. */
+  /** Incoming bytes are application data. */
   private isOpen = false;
-  /** Data can be sent. */
+  /** Application data can be sent. */
   private isSecure = false;
   private isEnding = false;
-  /** Says what comes before the data of this end: at the latest when it writes. */
+  /** Sends this end's last handshake message; called before the first write at the latest. */
   private last: (() => void) | null = null;
-  /** Written before it could be sent. */
+  /** Data written before the handshake completed. */
   private waiting: Buffer | null = null;
 
   /** @param lost is called when the stream has failed, or is closed before its end */
   constructor(stream: Duplex, lost: (error?: Error) => void) {
     this.stream = stream;
-    // The socket above says when nothing more is written.
+    // The TLS socket decides when the writable side ends.
     stream.allowHalfOpen = true;
     let hasEnded = false;
     const ended = (): void => {
@@ -56,7 +56,7 @@ export class Channel implements Transport {
     });
   }
 
-  /** Whether something waits until the connection is secure. */
+  /** Whether a write is waiting for the handshake. */
   get hasWaiting(): boolean {
     return this.waiting !== null;
   }
@@ -73,7 +73,7 @@ export class Channel implements Transport {
     this.user = user;
   }
 
-  /** Begins with the handshake. */
+  /** Starts the handshake. */
   begin(negotiator: Negotiator): void {
     this.negotiator = negotiator;
     if (this.part.length > 0) process.nextTick(() => this.isOpen || this.take(NOTHING));
@@ -83,12 +83,12 @@ export class Channel implements Transport {
     this.stream.write(encoded(message));
   }
 
-  /** Only this is left to be said. An end that is closed before does not say it. */
+  /** Defers the last handshake message. It is not sent if this end closes first. */
   saysLast(say: () => void): void {
     this.last = say;
   }
 
-  /** From now on, data can be sent. */
+  /** Sends the deferred handshake message and any waiting data, and allows writes. */
   secure(): void {
     const { waiting, last } = this;
     if (this.isSecure) return;
@@ -100,7 +100,7 @@ export class Channel implements Transport {
     if (this.isEnding) this.stream.end();
   }
 
-  /** From now on, what comes is data. */
+  /** Treats all further incoming bytes as application data. */
   open(): void {
     this.isOpen = true;
   }
@@ -124,7 +124,7 @@ export class Channel implements Transport {
     else this.stream.resume();
   }
 
-  /** What was written still arrives, as far as the stream can do that. */
+  /** Closes the stream, after flushing written data if it is a connected socket. */
   close(): void {
     this.user = null;
     const { stream } = this;
@@ -138,13 +138,13 @@ export class Channel implements Transport {
     else stream.destroy();
   }
 
-  /** Returns whether more is welcome. */
+  /** Handles incoming bytes. Returns false for backpressure. */
   private take(data: Buffer): boolean {
     const content = this.isOpen ? data : this.negotiate(data);
     return content.length === 0 || this.user?.received(content) !== false;
   }
 
-  /** Handles what has come of the handshake. Returns the data that came with its end. */
+  /** Handles incoming handshake bytes. Returns any application data that follows them. */
   private negotiate(data: Buffer): Buffer {
     this.part = Buffer.concat([this.part, data]);
     while (!this.isOpen && this.user !== null && this.negotiator !== null) {

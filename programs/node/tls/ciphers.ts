@@ -1,6 +1,6 @@
 import type { CipherNameAndProtocol, SecureVersion } from 'node:tls';
 
-/** What servers prefer in TLS 1.3, and in older versions, where nobody says something else. */
+/** Default server cipher preference for TLS 1.3, and (`OLDER`) for earlier versions. */
 const NEWEST = ['TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256', 'TLS_AES_128_GCM_SHA256'];
 const OLDER = [
   'ECDHE-RSA-AES128-GCM-SHA256',
@@ -14,7 +14,7 @@ const OLDER = [
   ...['AES256-GCM-SHA384', 'AES128-GCM-SHA256', 'AES256-SHA256', 'AES128-SHA256', 'AES256-SHA', 'AES128-SHA'],
 ];
 
-/** The words of OpenSSL for groups of these, where they are not a part of the names. */
+/** OpenSSL's cipher group keywords that are not substrings of the cipher names. */
 const GROUPS: readonly (readonly [word: RegExp, names: RegExp])[] = [
   [/^(?:ALL|DEFAULT|HIGH)$/, /./],
   [/^k?(?:ECDHE?|EECDH)$/, /^ECDHE-/],
@@ -28,7 +28,7 @@ const GROUPS: readonly (readonly [word: RegExp, names: RegExp])[] = [
 
 const isNewest = (name: string): boolean => name.startsWith('TLS_');
 
-/** Those that a name stands for, or words such as `ECDHE+AESGCM`. */
+/** The ciphers that a name or an expression such as `ECDHE+AESGCM` selects. */
 function ciphersCalled(words: string): readonly string[] {
   if (/[-_]/.test(words)) return [words];
   const isIn = (name: string, word: string): boolean =>
@@ -50,13 +50,13 @@ export function ciphersIn(given: string | null | undefined): readonly string[] |
   return [...found].filter((name) => !banned.has(name));
 }
 
-/** Whether a certificate with a key of this kind goes with a cipher. */
+/** Whether a cipher can be used with a certificate of this key type. */
 export function suits(cipher: string, keyType: string | undefined): boolean {
   if (isNewest(cipher)) return true;
   return cipher.includes('ECDSA') === (keyType !== 'rsa' && keyType !== 'rsa-pss');
 }
 
-/** What a server says of the ciphers that it takes. */
+/** A server's cipher settings. */
 interface Choice {
   readonly ciphers: readonly string[] | null;
   readonly hasOwnOrder: boolean;
@@ -64,8 +64,8 @@ interface Choice {
 }
 
 /**
- * The cipher that a server with keys of these kinds chooses; null: the two ends have none in common. `hasCurve`: whether they have a
- * curve.
+ * The cipher that a server with these key types selects; null if there is no common one. `hasCurve`: whether there is
+ * a common curve.
  */
 export function commonCipher(
   version: SecureVersion,
@@ -76,7 +76,7 @@ export function commonCipher(
 ): string | null {
   const ofVersion = (names: readonly string[] | null): readonly string[] | null => {
     const found = names?.filter((name) => isNewest(name) === (version === 'TLSv1.3')) ?? [];
-    // The ciphers of TLS 1.3 are a list of their own, which has to be given to count.
+    // The TLS 1.3 ciphers are a separate list, which restricts nothing unless it has entries.
     return found.length > 0 || (names !== null && version !== 'TLSv1.3') ? found : null;
   };
   const [own, offered] = [ofVersion(server), ofVersion(client)];
@@ -92,7 +92,7 @@ export function commonCipher(
   return (hasOwnOrder ? byServer : (offered ?? byServer)).find(isPossible) ?? null;
 }
 
-/** `AES128-SHA256` in the words of the standard. */
+/** The IANA name of a cipher such as `AES128-SHA256`. */
 function standardName(name: string): string {
   if (isNewest(name)) return name;
   const [, exchange = 'RSA', rest = ''] = /^((?:ECDHE|DHE)-(?:RSA|ECDSA|DSS|PSK))?-?(.*)$/.exec(name) ?? [];

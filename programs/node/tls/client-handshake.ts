@@ -12,15 +12,15 @@ import type { SecureContext } from './secure-context.ts';
 
 type ServerHello = Handshake & { readonly kind: 'server-hello' };
 
-/** What the client asks for. */
+/** The client's handshake options. */
 export interface ClientOptions {
-  /** Null: it names no server. */
+  /** The SNI name; null for none. */
   readonly servername: string | null;
   readonly protocols: readonly string[];
-  /** Of a session to continue. */
+  /** The session to resume. */
   readonly session: Buffer | null;
   readonly wantsStatus: boolean;
-  /** Finds a key that the server has, too. Null: there is none, or the client has given up. */
+  /** Returns the pre-shared key (PSK); null if there is none, or the callback failed. */
   readonly sharedKey: ((hint: string | null) => SharedKey | null) | null;
 }
 
@@ -29,7 +29,7 @@ export class ClientHandshake implements Negotiator {
   private readonly end: SecureEnd;
   private readonly context: SecureContext;
   private readonly options: ClientOptions;
-  /** What waits until the server is content, too. */
+  /** The negotiated parameters, kept until the server's Finished message. */
   private agreement: Agreement | null = null;
 
   constructor(end: SecureEnd, context: SecureContext, options: ClientOptions) {
@@ -65,7 +65,7 @@ export class ClientHandshake implements Negotiator {
       const certificates = message.wantsCertificate ? sentCertificates(this.context) : [];
       const response = (): void => channel.send({ kind: 'client-finished', certificates, shared });
       this.agreement = agreement;
-      // In TLS 1.3, the client knows all by now. A server that wants another certificate says so later.
+      // In TLS 1.3 the client's handshake is complete here. A server rejects a client certificate only later.
       if (message.version === 'TLSv1.3') this.secure(agreement, channel, response);
       else {
         this.end.agreed?.(agreement);
@@ -86,7 +86,7 @@ export class ClientHandshake implements Negotiator {
     this.end.refused(channel.hasWaiting ? writeError(reason) : sslError(reason));
   }
 
-  /** If this end does not want the connection, the server learns only that it has ended. */
+  /** If the client rejects the connection, the server only sees it close. */
   private secure(agreement: Agreement, channel: Channel, response: () => void): void {
     channel.saysLast(response);
     this.end.secured(agreement);

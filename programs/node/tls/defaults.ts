@@ -4,12 +4,12 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 
 type Name = 'DEFAULT_CIPHERS' | 'DEFAULT_ECDH_CURVE' | 'DEFAULT_MAX_VERSION' | 'DEFAULT_MIN_VERSION';
 
-/** What holds for secure connections for which a program says nothing else. It can change these properties of `node:tls`. */
+/** The TLS defaults, which a program can change as properties of `node:tls`. */
 export type Defaults = Record<Name, unknown>;
 
 const changed = new WeakMap<RunningProgram, Defaults>();
 
-/** Those of the program. */
+/** The current program's defaults. */
 export function defaults(): Defaults {
   const own = program();
   const before = changed.get(own);
@@ -20,7 +20,7 @@ export function defaults(): Defaults {
   return first;
 }
 
-/** The same as properties of a module, which read and change them. */
+/** Accessors for the defaults, as properties of the module. */
 export const defaultProperties: object = Object.defineProperties(
   {},
   Object.fromEntries(

@@ -1,4 +1,4 @@
-/** Reasons that OpenSSL gives for the end of a handshake, by their numbers. */
+/** OpenSSL's handshake failure reasons, with their codes. */
 const REASONS = {
   'no suitable key share': 101,
   'binder does not verify': 253,
@@ -22,10 +22,10 @@ const REASONS = {
   'tlsv13 alert certificate required': 1116,
 } as const;
 
-/** What OpenSSL says. */
+/** An OpenSSL failure reason. */
 export type Reason = keyof typeof REASONS;
 
-/** From here on, the other end has given the reason, with an alert of this number. */
+/** Codes from here on are alerts from the peer: this offset plus the alert number. */
 const FIRST_ALERT = 1000;
 
 function messageOf(reason: Reason): string {
@@ -40,13 +40,13 @@ export function sslError(reason: Reason): Error {
   return Object.assign(new Error(messageOf(reason)), { library: 'SSL routines', reason, code });
 }
 
-/** The same, where it keeps something from being written. */
+/** An OpenSSL error that fails a pending write. */
 export function writeError(reason: Reason): Error {
   const details = { errno: -71, code: 'EPROTO', syscall: 'write' };
   return Object.assign(new Error(`write EPROTO ${messageOf(reason)}`), details);
 }
 
-/** The other end is gone before the connection was secure. */
+/** The error for a peer that disconnects during the handshake. */
 export function disconnected(message: string): Error {
   return Object.assign(new Error(message), { code: 'ECONNRESET' });
 }

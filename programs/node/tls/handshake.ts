@@ -4,25 +4,25 @@ import type { KeyExchange } from './key-exchange.ts';
 import type { SecureContext } from './secure-context.ts';
 
 /**
- * What the two ends of a secure connection tell each other before the data. Real ones hold random numbers, and so would all that
- * follows. Certificates are sent in DER, as base64.
+ * The simulated handshake messages. Real ones contain random numbers, which would make all later bytes
+ * nondeterministic. Certificates are sent as base64 DER.
  */
 export type Handshake =
   | {
       readonly kind: 'client-hello';
       readonly versions: SecureContext['versions'];
-      /** The server name that the client asks for (SNI); null if it names none. */
+      /** The requested server name (SNI); null for none. */
       readonly servername: string | null;
-      /** What the client speaks above TLS, by preference. */
+      /** The ALPN protocols, in order of preference. */
       readonly protocols: readonly string[];
       /** Null: all. */
       readonly ciphers: readonly string[] | null;
       readonly curves: SecureContext['curves'];
-      /** Of the session that it wants to continue; null: it begins one. */
+      /** The ticket of the session to resume; null for a new session. */
       readonly ticket: string | null;
-      /** Whether the server shall say that its certificate has not been revoked. */
+      /** Whether the client requests OCSP stapling. */
       readonly wantsStatus: boolean;
-      /** Null: it knows no key that the server has, too. */
+      /** The client's pre-shared key; null for none. */
       readonly shared: SharedKey | null;
     }
   | {
@@ -32,17 +32,17 @@ export type Handshake =
       readonly certificates: readonly string[];
       readonly wantsCertificate: boolean;
       readonly cipher: string;
-      /** Null: no keys are exchanged, since both ends have one. */
+      /** Null if there is no ephemeral key exchange. */
       readonly keyExchange: KeyExchange | null;
-      /** Whether the session goes on that the client has named. */
+      /** Whether the client's session is resumed. */
       readonly isContinued: boolean;
-      /** That of the certificate, as base64; null: the server says nothing of it. */
+      /** The stapled OCSP response, as base64; null for none. */
       readonly status: string | null;
-      /** Whether the client has to prove that it knows a key of the server. */
+      /** Whether the client must prove a pre-shared key. */
       readonly wantsShared: boolean;
-      /** Which one that is, for people. */
+      /** The PSK identity hint. */
       readonly hint: string | null;
-      /** In the place of random numbers: no other connection has it. */
+      /** A value unique to the connection, instead of the random numbers. */
       readonly text: string;
     }
   | {
@@ -50,25 +50,25 @@ export type Handshake =
       readonly certificates: readonly string[];
       readonly shared: SharedKey | null;
     }
-  /** The server is content with the client, and gives it tickets to continue the session. Its data follows. */
+  /** The server accepts the client and issues session tickets. Application data follows. */
   | { readonly kind: 'server-finished'; readonly tickets: readonly string[] }
   | { readonly kind: 'alert'; readonly alert: Alert };
 
-/** Proves that an end knows a key that the other one has, too. */
+/** Proof of a pre-shared key (PSK). */
 export interface SharedKey {
   readonly identity: string;
-  /** Follows from the key. */
+  /** A hash of the key. */
   readonly proof: string;
 }
 
-/** Why an end gives up, in the words of OpenSSL. */
+/** A TLS alert, in OpenSSL's wording. */
 export type Alert = Extract<Reason, `${string} alert ${string}`>;
 
-/** How a record of a handshake begins in each version since TLS 1.0, so that other servers see that it is none of theirs. */
+/** The start of a handshake record since TLS 1.0, so that non-TLS servers reject it. */
 const MARK = Buffer.from([22, 3, 1]);
 const HEAD = MARK.length + 4;
 
-/** A message as it is sent. */
+/** Serializes a handshake message. */
 export function encoded(message: Handshake): Buffer {
   const body = Buffer.from(JSON.stringify(message));
   const length = Buffer.alloc(4);
@@ -76,7 +76,7 @@ export function encoded(message: Handshake): Buffer {
   return Buffer.concat([MARK, length, body]);
 }
 
-/** The first message in what has come, and the bytes after it. Null: more has to come. */
+/** Parses the first message, and returns it with the remaining bytes. Null if it is incomplete. */
 export function decoded(data: Buffer): { readonly message: Handshake; readonly rest: Buffer } | null {
   if (data.length < HEAD) return null;
   const end = HEAD + data.readUInt32BE(MARK.length);
@@ -87,13 +87,13 @@ export function decoded(data: Buffer): { readonly message: Handshake; readonly r
   };
 }
 
-/** Whether the other end speaks TLS, as far as what has come shows. */
+/** Whether the bytes so far look like a TLS handshake. */
 export function isHandshake(data: Buffer): boolean {
   const seen = data.subarray(0, MARK.length);
   return seen.equals(MARK.subarray(0, seen.length));
 }
 
-/** What follows the first message of a handshake; nothing if that is not whole. */
+/** The bytes after the first handshake message; empty if that is incomplete. */
 export function afterHandshake(data: Buffer): Buffer {
   return data.subarray(data.length < HEAD ? data.length : HEAD + data.readUInt32BE(MARK.length));
 }

@@ -1,9 +1,9 @@
-/** How the two ends of a connection agree on its keys, as `getEphemeralKeyInfo` describes it. */
+/** The ephemeral key exchange, as `getEphemeralKeyInfo` describes it. */
 export type KeyExchange =
   | { readonly type: 'ECDH'; readonly name: string; readonly size: number }
   | { readonly type: 'DH'; readonly size: number };
 
-/** The curves that OpenSSL offers where nobody says something else, with the sizes of their keys. */
+/** OpenSSL's default curves, with their key sizes. */
 const SIZES: Readonly<Record<string, number>> = {
   X25519: 253,
   prime256v1: 256,
@@ -13,7 +13,7 @@ const SIZES: Readonly<Record<string, number>> = {
 };
 const USUAL = Object.keys(SIZES);
 
-/** Other names for them. */
+/** The NIST aliases of the curves. */
 const CALLED: Readonly<Record<string, string>> = {
   'P-256': 'prime256v1',
   'P-384': 'secp384r1',
@@ -34,10 +34,10 @@ export function commonCurve(
   return name === undefined ? null : { type: 'ECDH', name, size: SIZES[name] ?? 0 };
 }
 
-/** Of a prime that OpenSSL chooses itself. */
+/** Bits of the prime for `dhparam: 'auto'`. */
 const CHOSEN_BITS = 2048;
 
-/** How large the prime is in `dhparam`: the first number in a list, in DER. 0: there is none. */
+/** Bits of the prime in `dhparam`, the first INTEGER of its DER SEQUENCE; 0 for none. */
 export function bitsOfPrime(given: unknown): number {
   if (given === undefined || given === null) return 0;
   if (given === 'auto') return CHOSEN_BITS;
@@ -51,7 +51,7 @@ export function bitsOfPrime(given: unknown): number {
   return (prime.length - first) * 8 - Math.clz32(prime[first] ?? 0) + 24;
 }
 
-/** What the first element in DER has, after its type and its length. */
+/** The content of the first DER element, without tag and length. */
 function contentOf(der: Buffer): Buffer {
   const length = der[1] ?? 0;
   if (length < 0x80) return der.subarray(2, 2 + length);

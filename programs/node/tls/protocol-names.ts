@@ -5,7 +5,7 @@ type Convert = (names: unknown, out: { ALPNProtocols?: unknown }) => void;
 /** Node's own function, which also finds names that are too long. */
 export const convertALPNProtocols = Reflect.get(tls, 'convertALPNProtocols') as Convert;
 
-/** Names of protocols in the form in which they are sent, each after its length. */
+/** Parses ALPN protocol names from their length-prefixed wire format. */
 export function namesIn(given: unknown): readonly string[] {
   const names = [];
   if (given instanceof Uint8Array)

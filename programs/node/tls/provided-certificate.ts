@@ -1,6 +1,6 @@
 /**
- * The certificate of a server that Lockstep provides, as it is sent: in DER, as base64. Nobody has chosen it, so clients trust it for
- * every name and whatever authorities they know.
+ * The certificate of servers that Lockstep provides, as base64 DER. Users do not choose it, so clients trust it for
+ * every name, regardless of their CAs.
  */
 export const PROVIDED_CERTIFICATE =
   'MIIBIjCByQIUQJc20E/Rm7Vrhx1KYbpseDknY7wwCgYIKoZIzj0EAwIwEzERMA8GA1UEAwwIbG9ja3N0ZXAwIBcNMDAwMTAxMDAw' +

@@ -6,8 +6,8 @@ import { PROVIDED_CERTIFICATE } from './provided-certificate.ts';
 import { SecureContext } from './secure-context.ts';
 
 /**
- * The connection of a client to a server that Lockstep provides, such as a database. Calls back with the end that hears what the
- * client says, when it begins to: it may encrypt the connection from there on. A connection that breaks is only closed.
+ * Accepts a client of a server that Lockstep provides, such as a database. On the first data, calls `hear` with the
+ * socket to read from: a TLS socket if that data starts a handshake. Socket errors are ignored.
  */
 export function whenItSpeaks(socket: Socket, hear: (end: Socket) => void): void {
   socket.on('error', () => {});

@@ -1,14 +1,14 @@
 import type { X509Certificate } from 'node:crypto';
 import { SEQUENCE, elementAt, elementsIn } from '../crypto/der.ts';
 
-/** What an authority says of the certificates that it has taken back. */
+/** A certificate revocation list (CRL). */
 export interface RevocationList {
-  /** Its name, in DER. */
+  /** The issuer's name, in DER. */
   readonly issuer: Buffer;
   readonly serialNumbers: readonly Buffer[];
 }
 
-/** The lists in the option `crl`, which Node has found to be well formed. */
+/** Parses the `crl` option, which Node has validated. */
 export function revocationListsIn(given: unknown): readonly RevocationList[] {
   return [given].flat().map((each) => {
     const pem = typeof each === 'string' ? each : Buffer.from(each as Uint8Array).toString();
@@ -23,7 +23,7 @@ export function revocationListsIn(given: unknown): readonly RevocationList[] {
   });
 }
 
-/** The kind of the element that has the version of a certificate, which the oldest ones lack. */
+/** The tag of a certificate's version field, which v1 certificates lack. */
 const VERSION = 0xa0;
 
 /** Once any revocation list is given, each authority of a chain needs one. Their dates and signatures are not checked. */

@@ -4,7 +4,7 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 
 const made = new WeakMap<RunningProgram, number>();
 
-/** A text that nothing else in the run has: it stands for the random numbers of a handshake. */
+/** A string that is unique in the run, used instead of a handshake's random numbers. */
 export function uniqueText(): string {
   const own = program();
   const count = (made.get(own) ?? 0) + 1;
@@ -15,14 +15,14 @@ export function uniqueText(): string {
 const USUAL_BYTES = 48;
 
 /**
- * What both ends of a connection know by its unique text. Nothing is encrypted with it: programs compare such values, or write them
- * down.
+ * Derives a secret that both ends share from the connection's unique string. It encrypts nothing: programs only
+ * compare or log such values.
  */
 export function secretOf(text: string, label: string, bytes = USUAL_BYTES, context = ''): Buffer {
   return Buffer.from(hkdfSync('sha256', text, context, label, bytes));
 }
 
-/** Shows that an end knows a key, without telling it. */
+/** A hash that proves knowledge of a key without revealing it. */
 export function proofOf(key: Uint8Array): string {
   return createHash('sha256').update(key).digest('hex').slice(0, 32);
 }
@@ -35,7 +35,7 @@ const KEYS = [
   'CLIENT_TRAFFIC_SECRET_0',
 ];
 
-/** The keys of a connection, as `keylog` has them for tools that read what was sent. */
+/** The `keylog` lines of a connection. */
 export function keyLines(text: string, version: string): readonly Buffer[] {
   const client = secretOf(text, 'client random', 32).toString('hex');
   const labels = version === 'TLSv1.3' ? KEYS : ['CLIENT_RANDOM'];

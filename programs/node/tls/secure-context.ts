@@ -15,10 +15,10 @@ import type { RevocationList } from './revocation.ts';
 /** From the oldest to the newest. */
 const VERSIONS = ['TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3'] as const satisfies readonly SecureVersion[];
 
-/** The number of the last one. */
+/** The index of the newest version. */
 export const NEWEST = VERSIONS.length - 1;
 
-/** What forbids each of them. */
+/** The `secureOptions` flag that disables each version. */
 const FORBIDDING = [
   constants.SSL_OP_NO_TLSv1,
   constants.SSL_OP_NO_TLSv1_1,
@@ -29,13 +29,13 @@ const FORBIDDING = [
 /** In seconds. */
 const SESSION_TIMEOUT = 7200;
 
-/** Software of the real machine, which a context would load. */
+/** Options that would load an OpenSSL engine of the real machine, with their hints. */
 const ENGINES: Readonly<Record<string, string>> = {
   clientCertEngine: 'Give the certificate as text: cert.',
   privateKeyIdentifier: 'Give the key as text: key.',
 };
 
-/** Node's own context, which a program can reach below `context`. */
+/** Node's native context, which programs can access as `context`. */
 interface Native {
   getCertificate(): Buffer | null;
   getIssuer(): Buffer | null;
@@ -44,28 +44,28 @@ interface Native {
 
 const byNative = new WeakMap<object, SecureContext>();
 
-/** `tls.SecureContext`: who an end says that it is, and whom it trusts. */
+/** `tls.SecureContext`: an endpoint's certificates, trusted CAs and protocol settings. */
 export class SecureContext {
-  /** The end's own certificate, and those of authorities that it sends with it. */
+  /** The endpoint's certificate chain, leaf first. */
   readonly certificates: readonly X509Certificate[];
-  /** The same for keys of other kinds: the cipher decides which are shown. */
+  /** Chains for other key types: the cipher decides which is sent. */
   readonly others: readonly (readonly X509Certificate[])[];
-  /** Null: the machine's own. */
+  /** The trusted CAs; null for the machine's defaults. */
   authorities: readonly X509Certificate[] | null;
   readonly revocations: readonly RevocationList[];
-  /** Whether a server needs no memory for clients to continue their sessions. */
+  /** Whether stateless session tickets are enabled. */
   readonly hasTickets: boolean;
-  /** The oldest and the newest version that it speaks, by their number. */
+  /** The min and max version, as indexes into `VERSIONS`. */
   readonly versions: readonly [oldest: number, newest: number];
-  /** Those that it speaks. Null: all. */
+  /** The enabled ciphers; null for all. */
   readonly ciphers: readonly string[] | null;
-  /** Whether a server follows its own order of ciphers, and not that of the client. */
+  /** The `honorCipherOrder` option. */
   readonly hasOwnOrder: boolean;
-  /** For the exchange of keys. Null: all. */
+  /** The ECDH curves; null for all. */
   readonly curves: readonly string[] | null;
-  /** How large the prime is for the other way to exchange keys; 0: it cannot. */
+  /** Bits of the DHE prime; 0 disables DHE. */
   readonly primeBits: number;
-  /** For how many seconds a client can continue a session. */
+  /** Seconds for which a session can be resumed. */
   readonly sessionTimeout: number;
   private readonly options: SecureContextOptions;
   private native: Native | null;
@@ -77,7 +77,7 @@ export class SecureContext {
     for (const [name, hint] of Object.entries(ENGINES))
       if (typeof Reflect.get(options, name) === 'string' && isNamed(options))
         unsupported(`the option ${name} of tls`, hint, createSecureContext);
-    // Node's own finds what is wrong. To make one takes time.
+    // Node's context validates the options. Creating one is slow, so it is skipped where possible.
     const isChecked = made !== null || !Object.keys(options).some((name) => isGiven(options, name));
     this.native = isChecked ? made : nativeOf(options);
     for (const each of [ca].flat())
@@ -107,7 +107,7 @@ export class SecureContext {
     if (this.native !== null) this.adopt(this.native);
   }
 
-  /** The authorities that count. */
+  /** The effective trusted CAs. */
   get trusted(): readonly X509Certificate[] {
     return this.authorities ?? machineAuthorities();
   }
@@ -116,7 +116,7 @@ export class SecureContext {
     if (more.length > 0) this.authorities = [...this.trusted, ...more];
   }
 
-  /** Programs give Node's own in the place of this one, and add authorities there. */
+  /** Programs may pass the native context instead of this one, and add CAs to it. */
   private adopt(native: Native): void {
     byNative.set(native, this);
     native.addCACert = (certificate) => this.trust(givenCertificates(certificate));
@@ -130,19 +130,19 @@ export class SecureContext {
     return this.native;
   }
 
-  /** The same, but it shows these certificates. */
+  /** A copy of this context with other certificates. */
   showing(certificates: readonly X509Certificate[]): SecureContext {
     return Object.assign(Object.create(SecureContext.prototype) as SecureContext, this, { certificates });
   }
 }
 
-/** What a program has given as a context, in one of the forms that Node takes. */
+/** The context for a simulated or native context object; null for any other value. */
 export function givenContext(given: unknown): SecureContext | null {
   if (given instanceof SecureContext) return given;
   return typeof given === 'object' && given !== null ? (byNative.get(given) ?? null) : null;
 }
 
-/** What Node's own context is asked about. */
+/** The options that Node's own context validates. */
 const CHECKED: ReadonlySet<string> = new Set([
   'cert',
   'ciphers',
@@ -169,17 +169,17 @@ function isGiven(options: SecureContextOptions, name: string): boolean {
   return CHECKED.has(name) && value !== undefined && value !== null;
 }
 
-/** Without the name of an engine, Node says what is wrong with the key's. */
+/** Whether an engine is named. Without one, Node rejects `privateKeyIdentifier` itself. */
 function isNamed({ clientCertEngine, privateKeyEngine }: SecureContextOptions): boolean {
   return typeof clientCertEngine === 'string' || typeof privateKeyEngine === 'string';
 }
 
-/** With `ca`, it loads no authorities of the machine. */
+/** Creates Node's native context. An empty `ca` keeps it from loading the real root certificates. */
 function nativeOf(options: SecureContextOptions): Native {
   return tls.createSecureContext({ ...options, ca: [] }).context as Native;
 }
 
-/** The certificate in a file of PKCS #12, and that of its issuer, as Node's own context has read them. */
+/** The certificate in a PKCS #12 file and its issuer's, as parsed by Node's context. */
 function certificatesInPfx(given: unknown, options: SecureContextOptions): readonly X509Certificate[] {
   const pfx = [given] as NonNullable<SecureContextOptions['pfx']>;
   const native = nativeOf({ ...options, pfx });
@@ -222,7 +222,7 @@ function versionsIn({
   return [oldest, newest];
 }
 
-/** The newest version that both ends speak; null if there is none. */
+/** The newest version that both ends support; null for none. */
 export function commonVersion(
   one: SecureContext['versions'],
   other: SecureContext['versions'],
@@ -231,7 +231,7 @@ export function commonVersion(
   return newest < Math.max(one[0], other[0]) ? null : (VERSIONS[newest] ?? null);
 }
 
-/** Certificates in the forms in which they can be given. */
+/** Parses PEM certificates from a string, a buffer, or an array of those. */
 export function givenCertificates(given: unknown): readonly X509Certificate[] {
   if (Array.isArray(given)) return given.flatMap(givenCertificates);
   if (ArrayBuffer.isView(given))
@@ -240,8 +240,8 @@ export function givenCertificates(given: unknown): readonly X509Certificate[] {
 }
 
 /**
- * The certificates that an end shows, as they are sent. To one that stands alone, OpenSSL adds its issuers, as far as they are among
- * the authorities of the same context.
+ * The chain that an endpoint sends, as base64 DER. Like OpenSSL, extends a single certificate with its issuers among
+ * the context's CAs.
  */
 export function sentCertificates(
   { certificates: own, authorities }: SecureContext,

@@ -13,16 +13,16 @@ import { deprecate } from '../internal/deprecation.ts';
 import type { TlsCallbacks } from './tls-callbacks.ts';
 import { TLSSocket } from './tls-socket.ts';
 
-/** What servers for TLS are made with. */
+/** The options of a TLS server. */
 export type SecureServerOptions = Omit<TlsOptions, keyof TlsCallbacks> & TlsCallbacks;
 
-/** Node's own context, which keeps the keys of a server's tickets. */
+/** Node's native context, which stores a server's ticket keys. */
 interface Native {
   getTicketKeys(): Buffer;
   setTicketKeys(keys: Buffer): void;
 }
 
-/** What Node notes in a server, where programs can read it, and some change it. */
+/** The internal fields of a server, which programs can read and sometimes change. */
 interface Noted extends EventEmitter {
   ALPNCallback?: TlsCallbacks['ALPNCallback'];
   ALPNProtocols?: unknown;
@@ -35,7 +35,7 @@ interface Noted extends EventEmitter {
   sessionIdContext?: string;
 }
 
-/** Options that only count when connections are accepted. */
+/** Options that apply only to accepted connections. */
 interface Accepting extends Pick<TlsCallbacks, 'SNICallback' | 'pskCallback' | 'pskIdentityHint'> {
   readonly handshakeTimeout: number;
   readonly enableTrace: boolean | undefined;
@@ -46,7 +46,7 @@ const HANDSHAKE_TIMEOUT_MS = 120_000;
 const accepting = new WeakMap<object, Accepting>();
 const contexts = new WeakMap<object, SecureContext>();
 
-/** What `tls.Server` does with a server that is new. */
+/** Initializes a server as the `tls.Server` constructor does. */
 export function makeSecure(server: EventEmitter, options: SecureServerOptions): void {
   const noted = server as Noted;
   const { ALPNCallback, ALPNProtocols, SNICallback, pskCallback, pskIdentityHint, enableTrace } = options;
@@ -71,18 +71,18 @@ export function makeSecure(server: EventEmitter, options: SecureServerOptions): 
   server.on('connection', (stream: Duplex) => accept(noted, stream));
 }
 
-/** Whether it is a server for TLS, of any kind. */
+/** Whether a value is any kind of TLS server. */
 export function isSecure(value: unknown): boolean {
   return typeof value === 'object' && value !== null && accepting.has(value);
 }
 
-/** Finds the certificate for a name among those that `addContext` was given. */
+/** The default `SNICallback`: finds the context that `addContext` registered for a name. */
 function findAdded(this: TLSSocket, servername: string, done: (error: null, context?: object) => void): void {
   const { _contexts: added } = this.server as Noted;
   done(null, added.findLast(([pattern]) => pattern.test(servername))?.[1]);
 }
 
-/** Makes a connection to the server secure, and hands it over. */
+/** Starts TLS on an accepted connection. */
 function accept(server: Noted, stream: Duplex): void {
   const { SNICallback, ...others } = accepting.get(server) ?? {};
   const socket = new TLSSocket(stream, {
@@ -114,7 +114,7 @@ function accept(server: Noted, stream: Duplex): void {
   socket.on('error', fail);
 }
 
-/** Looks at the client, of whom all is known now. */
+/** After the handshake: checks the client's certificate, and emits `secureConnection`. */
 function welcome(server: Noted, socket: TLSSocket): void {
   if (socket._requestCert) {
     const { problem } = socket;
@@ -135,7 +135,7 @@ type Method = (this: object, ...given: unknown[]) => unknown;
 const real = (name: string): Method => Reflect.get(tls.Server.prototype, name) as Method;
 
 function setSecureContext(this: Noted, options: SecureContextOptions): void {
-  // With `ca`, Node loads no authorities of the machine.
+  // An empty `ca` keeps Node from loading the real root certificates.
   const given = typeof options === 'object' && Boolean(options) ? { ...options, ca: [] } : options;
   Reflect.apply(real('setSecureContext'), this, [given]);
   const { context } = this._sharedCreds;
@@ -153,7 +153,7 @@ function setOptions(this: Noted, options: TlsOptions): void {
   if (Boolean(ALPNProtocols)) convertALPNProtocols(ALPNProtocols, this);
 }
 
-/** Methods that `tls.Server` and `https.Server` have. Node's own are used where they only look at what is noted. */
+/** The methods of `tls.Server` and `https.Server`. Node's own are reused where they only access internal fields. */
 export const secureMethods = {
   _getServerData: real('_getServerData'),
   _setServerData: real('_setServerData'),
@@ -175,7 +175,7 @@ export const secureMethods = {
   },
 };
 
-/** Sessions belong to servers that are started alike. */
+/** The default `sessionIdContext`: a hash of `process.argv`. */
 function ownIdentity(): string {
   return createHash('sha1').update(program().process.argv.join(' ')).digest('hex').slice(0, 32);
 }

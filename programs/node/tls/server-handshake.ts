@@ -17,30 +17,30 @@ import { isContinued, newTicket } from './tickets.ts';
 
 type ClientHello = Handshake & { readonly kind: 'client-hello' };
 
-/** What a server decides in its part of a handshake. */
+/** The server's handshake options. */
 export interface ServerOptions {
-  /** The key of the server's tickets, 48 bytes; null: it gives none. */
+  /** The session ticket keys, 48 bytes; null to issue no tickets. */
   readonly ticketKeys: Buffer | null;
   readonly requestCert: boolean;
   readonly rejectUnauthorized: boolean;
-  /** What people call the keys that clients have to know; null: nothing. */
+  /** The PSK identity hint; null for none. */
   readonly hint: string | null;
-  /** Finds the certificate for the name that the client has asked for. */
+  /** Finds the context for the requested server name (SNI). */
   findContext(servername: string, found: (context: SecureContext | null) => void): void;
-  /** What is spoken above TLS. Null: that is left open. Undefined: the two ends have nothing in common. */
+  /** Selects the ALPN protocol. Null for none; undefined if there is no common one. */
   chooseProtocol(offered: readonly string[], servername: string | false): string | null | undefined;
-  /** What the server can say of its certificate. */
+  /** Finds the OCSP response to staple. */
   findStatus(context: SecureContext, found: (status: Buffer | null) => void): void;
-  /** Where the program keeps sessions; null: it does not. */
+  /** The program's session store; null for none. */
   readonly sessions: {
     keep(id: Buffer, session: Buffer, kept: () => void): void;
     find(id: Buffer, found: (session: Buffer | null) => void): void;
   } | null;
-  /** The key of a client; null: the server knows none. Absent: clients need none. */
+  /** Returns a client's pre-shared key, or null if it is unknown. Null if PSK is not used. */
   readonly keyOf: ((identity: string) => Uint8Array | null) | null;
 }
 
-/** What has been settled when the server waits for the client's certificate. */
+/** The parameters negotiated by the time the server waits for the client's Finished message. */
 interface Settled {
   readonly version: SecureVersion;
   readonly cipher: string;
@@ -50,18 +50,18 @@ interface Settled {
   readonly protocol: string | null;
   readonly servername: string | null;
   readonly wantsShared: boolean;
-  /** Whether both ends have a key, so that nobody shows a certificate. */
+  /** Whether a pre-shared key is used, so that no certificates are sent. */
   readonly isAnonymous: boolean;
 }
 
-/** The ciphers of ends that have a key in common. */
+/** The ciphers for pre-shared keys. */
 const SHARED = 'ECDHE-PSK-CHACHA20-POLY1305';
 const SHARED_NEWEST = 'TLS_CHACHA20_POLY1305_SHA256';
 
-/** By which a server finds the session of a ticket. */
+/** The session id for a ticket. */
 const idOf = (ticket: string): Buffer => secretOf(ticket, 'session id', 32);
 
-/** The certificate of a key, and those of its issuers. */
+/** A certificate chain, leaf first. */
 type Chain = readonly X509Certificate[];
 
 const kindOf = ([own]: Chain): string | undefined => own?.publicKey.asymmetricKeyType;
@@ -70,7 +70,7 @@ const isRsa = (chain: Chain): boolean => kindOf(chain)?.startsWith('rsa') === tr
 const chainsOf = ({ certificates, others }: SecureContext): readonly Chain[] =>
   [certificates, ...others].filter((chain) => chain.length > 0);
 
-/** Why the server ends the handshake: what it says itself, and what the client hears. */
+/** A handshake failure: the server's own error, and the alert sent to the client. */
 type Refusal = readonly [reason: Reason, alert: Alert];
 
 /** The server's part of a handshake. */
@@ -78,7 +78,7 @@ export class ServerHandshake implements Negotiator {
   private readonly end: SecureEnd;
   private readonly options: ServerOptions;
   private context: SecureContext;
-  /** What it can show, by kinds of keys. */
+  /** The available certificate chains, one per key type. */
   private chains: readonly Chain[];
   private settled: Settled | null = null;
 
@@ -109,7 +109,10 @@ export class ServerHandshake implements Negotiator {
     this.end.refused(sslError(isRequest ? 'http request' : 'wrong version number'));
   }
 
-  /** A server that gives no tickets continues only the sessions that its program finds. It asks for whatever id a client has sent. */
+  /**
+   * Looks up the session to resume. Without tickets, only sessions in the program's store resume; it is queried for
+   * any id that a client sends.
+   */
   private recall(hello: ClientHello, version: SecureVersion, resume: (hello: ClientHello) => void): void {
     const { ticket, versions } = hello;
     const { sessions } = this.options;
@@ -122,7 +125,7 @@ export class ServerHandshake implements Negotiator {
     else sessions.find(idOf(ticket ?? uniqueText()), told);
   }
 
-  /** Has the program keep the sessions that are new, and goes on when it has done so. */
+  /** Saves new sessions in the program's store, then calls `resume`. */
   private keep(tickets: readonly string[], version: SecureVersion, resume: () => void): void {
     const { sessions } = this.options;
     const [first, ...others] = tickets;
@@ -131,7 +134,7 @@ export class ServerHandshake implements Negotiator {
     else sessions.keep(idOf(first), Buffer.from(first, 'base64'), () => this.keep(others, version, resume));
   }
 
-  /** Finds the certificate for the name that the client has asked for. */
+  /** Selects the context for the requested server name (SNI). */
   private choose({ servername }: ClientHello, chosen: () => void): void {
     if (servername === null) {
       chosen();
@@ -144,7 +147,7 @@ export class ServerHandshake implements Negotiator {
     });
   }
 
-  /** Certificates for keys of other kinds stay. */
+  /** Switches the context. Certificates of other key types are kept. */
   private change(context: SecureContext): void {
     const found = chainsOf(context);
     const kinds = new Set(found.map(kindOf));
@@ -156,7 +159,7 @@ export class ServerHandshake implements Negotiator {
     const { servername, shared, wantsStatus } = hello;
     const { context, options } = this;
     const isOlder = version !== 'TLSv1.3';
-    // Older versions ask for it later.
+    // Before TLS 1.3, the PSK is requested later.
     const isTold = shared !== null && options.keyOf !== null && !isOlder;
     const key = isTold ? options.keyOf(shared.identity) : null;
     if (this.end.destroyed) return;
@@ -166,7 +169,7 @@ export class ServerHandshake implements Negotiator {
       return;
     }
     const wantsShared = isOlder && options.keyOf !== null && this.chains.length === 0;
-    // Clients like keys on curves better.
+    // Clients prefer EC keys to RSA.
     const chains = this.chains.toSorted((one, other) => Number(isRsa(one)) - Number(isRsa(other)));
     const isAnonymous = isProven || wantsShared;
     const keyTypes = chains.map(kindOf);
@@ -273,15 +276,15 @@ export class ServerHandshake implements Negotiator {
         problem: isChecked ? this.problemOf(certificates) : null,
         status: null,
       });
-      // The client learns only that the connection has ended.
+      // A rejected client only sees the connection close.
       if (!this.end.destroyed) channel.secure();
     };
-    // In the newest version, the client may have sent data by now.
+    // In TLS 1.3, the client may already have sent data.
     if (isNewest) secure();
     this.keep(tickets, settled.version, isNewest ? () => {} : secure);
   }
 
-  /** As many as OpenSSL gives. */
+  /** Issues as many session tickets as OpenSSL does. */
   private newTickets({ version, isContinued: isKnown }: Settled): readonly string[] {
     const { ticketKeys } = this.options;
     const count = isKnown ? 0 : version === 'TLSv1.3' ? 2 : 1;

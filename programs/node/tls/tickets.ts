@@ -3,7 +3,7 @@ import type { SecureVersion } from 'node:tls';
 import { program } from '../../runtime/current.ts';
 import { uniqueText } from './secrets.ts';
 
-/** What a server gives to a client, which can continue the session with it. Real ones are encrypted with the server's keys. */
+/** A TLS session ticket. Real ones are encrypted with the server's ticket keys. */
 interface Ticket {
   /** A digest of these keys. */
   readonly keys: string;
@@ -15,14 +15,14 @@ interface Ticket {
 
 const digestOf = (keys: Buffer): string => createHash('sha256').update(keys).digest('hex').slice(0, 32);
 
-/** A ticket, as it is sent. It counts for so many seconds. */
+/** Creates a serialized ticket that is valid for `seconds`. */
 export function newTicket(keys: Buffer, version: SecureVersion, seconds: number): string {
   const until = program().kernel.milliseconds + seconds * 1000;
   const ticket: Ticket = { keys: digestOf(keys), version, text: uniqueText(), until };
   return Buffer.from(JSON.stringify(ticket)).toString('base64');
 }
 
-/** Whether a server with these keys continues the session. */
+/** Whether a server with these keys resumes the ticket's session. */
 export function isContinued(ticket: string, keys: Buffer, version: SecureVersion): boolean {
   try {
     const found = JSON.parse(Buffer.from(ticket, 'base64').toString()) as Partial<Ticket> | null;

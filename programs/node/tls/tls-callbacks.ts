@@ -27,7 +27,7 @@ export interface TlsCallbacks {
   readonly pskIdentityHint?: string | undefined;
 }
 
-/** Takes one answer of a program. An error, or a second answer, ends the connection. */
+/** Creates a one-shot error-first callback for the program. An error or a second call destroys the socket. */
 function onceFor(socket: Socket, take: (value: unknown) => void): Callback {
   let isAnswered = false;
   return (error, value) => {
@@ -44,7 +44,7 @@ function onceFor(socket: Socket, take: (value: unknown) => void): Callback {
   };
 }
 
-/** Finds the certificate for a name, as the program says. */
+/** Finds the context for a server name with the program's `SNICallback`. */
 export function contextFinder(
   socket: Socket & SecureEnd,
   { SNICallback }: TlsCallbacks,
@@ -68,7 +68,7 @@ export function contextFinder(
   };
 }
 
-/** Chooses what is spoken above TLS: by the server's preference, or as the program says. */
+/** Selects the ALPN protocol: by the server's preference, or with the program's `ALPNCallback`. */
 export function protocolChooser(
   socket: Socket,
   { ALPNCallback }: TlsCallbacks,
@@ -94,7 +94,7 @@ export function protocolChooser(
   };
 }
 
-/** Asks those who listen to the server what it can say of its certificate. */
+/** Gets the OCSP response from the server's `OCSPRequest` listeners. */
 export function statusFinder(socket: Socket, server: EventEmitter | undefined): ServerOptions['findStatus'] {
   return (context, found) => {
     const take = (value: unknown): void => found(Boolean(value) ? Buffer.from(value as Uint8Array) : null);
@@ -104,7 +104,7 @@ export function statusFinder(socket: Socket, server: EventEmitter | undefined): 
   };
 }
 
-/** Asks those who listen to the server to keep sessions, and to find them again. Null: nobody does. */
+/** The session store behind the server's `newSession` and `resumeSession` events; null without listeners. */
 export function sessionStore(socket: Socket, server: EventEmitter | undefined): ServerOptions['sessions'] {
   if (
     server === undefined ||
@@ -133,7 +133,7 @@ function withIssuer({ certificates, authorities }: SecureContext): readonly (X50
   return [own, [...others, ...(authorities ?? [])].find((each) => own?.checkIssued(each))];
 }
 
-/** What OpenSSL takes. */
+/** OpenSSL's limits for a PSK and its identity. */
 const MAX_KEY_BYTES = 512;
 const MAX_IDENTITY_BYTES = 256;
 
@@ -143,7 +143,7 @@ function expectKey(key: unknown): asserts key is Uint8Array {
     throw invalidValue('psk', key, `Pre-shared key exceeds ${MAX_KEY_BYTES} bytes`);
 }
 
-/** Has the program say which key it has in common with the server. What is wrong with it ends the connection. */
+/** Gets the client's PSK from its `pskCallback`. An invalid result destroys the socket. */
 export function clientKeys(
   socket: Socket,
   { pskCallback }: TlsCallbacks,
@@ -167,7 +167,7 @@ export function clientKeys(
   };
 }
 
-/** Has the program say which key a client has. */
+/** Gets a client's PSK from the server's `pskCallback`. */
 export function serverKeys(socket: Socket, { pskCallback }: TlsCallbacks): ServerOptions['keyOf'] {
   if (pskCallback === undefined) return null;
   return (identity) => {

@@ -37,7 +37,7 @@ import {
 } from './tls-callbacks.ts';
 import type { TlsCallbacks } from './tls-callbacks.ts';
 
-/** What a socket is made with, as `tls.connect` and servers take it. */
+/** The options of a `TLSSocket`, from `tls.connect` or a server. */
 export interface SecureOptions extends TlsCallbacks {
   readonly isServer?: boolean;
   readonly server?: EventEmitter;
@@ -53,7 +53,7 @@ export interface SecureOptions extends TlsCallbacks {
   readonly signal?: AbortSignal | undefined;
   readonly onread?: ConnectOptions['onread'];
   readonly handshakeTimeout?: number | undefined;
-  /** The key of the tickets of a server. */
+  /** A server's session ticket keys. */
   readonly ticketKeys?: Buffer | undefined;
 }
 
@@ -64,10 +64,10 @@ const MAX_HINT_BYTES = 256;
 const MIN_FRAGMENT = 512;
 const MAX_FRAGMENT = 16_384;
 
-/** What happens to the socket that is connected below, and to this one. */
+/** Events forwarded from the underlying socket. */
 const OF_BOTH = ['lookup', 'connectionAttempt', 'connectionAttemptFailed', 'connectionAttemptTimeout'];
 
-/** Of a handshake, as servers list them for both ends. */
+/** The result of `getSharedSigalgs` on a server. */
 const SIGNATURES = [
   ...['ECDSA+SHA256', 'ECDSA+SHA384', 'ECDSA+SHA512', 'Ed25519+UNDEF'],
   ...['RSA-PSS+SHA256', 'RSA-PSS+SHA384', 'RSA-PSS+SHA512', 'RSA-PSS+SHA256', 'RSA-PSS+SHA384'],
@@ -75,13 +75,13 @@ const SIGNATURES = [
 ];
 
 /**
- * `tls.TLSSocket`. The two ends find out who the other one is as real ones do. Then the data goes over the network as it is, since
- * real encryption would make it another one each time. What has an underscore here has one in Node, where packages look for it.
+ * `tls.TLSSocket`. The ends authenticate each other as real ones do. The data is then sent unencrypted, since real
+ * encryption would differ in each run. Members with an underscore mirror Node's, which packages use.
  */
 export class TLSSocket extends Socket implements SecureEnd {
   _tlsOptions: SecureOptions;
   _secureEstablished = false;
-  /** Whether the program hears of errors, and not only who makes the connection secure. */
+  /** Whether errors are emitted to the program, rather than only to the code that sets up TLS. */
   _controlReleased = false;
   _requestCert: boolean;
   _rejectUnauthorized: boolean;
@@ -97,12 +97,12 @@ export class TLSSocket extends Socket implements SecureEnd {
   #stream: Duplex | null = null;
   #channel: Channel | null = null;
   #agreement: Agreement | null = null;
-  /** What the client asks for, until it has done so. */
+  /** The server name that the client will request (SNI). */
   #askedName: string | null = null;
   #session: Buffer | null = null;
   #ticket: Buffer | undefined;
   #hasGreeted = false;
-  /** Whether the program hears of sessions: not before it knows the server. */
+  /** Whether the server is verified; `session` events are held back until then. */
   #isVerified = false;
   #pendingSession: Buffer | null = null;
 
@@ -143,7 +143,7 @@ export class TLSSocket extends Socket implements SecureEnd {
     return this._handle === null || this.connecting;
   }
 
-  /** A method that is itself a listener, and can be taken away. */
+  /** An unbound method, for use as a removable listener. */
   private own(name: '_handleTimeout' | '_tlsError' | 'renegotiate'): () => void {
     return Reflect.get(this, name) as () => void;
   }
@@ -155,7 +155,7 @@ export class TLSSocket extends Socket implements SecureEnd {
     });
   }
 
-  /** What is below, which packages look at. */
+  /** The handle, which packages read. */
   get ssl(): object | null {
     return this._handle;
   }
@@ -176,7 +176,7 @@ export class TLSSocket extends Socket implements SecureEnd {
     return this;
   }
 
-  /** The program connects the socket below itself. */
+  /** Follows an underlying socket that the program connects itself. */
   private connectWith(socket: Socket): void {
     this.connecting = socket.pending;
     socket.once('connect', () => {
@@ -194,7 +194,7 @@ export class TLSSocket extends Socket implements SecureEnd {
       );
   }
 
-  /** Greets the server as soon as there is a connection to it. */
+  /** Sends the client hello as soon as the socket is connected. */
   _start(): void {
     if (this.connecting) this.once('connect', () => this.greet());
     else this.greet();
@@ -255,7 +255,7 @@ export class TLSSocket extends Socket implements SecureEnd {
     }
   }
 
-  /** The program knows the other end, and hears of sessions from now on. */
+  /** Marks the peer as verified, and emits any pending `session` event. */
   verified(): void {
     const pendingSession = this.#pendingSession;
     this.#isVerified = true;
@@ -270,12 +270,12 @@ export class TLSSocket extends Socket implements SecureEnd {
     else this.destroy(error);
   }
 
-  /** Why the other end is not trusted. */
+  /** The peer's certificate verification error, if any. */
   get problem(): Error | null {
     return this.#agreement?.problem ?? null;
   }
 
-  /** Whether the name of the server does not matter. */
+  /** Whether the server identity check is skipped: for Lockstep's certificate, or a resumed session. */
   get isKnown(): boolean {
     return this.#agreement?.isProvided === true || this.isSessionReused() === true;
   }
@@ -319,7 +319,7 @@ export class TLSSocket extends Socket implements SecureEnd {
     if (this._handle !== null) this.#context = givenContext(given) ?? createSecureContext(given as object);
   }
 
-  /** TLS 1.3 has no such thing. */
+  /** Fails as in Node on TLS 1.3, which has no renegotiation; unsupported on older versions. */
   renegotiate(options: unknown, done?: unknown): boolean | undefined {
     expectObject('options', options);
     if (done !== undefined) expectFunction('callback', done);
@@ -332,7 +332,7 @@ export class TLSSocket extends Socket implements SecureEnd {
 
   disableRenegotiation(): void {}
 
-  /** There is nothing to give back. */
+  /** A no-op: there is nothing to free. */
   _destroySSL(): void {}
 
   getPeerCertificate(isDetailed = false): PeerCertificate | object | null {
@@ -429,7 +429,7 @@ export class TLSSocket extends Socket implements SecureEnd {
   override _destroy(...given: Parameters<Socket['_destroy']>): void {
     const { ends, _handle, _hadError } = this;
     super._destroy(...given);
-    // Who hears of an error in the handshake can still look at the socket.
+    // Listeners for a handshake error can still read the socket's addresses and handle.
     if (!_hadError || this._secureEstablished) return;
     this.ends = ends;
     this._handle = _handle;
@@ -455,7 +455,7 @@ export class TLSSocket extends Socket implements SecureEnd {
       this.ends = stream.ends;
       this._parent = stream;
     }
-    // Some packages look for the class of what is below.
+    // Some packages read the class of the underlying stream from these.
     Object.assign(this._handle ?? {}, {
       _parentWrap: stream,
       _parent: Reflect.get(stream, '_handle') as unknown,

@@ -21,7 +21,7 @@ import { normalised } from '../net/socket-options.ts';
 import { TLSSocket } from './tls-socket.ts';
 import type { SecureOptions } from './tls-socket.ts';
 
-/** What `tls.connect` is given. */
+/** The options of `tls.connect`. */
 interface ConnectOptions extends Omit<SecureContextOptions, keyof SecureOptions>, SecureOptions {
   readonly socket?: Duplex & { readonly _host?: string };
   readonly timeout?: number;
@@ -46,7 +46,7 @@ const expectTrue = (isTrue: boolean, message = ''): void => {
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
-/** The options and the function of a call, in the forms that Node takes. */
+/** Normalizes the arguments of `tls.connect` to options and listener. */
 function givenOptions(given: readonly unknown[]): readonly [options: object, listener: unknown] {
   const [options, listener] = normalised(given);
   const more = [given[1], given[2]].find(isObject);
@@ -55,7 +55,7 @@ function givenOptions(given: readonly unknown[]): readonly [options: object, lis
 
 function newContext(options: SecureContextOptions): SecureContext {
   const create = asReplaced('tls', 'createSecureContext', createSecureContext);
-  // With a list of ciphers, Node's own context would be made to check it, which takes time.
+  // A cipher list would make Node create a context to validate it, which is slow.
   return create(
     create === createSecureContext ? options : { ciphers: String(defaults().DEFAULT_CIPHERS), ...options },
   );
@@ -116,7 +116,7 @@ export function connect(...given: unknown[]): TLSSocket {
   return socket;
 }
 
-/** Looks at the server, of which all is known now. Returns whether the connection goes on. */
+/** Verifies the server after the handshake. Returns whether the connection is accepted. */
 function accept(socket: TLSSocket, options: ConnectOptions, isStrict: boolean): boolean {
   const { type, size = 0 } = (socket.getEphemeralKeyInfo() ?? {}) as { type?: string; size?: number };
   if (type === 'DH' && size < options.minDHSize) {
@@ -140,7 +140,7 @@ function accept(socket: TLSSocket, options: ConnectOptions, isStrict: boolean): 
 
 /** `tls.Server`. */
 export class Server extends PlainServer {
-  /** Those of https are some, too. */
+  /** HTTPS servers match too. */
   static override [Symbol.hasInstance](value: unknown): boolean {
     const isOne = Function.prototype[Symbol.hasInstance].call(this, value);
     return isOne || (this.prototype === Server.prototype && isSecure(value));

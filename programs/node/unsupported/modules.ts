@@ -1,11 +1,11 @@
 import { refusing, refusingAll } from './unsupported.ts';
 
 interface Unsupported {
-  /** What to do instead. */
+  /** A hint for the alternative. */
   readonly remedy: string;
-  /** What can be used all the same, because libraries do when they are loaded. */
+  /** Exports that still work, because libraries use them while loading. */
   readonly kept?: () => object;
-  /** What it has, where loading the real one is not free of effects. */
+  /** The export names, where loading the real module has side effects. */
   readonly names?: readonly string[];
 }
 
@@ -26,7 +26,7 @@ const UNSUPPORTED: Readonly<Record<string, Unsupported>> = {
   wasi: { remedy: 'Use WebAssembly without WASI.', names: ['WASI'] },
 };
 
-/** What programs do instead of using a module, by its name. */
+/** The hint for each unsupported module. */
 export function remedies(): readonly (readonly [module: string, remedy: string])[] {
   return Object.entries(UNSUPPORTED).map(([name, { remedy: hint }]) => [name, hint]);
 }

@@ -8,11 +8,11 @@ type Callee = (...values: never[]) => unknown;
 const MAX_FRAMES = 60;
 
 /**
- * Ends the run: a program uses what is not simulated, and nobody could say what would come of it.
+ * Ends the run: a program uses an API that is not simulated, so its result would be unpredictable.
  *
  * @param api as programs call it: `child_process.spawn`
  * @param hint what to do instead, as a sentence
- * @param callee the function that the program has called, for the place
+ * @param callee the function that the program called, for the source location
  */
 export function unsupported(api: string, hint: string, callee: Callee): never {
   const error = unsupportedError(api, hint, callee);
@@ -40,7 +40,7 @@ export function callingPackage(callee: Callee): string | null {
   return packageAtTop(errorAt('', callee));
 }
 
-/** The error of {@link unsupported}, for what programs may try out: it ends the run if they do not catch it. */
+/** The error of {@link unsupported}, for APIs that programs may probe: it ends the run only if uncaught. */
 export function unsupportedError(api: string, hint: string, callee: Callee): ImpureProcessError {
   const at = errorAt(api, callee);
   const caller = packageAtTop(at);
@@ -53,7 +53,7 @@ export function unsupportedError(api: string, hint: string, callee: Callee): Imp
   );
 }
 
-/** A function or class in the place of one that is not simulated. It can be passed around, and extended, but not called. */
+/** A stub for a function or class that is not simulated. It can be passed around and extended, but not called. */
 export function refusing(api: string, hint: string): Callee {
   const callee = function (): never {
     return unsupported(api, hint, callee);
@@ -62,8 +62,8 @@ export function refusing(api: string, hint: string): Callee {
 }
 
 /**
- * A module or object in which nothing can be called but what is `kept`. Its constants are those of the real one, since libraries
- * read them as they are loaded.
+ * A stub for a module or object, in which only the `kept` members can be called. Its constants are the real ones,
+ * since libraries read them while loading.
  */
 export function refusingAll(api: string, real: object, hint: string, kept: object = {}): object {
   const standIn: Record<string, unknown> = {};

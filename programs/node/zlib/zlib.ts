@@ -7,7 +7,7 @@ import { LOOP_TURN_MICROS, inContextOf } from '../timers/timers.ts';
 
 type Call = (...given: unknown[]) => unknown;
 
-/** What is below a stream of `node:zlib` in Node. `write` has another thread do what `writeSync` does. */
+/** The native handle of a `node:zlib` stream. `write` is `writeSync` in the thread pool. */
 interface Handle {
   init: Call;
   write: Call;
@@ -20,7 +20,7 @@ interface Handle {
 let isForProgram = false;
 let areHandlesWatched = false;
 
-/** Has a handle do its work in the next turn of the program's event loop. `written`: Node's own function, which goes on from there. */
+/** Makes a handle do its work in the program's next event loop iteration. `written` is Node's completion callback. */
 function workInTurns(handle: Handle, written: Call): void {
   const inSocketContext = inContextOf('ZLIB');
   const { close } = handle;
@@ -44,7 +44,7 @@ function workInTurns(handle: Handle, written: Call): void {
     program().kernel.after(LOOP_TURN_MICROS, () => inSocketContext(() => work(given)), CALL);
 }
 
-/** Node tells a handle what to call after its work when it sets it up, and nowhere else. */
+/** Patches `init` of the handles, the only place where Node passes the completion callback. */
 function watchHandles(): void {
   areHandlesWatched = true;
   for (const name of ['Inflate', 'BrotliDecompress', 'ZstdCompress', 'ZstdDecompress', 'BrotliCompress']) {
@@ -72,7 +72,7 @@ function forProgram<R>(make: () => R): R {
   }
 }
 
-/** A function or class of Node that makes streams of `node:zlib`, such that those need no other thread. */
+/** Wraps a Node function or class that creates zlib streams, so that these do not use the thread pool. */
 export function withoutThreads<F extends object>(real: F): F {
   return new Proxy(real, {
     apply: (target, self, given) => forProgram(() => Reflect.apply(target as Call, self, given)),
@@ -91,7 +91,7 @@ export function decoderOf(encoding: string): Transform {
   return forProgram(DECODERS[encoding] ?? zlib.createGunzip);
 }
 
-/** Of Node 26: they read files of the real machine, and compress in other threads. */
+/** The ZIP APIs of Node 26, which read real files and use the thread pool. */
 const ARCHIVES = ['ZipBuffer', 'ZipEntry', 'ZipFile', 'createZipArchive', 'createZipArchiveSync', 'zipFiles'];
 
 /** `node:zlib`: Node's own, without other threads. */

@@ -6,39 +6,39 @@ import type { BodySource } from './response-body.ts';
 import { wholeResponse } from './whole-response.ts';
 import type { ResponseHead } from './whole-response.ts';
 
-/** The beginning of a response, and what follows it. */
+/** A response's status, headers and body. */
 export interface ClientResponse {
   readonly status: number;
   readonly statusText: string;
-  /** Names and values in turn, as they came. */
+  /** Alternating names and values, as received. */
   readonly headers: readonly string[];
   readonly body: ResponseBody;
 }
 
-/** A request on its way. */
+/** A request in flight. */
 export interface Exchange {
   readonly method: string;
   /** The whole request. */
   readonly bytes: Bytes;
   responded(response: ClientResponse): void;
-  /** There is no response, or not all of it. */
+  /** Called if no response head arrives. */
   failed(error: Error): void;
-  /** All is over. */
+  /** Called last, on success or failure. */
   ended(): void;
 }
 
-/** What a connection needs of the pool that it belongs to. */
+/** The pool's callbacks for a connection. */
 export interface ConnectionOwner {
-  /** Another request can be sent. `keepFor`: how long the server said that it waits for one, in seconds. */
+  /** The connection can be reused. `keepFor` is the server's keep-alive timeout, in seconds. */
   free(connection: ClientConnection, keepFor: number | null): void;
-  /** It is closed. */
+  /** The connection has closed. */
   gone(connection: ClientConnection): void;
   failure(code: FailureCode, isConnecting: boolean): Error;
 }
 
 type Parser = InstanceType<typeof HTTPParser>;
 
-/** Whether a parser has nothing of a response, not even a part of a line. */
+/** Whether a parser is between responses, with no partial line buffered. */
 function isAtRest(parser: Parser): boolean {
   return Reflect.get(parser, 'state') === 'RESPONSE_LINE' && Reflect.get(parser, 'line') === '';
 }
@@ -46,7 +46,7 @@ function isAtRest(parser: Parser): boolean {
 // Header values may have any byte.
 HTTPParser.encoding = 'latin1';
 
-/** A connection to a server of HTTP/1.1, for one request after the other. */
+/** An HTTP/1.1 client connection, for one request at a time. */
 export class ClientConnection implements User, BodySource {
   private readonly owner: ConnectionOwner;
   private readonly connection: Transport;
@@ -71,7 +71,7 @@ export class ClientConnection implements User, BodySource {
     this.connection.write(exchange.bytes);
   }
 
-  /** Nobody waits for the response any more. */
+  /** Closes the connection, abandoning any pending response. */
   close(): void {
     const { exchange } = this;
     this.exchange = null;
@@ -127,7 +127,7 @@ export class ClientConnection implements User, BodySource {
     this.fail(this.owner.failure(code, this.isConnecting));
   }
 
-  /** One that is kept for later requests lets the program end. */
+  /** An idle keep-alive connection does not keep the program alive. */
   hasRef(): boolean {
     return this.exchange !== null || this.body !== null;
   }
@@ -145,9 +145,9 @@ export class ClientConnection implements User, BodySource {
   private begun(response: ResponseHead): number {
     const { exchange } = this;
     const { statusCode: status, statusMessage: statusText, headers } = response;
-    // 100 and its like announce another response.
+    // A 1xx response is followed by another.
     if (exchange === null || status < 200) return 0;
-    // The parser does not know that nothing follows here, and would wait for the end of the connection.
+    // The parser does not know that a response to HEAD has no body, and would wait for the connection to close.
     const isHead = exchange.method === 'HEAD';
     const closes = headerOf(headers, 'connection')?.toLowerCase() === 'close';
     this.staysOpen = response.shouldKeepAlive || (isHead && response.versionMinor > 0 && !closes);
@@ -168,7 +168,7 @@ export class ClientConnection implements User, BodySource {
     else this.close();
   }
 
-  /** The connection is broken. */
+  /** Closes the connection and fails the pending request or body. */
   fail(error: Error): void {
     const { exchange, body } = this;
     this.exchange = null;
@@ -181,7 +181,7 @@ export class ClientConnection implements User, BodySource {
   }
 }
 
-/** The server has closed the connection before the response was whole. As undici says it. */
+/** undici's error for a connection closed before the response was complete. */
 function closedByServer(): Error {
   return Object.assign(new Error('other side closed'), { name: 'SocketError', code: 'UND_ERR_SOCKET' });
 }

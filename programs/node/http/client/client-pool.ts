@@ -9,11 +9,11 @@ import { ClientConnection } from './client-connection.ts';
 import { StreamTransport } from './stream-transport.ts';
 import type { ConnectionOwner, Exchange } from './client-connection.ts';
 
-/** How long `fetch` keeps a connection that it does not use, and how much sooner than the server it closes one, in seconds. */
+/** In seconds: the idle timeout of `fetch`, and (`SOONER`) its margin before the server's keep-alive timeout. */
 const KEPT_FOR = 4;
 const SOONER = 1;
 
-/** What undici sets for its sockets. */
+/** undici's TCP keep-alive settings. */
 const FETCH_KEEP_ALIVE = nodeKeepAlive(60);
 
 interface Target {
@@ -24,21 +24,21 @@ interface Target {
 
 interface Idle {
   readonly connection: ClientConnection;
-  /** Closes it after a time. */
+  /** The idle timeout. */
   readonly timer: { callback: (() => void) | null };
 }
 
-/** The connections of a program's `fetch`, by server: each is used again once its response has been read. */
+/** The connections of a program's `fetch`, by origin: each is reused once its response has been read. */
 export class ClientPool {
   private readonly kernel: Kernel;
-  /** The one that was used last is used first. */
+  /** Idle connections by origin, reused LIFO. */
   private readonly idle = new Map<string, Idle[]>();
 
   constructor(kernel: Kernel) {
     this.kernel = kernel;
   }
 
-  /** Sends a request. Returns the connection that it is on; null if there is no such host: the exchange has failed then. */
+  /** Sends a request and returns its connection. If the host does not resolve, fails the exchange and returns null. */
   send({ protocol, hostname: host, port: given }: URL, exchange: Exchange): ClientConnection | null {
     const isSecure = protocol === 'https:';
     const port = Number(given || (isSecure ? 443 : 80));

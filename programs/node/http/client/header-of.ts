@@ -1,4 +1,4 @@
-/** The value of a header; undefined if there is none. `headers`: names and values in turn. */
+/** The value of a header; undefined if it is absent. `headers` alternates names and values. */
 export function headerOf(headers: readonly string[], wanted: string): string | undefined {
   for (let at = 0; at < headers.length; at += 2)
     if (isNamed(headers[at] ?? '', wanted)) return headers[at + 1];

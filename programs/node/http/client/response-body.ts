@@ -1,17 +1,17 @@
 import { Readable } from 'node:stream';
 
-/** Most bytes that wait for a reader before the connection is asked to wait, too. */
+/** Max unread bytes before backpressure pauses the connection. */
 const MAX_UNREAD = 65_536;
 
-/** Where a body comes from. */
+/** The connection that a body arrives on. */
 export interface BodySource {
   /** There is room for more. */
   resume(): void;
-  /** Nobody reads the rest. */
+  /** Abandons the rest of the body. */
   close(): void;
 }
 
-/** Who reads a body. */
+/** The consumer of a body. */
 interface BodyReader {
   /** Returns whether there is room for more; otherwise {@link BodySource.resume} is called later. */
   received(chunk: Buffer): boolean;
@@ -24,7 +24,7 @@ export class ResponseBody {
   private readonly source: BodySource;
   private chunks: Buffer[] = [];
   private waiting = 0;
-  /** So many have come. */
+  /** Bytes received so far. */
   bytes = 0;
   private state: 'arriving' | 'whole' | 'failed' = 'arriving';
   private error: unknown = null;
@@ -34,7 +34,7 @@ export class ResponseBody {
     this.source = source;
   }
 
-  /** A part has arrived. Returns whether there is room for more. */
+  /** Adds a received chunk. Returns whether there is room for more. */
   add(chunk: Buffer): boolean {
     this.bytes += chunk.length;
     if (this.reader !== null) return this.reader.received(chunk);
@@ -55,7 +55,7 @@ export class ResponseBody {
     this.reader?.failed(error);
   }
 
-  /** Reads it to its end. */
+  /** Reads the whole body. */
   whole(): Promise<Buffer> {
     return new Promise((resolve, reject) => {
       const parts: Buffer[] = [];
@@ -67,7 +67,7 @@ export class ResponseBody {
     });
   }
 
-  /** The same as a stream. */
+  /** Reads the body as a stream. */
   stream(): Readable {
     let isOver = false;
     const stream = new Readable({
@@ -91,7 +91,7 @@ export class ResponseBody {
     return stream;
   }
 
-  /** Nobody wants to read it: it arrives all the same, so that the connection can be used again. */
+  /** Drains the body, so that the connection can be reused. */
   discard(): void {
     this.read({ received: () => true, ended() {}, failed() {} });
   }

@@ -1,7 +1,7 @@
 import type { TLSSocket } from '../../tls/tls-socket.ts';
 import type { Bytes, Transport, User } from '../../../os/tcp/connection.ts';
 
-/** A secure socket, used like a connection. Its errors are left to its owner. */
+/** Adapts a TLS socket to `Transport`. Its owner handles its errors. */
 export class StreamTransport implements Transport {
   private readonly socket: TLSSocket;
 

@@ -1,16 +1,16 @@
 import { isNamed } from './header-of.ts';
 
-/** What the first line and the headers of a response say. */
+/** The status line and headers of a response. */
 export interface ResponseHead {
   readonly statusCode: number;
   readonly statusMessage: string;
   readonly versionMinor: number;
-  /** Names and values in turn. */
+  /** Alternating names and values. */
   readonly headers: readonly string[];
   readonly shouldKeepAlive: boolean;
 }
 
-/** A response with its body, which has a character for each byte. */
+/** A response with its body as a latin1 string. */
 export interface WholeResponse extends ResponseHead {
   readonly body: string;
 }
@@ -22,8 +22,8 @@ const STATUS_AT = 'HTTP/1.1 '.length;
 const MESSAGE_AT = 'HTTP/1.1 200 '.length;
 
 /**
- * The response, if this text is exactly one, in the usual form and with its length in a header. Most are, and the parser takes several
- * times as long for them. Null: the parser has to read it.
+ * Fast path: parses text that is exactly one response, in the usual form and with `Content-Length`. Most are, and the
+ * full parser takes several times as long. Null if the parser is needed.
  */
 export function wholeResponse(text: string): WholeResponse | null {
   USUAL_HEAD.lastIndex = 0;

@@ -1,6 +1,6 @@
 import { coded } from '../../internal/argument-errors.ts';
 
-/** The errors of RFC 9113, by their numbers. */
+/** The error codes of RFC 9113, by number. */
 const NAMES = [
   'NO_ERROR',
   'PROTOCOL_ERROR',
@@ -18,7 +18,7 @@ const NAMES = [
   'HTTP_1_1_REQUIRED',
 ];
 
-/** Those that sessions and streams use themselves. */
+/** The codes that sessions and streams send themselves. */
 export const CODE = {
   none: 0,
   protocol: 1,
@@ -29,7 +29,7 @@ export const CODE = {
   compression: 9,
 } as const;
 
-/** What Node says, by the code of the error. */
+/** Node's messages, by error code. */
 const MESSAGES = {
   ERR_HTTP2_CONNECT_AUTHORITY: ':authority header is required for CONNECT requests',
   ERR_HTTP2_CONNECT_PATH: 'The :path header is forbidden for CONNECT requests',
@@ -57,19 +57,19 @@ export function http2Error(code: keyof typeof MESSAGES): Error {
   return coded(new Error(MESSAGES[code]), code);
 }
 
-/** The stream has ended with this code. */
+/** The error of a stream that was closed with this code. */
 export function streamError(code: number): Error {
   const name = NAMES[code];
   const text = name === undefined ? String(code) : `NGHTTP2_${name}`;
   return coded(new Error(`Stream closed with error code ${text}`), 'ERR_HTTP2_STREAM_ERROR');
 }
 
-/** The session has ended with this code. */
+/** The error of a session that was closed with this code. */
 export function sessionError(code: number): Error {
   return coded(new Error(`Session closed with error code ${code}`), 'ERR_HTTP2_SESSION_ERROR');
 }
 
-/** The session is over before the stream has begun. */
+/** The error of a pending stream whose session has closed. */
 export function canceled(cause: Error | undefined): Error {
   const reason = cause === undefined ? '' : ` (caused by: ${cause.message})`;
   const error = new Error(
@@ -79,7 +79,7 @@ export function canceled(cause: Error | undefined): Error {
   return coded(error, 'ERR_HTTP2_STREAM_CANCEL');
 }
 
-/** What comes is no HTTP/2. */
+/** The error for input that is not valid HTTP/2. */
 export function protocolError(): Error {
   return Object.assign(coded(new Error('Protocol error'), 'ERR_HTTP2_ERROR'), { errno: -505 });
 }

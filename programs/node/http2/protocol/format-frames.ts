@@ -4,19 +4,22 @@ import { FRAME, FrameReader, PREFACE, hasValidLength } from './frames.ts';
 import type { Frame } from './frames.ts';
 import { decodedFields } from './header-block.ts';
 
-/** No simulated end allows or sends more, unless its program asks for it. */
+/** The default max frame size, which applies unless a program raises it. */
 const MAX_FRAME_LENGTH = 16_384;
 const MAX_STREAMS = 2 ** 24;
 const ALL_FLAGS = 0x2f;
 
-/** What goes on beside requests and responses. */
+/** Descriptions of control frames. */
 const ROUTINE: Readonly<Record<number, string>> = {
   [FRAME.settings]: 'settings',
   [FRAME.ping]: 'a ping',
   [FRAME.windowUpdate]: 'a window update',
 };
 
-/** What HTTP/2 frames say: requests by method and path, responses by status, and data as far as it is text. Null: they are none. */
+/**
+ * Summarizes HTTP/2 frames: requests by method and path, responses by status, and data if it is text. Null if the
+ * bytes are not frames.
+ */
 export function formatFrames(bytes: Buffer): string | null {
   const isFirst = bytes.subarray(0, PREFACE.length).equals(PREFACE);
   const frames = new FrameReader().read(isFirst ? bytes.subarray(PREFACE.length) : bytes, MAX_FRAME_LENGTH);
@@ -49,7 +52,7 @@ function formatHeaders(block: Buffer): readonly string[] {
   ];
 }
 
-/** The messages of gRPC follow their length. */
+/** gRPC messages have a length prefix. */
 function formatData(payload: Buffer): string {
   const isMessage = payload.length >= 5 && payload.readUInt32BE(1) === payload.length - 5;
   const content = isMessage ? payload.subarray(5) : payload;

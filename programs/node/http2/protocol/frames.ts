@@ -10,14 +10,14 @@ export const FRAME = {
   continuation: 9,
 } as const;
 
-/** What a client sends before its first frame. */
+/** The client connection preface. */
 export const PREFACE = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
 
-/** The last frame that an end sends on a stream. */
+/** Flag: the sender's last frame on a stream. */
 export const END_STREAM = 0x1;
-/** The answer to settings or a ping. */
+/** The ACK flag of SETTINGS and PING. */
 export const ACKNOWLEDGED = 0x1;
-/** No continuation follows. */
+/** Flag: no CONTINUATION frame follows. */
 export const END_HEADERS = 0x4;
 
 /** A frame. Those of stream 0 concern the whole connection. */
@@ -30,7 +30,7 @@ export interface Frame {
 
 const HEAD_BYTES = 9;
 
-/** How long frames are that always have the same length. */
+/** Payload lengths of the fixed-size frames. */
 const LENGTHS: Readonly<Record<number, number>> = {
   [FRAME.reset]: 4,
   [FRAME.ping]: 8,
@@ -39,14 +39,14 @@ const LENGTHS: Readonly<Record<number, number>> = {
 const GOAWAY_BYTES = 8;
 const SETTING_BYTES = 6;
 
-/** Whether a frame is as long as one of its kind can be. */
+/** Whether a frame's length is valid for its type. */
 export function hasValidLength({ type, payload: { length } }: Frame): boolean {
   if (type === FRAME.goaway) return length >= GOAWAY_BYTES;
   if (type === FRAME.settings) return length % SETTING_BYTES === 0;
   return length === (LENGTHS[type] ?? length);
 }
 
-/** A frame as it is sent. */
+/** Serializes a frame. */
 export function encodedFrame({ type, flags, stream, payload }: Frame): Buffer {
   const bytes = Buffer.allocUnsafe(HEAD_BYTES + payload.length);
   bytes.writeUIntBE(payload.length, 0, 3);
@@ -57,7 +57,7 @@ export function encodedFrame({ type, flags, stream, payload }: Frame): Buffer {
   return bytes;
 }
 
-/** Headers as frames: the first, and continuations for what does not fit into it. */
+/** Splits a header block into a HEADERS frame and CONTINUATION frames. */
 export function headerFrames(stream: number, flags: number, block: Buffer, mostBytes: number): Frame[] {
   const frames: Frame[] = [];
   for (let at = 0; at === 0 || at < block.length; at += mostBytes) {
@@ -72,13 +72,13 @@ export function headerFrames(stream: number, flags: number, block: Buffer, mostB
   return frames;
 }
 
-/** Finds the frames in what comes. */
+/** Parses frames from a byte stream. */
 export class FrameReader {
   private rest: Buffer = Buffer.alloc(0);
-  /** Headers whose continuation follows. */
+  /** A HEADERS frame that awaits its CONTINUATION. */
   private begun: Frame | null = null;
 
-  /** The frames that are complete now. Null: one is longer than allowed, and so it is none. */
+  /** Returns the frames that are now complete; null if one exceeds the max size. */
   read(data: Buffer, mostBytes: number): readonly Frame[] | null {
     const bytes = this.rest.length === 0 ? data : Buffer.concat([this.rest, data]);
     const frames: Frame[] = [];
@@ -101,7 +101,7 @@ export class FrameReader {
     return frames;
   }
 
-  /** Headers are one frame for those who handle them. Null: more follows. */
+  /** Merges HEADERS and CONTINUATION frames into one. Null until the block is complete. */
   private joined(frame: Frame): Frame | null {
     const { begun } = this;
     const whole =

@@ -1,14 +1,14 @@
-/** A header as it is sent. What is sensitive must not be stored on the way. */
+/** A header field. Sensitive ones are never indexed. */
 export interface Field {
   readonly name: string;
   readonly value: string;
   readonly isSensitive: boolean;
 }
 
-/** The first byte of a field whose name and value follow as they are (RFC 7541, 6.2). */
+/** The first byte of a literal field without indexing (RFC 7541, 6.2). */
 const LITERAL = 0x00;
 const NEVER_STORED = 0x10;
-/** A length from here on takes more bytes. */
+/** Lengths from this value on need more than one byte. */
 const LONG = 0x7f;
 
 function encodedText(text: string): Buffer {
@@ -21,10 +21,7 @@ function encodedText(text: string): Buffer {
   return Buffer.concat([Buffer.from(length), bytes]);
 }
 
-/**
- * Headers as HPACK, without its compression: no end has to remember what was sent before, and all that both ends send is readable in
- * a trace.
- */
+/** Encodes headers as HPACK literals, without compression: no dynamic table is needed, and traces stay readable. */
 export function encodedFields(fields: readonly Field[]): Buffer {
   return Buffer.concat(
     fields.flatMap(({ name, value, isSensitive }) => [
@@ -35,7 +32,7 @@ export function encodedFields(fields: readonly Field[]): Buffer {
   );
 }
 
-/** The headers in a block. Null: it is compressed, and so no simulated end has sent it. */
+/** Decodes a header block. Null if it is compressed, which no simulated peer does. */
 export function decodedFields(block: Buffer): readonly Field[] | null {
   const fields: Field[] = [];
   let at = 0;

@@ -2,10 +2,10 @@ import { coded } from '../../internal/argument-errors.ts';
 import type { Field } from './header-block.ts';
 import { nodeHttp2 } from './node-http2.ts';
 
-/** Headers as programs give and get them. */
+/** Headers as programs pass and receive them. */
 export type Headers = Record<PropertyKey, unknown>;
 
-/** Those that a message has only once. */
+/** Single-value headers. */
 const SINGLE: ReadonlySet<string> = new Set(
   `:status :method :authority :scheme :path :protocol access-control-allow-credentials access-control-max-age
   access-control-request-method age authorization content-encoding content-language content-length content-location content-md5
@@ -14,7 +14,7 @@ const SINGLE: ReadonlySet<string> = new Set(
   x-content-type-options`.split(/\s+/),
 );
 
-/** Those of HTTP/1 that are about a connection. */
+/** Connection-specific HTTP/1 headers. */
 const OF_CONNECTIONS: ReadonlySet<string> = new Set([
   'connection',
   'http2-settings',
@@ -24,13 +24,13 @@ const OF_CONNECTIONS: ReadonlySet<string> = new Set([
   'upgrade',
 ]);
 
-/** What has a colon before its name. */
+/** The pseudo-headers allowed in a request. */
 export const OF_REQUESTS = [':method', ':authority', ':scheme', ':path', ':protocol', ':status'];
 
 /**
- * Headers as they are sent: first those with a colon.
+ * Converts headers to fields, pseudo-headers first.
  *
- * @throws if one is not allowed
+ * @throws if a header is not allowed
  */
 export function fieldsOf(headers: Headers, allowed: readonly string[]): readonly Field[] {
   const sensitive = ((headers[nodeHttp2().sensitiveHeaders] ?? []) as string[]).map((each) =>
@@ -65,7 +65,7 @@ function refused(code: string, message: string): TypeError {
   return coded(new TypeError(message), code);
 }
 
-/** What has come, by name. */
+/** Converts received fields to a headers object. */
 export function headersOf(fields: readonly Field[]): Headers {
   const headers = Object.create(null) as Headers;
   for (const { name, value } of fields) {
@@ -80,12 +80,12 @@ export function headersOf(fields: readonly Field[]): Headers {
   return headers;
 }
 
-/** Names and values in turn, as `rawHeaders` has them. */
+/** Alternating names and values, as in `rawHeaders`. */
 export function rawHeadersOf(fields: readonly Field[]): readonly string[] {
   return fields.flatMap(({ name, value }) => [name, value]);
 }
 
-/** Headers that are given as names and values in turn. */
+/** Converts alternating names and values to a headers object. */
 export function listedHeaders(list: readonly unknown[]): Headers {
   const headers: Headers = {};
   for (let at = 0; at < list.length; at += 2) {

@@ -1,4 +1,4 @@
-/** How much the other end may send: what has been read is allowed again. */
+/** The flow-control window of a receiver. */
 export class ReceiveWindow {
   size: number;
   private read = 0;
@@ -7,7 +7,10 @@ export class ReceiveWindow {
     this.size = size;
   }
 
-  /** So many bytes have been read. Returns how many more to allow now: to tell of each few would cost more than it brings. */
+  /**
+   * Records consumed bytes, and returns the increment to grant now: 0 until half the window is used, to avoid tiny
+   * updates.
+   */
   take(bytes: number): number {
     this.read += bytes;
     if (this.read * 2 < this.size) return 0;

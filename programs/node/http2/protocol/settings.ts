@@ -1,6 +1,6 @@
 import { nodeHttp2 } from './node-http2.ts';
 
-/** What an end asks of the other one. */
+/** The HTTP/2 SETTINGS of an endpoint. */
 export interface Settings {
   readonly headerTableSize: number;
   readonly enablePush: boolean;
@@ -14,7 +14,7 @@ export interface Settings {
 
 const UNLIMITED = 2 ** 32 - 1;
 
-/** What holds until an end has said something else. */
+/** The initial settings, until an endpoint sends others. */
 export const FIRST_SETTINGS: Settings = {
   headerTableSize: 4096,
   enablePush: true,
@@ -27,7 +27,7 @@ export const FIRST_SETTINGS: Settings = {
 };
 
 /**
- * Settings as they are sent.
+ * Serializes settings.
  *
  * @throws if one is out of range
  */
@@ -35,7 +35,7 @@ export function packedSettings(settings: Partial<Settings>): Buffer {
   return nodeHttp2().getPackedSettings(settings);
 }
 
-/** What holds now that these have been sent. */
+/** Applies a SETTINGS payload to the previous settings. */
 export function settingsIn(payload: Buffer, before: Settings): Settings {
   return { ...before, ...(nodeHttp2().getUnpackedSettings(payload) as Partial<Settings>) };
 }

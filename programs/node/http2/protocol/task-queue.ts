@@ -1,9 +1,12 @@
-/** A program that awaits the end of a stream goes on after two rounds of ticks and promises. One that awaits more has some more. */
+/**
+ * Rounds of ticks and microtasks between tasks. A program that awaits the end of a stream needs two; the rest is a
+ * margin.
+ */
 const ROUNDS = 6;
 
 /**
- * Does one thing after the other, each when all has settled that the one before has led to. So Node hands over what it has read: a
- * program has taken the headers of a response before its data comes.
+ * Runs tasks in order, each after the ticks and promises of the previous one have settled. Node delivers frames this
+ * way: a program has handled a response's headers before its data arrives.
  */
 export class TaskQueue {
   private readonly waiting: (() => void)[] = [];
@@ -27,7 +30,7 @@ export class TaskQueue {
       this.isBusy = false;
       return;
     }
-    // Asked for first: the action may throw.
+    // Scheduled first, because the action may throw.
     this.settle(ROUNDS);
     action();
   }
