@@ -3,15 +3,20 @@ import type { DefinedSystem, ProcessTypes, ProgramHabits, RunSpec, WorldView } f
 import { isProgram } from './load-programs.ts';
 import { runToEnd } from './settle.ts';
 
-/** So long the programs are observed, while nothing goes wrong. */
+/** Duration of the fault-free observation run. */
 const OBSERVED_MICROS = 15 * SECOND;
-/** Whatever the seed, the faults of a system are made to fit the same habits. */
+/** A fixed seed, so that every run's faults are tuned to the same profile. */
 const SEED = 'habits';
 
-/** Shorter delays are no timeouts, and faults that outlast longer ones leave no time for anything else. */
+/**
+ * Range of timer delays that count as timeouts: shorter ones are not timeouts, and faults that outlast longer ones
+ * would fill the run.
+ */
 const DELAYS_MS = { least: 50, most: 20_000 };
 
-/** Runs the programs of a system once, without faults, to see how they work: what they wait for, and whether they change and sync files. */
+/**
+ * Profiles a system's programs in one run without faults: their timer delays, and whether they change and sync files.
+ */
 export async function baselineProfileOf(system: DefinedSystem): Promise<ProgramHabits> {
   const { plan, ...input } = system.generate(SEED, OBSERVED_MICROS);
   const span = { chaos: OBSERVED_MICROS, recovery: 0 };
@@ -22,12 +27,12 @@ export async function baselineProfileOf(system: DefinedSystem): Promise<ProgramH
   try {
     await runToEnd(world);
   } catch {
-    // Whatever is wrong with a program shows in the runs that follow.
+    // A program's failure is reported by the runs that follow.
   }
   return habitsIn(spec, world.view, senders);
 }
 
-/** What the programs of a finished run have done. `senders`: the nodes that have sent anything. */
+/** The profile of the programs in a finished run. `senders`: the nodes that sent anything. */
 export function habitsIn(
   spec: RunSpec<ProcessTypes>,
   view: WorldView<ProcessTypes>,

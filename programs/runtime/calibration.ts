@@ -20,7 +20,7 @@ import { programOf } from './program-states.ts';
 import { formatTarget, isFetch } from './requests/requests.ts';
 import { runToEnd } from './settle.ts';
 
-/** How long a service may take to get ready; and a part of it, once another one has responded. */
+/** Max startup time of a service, and (`MAX_STRAGGLING`) the max wait for its other targets once one has responded. */
 const MAX_STARTUP = 120 * SECOND;
 const MAX_STRAGGLING = 15 * SECOND;
 
@@ -36,8 +36,8 @@ const GRAIN = 100 * MILLISECOND;
 const DEFAULT_SERVICE_TIME = 10 * MILLISECOND;
 
 /**
- * Probes a service in a run without faults: when it is ready, and how much load it takes. The result depends on the code alone.
- * `baseline`: what its programs have done in their first seconds.
+ * Probes a service in a run without faults: when it is ready, and how much load it can handle. The result depends
+ * only on the code. `baseline`: the profile of its programs' first seconds.
  */
 export async function calibrate(system: DefinedSystem, baseline: ProgramHabits): Promise<Calibration> {
   const sample = system.service?.sample() ?? system.generate('calibration');
@@ -58,7 +58,7 @@ export async function calibrate(system: DefinedSystem, baseline: ProgramHabits):
       },
     });
   } catch {
-    // Whatever is wrong with a program shows in the runs that follow.
+    // A program's failure is reported by the runs that follow.
   }
   const phases = new Map<string, readonly SessionPhase[]>();
   for (const [node, { name }] of spec.system.nodes.entries())
@@ -73,7 +73,7 @@ export async function calibrate(system: DefinedSystem, baseline: ProgramHabits):
   };
 }
 
-/** What must be ready for a request: the server in its URL, or else the program that it is given to. */
+/** The target that must be ready for a request: the server in its URL, or else the program that receives it. */
 function targetOf(node: string, request: unknown): string {
   if (!isFetch(request)) return node;
   return /^https?:\/\/[^/?#]+/.exec(request.url)?.[0] ?? `${node}/`;
@@ -166,7 +166,7 @@ class Probe {
   get serviceTime(): Micros {
     const times = this.targets.flatMap((target) => {
       const all = this.served.filter((each) => each.target === target);
-      // Requests that have waited for the start-up say nothing of later ones.
+      // Requests that waited for the start-up are not representative.
       const later = all.filter(({ askedAt }) => askedAt >= (this.ready.get(target) ?? 0));
       const served = later.length > 0 ? later : all;
       if (served.length === 0) return [];
@@ -178,7 +178,7 @@ class Probe {
   }
 }
 
-/** What the programs have done in either run. */
+/** The union of two profiles. */
 function merged(a: ProgramHabits, b: ProgramHabits): ProgramHabits {
   const union = <V>(one: readonly V[] = [], other: readonly V[] = []): V[] => [
     ...new Set([...one, ...other]),

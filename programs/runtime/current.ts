@@ -4,10 +4,10 @@ import { installStackTraces } from './patches/stack-traces.ts';
 import type { RunningProgram } from './running-program.ts';
 import { beat } from './watchdog/heartbeat.ts';
 
-/** What a client is told that still asks a program which has ended. */
+/** The error message for a call to a program that has exited. */
 export const HAS_ENDED = 'the program has ended';
 
-/** The program has ended: nothing that its code still does counts. */
+/** Thrown into the code of a program that has exited, to unwind it: nothing that it still does has any effect. */
 export class ExitError extends Error {
   constructor() {
     super(HAS_ENDED);
@@ -16,33 +16,33 @@ export class ExitError extends Error {
 }
 
 /**
- * The program whose step it is. All that its code does happens within its steps, so the functions that stand in for Node's need
- * not be made for each program: they look here.
+ * The program of the current step. All its code runs within its steps, so the simulated Node functions can be shared
+ * by all programs and read this variable.
  */
 let current: RunningProgram | null = null;
 
-/** @throws {ExitError} if the program has ended */
+/** The current program. @throws {ExitError} if it has exited */
 export function program(): RunningProgram {
   if (current === null || current.termination.exitCode !== null) throw new ExitError();
   return current;
 }
 
-/** Whether the step of a program goes on. */
+/** Whether a program's step is in progress. */
 export function isRunning(): boolean {
   return current !== null;
 }
 
-/** The program whose step goes on, also if it has ended; null: none. */
+/** The program of the current step, even if it has exited; null for none. */
 export function running(): RunningProgram | null {
   return current;
 }
 
-/** Whether the step that goes on is one of this program. */
+/** Whether the current step belongs to this program. */
 export function isStepOf(program: RunningProgram): boolean {
   return current === program;
 }
 
-/** A step of this program begins; null: it is over. */
+/** Begins a step of this program; null ends the step. */
 export function setProgram(next: RunningProgram | null): void {
   current = next;
   beat(next !== null);
@@ -62,22 +62,22 @@ export function outsideProgram<R>(action: () => R): R {
   }
 }
 
-/** Programs that have been started since this was last asked. */
+/** Programs started since the last `takeStarted`. */
 let started: RunningProgram[] = [];
 
-/** Notes that a program has been started, so that what it holds of the real machine is given back after the run. */
+/** Registers a started program, so that its real resources are released after the run. */
 export function hasStarted(program: RunningProgram): void {
   started.push(program);
 }
 
-/** Those that have been started since the last call. */
+/** Returns and clears the programs started since the last call. */
 export function takeStarted(): readonly RunningProgram[] {
   const taken = started;
   if (taken.length > 0) started = [];
   return taken;
 }
 
-/** An error that nothing in the program has caught, or not the promise that was rejected with it. Without a program it is none of ours. */
+/** Passes an uncaught exception or unhandled rejection to the current program. Returns false if there is none. */
 export function uncaught(error: unknown, promise: unknown): boolean {
   if (error instanceof ExitError) return true;
   current?.fail(error, promise);

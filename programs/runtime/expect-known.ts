@@ -1,5 +1,5 @@
 /**
- * Rejects a misspelt option, which would be ignored otherwise.
+ * Rejects a misspelt option, which would otherwise be ignored.
  *
  * @throws {TypeError} that names it
  */

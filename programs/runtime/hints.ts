@@ -1,7 +1,7 @@
 /**
- * What to change where a program fails with this error: in the system, if the real machine has something that a simulated one has not,
- * such as a file beside the program or another server at the same address; or in the program, if it does not listen for errors.
- * Undefined: that is not the reason.
+ * A hint for a program's error, or undefined. The fix is in the system if the simulated machine lacks something that
+ * the real one has, such as a file beside the program or a server on localhost; or in the program if it lacks an
+ * `error` listener.
  */
 export function hintFor(error: unknown): string | undefined {
   const unheard = remedyForUnheard(error);
@@ -22,7 +22,7 @@ function textOf(cause: unknown): string {
   return cause instanceof Error ? cause.message : typeof cause === 'string' ? cause : '';
 }
 
-/** An event 'error' that nothing listens for is thrown. Node gives it this, with which it would say where the event comes from. */
+/** The symbol that Node sets on an unhandled `error` event, for a function that describes its emitter. */
 const EMITTED = 'kEnhanceStackBeforeInspector';
 
 function remedyForUnheard(error: unknown): string | undefined {
@@ -32,7 +32,7 @@ function remedyForUnheard(error: unknown): string | undefined {
   if (typeof tell !== 'function') return undefined;
   const [, name = 'EventEmitter'] =
     /^Emitted 'error' event on (\S+?)\d* instance/m.exec(String(tell.call(error))) ?? [];
-  // A pool of pg listens to the connections that it keeps, and to none that it has lent.
+  // A pg pool listens for errors on idle connections, but not on checked-out ones.
   const listeners = /node_modules\/pg(-pool)?\//.test(error.stack ?? '')
     ? "pool.on('error', …) for idle connections, and pool.on('connect', (client) => client.on('error', …)) for those in use"
     : "on('error', …) to it";

@@ -12,7 +12,7 @@ import { isFaultTimer } from './signals.ts';
 import { TimerQueue } from './timer-queue.ts';
 import type { Timer, TimerOwner } from './timer-queue.ts';
 
-/** What a program is told by the world. */
+/** Input event of a program. */
 export type ProgramInput = Input<ProcessTypes>;
 
 /** Clock reads per step that take no time. After these, the program may be busy-waiting. */
@@ -23,7 +23,7 @@ const FREE_CLOCK_READS = 5000;
  */
 const CLOCK_READS_PER_STEP_UP = 1_000_000;
 
-/** After so long a program tries again to reach the server of a disk. */
+/** Retry interval for reaching a file server. */
 export const RETRY_MICROS = 100_000;
 
 /** The machine of a program: its clock, its timers, its random numbers and its network, for one start. */
@@ -38,41 +38,44 @@ export class Kernel {
   readonly startedAt: Micros;
   readonly tap: Tap | null;
   timers = new TimerQueue();
-  /** Takes the effects of the step. */
+  /** Receives the effects of the step. */
   out: HostOutbox<ProcessTypes>;
-  /** Whether its code runs for a property, which wants to see its state. */
+  /** Whether the program's code is running only to compute its state for properties. */
   isObserved = false;
-  /** Whether the program has had a file synced, and whether it has changed one. */
+  /** Whether the program has synced a file, and (`hasChanged`) whether it has changed one. */
   hasSynced = false;
   hasChanged = false;
-  /** Whether a crash has ended the program in the middle of a step, and whether that was a loss of power in this one. */
+  /**
+   * Whether a crash has killed the program in mid-step, and (`losesPower`) whether that was a power loss in this
+   * step.
+   */
   isStruck = false;
   losesPower = false;
   private time: Micros;
-  /** How long the program has been busy in this step, and how often it has looked at the clock. */
+  /** How long the program has been busy in this step, and (`reads`) its number of clock reads. */
   spent: Micros = 0;
   private reads = 0;
-  /** How many synchronous calls with files it has made in this step. */
+  /** Number of synchronous file operations in this step. */
   calls = 0;
-  /** Whether programs of other nodes can see what it does with files. */
+  /** Whether programs of other nodes can see its file operations. */
   sharesFiles = false;
-  /** What must be so before it goes on; null: nothing. */
+  /** The condition that the program is blocked on; null for none. */
   private awaited: (() => boolean) | null = null;
   private ownDiskRandom: Stream | null = null;
   private busyUntil: Micros = 0;
   /** How long the program has been busy since its start. */
   busy: Micros = 0;
-  /** What has come while it was busy, when, and in which event. */
+  /** Inputs that arrived while it was busy, with their arrival times and event numbers. */
   private readonly postponed: {
     readonly input: ProgramInput;
     readonly at: Micros;
     readonly since: number;
   }[] = [];
-  /** What leaves the program once it is no longer busy, and the timer for that. */
+  /** Outputs held back until the program is no longer busy, and the timer for that. */
   private held: { readonly outputs: (() => void)[]; readonly timer: Timer } | null = null;
-  /** When the world wakes the program; null: it does not. */
+  /** When the world's wake-up timer is set to fire; null if it is not set. */
   private wakeAt: Micros | null = null;
-  /** The other programs of the machine, which the world wakes by the same timer; null: this is one of them. */
+  /** The child processes and threads, which share this program's wake-up timer; null if this is one of them. */
   childProcesses: ChildProcesses | null = null;
 
   constructor(host: Host, self: NodeIndex, incarnation: number, now: Micros, out: HostOutbox<ProcessTypes>) {
@@ -88,7 +91,7 @@ export class Kernel {
     this.ports = new Ports(this);
   }
 
-  /** The same machine, for another program on it. */
+  /** Creates the kernel of a child process or thread on the same machine. */
   companion(incarnation: number): Kernel {
     const made = new Kernel(this.host, this.self, incarnation, this.now, this.out);
     made.sharesFiles = this.sharesFiles;
@@ -101,29 +104,29 @@ export class Kernel {
     return this.nodes[this.self] ?? '';
   }
 
-  /** Decides how long its calls with files take, and changes no other number by that. */
+  /** A separate random stream for file operation latencies, so that they affect no other random number. */
   get diskRandom(): Stream {
     return (this.ownDiskRandom ??= streams(this.incarnation).stream('calls'));
   }
 
-  /** The node's own clock. It stands still during a step, unless the program waits for it to go on. */
+  /** The node's local time. Within a step it advances only while the program is busy. */
   get now(): Micros {
     return this.time + this.spent;
   }
 
-  /** What the program reads on the clock. */
+  /** A clock read by the program; excessive reads take time. */
   read(): Micros {
     this.reads += 1;
     if (this.reads > FREE_CLOCK_READS) this.spend(this.reads / CLOCK_READS_PER_STEP_UP);
     return this.now;
   }
 
-  /** The same as the time of day, in milliseconds since 1970. */
+  /** Like `read`, as Unix time in milliseconds. */
   readMilliseconds(): number {
     return START_OF_RUN + this.read() / 1000;
   }
 
-  /** The program does nothing else for so long. */
+  /** Keeps the program busy for this long. */
   spend(time: Micros): void {
     if (time === 0) return;
     this.spent += Math.ceil(time);
@@ -131,12 +134,12 @@ export class Kernel {
     this.busyUntil = this.now;
   }
 
-  /** After this step, the program does nothing else until a condition holds. */
+  /** Blocks the program after this step until the condition holds. */
   waitUntil(condition: () => boolean): void {
     this.awaited = condition;
   }
 
-  /** The number of the event that is handled. */
+  /** The number of the current event. */
   get event(): number {
     return this.out.event ?? 0;
   }
@@ -146,14 +149,14 @@ export class Kernel {
     return START_OF_RUN + this.now / 1000;
   }
 
-  /** Whether anything can still happen that the program waits for. */
+  /** Whether a timer, port or connection keeps the program alive. */
   get isAwaited(): boolean {
     const { ports, timers } = this;
-    // What is known takes no time.
+    // The cached checks first: they need no search.
     return ports.hasKnown || timers.hasKnown || ports.areAwaited || timers.areAwaited;
   }
 
-  /** A number from 0 up to, and without, 1. */
+  /** A random number in `[0, 1)`. */
   fraction(): number {
     return this.random.int(0, 2 ** 53 - 1) / 2 ** 53;
   }
@@ -168,7 +171,7 @@ export class Kernel {
     else this.whenFree(() => this.out.send(to, segment));
   }
 
-  /** Lets others know of something, but not before the time that the program has spent is over. */
+  /** Runs an externally visible effect now, or once the program's busy time has elapsed. */
   whenFree(output: () => void): void {
     if (this.spent === 0) output();
     else (this.held ??= { outputs: [], timer: this.after(0, () => undefined) }).outputs.push(output);
@@ -183,7 +186,7 @@ export class Kernel {
   }
 
   note(observation: unknown): void {
-    // Others may not see yet what an operation has done, so it is not over before its time.
+    // Other programs may not see an operation's effects yet, so its completion waits for the busy time too.
     const isEnd = this.sharesFiles && (observation as { readonly kind?: unknown }).kind === 'operation-ok';
     if (isEnd) this.whenFree(() => this.out.note(observation));
     else this.out.note(observation);
@@ -202,7 +205,10 @@ export class Kernel {
     this.out = out;
   }
 
-  /** What the program handles now that this has come: nothing while it is busy, and then one after the other. */
+  /**
+   * The input to handle now. While the program is busy, inputs are queued and null is returned; afterwards they are
+   * handled one per step.
+   */
   admit(input: ProgramInput): ProgramInput | null {
     const { postponed, time, held } = this;
     if (this.awaited !== null && time >= this.busyUntil) {
@@ -219,7 +225,7 @@ export class Kernel {
     else postponed.push({ input, at: time, since });
     if (time < this.busyUntil) return null;
     if (held !== null) {
-      // A step of its own, so that reports can tell what it follows from.
+      // A separate step, so that reports can show its cause.
       if (isWake) this.out.tell?.(() => ({ since: held.timer.since }));
       this.release();
       if (isWake) return null;
@@ -231,20 +237,20 @@ export class Kernel {
     return first.input;
   }
 
-  /** The program has ended: what it waited for does not happen, and what it had open is closed. */
+  /** On exit: flushes held outputs, cancels the timers and closes all sockets. */
   end(): void {
     this.release();
     this.timers = new TimerQueue();
     this.ports.closeAll();
   }
 
-  /** The run is over. */
+  /** Releases everything after the run. */
   dispose(): void {
     this.timers = new TimerQueue();
     this.ports.dispose();
   }
 
-  /** The world has woken the program: the next timer that is due is called. The others have steps of their own. */
+  /** Handles a wake-up: calls the next due timer. Each further timer gets its own step. */
   wake(): void {
     this.wakeAt = null;
     const timer = this.timers.take(this.time);
@@ -255,7 +261,7 @@ export class Kernel {
     callback();
   }
 
-  /** The step is over. */
+  /** Ends the step: flushes the connections and sets the wake-up timer. */
   settle(): void {
     this.ports.settle();
     if (this.childProcesses === null) return;
@@ -272,12 +278,12 @@ export class Kernel {
     this.out.setTimer(0, delay, delay);
   }
 
-  /** The world has woken another program. */
+  /** Records that the shared wake-up timer fired for another program. */
   hasWoken(): void {
     this.wakeAt = null;
   }
 
-  /** When this program has something to do; null: it waits. */
+  /** When this program next has work; null if it has none. */
   get ownWake(): Micros | null {
     const due = this.postponed.length > 0 ? this.time : this.timers.nextDue;
     return due === null ? null : Math.max(due, this.busyUntil);

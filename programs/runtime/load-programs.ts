@@ -5,13 +5,16 @@ import { baselineProfileOf } from './baseline-profile.ts';
 import { calibrate } from './calibration.ts';
 import { setWatchdog } from './watchdog/watchdog.ts';
 
-/** What a program has done since it was started. */
+/** The observed behaviour of a program since its start. */
 export interface Habits {
   /** The delays of its timers, in milliseconds. */
   readonly delays: readonly number[];
   readonly syncsFiles: boolean;
   readonly changesFiles?: boolean;
-  /** The names of the functions that its module exports. While it is loading, the names of all exports. Absent: it has failed before. */
+  /**
+   * The names of the functions that its module exports; while it is loading, of all exports. Absent if it failed
+   * while loading.
+   */
   readonly functions?: readonly string[];
   /** The first TCP port that it listens on; null: none. */
   readonly port?: number | null;
@@ -19,15 +22,18 @@ export interface Habits {
 
 /** A node that runs a program, a server or a mock: the result of `program`, `postgres`, `httpService` and the like. */
 export interface ProgramProcess extends SettlingProcess<ProcessTypes> {
-  /** There if it is a shared disk: what is on that at first. */
+  /** Only on a shared disk: its initial files. */
   readonly sharedFiles?: InitialFiles;
-  /** There if it is a database, once it is loaded: the paths of the files that have made its tables. */
+  /** Only on a database, once loaded: the paths of its schema files. */
   schemaFiles?(): readonly string[];
-  /** Loads the code, before any run. Returns a digest of it, with the modules that runs have loaded so far. `earlier`: what it begins with. */
+  /**
+   * Loads the code, before any run. Returns its digest, including the modules that runs have loaded so far.
+   * `earlier`: the release that it starts with.
+   */
   load(folderOf?: FolderOf, earlier?: EarlierRelease): Promise<string>;
-  /** What the program with this state does, as far as it matters to faults. */
+  /** The observed behaviour of the program with this state, for tuning faults. */
   habits(state: unknown): Habits;
-  /** Whether the module of the program has run to its end, with what it awaits at the top level; or the program has ended. */
+  /** Whether the program's module has finished evaluating, including top-level `await`, or the program has exited. */
   hasLoaded(state: unknown): boolean;
 }
 
@@ -71,8 +77,8 @@ function notDeployed(system: DefinedSystem): readonly Process<ProcessTypes>[] {
 const observed = new WeakMap<DefinedSystem, Promise<string>>();
 
 /**
- * Loads the programs of a system, observes them, so that faults fit them, and returns a digest of them all. `folderOf`: for
- * systems whose modules were bundled, so that stacks do not name their files.
+ * Loads and profiles a system's programs, so that faults can be tuned to them, and returns their digest. `folderOf`:
+ * for bundled systems, whose stack traces do not name their source files.
  */
 export async function loadPrograms(
   system: DefinedSystem,

@@ -1,6 +1,6 @@
-/** A program that cannot be loaded: it is not there, or it does not compile. */
+/** A program that cannot be loaded: it does not exist, or does not compile. */
 export class ProgramError extends Error {
-  /** Where that is said. Lines and columns count from 1. Null: it is the machine that lacks something. */
+  /** The location of the error; lines and columns count from 1. Null if the cause is not in a file. */
   readonly position: { readonly file: string; readonly line?: number; readonly column?: number } | null;
 
   constructor(message: string, position: ProgramError['position']) {

@@ -26,21 +26,21 @@ import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import { defaultProperties } from '../properties/default-properties.ts';
 import { programOf, programsByState } from './program-states.ts';
 
-/** In the place of the state of a program that has nothing left to do. */
+/** Marker that replaces the state JSON of a program that has run to completion. */
 const FINISHED = 'finished';
 
-/** Where a program runs, and which disks of others it uses. */
+/** A program's machine and its mounted disks. */
 export interface Placement {
   /** Absent: it has a machine of its own. */
   readonly machine?: string;
   readonly mounts?: Mounts;
-  /** Made where the system says so. */
+  /** Its stack shows where the system declares the program. */
   readonly statedAt?: Error;
 }
 
 /**
- * A program as a process of the simulated world. `seen`: what properties see of it, as JSON; null: nothing is to be seen. `seenAtEnd`:
- * what they see while it has ended.
+ * A program as a process of the simulated world. `seen` returns its state for properties, as JSON; null if it exposes
+ * none. `seenAtEnd` returns that state after it has exited.
  */
 export function processOf(
   load: (folderOf?: FolderOf, earlier?: EarlierRelease) => Promise<Code>,
@@ -51,14 +51,14 @@ export function processOf(
   let code: Code | null = null;
   const { machine, mounts = {}, statedAt } = invocation;
 
-  /** The state that follows: the same object while nothing that properties see has changed. */
+  /** The next state: the same object while nothing visible to properties has changed. */
   const stateOf = (program: RunningProgram, before: unknown): unknown => {
     const { exitCode, hasFinished } = program.termination;
     const visible = exitCode === null ? (seen === null ? {} : seen(program)) : seenAtEnd(exitCode);
     const text = hasFinished && seen === null ? FINISHED : JSON.stringify(visible ?? null);
     if (text === program.seen) return before;
     program.seen = text;
-    // To properties, one that is to show no state still shows none. A script can see that it has ended.
+    // `exitCode` is not enumerable: properties still see an empty state, but a script can see the exit.
     if (text === FINISHED) return stateFor(program, Object.defineProperty({}, 'exitCode', { value: 0 }));
     if (text === 'null') return stateFor(program, new UnseenState());
     const state = JSON.parse(text) as unknown;
@@ -125,7 +125,7 @@ export function processOf(
       return code.next.isMigration === true ? 'migration' : 'upgrade';
     },
     sources: () => code?.sources ?? [],
-    // Until the code is loaded, it may have some.
+    // Until the code is loaded, it may have assertions.
     properties: () => (code?.hasAssertions === false ? [] : [assertionsHold]),
     isServed,
     runsAfter,
@@ -188,7 +188,7 @@ export function processOf(
         else program.takesPart = active.kernel.ports.take(handled.from, handled.message as Segment);
       });
       if (program.termination.startsAgain) {
-        // The machine has been running meanwhile: the disk is as it was.
+        // The machine kept running, so the disk is unchanged.
         const next = new Kernel(kernel.host, kernel.self, kernel.random.int(1, 2 ** 52), now, out);
         next.ports.inherit(kernel.ports);
         next.hasSynced = kernel.hasSynced;
@@ -208,7 +208,7 @@ export function processOf(
         program.childProcesses.settle(exitCode !== null || hasFinished);
         program.settle();
         if (seen === null && isAsAtStart(program)) return state;
-        // What properties see may come from the program's files, its database or its clock.
+        // Computing the state may read the program's files, database or clock.
         return program.kernel.losesPower ? state : observed(program, () => stateOf(program, state));
       } finally {
         setProgram(null);
@@ -224,17 +224,20 @@ function initialFiles({ directory = '/' }: Code, files: InitialFiles): InitialFi
   );
 }
 
-/** Whether a program that shows properties nothing runs, as it did when they last saw it. */
+/** Whether a program without exposed state is still running, so that its state is unchanged. */
 function isAsAtStart({ termination, seen }: RunningProgram): boolean {
   return termination.exitCode === null && !termination.hasFinished && seen === '{}';
 }
 
-/** Whether the process that runs has to make way. A migration under way gets signals as any other program. */
+/**
+ * Whether the running process must be replaced by the other version. A running migration gets signals like any other
+ * program.
+ */
 function isOutdated(version: NodeVersion | null): boolean {
   return version !== null && (version.isMigration ? version.running === 'old' : version.isChanging);
 }
 
-/** A program starts again, with the version that is installed. */
+/** Switches to the installed version, and returns the note for the restart. */
 function started(version: NodeVersion | null): StartNote {
   if (version === null) return { kind: 'start' };
   version.running = version.installed;
@@ -242,7 +245,7 @@ function started(version: NodeVersion | null): StartNote {
   return { kind: 'start', version: version.isMigration ? 'migration' : version.running };
 }
 
-/** Runs code of a program for a property that looks at it: that takes no time, and the trace is not told of it. */
+/** Runs program code to compute its state for properties: this takes no time and is not traced. */
 function observed<R>(program: RunningProgram, look: () => R): R {
   const { kernel, files } = program;
   setProgram(program);

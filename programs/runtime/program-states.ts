@@ -1,6 +1,6 @@
 import type { RunningProgram } from './running-program.ts';
 
-/** The states that properties see are plain data: this finds the start of a program that each belongs to. */
+/** Maps each state, which is plain data, to the start of the program that it belongs to. */
 export const programsByState = new WeakMap<object, RunningProgram>();
 
 /** The program behind the state of a node; undefined if the node is down or runs none. */

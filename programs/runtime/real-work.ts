@@ -1,4 +1,7 @@
-/** Work on the real machine that the steps of programs wait for, such as that of a database: virtual time stands still meanwhile. */
+/**
+ * Number of real operations, such as a database's, that the current step waits for. Virtual time stands still
+ * meanwhile.
+ */
 let going = 0;
 let resume: (() => void) | null = null;
 
@@ -7,12 +10,12 @@ export function isWaitedFor(): boolean {
   return going > 0;
 }
 
-/** Calls back once, when nothing is waited for any more. */
+/** Calls back once, when all real work has completed. */
 export function whenDone(call: () => void): void {
   resume = call;
 }
 
-/** The step that goes on ends after this work, however long that takes. */
+/** Runs real work; the current step ends only after it, however long that takes. */
 export async function waitedFor<T>(work: () => Promise<T>): Promise<T> {
   going += 1;
   try {
@@ -26,7 +29,7 @@ export async function waitedFor<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Keeps Node from ending while the work goes on. */
+/** Keeps Node's event loop alive during the work. */
 export async function awake<T>(work: () => Promise<T>): Promise<T> {
   const timer = setInterval(() => {}, 60_000);
   try {

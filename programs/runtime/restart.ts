@@ -2,12 +2,12 @@ import type { Micros } from '../../sim/index.ts';
 import { microsOf } from './duration.ts';
 import type { Duration } from './duration.ts';
 
-/** When a program that has ended starts again; false: never. Undefined: nothing is said. */
+/** The delay before a program restarts after it exits; false for never, undefined for the default. */
 export type Restart = Duration | false | undefined;
 
 const USUAL_MICROS = 1_000_000;
 
-/** After how long a program starts again; null: it does not. */
+/** The restart delay in microseconds; null for no restart. */
 export function restartDelay(restart: Restart): Micros | null {
   if (restart === undefined) return USUAL_MICROS;
   if (restart === false) return null;

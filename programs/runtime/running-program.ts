@@ -28,7 +28,7 @@ import type { StackSettings } from './patches/stack-traces.ts';
 import { Termination } from './termination.ts';
 import type { HttpSession } from './requests/http-session.ts';
 
-/** One start of a program: what its code can reach of the machine. */
+/** One start of a program: its process state and its access to the machine. */
 export class RunningProgram {
   readonly kernel: Kernel;
   readonly files: Files;
@@ -45,11 +45,11 @@ export class RunningProgram {
   readonly timerLists: TimerLists;
   readonly measured: Entry[] = [];
   readonly observers = new Set<PerformanceObserver>();
-  /** What the module of the program exports, once it has run. */
+  /** The exports of the program's module, once it has run. */
   exports: unknown = {};
-  /** Whether its module has run to the end. */
+  /** Whether its module has finished evaluating. */
   hasLoaded = false;
-  /** Resolves then. */
+  /** Resolves when the module has finished evaluating. */
   loading: Promise<void> | null = null;
   /** Its `globalThis`. Clients have none. */
   global: object = {};
@@ -61,16 +61,16 @@ export class RunningProgram {
   loader: Loader | null = null;
   /** Names the last native addon that it was refused, with the hint. Null: there is none. */
   addonHint: string | null = null;
-  /** Whether its timers remember the context in which they were set: it takes time, and few programs need it. */
+  /** Whether callbacks keep their async context. Off until needed: it is slow, and few programs use it. */
   keepsContext = false;
-  /** Has a callback belong to the domain in which it was given; null: the program has no domains. */
+  /** Binds a callback to the active domain; null if the program does not use domains. */
   inDomain: ((callback: (...values: unknown[]) => unknown) => (...values: unknown[]) => unknown) | null =
     null;
-  /** Whether its code takes part in the step, and not its machine alone. */
+  /** Whether the program's code runs in this step, rather than only its kernel. */
   takesPart = true;
-  /** What properties have seen of it last, as JSON. */
+  /** Its last state for properties, as JSON. */
   seen = '{}';
-  /** The last request of the plan that was answered. */
+  /** The last completed request of the plan. */
   lastAnswer: Answered | null = null;
   /** Null unless it is a database or a mock. */
   admin: Admin | null = null;
@@ -80,25 +80,25 @@ export class RunningProgram {
   wasCalled = false;
   /** When it has last responded to an HTTP request whose client had given up. */
   lateResponseAt = -Infinity;
-  /** Gives back what it holds of the real machine when the run is over. */
+  /** Releases its real resources after the run. */
   release: (() => void) | null = null;
-  /** An error of which the program has been told already. */
+  /** An error that the program's handlers have already received. */
   private told: { readonly error: unknown } | null = null;
   private ownConsole: object | null = null;
   private operations = 0;
-  /** How often its machine had lost power when it was started. */
+  /** The machine's power loss count when the program started. */
   private readonly boot: number;
-  /** Whether the program is about to be told that nothing is left to do. */
+  /** Whether the program is about to exit because its event loop is empty. */
   private isEnding = false;
-  /** Whether a plan can call what its module exports; null: that has not mattered yet. */
+  /** Whether the plan can call its module's exports; null until that is needed. */
   canBeCalled: boolean | null = null;
 
   /** The other programs on its machine. */
   readonly childProcesses: ChildProcesses;
-  /** What it knows of itself as a thread; null: it is none. */
+  /** Its `worker_threads` data; null if it is not a worker thread. */
   thread: Thread | null = null;
 
-  /** `parent`: there if another program has started it, and not the machine. */
+  /** `parent`: set if another program started it, rather than the machine. */
   constructor(
     kernel: Kernel,
     files: Files,
@@ -128,7 +128,7 @@ export class RunningProgram {
     return (this.ownConsole ??= consoleOn(this.process.stdout, this.process.stderr));
   }
 
-  /** Programs print sockets, which lead here. */
+  /** Programs print sockets, which refer to this object. */
   [inspect.custom](): string {
     return 'Program {}';
   }
@@ -138,15 +138,16 @@ export class RunningProgram {
     return this.kernel.name;
   }
 
-  /** Whether its process has ended, or its machine has been started again since. */
+  /** Whether its process has exited, or its machine has rebooted since. */
   get isGone(): boolean {
     const { termination, kernel } = this;
     return termination.exitCode !== null || termination.hasFinished || kernel.host.losses !== this.boot;
   }
 
   /**
-   * The run is over: Node's parsers of HTTP are given back, which it would keep for as long as their connections are open. The program
-   * lets go of the rest, too: V8 keeps each getter and class until its next full collection, and would copy all that they lead to.
+   * After the run: frees Node's HTTP parsers, which it would keep while their connections are open. Also drops other
+   * references: V8 keeps each getter and class until its next full collection, and would copy everything reachable
+   * from them.
    */
   dispose(): void {
     for (const socket of this.sockets) socket.dispose();
@@ -157,13 +158,13 @@ export class RunningProgram {
     this.measured.length = 0;
   }
 
-  /** The next operation of a client has this number. */
+  /** The id of a client's next operation. */
   nextOperation(): number {
     this.operations += 1;
     return this.operations;
   }
 
-  /** Carries out a request of the plan, which goes on for some steps. */
+  /** Executes a request of the plan, which may take several steps, and responds with its outcome. */
   answer(id: number, request: unknown): void {
     this.wasCalled ||= this.hasLoaded && !this.isGone;
     void answered(request, earlierResponsesOf(this.kernel.nodes, this.name)).then((done) => {
@@ -172,30 +173,32 @@ export class RunningProgram {
     });
   }
 
-  /** The program has thrown an error that nothing has caught. */
+  /** Handles an uncaught exception or unhandled rejection. */
   fail(error: unknown, promise: unknown = null): void {
     const isTold = promise === null && this.told?.error === error;
     this.told = null;
     if (!isTold) this.termination.fail(this.process, error, promise);
   }
 
-  /** The same where it is thrown, so that handlers find its context. It is thrown on from here. */
+  /**
+   * Handles an uncaught exception where it is thrown, so that handlers see its async context. The caller rethrows it.
+   */
   failHere(error: unknown): void {
     this.fail(error);
     this.told = { error };
   }
 
-  /** A timer of the process is due, or a signal has come. */
+  /** Handles a due timer or a signal. */
   wake(timer: string | undefined): void {
     if (isSignal(timer)) {
       this.termination.signal(this.process, timer);
       return;
     }
-    // As in Node, the next one comes before the ticks of one that has thrown.
+    // As in Node, after a timer throws, the next one runs before pending ticks.
     for (let last = this.tryWake(null); last !== null; last = this.tryWake(last));
   }
 
-  /** Calls the next timer that is due, if it is of the kind of the last. Returns its owner if it has thrown, or null. */
+  /** Calls the next due timer, if it is of the same kind as `last`. Returns its owner if it throws, else null. */
   private tryWake(last: TimerOwner | null): TimerOwner | null {
     const { kernel } = this;
     const next = kernel.timers.due(kernel.now)?.owner ?? null;
@@ -209,7 +212,7 @@ export class RunningProgram {
     }
   }
 
-  /** The step is over. Throws what the program has thrown in it. */
+  /** Ends the step, and throws the program's failure in it, if any. */
   settle(): void {
     this.files.disk.settle();
     this.endIfDone();
@@ -219,7 +222,7 @@ export class RunningProgram {
     if (failure !== null) throw this.places?.located(failure.error, this.addonHint) ?? failure.error;
   }
 
-  /** As in Node, a program ends when nothing is left that it waits for. One whose functions a plan can call waits for that. */
+  /** As in Node, a program exits when its event loop is empty. One whose functions the plan can call stays alive. */
   private endIfDone(): void {
     const { kernel, termination } = this;
     if (this.places === null || termination.exitCode !== null || termination.hasFinished) return;
@@ -229,11 +232,12 @@ export class RunningProgram {
     }
     if (this.hasLoaded) this.canBeCalled ??= hasFunctions(this.exports);
     if (this.canBeCalled === true || this.isEnding) return;
-    // Node does not wait for a timer without a reference, such as that of AbortSignal.timeout. Programs that do are tested all the same.
+    // Node does not wait for an unreferenced timer, such as that of `AbortSignal.timeout`. Programs that rely on one
+    // are still tested.
     if (!this.hasLoaded && kernel.timers.areSet) return;
     this.isEnding = true;
     const { process } = this;
-    // Handlers have a step of their own, in which what they begin comes to its end.
+    // Exit handlers get their own step, in which their ticks and promises settle.
     if (process.listenerCount('exit') + process.listenerCount('beforeExit') === 0) this.end();
     else kernel.after(LOOP_TURN_MICROS, () => this.end());
   }

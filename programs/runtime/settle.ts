@@ -8,25 +8,25 @@ import { setWarnings } from './patches/warnings.ts';
 import { setStreamDefaults } from './patches/stream-defaults.ts';
 import { setWatchdog } from './watchdog/watchdog.ts';
 
-// As early as can be: by the first run of a program it may be too late.
+// As early as possible: by the first run of a program it may be too late.
 keepTicksFast();
 
-/** A run whose steps may go on after the call, as those of programs do. */
+/** A run whose steps may continue asynchronously, as those of programs do. */
 export interface UnsettledRun {
   /** Handles one event. Returns false if the run is over. */
   step(): boolean;
-  /** Whether the step of a program goes on. */
+  /** Whether a program's step is still in progress. */
   readonly unsettled: boolean;
   /** Whether any node runs a program: then all steps are made by {@link Settling}. Absent: only those that follow one. */
   readonly hasPrograms?: boolean;
-  /** Ends it. */
+  /** Ends the step in progress. */
   settle(): void;
 }
 
-/** So many turns of the event loop are asked for at once: what the system does between two of them takes longer than a step. */
+/** Immediates scheduled per batch: the work between two event loop iterations takes longer than a step. */
 const TURNS = 64;
 
-/** Carries out a run with programs: lets each step come to its end before the next event. */
+/** Drives a run with programs: lets each step's promises and ticks settle before the next event. */
 export class Settling {
   private readonly run: UnsettledRun;
   private errors: CaughtErrors | null = null;
@@ -38,9 +38,9 @@ export class Settling {
   }
 
   /**
-   * Ends the step that goes on, and handles so many events more. Returns false if the run is over.
+   * Ends the current step, and handles up to `events` more. Returns false if the run has ended.
    *
-   * Node calls back only after all promises and ticks have settled.
+   * Node runs an immediate only after all promises and ticks have settled.
    */
   advance(events: number): Promise<boolean> {
     setWatchdog(true);
@@ -58,7 +58,7 @@ export class Settling {
         finish();
       };
       const turn = (): void => {
-        // An error keeps Node from going on with what else was to be done in the step: that is done in the next turn.
+        // An uncaught error interrupts the step's remaining ticks: they run before the next immediate.
         if (errors.takeAny()) return;
         if (isWaitedFor()) {
           for (const each of turns) clearImmediate(each);
@@ -95,7 +95,7 @@ export class Settling {
     });
   }
 
-  /** The run is over, or is given up. */
+  /** Cleans up after the run has ended or been abandoned. */
   end(): void {
     for (const program of [...this.programs, ...takeStarted()]) program.dispose();
     restoreBuiltins();
@@ -106,7 +106,7 @@ export class Settling {
   }
 }
 
-/** Carries a run out to its end. */
+/** Drives a run to its end. */
 export async function runToEnd(run: UnsettledRun): Promise<void> {
   const settling = new Settling(run);
   try {
@@ -119,17 +119,16 @@ export async function runToEnd(run: UnsettledRun): Promise<void> {
 
 const EVENTS = ['uncaughtException', 'unhandledRejection'] as const;
 
-/** Errors of programs, while they run. */
+/** The interception of programs' uncaught errors. */
 interface CaughtErrors {
   /** Whether there was one since the last call. */
   takeAny(): boolean;
-  /** From now on they are those of the process again. */
+  /** Restores the process's own error listeners. */
   end(): void;
 }
 
 /**
- * From now on, errors that nothing in a program catches go to the program, and not to the process that simulates it: nor to a test
- * runner that listens for them.
+ * Routes uncaught errors to the current program, instead of to the simulator's process or a test runner's listeners.
  */
 function catchErrors(): CaughtErrors {
   let isNew = false;

@@ -9,10 +9,10 @@ export type Signal = (typeof SIGNALS)[number];
 /** The numbers of all signals on Linux: programs of one machine can send each other most of them. */
 export const SIGNAL_NUMBERS: Readonly<Record<string, number>> = constants.signals;
 
-/** Those that end no program, even if it does not listen for them. */
+/** Signals that do not terminate a program, even without a listener. */
 export const HARMLESS = ['SIGCHLD', 'SIGCONT', 'SIGPIPE', 'SIGURG', 'SIGUSR1', 'SIGWINCH'];
 
-/** Those that stop a program until it is told to go on. */
+/** Signals that suspend a program until SIGCONT. */
 export const STOPPING = ['SIGSTOP', 'SIGTSTP', 'SIGTTIN', 'SIGTTOU'];
 
 /** Whether a timer stands for a signal. */

@@ -10,67 +10,67 @@ import { restartDelay } from './restart.ts';
 import type { Restart } from './restart.ts';
 import { HARMLESS, SIGNAL_NUMBERS, isSignal } from './signals.ts';
 
-/** A program has ended. */
+/** A trace note: a program has exited. */
 export interface EndNote {
   readonly kind: 'end';
   readonly exitCode: number;
-  /** What has ended it; null: no signal. */
+  /** The signal that killed it; null for none. */
   readonly signal: string | null;
-  /** The error that nothing has caught; null: it ended itself. */
+  /** The uncaught error; null for none. */
   readonly error: ProgramRecord['lastError'];
 }
 
-/** A machine that runs has started its program again. */
+/** A trace note: a program was restarted on a running machine. */
 export interface StartNote {
   readonly kind: 'start';
   /** Absent: it has one version. */
   readonly version?: Version | 'migration';
 }
 
-/** Whether a program can be asked for something after this note; undefined if it is about something else. */
+/** Whether a program can take requests after this note; undefined for other notes. */
 export function runsAfter(note: unknown): boolean | undefined {
   const told = note as EndNote | StartNote | null;
   if (told?.kind === 'start') return true;
-  // The machine of one that has only finished its work still makes requests.
+  // After a normal exit, the machine still sends the plan's requests.
   return told?.kind === 'end' && (told.signal !== null || told.exitCode !== 0) ? false : undefined;
 }
 
-/** How Node ends a program whose module waits for something that cannot happen any more, */
+/** Node's exit code for an unsettled top-level `await`. */
 const NEVER_LOADED = 13;
-/** and one in which a handler for uncaught errors has failed itself. */
+/** Node's exit code for an exception in an `uncaughtException` handler. */
 const HANDLER_FAILED = 7;
 
-/** So long a program has after SIGTERM until it is killed for its other version, as with `docker stop`. */
+/** Grace period between SIGTERM and SIGKILL in an upgrade or downgrade, as with `docker stop`. */
 const GRACE_MICROS = 10_000_000;
 
-/** How a program ends, by itself, by an error or by a signal, and whether its machine starts it again. */
+/** Handles a program's exit (normal, by an error or by a signal) and its restart. */
 export class Termination {
   /** Null while the program runs. */
   exitCode: number | null = null;
-  /** Whether it has ended because nothing was left to do. Its machine can still be asked for something. */
+  /** Whether it exited normally with an empty event loop. Its machine can still execute requests. */
   hasFinished = false;
-  /** Takes all errors that nothing has caught, in the place of the program's other handlers. */
+  /** The capture callback, which receives all uncaught errors instead of the other handlers. */
   capture: ((error: unknown) => void) | null = null;
-  /** Takes an error for the domain in which it was thrown. Returns false if there is none. */
+  /** Passes an error to the domain in which it was thrown. Returns false if there is none. */
   takes: ((error: unknown) => boolean) | null = null;
-  /** Called when the process is gone, however it has ended. */
+  /** Called when the process exits, for any reason. */
   readonly atEnd = new Set<() => void>();
-  /** Whether it is time to start the program anew. */
+  /** Whether a restart is due. */
   startsAgain = false;
   private readonly kernel: Kernel;
   private readonly files: Files;
   private readonly restart: Restart;
-  /** Whether it is told that it ends. */
+  /** Whether the `exit` event has been emitted. */
   isExiting = false;
-  /** Whether it has to make way for its other version. */
+  /** Whether it is being replaced by its other version. */
   private isReplaced = false;
   private signalled: string | null = null;
   private lastError: EndNote['error'] = null;
   private failure: { readonly error: unknown } | null = null;
-  /** Whether the program has been told that nothing is left to do. */
+  /** Whether `beforeExit` has been emitted. */
   private isTold = false;
 
-  /** Told of the end of a program that another one has started; null: the machine has. */
+  /** Notifies the parent of a child's exit; null for a program that the machine started. */
   private readonly ended: ((ending: Ending) => void) | null;
   private thrown: Ending['thrown'] = null;
 
@@ -86,7 +86,7 @@ export class Termination {
     this.restart = restart;
   }
 
-  /** The program has thrown an error that nothing has caught. `promise`: the one that was rejected with it; null: none was. */
+  /** Handles an uncaught error. `promise`: the rejected promise; null for an exception. */
   fail(process: SimulatedProcess, error: unknown, promise: unknown): void {
     if (error instanceof ExitError || this.exitCode !== null) return;
     const origin = promise === null ? 'uncaughtException' : 'unhandledRejection';
@@ -101,7 +101,7 @@ export class Termination {
       }
       if (process.emit('uncaughtException', told, origin)) return;
     } catch (thrown) {
-      // The handler has ended the program, or has failed itself.
+      // The handler has exited the program, or has thrown.
       if (!(thrown instanceof ExitError)) this.crash(process, thrown, HANDLER_FAILED);
       return;
     }
@@ -110,7 +110,7 @@ export class Termination {
 
   private crash(process: SimulatedProcess, error: unknown, code = 1): void {
     this.lastError = inShort(error);
-    // Who says when it starts again expects it to end like this.
+    // With an explicit restart delay, a crash is expected and does not fail the run.
     if (this.ended !== null) this.thrown = { error };
     else if (typeof this.restart === 'string') log('error', format('Uncaught', error));
     else this.failure ??= { error };
@@ -118,14 +118,14 @@ export class Termination {
   }
 
   /**
-   * Nothing is left to do for the program: it ends, unless its handlers find more. `hasLoaded`: whether its module has run to the
-   * end.
+   * Called when the event loop is empty: exits, unless `beforeExit` handlers add work. `hasLoaded`: whether the
+   * module has finished evaluating.
    */
   finish(process: SimulatedProcess, hasLoaded: boolean): void {
     if (!this.isTold && process.listenerCount('beforeExit') > 0) {
       this.isTold = true;
       process.emit('beforeExit', process.exitCode ?? 0);
-      // What the handlers begin may be over before the step is.
+      // The handlers' work may complete within this step.
       if (this.kernel.isAwaited) this.resume();
       return;
     }
@@ -134,23 +134,26 @@ export class Termination {
     this.hasFinished = this.exitCode === 0 && this.ended === null;
   }
 
-  /** There is something to do again. */
+  /** Called when there is work again, so that `beforeExit` can be emitted once more. */
   resume(): void {
     this.isTold = false;
   }
 
-  /** The step is over in which the program has finished: from now on, only its machine does anything. Returns whether that is so. */
+  /**
+   * After the step in which the program finished normally, clears its exit code so that its machine can execute
+   * requests. Returns whether it did.
+   */
   rest(): boolean {
     if (!this.hasFinished || this.exitCode === null) return false;
     this.exitCode = null;
     return true;
   }
 
-  /** A signal has come. */
+  /** Delivers a signal. */
   signal(process: SimulatedProcess, signal: string): void {
     if (this.exitCode !== null || this.hasFinished) return;
     const number = SIGNAL_NUMBERS[signal] ?? 0;
-    // A machine starts a program again that it has told to end, however that ends.
+    // A machine restarts a program that it has signalled, however that program exits.
     if (this.ended === null && isSignal(signal)) this.signalled = signal;
     if (signal !== 'SIGKILL' && process.emit(signal, signal, number)) return;
     if (HARMLESS.includes(signal)) return;
@@ -158,7 +161,7 @@ export class Termination {
     this.end(128 + number);
   }
 
-  /** Ends the program for its other version, which then starts however this one has ended. */
+  /** Stops the program for its other version, which then starts however this one exits. */
   replace(process: SimulatedProcess): void {
     if (this.exitCode !== null || this.hasFinished) {
       this.startsAgain = true;
@@ -169,18 +172,18 @@ export class Termination {
     this.signal(process, 'SIGTERM');
   }
 
-  /** Whether it has ended by itself, and without an error. */
+  /** Whether it exited with code 0, without a signal. */
   get hasSucceeded(): boolean {
     return this.exitCode === 0 && this.signalled === null;
   }
 
-  /** The run cannot go on, whatever the program makes of the error. */
+  /** Fails the run, even if the program catches the error. */
   refuse(error: Error): void {
     this.failure = { error };
     this.exitCode ??= 1;
   }
 
-  /** Ends the program. What listens for that can still change the code. `end`: does it then. */
+  /** Emits `exit`, whose listeners can still change the code, then calls `end` with the final code. */
   exit(
     process: SimulatedProcess,
     code: number | undefined,
@@ -201,19 +204,19 @@ export class Termination {
     end(Number(process.exitCode ?? usual));
   }
 
-  /** What has ended the program since the last call; null: no error has. */
+  /** Returns and clears the error that ended the program; null for none. */
   takeFailure(): { readonly error: unknown } | null {
     const { failure } = this;
     this.failure = null;
     return failure;
   }
 
-  /** Ends it at once, without a word. */
+  /** Exits at once, without an `exit` event. */
   stop(code: number): void {
     this.end(code);
   }
 
-  /** The process is gone. Its machine goes on, and may start it again. */
+  /** Ends the process. Its machine keeps running, and may restart it. */
   private end(code: number): void {
     if (this.exitCode !== null) return;
     this.exitCode = code;
@@ -240,7 +243,7 @@ export class Termination {
   }
 }
 
-/** What handlers of errors are told of a promise that was rejected with something else. */
+/** The error that handlers get for a rejection with a non-error reason. */
 function rejectedWith(reason: unknown): Error {
   const told =
     typeof reason === 'object' && reason !== null ? `#<${reason.constructor.name}>` : String(reason);

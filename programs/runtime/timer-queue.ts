@@ -1,23 +1,23 @@
 import type { Micros } from '../../sim/index.ts';
 
-/** What waits for a timer, if it is a part of the program and not its machine alone. */
+/** The program's resource that a timer belongs to; kernel timers have none. */
 export interface TimerOwner {
-  /** Whether the program goes on until it has fired. */
+  /** Whether the timer keeps the program alive. */
   hasRef(): boolean;
-  /** What Node calls it; absent: a call of the system with a callback. */
+  /** Node's name for the resource; absent for a system call with a callback. */
   readonly resource?: string;
 }
 
-/** A call of the system that the program has made and waits for. */
+/** The owner of a pending system call with a callback. */
 export const CALL: TimerOwner = { hasRef: () => true };
-/** The same, for which there is a promise. */
+/** The owner of a pending system call with a promise. */
 export const PROMISED_CALL: TimerOwner = { hasRef: () => true, resource: 'FSReqPromise' };
 
 /** A callback that is due at some time. */
 export interface Timer {
   /** When it is due, by the node's own clock. */
   readonly due: Micros;
-  /** Decides among timers that are due at the same time. */
+  /** Breaks ties between timers that are due at the same time. */
   readonly order: number;
   readonly owner: TimerOwner | null;
   /** The number of the event in which it was set. */
@@ -26,11 +26,11 @@ export interface Timer {
   callback: (() => void) | null;
 }
 
-/** The timers of a program, the earliest first: a binary heap, from which cancelled ones are taken when they come up. */
+/** A program's timers as a binary min-heap. Cancelled ones are removed when they reach the top. */
 export class TimerQueue {
   private readonly heap: Timer[] = [];
   private added = 0;
-  /** One that keeps the program running, as far as is known: to look for another takes time. */
+  /** A cached timer that keeps the program alive: searching for another is slow. */
   private awaited: Timer | undefined;
 
   add(due: Micros, callback: () => void, owner: TimerOwner | null = null, since = 0): Timer {
@@ -50,7 +50,7 @@ export class TimerQueue {
     return timer;
   }
 
-  /** What the program is kept running for. */
+  /** The owners of the timers that keep the program alive. */
   get owners(): readonly TimerOwner[] {
     return this.heap.flatMap((timer) => (isAwaited(timer) && timer.owner !== null ? [timer.owner] : []));
   }
@@ -60,7 +60,7 @@ export class TimerQueue {
     return this.heap.some(({ owner, callback }) => callback !== null && owner !== null);
   }
 
-  /** Whether it is known that a timer keeps the program running. */
+  /** Whether the cached timer still keeps the program alive. */
   get hasKnown(): boolean {
     return this.awaited !== undefined && isAwaited(this.awaited);
   }
@@ -84,7 +84,7 @@ export class TimerQueue {
     return first === undefined || first.due > now ? null : first;
   }
 
-  /** Takes the next timer, if it is due. */
+  /** Removes and returns the next timer, if it is due. */
   take(now: Micros): Timer | null {
     const first = this.due(now);
     if (first !== null) this.removeFirst();

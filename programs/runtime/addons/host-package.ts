@@ -16,7 +16,7 @@ function detectHost(): Host {
 }
 
 /**
- * Programs believe that they run on Linux on x64, and ask for binaries such as `@node-rs/argon2-linux-x64-gnu`. Returns the specifier of
+ * Programs see Linux on x64, and so load binaries such as `@node-rs/argon2-linux-x64-gnu`. Returns the specifier of
  * the one that is installed on the real machine.
  */
 export function forHost(specifier: string, host?: Host): string {

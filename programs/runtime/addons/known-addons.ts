@@ -5,9 +5,9 @@ import { withSimulatedFiles } from './sharp.ts';
 export interface CallRule {
   /** It is pure and slow, as a password hash is: results are cached, and an asynchronous call takes tens of milliseconds. */
   readonly isExpensive?: true;
-  /** Adds what the addon would otherwise get from the operating system: a salt, or the content of a file. */
+  /** Adds the inputs that the addon would otherwise get from the operating system: a salt, or the content of a file. */
   readonly prepareArgs?: (args: readonly unknown[]) => readonly unknown[];
-  /** Called before the function. Returns what replaces the random part of its result. */
+  /** Called before the function. Returns a function that replaces the random part of its result. */
   readonly seedResult?: () => (result: unknown) => unknown;
 }
 

@@ -43,7 +43,7 @@ export function loadAddon({ path, realPath, importers }: Addon): unknown {
   return wrapAddon(loadReal(name, realPath, realPath), name, realPath, KNOWN_ADDONS.get(name) ?? {});
 }
 
-/** What a program gets for one of the `ADDON_FINDERS`: the installed package, run on the real machine. */
+/** A program's replacement for one of the `ADDON_FINDERS`: the installed package, run on the real machine. */
 export function addonFinder(finderName: string): (sought?: unknown) => unknown {
   return function find(sought) {
     const simulated = SIMULATED.get(posix.basename(String(sought)));
@@ -81,8 +81,8 @@ process.exit();`;
 const probed = new Map<string, string | null>();
 
 /**
- * Requires an addon, or calls a finder with `argument`. Another process tries it first: one that was built for a newer Node would take
- * Lockstep down without a message.
+ * Requires an addon, or calls a finder with `argument`. A child process tries it first: an addon built for a newer
+ * Node would crash Lockstep without a message.
  */
 function loadReal(name: string, from: string, specifier: string, argument: unknown = null): unknown {
   const call = JSON.stringify([from, specifier, argument]);

@@ -18,7 +18,7 @@ export interface Isolated {
  */
 class RunIsolation {
   readonly objects = new SharedObjects();
-  /** What each program has changed. Clients and servers, which run no code of the user, have no entry. */
+  /** Each program's changes. Clients and servers, which run no user code, have no entry. */
   readonly changes = new Map<Isolated, PropertyChange[]>();
   private readonly unowned: PropertyChange[] = [];
   /** The program whose changes are in place. */
@@ -78,7 +78,7 @@ export function watchInEveryRun(values: readonly unknown[]): void {
   if (run !== null) for (const value of values) run.objects.watch(value);
 }
 
-/** The program whose step it is begins to run code. */
+/** Registers the current program, which is about to run its code. */
 export function isolate(program: Isolated): void {
   guardDefinitions();
   if (run === null) {
@@ -89,7 +89,7 @@ export function isolate(program: Isolated): void {
   run.enter(program);
 }
 
-/** A step of this program begins; null: it is over. Changes stay in place until another program with code runs. */
+/** Begins a step of this program; null ends the step. Changes stay in place until another program with code runs. */
 export function switchBuiltins(program: Isolated | null): void {
   isInStep = program !== null;
   if (program !== null) run?.enter(program);
@@ -103,14 +103,17 @@ export function expectBuiltinChanges(): void {
 /** The exports of Node's modules that libraries add to: classes, tables, and two functions with settings. */
 const SHARED_EXPORT = /^[A-Z][a-z]|^URL|^(?:STATUS_CODES|METHODS|constants|types|inspect|promisify)$/;
 
-/** A program has loaded a module of Node. `isShared`: whether all get this very object, and not only its classes. */
+/**
+ * Watches a Node module that a program has loaded. `isShared`: whether all programs share this object, and not only
+ * its classes.
+ */
 export function watchModule(module: object, isShared: boolean): void {
   if (isShared) run?.objects.watch(module);
   for (const name of Object.keys(module))
     if (SHARED_EXPORT.test(name)) run?.objects.watch(Reflect.getOwnPropertyDescriptor(module, name)?.value);
 }
 
-/** The run is over: the built-in objects and the real global object are as they were before it. */
+/** After a run: restores the built-in objects and the real global object. */
 export function restoreBuiltins(): void {
   run?.end();
   if (run !== null) removeFreeNames();
@@ -130,7 +133,7 @@ function removable(target: unknown, key: PropertyKey, property: unknown): unknow
     : { ...property, configurable: true };
 }
 
-/** Has the functions that define properties report what a program does to a built-in object. */
+/** Patches the functions that define properties, so that they report a program's changes to built-in objects. */
 function guardDefinitions(): void {
   if (areDefinitionsGuarded) return;
   areDefinitionsGuarded = true;

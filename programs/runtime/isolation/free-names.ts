@@ -7,8 +7,8 @@ const freeNames = new Set<string>();
 let realNames: ReadonlySet<string> | null = null;
 
 /**
- * What a program puts into its global object can be read by name alone, as in Node, and other programs do not see it. `changed` is
- * called when it gives a name another value.
+ * Makes the properties of a program's global object readable as bare names, as in Node, and hides them from other
+ * programs. `changed` is called when the program reassigns one.
  */
 export function withFreeNames(global: object, changed: (name: string) => void): object {
   realNames ??= new Set(Object.keys(globalThis));
@@ -26,7 +26,7 @@ export function withFreeNames(global: object, changed: (name: string) => void): 
       if (typeof name === 'string' && (!(name in globalThis) || isImplicit(name))) makeFree(name);
       return notify(name, Reflect.defineProperty(target, name, descriptor));
     },
-    // A setter may take it.
+    // A setter may handle the assignment, bypassing `defineProperty`.
     set: (target, name, value, receiver) => notify(name, Reflect.set(target, name, value, receiver)),
     deleteProperty: (target, name) => notify(name, Reflect.deleteProperty(target, name)),
   });
@@ -56,7 +56,7 @@ function makeFree(name: string): void {
   });
 }
 
-/** The run is over. */
+/** After a run: removes the programs' names from the real global object. */
 export function removeFreeNames(): void {
   for (const name of freeNames) Reflect.deleteProperty(globalThis, name);
   freeNames.clear();

@@ -45,7 +45,7 @@ class Snapshot {
     this.read();
   }
 
-  /** Returns what has changed, and takes that as the new state. */
+  /** Returns the changes since the last snapshot, and takes a new one. */
   update(): readonly PropertyChange[] {
     if (!this.isSuspect && this.looksUnchanged()) return [];
     const { target } = this;
@@ -83,7 +83,7 @@ class Snapshot {
   }
 }
 
-/** As it was before `builtin-changes.ts` wrapped it. */
+/** The original, from before `builtin-changes.ts` wrapped it. */
 const { defineProperty } = Reflect;
 
 function isSame(a: PropertyDescriptor | undefined, b: PropertyDescriptor | undefined): boolean {
@@ -109,14 +109,14 @@ export class SharedObjects {
       this.watch(prototype);
   }
 
-  /** Has the next `changes` compare all of an object. Returns false if it is not watched. */
+  /** Makes the next `changes` compare an object in full. Returns false if it is not watched. */
   suspect(target: object): boolean {
     const snapshot = this.snapshots.get(target);
     if (snapshot !== undefined) snapshot.isSuspect = true;
     return snapshot !== undefined;
   }
 
-  /** What has changed since the last call. */
+  /** The property changes since the last call. */
   changes(): readonly PropertyChange[] {
     const changes: PropertyChange[] = [];
     for (const snapshot of this.snapshots.values()) changes.push(...snapshot.update());

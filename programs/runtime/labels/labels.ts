@@ -41,7 +41,7 @@ const SEGMENTS: Readonly<Record<Exclude<Segment['kind'], 'data' | 'datagram'>, s
   'keep-alive': 'a keep-alive probe',
 };
 
-/** Words for what programs send, and for what they say of themselves. */
+/** Formatters for the messages and notes of programs. */
 export const programLabels: SystemWords = {
   message(payload: unknown) {
     if (!isSegment(payload)) {
@@ -70,7 +70,7 @@ export const programLabels: SystemWords = {
       ? formatStatement(action as StatementAction)
       : formatFileAction(action as FileAction),
   hasFailed: (action) => isRejected(action as FileAction | StatementAction),
-  // The machine has one timer for all that a program waits for.
+  // The machine has one timer for all of a program's timers.
   timer: (name) =>
     isSignal(name) ? `receives ${name}` : isFaultTimer(name) ? 'loses a connection' : 'resumes after a wait',
   note(note: unknown) {
@@ -143,7 +143,7 @@ export const programLabels: SystemWords = {
   },
 };
 
-/** Whether a program has noted that an assertion holds, or a database that an invariant does. */
+/** Whether a note records that an assertion or a database invariant holds. */
 function isHeld(note: unknown): boolean {
   const { kind, holds, broken } = (note ?? {}) as {
     readonly kind?: string;
@@ -153,7 +153,7 @@ function isHeld(note: unknown): boolean {
   return (kind === 'always' && holds === true) || (kind === 'invariant' && broken?.length === 0);
 }
 
-/** Of data that one end of a connection has sent at once, the last segment gets all, and the others none. */
+/** Merges contiguous data segments of one sender: the last segment gets all the data, and the others none. */
 function joined(messages: readonly unknown[]): readonly unknown[] {
   const whole = [...messages];
   const latest = new Map<string, number>();
@@ -200,7 +200,7 @@ function formatData(bytes: string, to: Side, answered?: string): string {
     : `the rest of a message${content}`;
 }
 
-/** What only a protocol can read. */
+/** Control characters and invalid UTF-8. */
 const UNREADABLE = /[\u0000-\u0008\u000e-\u001f\u007f\ufffd]+/g;
 
 /** The text of a short WebSocket message that has arrived in one piece; null for anything else. */
@@ -216,7 +216,7 @@ function textOfFrame(bytes: Buffer): string | null {
   ).toString();
 }
 
-/** The body without the lengths that HTTP puts between its parts. */
+/** Removes the framing of chunked transfer encoding. */
 function unchunked(body: string): string {
   return /^[0-9a-f]+\r\n/.test(body) ? body.replace(/(^|\r\n)[0-9a-f]+(\r\n|$)/g, '') : body;
 }

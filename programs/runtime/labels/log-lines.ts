@@ -2,7 +2,7 @@ import type { LogNote } from '../../node/process/console.ts';
 
 type Level = LogNote['level'];
 
-/** By the names that loggers have for them. */
+/** Log levels by the names that loggers use. */
 const LEVELS: Readonly<Record<string, Level>> = {
   fatal: 'error',
   error: 'error',
@@ -16,14 +16,14 @@ const LEVELS: Readonly<Record<string, Level>> = {
 /** The levels of pino and bunyan, from 10 in steps of 10. */
 const NUMBERED = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];
 
-/** The name of the level in a line of JSON. It is looked for in each line, which takes less time than to parse it. */
+/** The level name in a JSON log line. A regular expression is faster than parsing every line. */
 function levelNameOf(line: string): string | undefined {
   const [, number, name] = /"level":(?:(\d)\d|"(\w+)")/.exec(line) ?? [];
   return number === undefined ? name?.toLowerCase() : NUMBERED[Number(number) - 1];
 }
 
 /**
- * What a program has written at once, with the levels that it has. Loggers such as pino and winston write a line of JSON for each
+ * Splits one write into log entries with their levels. Loggers such as pino and winston write one JSON line per
  * entry, all to one stream, and some write several at once.
  */
 export function entriesIn(text: string, ofStream: Level): readonly (readonly [Level, string])[] {
@@ -48,7 +48,7 @@ function entryOf(line: string): Entry | null {
   }
 }
 
-/** A logged line for people. Of a logger's JSON, that is the level, the message, and the error with its stack. */
+/** A log line in readable form. For JSON, that is the level, the message, and the error with its stack. */
 export function readableLine(line: string): string {
   const entry = entryOf(line);
   const level = levelNameOf(line);

@@ -1,16 +1,16 @@
 import { withRunTimes } from '../../../sim/format/text/run-times.ts';
 
-/** No text in a report is longer. */
+/** Max length of a text in a report. */
 export const MAX_TEXT_LENGTH = 80;
 
-/** Long values of JSON, and what is left of them. */
+/** Max length of a string, and (`MAX_ITEMS`) of an array, in shortened JSON. */
 const MAX_STRING_LENGTH = 24;
 const MAX_ITEMS = 3;
 
-/** As deep as JSON is shown at first; deeper parts are left out one level after the other until the rest is short. */
+/** Initial depth of shortened JSON; levels are dropped one by one until the text fits. */
 const DEEPEST = 6;
 
-/** A text in one line, cut where it gets too long. */
+/** Collapses a text to one line, and truncates it. */
 export function short(text: string): string {
   const line = withRunTimes(text).replace(/\s+/g, ' ');
   return line.length > MAX_TEXT_LENGTH ? `${line.slice(0, MAX_TEXT_LENGTH)}…` : line;
@@ -23,7 +23,7 @@ export function shortContent(text: string): string {
   try {
     value = JSON.parse(text);
   } catch {
-    // Half of a message, or no JSON at all.
+    // A partial message, or not JSON.
     return short(text);
   }
   for (let depth = DEEPEST; depth > 1; depth -= 1) {
@@ -33,7 +33,7 @@ export function shortContent(text: string): string {
   return short(JSON.stringify(value, (_key, each: unknown) => shortValue(each)));
 }
 
-/** The value without what lies deeper. */
+/** The value, truncated to `depth` levels. */
 function outlined(value: unknown, depth: number): unknown {
   if (typeof value !== 'object' || value === null) return shortValue(value);
   if (depth === 0) return '…';

@@ -18,25 +18,25 @@ import { scanProject } from './static-scan.ts';
 
 /** The code of a program, ready to be started any number of times. */
 export interface Code {
-  /** Of what is known before any run. */
+  /** Digest of the code known before any run. */
   readonly digest: string;
   /** Whether it imports `lockstep/assert`. */
   readonly hasAssertions: boolean;
   /** The texts of the program's own modules, without packages. Absent: it has none. */
   readonly sources?: readonly string[];
-  /** The same with all modules that runs have loaded so far. Absent: runs load none. */
+  /** The same fields, including all modules that runs have loaded so far. Absent: runs load none. */
   readonly loaded?: () => Pick<Code, 'digest' | 'hasAssertions' | 'sources'>;
-  /** Runs the module. Returns what it exports. */
+  /** Runs the module, and returns its exports. */
   readonly start: () => unknown;
   /** The machine path of its entry file. Absent: that of the invocation. */
   readonly file?: string;
   /** Its working directory on the machine. Absent: `/`. */
   readonly directory?: string;
-  /** What its start command adds to the options of its node. Absent: it is named by its file. */
+  /** The arguments and environment from its start command. Absent: it is started by file name. */
   readonly command?: Pick<Required<Invocation>, 'args' | 'env' | 'envFiles'>;
-  /** What its machine has besides. Absent: nothing. */
+  /** The project files visible on its machine. Absent: none. */
   readonly project?: ProjectFiles;
-  /** What an upgrade puts in its place. Absent: it has one version. */
+  /** The code that an upgrade installs. Absent: it has one version. */
   readonly next?: { readonly code: Code; readonly isMigration?: true };
 }
 

@@ -4,7 +4,7 @@ import type { Node } from '../../os/disk/volume.ts';
 
 const MAX_LINKS = 40;
 
-/** What the simulated disk holds at a path, without the project's files that nobody has opened. */
+/** The inode at a path on the simulated disk, excluding project files that have not been opened. */
 interface Found {
   /** Without symbolic links. */
   readonly path: string;
@@ -12,8 +12,8 @@ interface Found {
 }
 
 /**
- * Modules on the simulated disk: those that a program has written, or that its option `files` provides. Looking at them takes no time
- * and leaves no event, since packages look for optional modules in some versions of Node and not in others.
+ * Modules on the simulated disk: those that a program has written, or that its option `files` provides. Lookups take
+ * no time and leave no event, since packages probe for optional modules only in some versions of Node.
  */
 export class DiskModules {
   private readonly files: Files;
@@ -39,8 +39,8 @@ export class DiskModules {
   }
 
   /**
-   * Finds a file as `require` does, but without the field `exports`. `isProjectFile` tells of the files that are not on the disk yet.
-   * Null: there is none.
+   * Finds a file as `require` does, but without the field `exports`. `isProjectFile` covers files that are not on the
+   * disk yet. Null if there is none.
    */
   resolve(
     path: string,

@@ -5,12 +5,12 @@ import type { Namespace } from './interop.ts';
 
 type Getter = () => unknown;
 
-/** What the code of an ES module is given when it is instantiated. */
+/** The values passed to an ES module's code when it is instantiated. */
 export interface Linkage {
   /** One object for each of its import entries. */
   readonly imports: readonly object[];
   readonly define: (getters: readonly Getter[]) => void;
-  /** What an async module awaits before its first statement; null: it runs at once. */
+  /** A promise that an async module awaits before its first statement; null: it runs at once. */
   readonly gate: Promise<void> | null;
 }
 
@@ -22,7 +22,7 @@ export interface ModuleLocation {
   readonly path: string;
 }
 
-/** What linking needs of the loader. */
+/** The loader functions that linking needs. */
 export interface ModuleHost {
   locate(specifier: string, importer: string): ModuleLocation;
   /** Null: it is not an ES module, and `require` loads it. */
@@ -32,7 +32,7 @@ export interface ModuleHost {
   instantiate(location: ModuleLocation, code: CompiledModule, linkage: Linkage): unknown;
   /** Whether the default import of a CommonJS module honors `__esModule` in this importer, as TypeScript has it. */
   usesInterop(importer: string): boolean;
-  /** Calls what runs the top level of a module. */
+  /** Wraps `run`, which evaluates a module's top level. */
   evaluate<R>(path: string, code: CompiledModule, run: () => R): R;
 }
 

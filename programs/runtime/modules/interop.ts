@@ -28,8 +28,8 @@ export function addLiveExports(target: object, source: unknown): void {
 }
 
 /**
- * Gives `target` what `import` sees of `module.exports`: these names, or all for null. As in Node, they keep the values that they have
- * now. A getter is called only when it is used.
+ * Defines the imported names of `module.exports` on `target`: `names`, or all for null. As in Node, they keep their
+ * current values. A getter is called only on use.
  */
 export function fillImported(
   target: Namespace,
@@ -56,7 +56,7 @@ function exportedNames(exports: Namespace): readonly string[] {
   return Object.getOwnPropertyNames(exports).filter((name) => !skipped.test(name));
 }
 
-/** What `require` returns for an ES module. */
+/** The result of `require` for an ES module. */
 export function requiredNamespace(namespace: Namespace): unknown {
   if ('module.exports' in namespace) return namespace['module.exports'];
   if (!('default' in namespace) || '__esModule' in namespace) return namespace;
@@ -76,7 +76,7 @@ function initialized(get: () => unknown): unknown {
   }
 }
 
-/** The exports of an ES module as properties see them, which look at any time. */
+/** An ES module's exports for properties, which may read them before they are initialized. */
 export function observableExports(namespace: Namespace): object {
   return new Proxy(namespace, { get: (target, name) => initialized(() => Reflect.get(target, name)) });
 }

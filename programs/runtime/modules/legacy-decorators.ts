@@ -1,6 +1,6 @@
 type Decorator = (target: object, key?: PropertyKey, descriptor?: unknown) => unknown;
 
-/** What the package `reflect-metadata` adds to `Reflect`. */
+/** The API that the package `reflect-metadata` adds to `Reflect`. */
 interface MetadataApi {
   readonly metadata?: (key: string, value: unknown) => Decorator;
 }

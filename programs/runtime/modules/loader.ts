@@ -28,7 +28,7 @@ import { ModuleFinder, urlOf } from './module-finder.ts';
 import type { ProjectModules } from './project-modules.ts';
 import { TYPESCRIPT_FILE } from './resolver.ts';
 
-/** What a process or thread begins with. */
+/** The entry module of a process or thread. */
 export interface Entry {
   /** On the machine. */
   readonly path: string;
@@ -95,7 +95,7 @@ export class Loader {
     if (code?.format === 'module') {
       const location = { url: urlOf(path), path };
       const exports = observableExports(this.esModules.link(location, code));
-      // Properties may look at them even if the module throws.
+      // Properties may read the exports even if the module throws.
       this.program.exports = exports;
       return { exports, pending: this.esModules.import(location).pending };
     }
@@ -134,7 +134,7 @@ export class Loader {
     return moduleContext({ import: this.dynamicImport(this.evaluating.at(-1) ?? this.entry) });
   }
 
-  /** The program has given a global another value. */
+  /** Updates the modules' variables after the program has reassigned a global. */
   globalChanged(name: string): void {
     for (const { globals, set } of this.instances) if (globals.includes(name)) set(this.valuesOf(globals));
   }
@@ -173,13 +173,13 @@ export class Loader {
     throw systemError('ENOENT', 'open', path);
   }
 
-  /** `given`: a text in the place of the file's. */
+  /** `given`: source text to use instead of the file's. */
   private compiled(path: string, given?: string): CompiledModule {
     const isInProject = this.project.realPath(path) !== null;
     const text = given ?? (isInProject ? this.disk.text(path) : this.textAt(path));
     try {
       if (text === null) return this.project.compileFile(path);
-      // The project's "type" does not apply to what a program makes itself.
+      // The project's "type" does not apply to files that a program generates.
       const isReplacedFile = isInProject && given === undefined;
       const isModule = given === undefined && this.disk.isModuleFolder(posix.dirname(path));
       return this.project.compileText(path, text, isReplacedFile ? undefined : isModule);
@@ -206,7 +206,7 @@ export class Loader {
   private dynamicImport(importer: string): ModuleContext['import'] {
     return async (specifier) => {
       const location = this.finder.imported(String(specifier), importer);
-      // The importer runs to its end first.
+      // The importer finishes evaluating first.
       await Promise.resolve();
       const { namespace, pending } = this.esModules.import(location, this.usesInterop(importer));
       if (pending !== null) await pending;
@@ -286,7 +286,7 @@ export class Loader {
   }
 }
 
-/** For CommonJS, it is the error that V8 gives Node. */
+/** For CommonJS, returns V8's own error, as Node does. */
 function syntaxError({ message, line, column }: CompileError, path: string, text: string): unknown {
   if (!/\.[cm]?tsx?$|\.mjs$/.test(path) && !/^\s*(?:import|export)\b/m.test(text))
     try {

@@ -6,13 +6,13 @@ export interface ModuleSource {
   /** A module that has no file of its own, such as those of Node. */
   builtin(name: string): unknown;
   isBuiltin(request: string, parent?: Module | null): boolean;
-  /** Where a module lies on the machine. `paths`: the folders to look in. */
+  /** Resolves a request to a machine path. `paths`: the folders to search. */
   find(request: string, parent: Module | null, paths?: readonly string[]): string;
   read(filename: string): string;
   /** Without `content`, it runs the file itself. */
   run(module: Module, filename: string, content?: string): unknown;
   addon(filename: string): unknown;
-  /** The program's first module is CommonJS, and about to run. */
+  /** Called when the program's entry module is CommonJS, before it runs. */
   setMain(module: Module): void;
 }
 
@@ -20,7 +20,7 @@ const MAIN = Symbol('main');
 
 type Extension = (module: Module, filename: string) => void;
 
-/** `module`, as a module of CommonJS knows it. */
+/** The `module` object of a CommonJS module. */
 export interface Module {
   id: string;
   path: string;
@@ -29,7 +29,7 @@ export interface Module {
   loaded: boolean;
   readonly children: Module[];
   paths?: readonly string[];
-  /** Undefined in a program whose first module is one of ECMAScript. */
+  /** Undefined in a program whose entry is an ES module. */
   parent: Module | null | undefined;
   load(filename: string): void;
   require(id: unknown): unknown;
@@ -56,7 +56,7 @@ export interface ModuleClass {
 
 const FOLDER = 'node_modules';
 
-/** The folders in which packages are looked for. */
+/** The `node_modules` folders to search, nearest first. */
 export function packageFolders(from: string): string[] {
   const folders: string[] = [];
   for (let folder = posix.resolve('/', from); ; folder = posix.dirname(folder)) {

@@ -4,7 +4,7 @@ import { outsideProgram, program } from '../current.ts';
 import { transformGenerated } from './compile/transform.ts';
 import type { Linkage } from './es-modules.ts';
 
-/** What rewritten code finds as `lockstep_module`. `compile/` writes the calls. */
+/** The object that rewritten code accesses as `lockstep_module`. `compile/` generates the calls. */
 export interface ModuleContext extends Partial<Linkage> {
   readonly import: (specifier: unknown) => Promise<unknown>;
   readonly meta?: object;
@@ -49,7 +49,7 @@ function nameDefault(declared: object): void {
   Object.defineProperty(declared, 'name', { value: 'default' });
 }
 
-/** `own`: what differs between modules. */
+/** `own`: the members that differ between modules. */
 export function moduleContext(
   own: Pick<ModuleContext, 'import' | 'meta' | 'require' | keyof Linkage>,
 ): ModuleContext {

@@ -9,7 +9,7 @@ import type { Module } from './module-class.ts';
 import type { ProjectModules } from './project-modules.ts';
 import type { Condition } from './resolver.ts';
 
-/** What `import` accepts. A file without an extension is JavaScript. */
+/** The extensions that `import` accepts. A file without one is JavaScript. */
 const IMPORTABLE = /^(?:\.(?:[cm]?[jt]s|[jt]sx|json|node))?$/;
 
 const isPath = (specifier: string): boolean => /^(?:\.{0,2}\/|\.{1,2}$)/.test(specifier);
@@ -30,7 +30,7 @@ export class ModuleFinder {
   private readonly disk: DiskModules;
   /** The keys of `require.extensions`. */
   private readonly extensions: () => readonly string[];
-  /** The module that first asked for each one. */
+  /** The first importer of each module. */
   private readonly firstImporters = new Map<string, string>();
 
   constructor(project: ProjectModules, disk: DiskModules, extensions: () => readonly string[]) {
@@ -39,7 +39,7 @@ export class ModuleFinder {
     this.extensions = extensions;
   }
 
-  /** Whether a specifier names a module of Node, or one that Lockstep has in the place of a package. */
+  /** Whether a specifier names a Node module, or a package that Lockstep replaces. */
   isBuiltin(specifier: string, importer: string): boolean {
     return isProvided(specifier) && !this.project.isReplaced(specifier, importer);
   }

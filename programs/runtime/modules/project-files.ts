@@ -3,10 +3,10 @@ import { isLockstepOutput } from './lockstep-output.ts';
 import { isWithin } from './project-layout.ts';
 import type { ProjectLayout } from './project-layout.ts';
 
-/** What a machine finds at a path: the content of a file, or a folder. */
+/** A file's content, or the marker for a folder. */
 export type ProjectFile = Buffer | 'folder';
 
-/** Not listed, because they are large. What is in them can still be read. */
+/** Folders omitted from listings because they are large. Their contents can still be read. */
 const UNLISTED: ReadonlySet<string> = new Set(['node_modules', '.git']);
 
 const ENV_FILE = /\/\.env\.[^/]*$|\.env$/;
@@ -17,9 +17,9 @@ const ENV_FILE = /\/\.env\.[^/]*$|\.env$/;
  */
 export class ProjectFiles {
   private readonly layout: ProjectLayout;
-  /** By machine path, so that all runs find the same. */
+  /** Cache by machine path, so that all runs see the same files. */
   private readonly known = new Map<string, ProjectFile | null>();
-  /** What the program writes itself: a real run has left it there, and no simulated run begins with it. */
+  /** Paths that the program writes itself: copies left by a real run are hidden from simulated runs. */
   private readonly written = new Set<string>();
 
   private workingTree: { readonly files: ProjectFiles; readonly envFiles: readonly string[] } | null = null;
@@ -66,7 +66,7 @@ export class ProjectFiles {
       .sort();
   }
 
-  /** From now on, these are missing. */
+  /** Hides these paths from now on. */
   leaveOut(paths: Iterable<string>): void {
     for (const path of paths) this.written.add(path);
   }

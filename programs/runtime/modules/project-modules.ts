@@ -16,7 +16,7 @@ import { debugCommentFor } from './source-maps.ts';
 /** A machine path, or why Node would fail other than by not finding a file. Null: there is none. */
 export type Resolved = string | { readonly code: string; readonly message: string } | null;
 
-/** A program may write other modules in each run. */
+/** Max cached generated modules: a program may write different ones in each run. */
 const MAX_TEXTS = 2000;
 
 const isRelative = (specifier: string): boolean => /^\.\.?(?:\/|$)/.test(specifier);
@@ -49,7 +49,7 @@ export class ProjectModules {
   private readonly texts = new Map<string, string>();
   private readonly ofFiles = new Map<string, CompiledModule>();
   private readonly ofTexts = new Map<string, CompiledModule>();
-  /** What was compiled last for each path, for its stack frames. */
+  /** The latest compiled module for each path, for mapping stack frames. */
   private readonly latest = new Map<string, CompiledModule>();
 
   /** `replacements`: the real file that is loaded for a specifier. */
@@ -78,7 +78,7 @@ export class ProjectModules {
     return this.realPaths.get(path) ?? null;
   }
 
-  /** Whether the user has replaced what a specifier means for this importer. */
+  /** Whether the user has replaced a specifier for this importer. */
   isReplaced(specifier: string, importer: string): boolean {
     const file = this.replacements.get(specifier);
     return file !== undefined && file !== this.realPath(importer);

@@ -58,7 +58,7 @@ export class Resolver {
     return code === undefined || message.startsWith('Cannot find module') ? null : { code, message };
   }
 
-  /** Those of the nearest `tsconfig.json`, with what it extends. @throws {Error} if that cannot be read */
+  /** The options of the nearest `tsconfig.json`, with `extends` resolved. @throws {Error} if it cannot be read */
   compilerOptions(file: string): CompilerOptions {
     return this.base.findTsconfigSync(file)?.tsconfig.compilerOptions ?? {};
   }

@@ -12,10 +12,10 @@ import type { SourcePosition } from './source-maps.ts';
 /** A frame of a stack trace. A `file:` URL has the position in the source, and a bare path that in the compiled code. */
 const FRAME = /^(\s*at (?:.*? \(|async )?)(file:\/\/)?(\/.*):(\d+):(\d+)(\)?)$/;
 
-/** The same within a text, where details of the error may follow. */
+/** Matches a stack frame within logged text, where details of the error may follow. */
 const LOGGED_FRAME = /\n\s+at [^\n]*:\d+:\d+\)?(?=\n| \{|$)/g;
 
-/** So many functions are named. */
+/** Max functions named in an error's location. */
 const MAX_LOCATIONS = 4;
 
 /** The text of the file in which an error was made, a package's too. */
@@ -24,7 +24,7 @@ function sourceOf({ stack = '' }: Error): string | undefined {
   return file === undefined || !existsSync(file) ? undefined : readFileSync(file, 'utf8');
 }
 
-/** Maps the stack frames of a program's modules to the files that their author knows. */
+/** Maps the stack frames of a program's modules to their source files. */
 export class SourceLocations {
   private readonly modules: ProjectModules;
   /** The real folder from which reports name files. */
@@ -49,7 +49,7 @@ export class SourceLocations {
     return `file://${path}:${position.line}:${position.column}`;
   }
 
-  /** Has the error's stack name the program's own functions, in the files that their author knows. */
+  /** Rewrites an error's stack to only the program's own frames, with their source locations. */
   restore(error: unknown): void {
     if (!(error instanceof Error) || this.restored.has(error)) return;
     const { stack = '' } = error;
@@ -86,7 +86,10 @@ export class SourceLocations {
     return null;
   }
 
-  /** An error that the program has thrown, such that reports can say where. `fallbackHint`: for an error without a hint of its own. */
+  /**
+   * Wraps a program's error with its source location, for reports. `fallbackHint`: for an error without a hint of its
+   * own.
+   */
   located(error: unknown, fallbackHint: string | null = null): unknown {
     this.restore(error instanceof ImpureProcessError ? error.cause : error);
     if (error instanceof ImpureProcessError || !(error instanceof Error)) return error;
@@ -107,7 +110,7 @@ export class SourceLocations {
     return found.length === 0 ? null : found.slice(0, MAX_LOCATIONS).join(', called by ');
   }
 
-  /** A frame with the file that its author knows; null if it is none of the program. */
+  /** A frame with its source location; null if it is not the program's. */
   private inFile(frame: string): { before: string; place: string; after: string } | null {
     const [, before = '', scheme, path = '', line = '', column = '', after = ''] = FRAME.exec(frame) ?? [];
     const position =

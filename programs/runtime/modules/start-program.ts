@@ -14,13 +14,13 @@ export interface Preload {
   readonly specifier: string;
 }
 
-/** What all starts of a program share, also its child processes and threads. */
+/** The state shared by all starts of a program, including its child processes and threads. */
 export interface LoadedProject {
   readonly modules: ProjectModules;
   readonly places: SourceLocations;
 }
 
-/** Gives the program whose step it is its globals and its loader, and runs its first module. Returns what that exports so far. */
+/** Sets up the current program's globals and loader, and runs its entry module. Returns the exports so far. */
 export function startProgram(
   { modules, places }: LoadedProject,
   entry: Entry,

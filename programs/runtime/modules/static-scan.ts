@@ -55,7 +55,7 @@ class Scan {
     return this.hasAsyncModule && this.hasTranspiledImports;
   }
 
-  /** `isNeeded`: whether every start loads it. Otherwise the program hears of its errors when it asks for it. */
+  /** `isNeeded`: whether every start loads it. Otherwise its errors are thrown only when the program loads it. */
   visit(path: string, isNeeded: boolean, isEntry = false): void {
     const file = this.modules.realPath(path) ?? '';
     if (this.visited.has(path)) return;

@@ -1,4 +1,4 @@
-/** What objects name as their constructor: one thing in programs, and another one elsewhere. */
+/** A prototype's `constructor`, which has one value in programs and another elsewhere. */
 interface Constructors {
   readonly prototype: { constructor: unknown };
   readonly inPrograms: unknown;
@@ -9,14 +9,14 @@ interface Constructors {
 const all: Constructors[] = [];
 let isProgram = false;
 
-/** It is called twice in each step, and an assignment is what takes the least time. */
+/** Called twice per step, so it uses the fastest way: an assignment. */
 function show(each: Constructors): void {
   each.prototype.constructor = isProgram ? each.inPrograms : each.elsewhere;
 }
 
 /**
- * Has the objects of a kind name another constructor in programs. It is a plain property all the time, by which Node tells what
- * something is when it prints it.
+ * Gives a prototype a different `constructor` in programs. It stays a data property, which Node's `inspect` needs to
+ * name the type.
  */
 export function defineConstructor(
   prototype: object,
@@ -34,14 +34,14 @@ export function defineConstructor(
   show(added);
 }
 
-/** From now on, the code of a program runs, or other code. */
+/** Switches the constructors between program code and other code. */
 export function showConstructors(isOfProgram: boolean): void {
   if (isProgram === isOfProgram) return;
   isProgram = isOfProgram;
   for (const each of all) show(each);
 }
 
-/** What they are elsewhere has changed. */
+/** Recomputes the constructors for non-program code. */
 export function renewConstructors(): void {
   for (const each of all) {
     each.elsewhere = each.findElsewhere();

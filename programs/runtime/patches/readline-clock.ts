@@ -2,18 +2,18 @@ import { Interface, createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import { running } from '../current.ts';
 
-/** What both kinds of interface have in common. */
+/** The prototype shared by the callback and promise interfaces. */
 const SHARED = Object.getPrototypeOf(Interface.prototype) as object;
 
-/** Where an interface notes when it has seen a carriage return, by the real clock; 0: the last character was none. */
+/** The field in which an interface stores the real time of a carriage return; 0 if the last character was not one. */
 const FIELD = fieldOfReturn();
 
-/** The same by the clock of its program; null: none. */
+/** That time on the program's clock; null for none. */
 const seenAt = new WeakMap<object, number | null>();
 
 /**
- * Has `readline` measure `crlfDelay` on the virtual clock while programs run. Otherwise the speed of the real machine would decide
- * whether a line end that arrives in two pieces is one or two. Returns what undoes it.
+ * Makes `readline` measure `crlfDelay` on the virtual clock while programs run. Otherwise the speed of the real
+ * machine would decide whether a split CRLF is one line end or two. Returns a function that undoes the patch.
  */
 export function useVirtualReadlineClock(): () => void {
   const now = (): number => running()?.kernel.milliseconds ?? Date.now();

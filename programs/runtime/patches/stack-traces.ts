@@ -13,19 +13,19 @@ interface StackOwner {
   stackSettings: StackSettings | null;
 }
 
-/** A function in a stack, which describes itself as stacks do. */
+/** A stack frame with V8's `toString`. */
 type Frame = NodeJS.CallSite & { toString(): string };
 
-/** Those of everything else in this process. */
+/** The settings of all non-program code in this process. */
 let usualFormat: StackSettings['format'];
 let usualLimit = 0;
 
-/** Whose stacks are formatted. */
+/** The program whose stack settings are installed. */
 let owner: StackOwner | null = null;
 
 /**
- * The stack of an error as its program sees it: with its own functions alone, at their lines in the files of its machine. Those of the
- * simulator, of Node and the folders of this machine are others elsewhere, and a program may send what it sees, as express does.
+ * Formats a stack for a program: only its own frames, at their source lines on its machine. The simulator's and
+ * Node's frames and the real paths differ between machines, and a program may send its stacks, as express does.
  */
 function ownStack(error: Error, frames: readonly NodeJS.CallSite[]): string {
   const own = frames.flatMap((frame) => {
@@ -34,11 +34,11 @@ function ownStack(error: Error, frames: readonly NodeJS.CallSite[]): string {
     if (place === null) return [];
     return [`\n    at ${(frame as Frame).toString().replace(`${path}:${line}:${column}`, () => place)}`];
   });
-  // What has a stack need not be an error: console.trace has only a name and a message.
+  // The object need not be an error: that of `console.trace` has only a name and a message.
   return `${Error.prototype.toString.call(error)}${own.join('')}`;
 }
 
-/** From now on, stacks are formatted for a program, or for everything else. */
+/** Installs the stack trace settings of a program, or with null those of all other code. */
 export function installStackTraces(program: StackOwner | null): void {
   if (program === owner) return;
   const format = Reflect.get(Error, 'prepareStackTrace');

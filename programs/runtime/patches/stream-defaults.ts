@@ -1,15 +1,16 @@
 import { getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
 
-/** So many bytes streams of programs hold by default. */
+/** The default `highWaterMark` of programs' streams, in bytes. */
 const STREAM_BYTES = 16_384;
 
-/** Has streams do the same in each version of Node while programs run. Returns what undoes it. */
+/** Makes streams behave the same in every version of Node while programs run. Returns a function that undoes it. */
 export function setStreamDefaults(): () => void {
   const bytes = getDefaultHighWaterMark(false);
   const stream: unknown = Reflect.get(Blob.prototype, 'stream');
-  // They hold more since version 22, and a program would stop writing at another time.
+  // Node 22 raised the default, which would change when backpressure starts.
   setDefaultHighWaterMark(false, STREAM_BYTES);
-  // Since version 24, a blob waits for a turn of the real machine's loop, and the step would be over by then.
+  // Since Node 24, a blob's stream waits for an iteration of the real event loop, which comes after the step has
+  // ended.
   Blob.prototype.stream = streamOfBlob;
   return () => {
     setDefaultHighWaterMark(false, bytes);

@@ -1,12 +1,15 @@
 import { running } from '../current.ts';
 
-/** Node gives these once in each process: a second run would not hear of them. */
+/** Node emits these once per process, so a second run would not get them. */
 const ONCE: readonly unknown[] = ['DeprecationWarning', 'ExperimentalWarning'];
 
-/** Except for these, which it gives at each call: of options for keys, and of functions that return promises already. */
+/** Exceptions that Node emits on each call: for key options, and for promisifying a function that returns a promise. */
 const AT_EACH_CALL: readonly unknown[] = ['DEP0154', 'DEP0174'];
 
-/** What Node's own code warns of while a program runs, such as too many listeners, is a warning of the program. Returns what undoes it. */
+/**
+ * Redirects Node's own warnings during a program's step, such as too many listeners, to that program. Returns a
+ * function that undoes it.
+ */
 export function setWarnings(): () => void {
   const real: unknown = Reflect.get(process, 'emitWarning');
   Reflect.set(process, 'emitWarning', (...given: Parameters<typeof process.emitWarning>) => {

@@ -1,15 +1,15 @@
 import type { HttpRequest } from './requests.ts';
 
-/** `{id}` in a request stands for that field of an earlier answer, and `{order.id}` for a field within a field. */
+/** Matches a placeholder: `{id}` is that field of an earlier response, and `{order.id}` a nested field. */
 const FIELD = /\{([a-z_$][\w$]*(?:\.[\w$]+)*)\}/gi;
 
-/** The fields of earlier answers that a request needs. */
+/** The placeholders in a request. */
 export function fieldsNeededBy({ url, headers, json }: HttpRequest): readonly string[] {
   const text = [url, ...Object.values(headers ?? {}), ...textsIn(json)].join('\n');
   return [...new Set([...text.matchAll(FIELD)].map(([, field = '']) => field))];
 }
 
-/** The value of such a field in the body of an answer; undefined if it has none. */
+/** The value of a placeholder's field in a response body; undefined if it is missing. */
 export function fieldOf(body: unknown, field: string): unknown {
   let value = body;
   for (const name of field.split('.')) {
@@ -19,10 +19,10 @@ export function fieldOf(body: unknown, field: string): unknown {
   return value ?? undefined;
 }
 
-/** By the list of a world's nodes, what each of them was answered: who uses a service remembers it when a machine crashes. */
+/** Each node's earlier responses, by a world's node list. They survive a crash, as a user's memory does. */
 const worlds = new WeakMap<readonly string[], Map<string, EarlierResponses>>();
 
-/** What a node of a running world was answered. */
+/** The earlier responses of a node in a running world. */
 export function earlierResponsesOf(nodes: readonly string[], node: string): EarlierResponses {
   const known = worlds.get(nodes) ?? new Map<string, EarlierResponses>();
   worlds.set(nodes, known);
@@ -31,48 +31,48 @@ export function earlierResponsesOf(nodes: readonly string[], node: string): Earl
   return found;
 }
 
-/** Where an answer comes from. */
+/** The request that a response belongs to. */
 interface ResponseOrigin extends Pick<HttpRequest, 'as'> {
   readonly given?: ReadonlyMap<string, unknown>;
 }
 
-/** How the error of a request begins that was not made, because no answer has had a field that it needs. */
+/** Prefix of the error for a request that was not sent because no response has had a field that it needs. */
 export const NO_RESPONSE = 'no answer has had';
 
-/** What a node was answered, as far as later requests can need it: of each field the latest value. */
+/** A node's earlier responses, for filling in placeholders: the latest value of each field. */
 export class EarlierResponses {
   private readonly named = new Map<string, unknown>();
-  /** The fields of answers without a name. */
+  /** The fields of unnamed responses. */
   private readonly unnamed = new Map<string, unknown>();
-  /** Those of all answers: until one without a name has had a field, any other will do. */
+  /** The fields of all responses: the fallback while no unnamed one has had a field. */
   private readonly fields = new Map<string, unknown>();
   private readonly others: ReadonlyMap<string, EarlierResponses>;
 
-  /** `others`: by node, what it was answered. */
+  /** `others`: the earlier responses of all nodes, by name. */
   constructor(others: ReadonlyMap<string, EarlierResponses> = new Map()) {
     this.others = others;
   }
 
-  /** `as`: the name of the answer. `given`: what its request took from earlier ones, by their fields. */
+  /** Records a response. `as`: its name. `given`: the placeholder values of its request. */
   add(body: unknown, { as: name, given }: ResponseOrigin = {}): void {
     if (name !== undefined) merge(this.named, { [name]: body });
     if (!isRecord(body)) return;
     merge(this.fields, body);
     if (name !== undefined) return;
-    // Who pays the order {id} is told the same id. It is still that of the named answer which it came from.
+    // A response that only echoes its request's `{id}` does not redefine it: it stays the id of the named response.
     const news = Object.entries(body).filter(([field, value]) => given?.get(field) !== value);
     merge(this.unnamed, Object.fromEntries(news));
   }
 
-  /** What a request takes from earlier answers, by its fields; undefined: none has had it. */
+  /** The values of a request's placeholders; undefined for a field that no response has had. */
   valuesFor(request: HttpRequest): ReadonlyMap<string, unknown> {
     return new Map(fieldsNeededBy(request).map((field) => [field, this.valueFor(field)]));
   }
 
   /**
-   * The request with the values of its fields.
+   * The request with its placeholders filled in.
    *
-   * @throws {Error} if no answer has had one of them
+   * @throws {Error} if no response has had one of the fields
    */
   fill(request: HttpRequest): HttpRequest {
     const values = this.valuesFor(request);
@@ -93,7 +93,7 @@ export class EarlierResponses {
     const { url, headers, json } = request;
     return {
       ...request,
-      // At its beginning stands a whole link, elsewhere a part of a path or a query.
+      // A placeholder at the start is a whole URL; elsewhere it is part of a path or query, and is encoded.
       url: url.replace(FIELD, (_all, field: string, at: number) =>
         (at === 0 ? String : encodeURIComponent)(inText(values.get(field))),
       ),
@@ -104,7 +104,7 @@ export class EarlierResponses {
     };
   }
 
-  /** `{ann.id}` is what ann was answered, unless an answer to this node has a field `ann`. */
+  /** `{ann.id}` refers to the responses of the node ann, unless a response to this node has a field `ann`. */
   private valueFor(field: string): unknown {
     const { named, unnamed, fields } = this;
     const own = [named, unnamed, fields]
@@ -118,7 +118,7 @@ export class EarlierResponses {
 function merge(known: Map<string, unknown>, news: object): void {
   for (const [name, value] of Object.entries(news)) {
     const before = known.get(name);
-    // A refusal has other fields than what was asked for: those that are known from before stay.
+    // An error response has different fields than a successful one: the known fields are kept.
     known.set(name, isRecord(before) && isRecord(value) ? { ...before, ...value } : value);
   }
 }

@@ -17,7 +17,7 @@ export interface CallRequest {
   readonly whenLoaded?: boolean;
 }
 
-/** A call from a script, which is told itself what was wrong with it. */
+/** A call from a script, which gets an invalid call's error as its result. */
 export interface ScriptCall extends CallRequest {
   readonly from: 'script';
 }
@@ -57,25 +57,25 @@ export interface HttpResponse<Body = unknown> {
   readonly url?: string;
 }
 
-/** What the trace says of the outcome. */
+/** The outcome of a request, as recorded in the trace. */
 type Outcome =
   | { readonly result: unknown }
   | { readonly status: number; readonly body: unknown }
   | { readonly error: string };
 
-/** The same with the request that was made over HTTP. */
+/** An outcome with the method and URL of its HTTP request. */
 type Answer = Outcome & Pick<HttpResponse, 'method' | 'url'>;
 
 const DEFAULT_TIMEOUT_MS = 5000;
 
-/** A request of the plan as it was made, with the values of its fields, and what came of it. */
+/** A request of the plan with its placeholders filled in, and its outcome. */
 export interface Answered {
-  /** Null: it was not made, because no earlier answer has what it needs. */
+  /** Null if it was not sent, because no earlier response has a field that it needs. */
   readonly request: unknown;
   readonly answer: Answer;
 }
 
-/** Carries out a request of the plan. */
+/** Executes a request of the plan. */
 export async function answered(planned: unknown, earlier: EarlierResponses): Promise<Answered> {
   if (!isFetch(planned)) return { request: planned, answer: await outcomeOf(planned) };
   const given = earlier.valuesFor(planned);
@@ -90,10 +90,10 @@ export async function answered(planned: unknown, earlier: EarlierResponses): Pro
   return { request, answer: { ...outcome, method: methodOf(request), url: request.url } };
 }
 
-/** What a call can say, */
+/** The valid keys of a call. */
 const CALL_PARTS: Readonly<Record<keyof CallRequest, true>> = { call: true, with: true, whenLoaded: true };
 
-/** and what a request over HTTP can. */
+/** The valid keys of an HTTP request. */
 const PARTS: Readonly<Record<keyof HttpRequest, true>> = {
   url: true,
   method: true,
@@ -123,7 +123,7 @@ function isFunction(value: unknown): value is AnyFunction {
   return typeof value === 'function';
 }
 
-/** @throws {TypeError} if a request of a plan says something that cannot be meant: it would fail in each run */
+/** @throws {TypeError} if a request of the plan is invalid, and so would fail in every run */
 function expectMeant(request: unknown): void {
   if (!isCall(request) && !isFetch(request)) return;
   const parts = isCall(request) ? CALL_PARTS : PARTS;
@@ -132,8 +132,8 @@ function expectMeant(request: unknown): void {
     throw new TypeError(`a request has no '${unknown}'; there are ${Object.keys(parts).join(', ')}`);
   if (isFetch(request) && request.timeout !== undefined && typeof request.timeout !== 'number')
     throw new TypeError(`timeout is a number of milliseconds, and not ${JSON.stringify(request.timeout)}`);
-  // While a module still runs, it may not have said yet what it exports.
-  // What waits for the module is a ready-made property's, which finds out in a first run who exports it.
+  // A module that is still loading may not have defined its exports. Calls with `whenLoaded` come from built-in
+  // properties, which find the exporting nodes in a first run.
   if (isCall(request) && request.whenLoaded !== true && program().hasLoaded) exported(request.call);
 }
 
@@ -142,13 +142,13 @@ async function called({ call, with: values = [], whenLoaded = false }: CallReque
   return await exported(call)(...values);
 }
 
-/** The names of the functions among what a module exports. */
+/** The names of a module's exported functions. */
 export function functionsIn(exports: unknown): readonly string[] {
   const all = Object(exports) as Readonly<Record<string, unknown>>;
   return Object.keys(all).filter((name) => isFunction(all[name]));
 }
 
-/** The function of that name. */
+/** The exported function of this name. */
 function exported(call: string): AnyFunction {
   const exports = program().exports as Readonly<Record<string, unknown>>;
   const action = exports[call];
@@ -195,13 +195,16 @@ export function formatRequest(request: unknown): string | undefined {
   return [methodOf(request), url, ...(content === undefined ? [] : [content])].join(' ');
 }
 
-/** What a request asks for, whatever it gives along: `POST http://server:8080/orders/{id}` or `work()`; undefined for anything else. */
+/**
+ * A request's target, without its arguments or body: `POST http://server:8080/orders/{id}` or `work()`; undefined for
+ * anything else.
+ */
 export function formatTarget(request: unknown): string | undefined {
   if (isCall(request)) return `${request.call}()`;
   return isFetch(request) ? `${methodOf(request)} ${withoutFields(request.url)}` : undefined;
 }
 
-/** `200 (GET http://shop:8080/orders/o1) {"id":"o1"}`; undefined for anything but an answer over HTTP. */
+/** `200 (GET http://shop:8080/orders/o1) {"id":"o1"}`; undefined for anything but an HTTP response. */
 export function formatResponse(answer: unknown): string | undefined {
   if (!isFetch(answer) || !('status' in answer || 'error' in answer)) return undefined;
   const { status, body, error, method = '', url } = answer as HttpResponse & { readonly url: string };
@@ -209,7 +212,7 @@ export function formatResponse(answer: unknown): string | undefined {
   return `${status ?? 'error'} (${method} ${url}) ${content}`.trim();
 }
 
-/** JSON as what it says, other texts as they are. */
+/** Parses JSON; returns any other text unchanged. */
 function readable(text: string): unknown {
   try {
     return JSON.parse(text) as unknown;
@@ -234,7 +237,7 @@ function isOfScript(request: unknown): request is ScriptCall {
   return isCall(request) && 'from' in request && request.from === 'script';
 }
 
-/** Whether a request of a plan is one over HTTP. */
+/** Whether a request of the plan is an HTTP request. */
 export function isFetch(request: unknown): request is HttpRequest {
   return (
     typeof request === 'object' && request !== null && 'url' in request && typeof request.url === 'string'

@@ -1,11 +1,11 @@
 import type { Preload } from '../modules/start-program.ts';
 import { CommandError } from './shell-line.ts';
 
-/** What the arguments of `node` say besides the entry file. */
+/** The arguments of `node`, besides the entry file. */
 export interface NodeStart {
   readonly args: readonly string[];
   readonly preloads: readonly Preload[];
-  /** Strongest first. */
+  /** Highest precedence first. */
   readonly envFiles: readonly { readonly path: string; readonly isOptional: boolean }[];
 }
 

@@ -21,7 +21,7 @@ interface Context {
   readonly env: Readonly<Record<string, string>>;
   /** The variables of the node, which take precedence. */
   readonly outerEnv: Readonly<Record<string, string>>;
-  /** Strongest first. */
+  /** Highest precedence first. */
   readonly envFiles: NodeStart['envFiles'];
   /** The scripts that led here. */
   readonly scripts: readonly string[];

@@ -1,4 +1,4 @@
-/** What the watchdog's thread shares with the thread that it watches. */
+/** Memory shared between the watchdog thread and the watched thread. */
 export const shared = new Int32Array(new SharedArrayBuffer(3 * Int32Array.BYTES_PER_ELEMENT));
 
 /** Index of a number that is 0 between steps, and changes with each step and each compiled module. */
@@ -12,7 +12,7 @@ export const WATCHING = 2;
 
 let beats = 0;
 
-/** Code of a program starts or stops running. */
+/** Updates the heartbeat when program code starts or stops running. */
 export function beat(isRunning: boolean): void {
   beats = (beats % 1_000_000_000) + 1;
   shared[HEARTBEAT] = isRunning ? beats : 0;

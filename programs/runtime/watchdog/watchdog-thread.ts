@@ -64,6 +64,6 @@ export function startWatchdogThread(inspect: () => (() => void) | null): void {
     expression: `globalThis[Symbol.for('${key}')]?.()`,
     isMainThread: threadId === 0,
   };
-  // Without it, runs go on unwatched.
+  // If the thread fails, runs continue without a watchdog.
   new Worker(SOURCE, { eval: true, workerData, execArgv: [], env: {} }).on('error', () => {}).unref();
 }

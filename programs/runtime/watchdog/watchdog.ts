@@ -12,7 +12,7 @@ import { startWatchdogThread } from './watchdog-thread.ts';
 /** CPU time of one step, in seconds, unless `LOCKSTEP_STEP_LIMIT` states another. */
 const DEFAULT_LIMIT = 10;
 
-/** What one step may allocate and keep, in bytes; and the share of V8's heap beyond which it would soon abort. */
+/** Max bytes that one step may allocate and keep; and the share of V8's heap beyond which it would soon abort. */
 const MAX_STEP_BYTES = 2 ** 30;
 const MAX_HEAP_SHARE = 0.75;
 
@@ -109,7 +109,10 @@ function collectGarbage(): true {
   return true;
 }
 
-/** The CPU time of this thread on Linux, and of the process elsewhere. It does not pass while others have the processor. */
+/**
+ * The CPU time of this thread on Linux, and of the process elsewhere. Unlike wall time, it is unaffected by other
+ * processes.
+ */
 function cpuSeconds(): number {
   try {
     // utime, in hundredths of a second, is the twelfth field after the command's name.

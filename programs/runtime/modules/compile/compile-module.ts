@@ -14,7 +14,7 @@ const COMMONJS_NAMES = ['exports', 'require', 'module', '__filename', '__dirname
 /** Gives the module's variables for `globals` new values. */
 export type GlobalsSetter = (values: readonly unknown[]) => void;
 
-/** A module that V8 has compiled. Every start of a program evaluates it anew. */
+/** A module compiled by V8. Every start of a program evaluates it again. */
 export interface CompiledModule
   extends Omit<TransformedModule, 'code' | 'globals'>, Pick<TransformSettings, 'type' | 'isOwn'> {
   /** Of its source text. */
@@ -33,11 +33,11 @@ export interface ModuleText {
   readonly path: string;
   readonly text: string;
   readonly settings: TransformSettings;
-  /** What follows the code for a debugger; absent: none is attached. */
+  /** Returns the source map comment for a debugger; absent if none is attached. */
   readonly debugComment?: (module: TransformedModule, code: string) => string;
 }
 
-/** Programs with the same file share its code, and with that what V8 has optimized. */
+/** Programs with the same file share its compiled code, including V8's optimizations. */
 const compiled = new Map<string, CompiledModule>();
 
 /** Compiles a file of the project, unless the process or the cache has it. @throws {CompileError} */
@@ -56,7 +56,7 @@ export function compileCached(file: ModuleText, cache: TransformCache | null): C
   return module;
 }
 
-/** Compiles a text that may never come again. @throws {CompileError} */
+/** Compiles a text that may never recur. @throws {CompileError} */
 export function compileUncached(file: ModuleText): CompiledModule {
   return transformAndCompile(file, sha1(file.text), () => undefined);
 }

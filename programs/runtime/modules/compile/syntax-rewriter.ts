@@ -9,7 +9,7 @@ import type { Dependency } from './transformed-module.ts';
 const PER_PROGRAM =
   /^(?:module|exports|process|Math|Reflect|JSON|Date|Error\.(?:stackTraceLimit|prepareStackTrace))\b(?!\.prototype)/;
 
-/** What holds at a node of the syntax tree. */
+/** The lexical context of a syntax node. */
 interface Scope {
   /** The replacement of each name that no inner declaration shadows. */
   readonly bindings: ReadonlyMap<string, string>;
@@ -25,8 +25,9 @@ export interface FoundDependency extends Pick<Dependency, 'specifier' | 'kind'> 
 }
 
 /**
- * Rewrites the expressions that must go through the loader: imported names, `import()`, `import.meta`, `eval`, a `this` that could be
- * the real global object, and writes to built-in objects. It notes what else the loader needs to know on the way.
+ * Rewrites the expressions that must go through the loader: imported names, `import()`, `import.meta`, `eval`, a
+ * `this` that could be the real global object, and writes to built-in objects. Also collects the facts that the
+ * loader needs.
  */
 export class SyntaxRewriter {
   readonly dependencies: FoundDependency[] = [];

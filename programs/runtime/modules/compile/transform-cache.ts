@@ -15,7 +15,7 @@ import { threadId } from 'node:worker_threads';
 import { allGlobalNames } from './global-names.ts';
 import type { TransformedModule } from './transformed-module.ts';
 
-/** The entries of another version of Lockstep or Node are deleted once none has been added for so long. */
+/** The entries of another version of Lockstep or Node are deleted after this time without additions. */
 const MAX_AGE_MS = 7 * 24 * 3600 * 1000;
 
 /** Most files need no rewriting. Their short entries are lines of one file, which is quicker to read than thousands. */

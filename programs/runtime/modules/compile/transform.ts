@@ -8,7 +8,7 @@ import type { TransformedModule } from './transformed-module.ts';
 import { lower, stripTypes } from './transpile.ts';
 import type { CompilerOptions, Language, Transpiled } from './transpile.ts';
 
-/** All that the transformation of a file depends on, besides its text. */
+/** All inputs of a file's transformation, besides its text. */
 export interface TransformSettings {
   readonly language: Language;
   /** `module` by its extension or `package.json`; otherwise its syntax decides. */
