@@ -13,17 +13,17 @@ import type { ProjectFiles } from '../../runtime/modules/project-files.ts';
 import { Volume } from './volume.ts';
 import type { Change, FolderNode, Node } from './volume.ts';
 
-/** The system writes back what is older than this, whether a program asks for it or not. */
+/** Delay after which the system writes back dirty data, even without a sync. */
 const WRITE_BACK_MICROS = [5_000_000, 30_000_000] as const;
-/** However fast a disk is, a sync takes a while. */
+/** Min duration of a sync. */
 const SYNC_MICROS = 20;
 
 /** The disk of a running machine. What is written is visible at once, and durable once it has been synced. */
 export class Disk extends FileStore {
   readonly volume: Volume;
-  /** What else is there, since it belongs to the program. */
+  /** The program's project files, which are added to the disk on first access. */
   project: ProjectFiles | null = null;
-  /** Whether the machine has found nothing on it. */
+  /** Whether the disk was empty at boot. */
   readonly isNew: boolean;
   private readonly random: Stream;
   protected kernel: Kernel;
@@ -31,7 +31,7 @@ export class Disk extends FileStore {
   private kept: Image;
   private last: Entry | null = null;
   private position = 0;
-  /** When the system writes back, and the program whose timer waits for that; null: everything is durable. */
+  /** When the next write-back is due, and the program whose timer triggers it; null if everything is durable. */
   private writeBack: { readonly due: Micros; readonly kernel: Kernel } | null = null;
 
   /** `machine`: its name, if several nodes can be on it. */
@@ -71,20 +71,20 @@ export class Disk extends FileStore {
     return this.kernel.host;
   }
 
-  /** A step begins. */
+  /** Begins a step of this kernel. */
   begin(kernel: Kernel): void {
     this.kernel = kernel;
   }
 
-  /** Puts the first files of a program on it. */
+  /** Installs a program's initial files. */
   install(folders: readonly string[], files: InitialFiles): void {
     install(this.volume, folders, files, this.now);
     this.keepAll();
   }
 
   /**
-   * Puts a file or folder of the program's project where it has been from the beginning, when it is first asked for. `path`: its path
-   * as a whole. Undefined: there is none, or the program has removed it.
+   * Adds a project file or folder on first access, as if it had always been there. `path` returns its absolute path.
+   * Undefined if there is none, or the program has removed it.
    */
   fromProject(folder: FolderNode, name: string, path: () => string): Node | undefined {
     if (this.project === null) return undefined;
@@ -138,7 +138,8 @@ export class Disk extends FileStore {
     kernel.hasSynced = true;
     this.keep(kernel.sharesFiles ? 'save' : undefined);
     this.record({ kind: 'synced', node, upTo: this.position });
-    // The world holds back the state of a node that saves. Others would see its files before that, and seem to contradict it.
+    // The world holds back the state of a node while it saves. Other programs would see its files earlier, and appear
+    // to contradict it.
     if (kernel.sharesFiles) {
       kernel.spend(this.syncMicros());
       this.keep('saved');
@@ -148,12 +149,12 @@ export class Disk extends FileStore {
     kernel.out.save(this.kept);
   }
 
-  /** The step is over. */
+  /** Ends the step: passes new journal entries to the world. */
   settle(): void {
     if (this.last !== this.kept.last) this.keep();
   }
 
-  /** A program has ended, and its timers with it. The system goes on with those of `next`. */
+  /** Moves the write-back timer from a program that has exited to `next`. */
   handOver(ended: Kernel, next: Kernel): void {
     if (this.writeBack?.kernel === ended) this.writeBackAt(this.writeBack.due, next);
   }

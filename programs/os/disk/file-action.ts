@@ -2,7 +2,7 @@ import type { ToldAction } from '../../../sim/index.ts';
 import { duration } from '../../../sim/format/text/number-format.ts';
 import { shortContent } from '../../runtime/labels/short-text.ts';
 
-/** What a program did with a file, for the trace. Paths are whole. */
+/** A file operation, for the trace. Paths are absolute. */
 export interface FileAction {
   readonly kind:
     | 'keep'
@@ -19,21 +19,21 @@ export interface FileAction {
     | 'link'
     | 'fail';
   readonly file: string;
-  /** The other name, where there are two. */
+  /** The second path of a rename or link. */
   readonly to?: string;
-  /** The beginning of what was read or written. */
+  /** The beginning of the data read or written. */
   readonly text?: string;
-  /** How many bytes that were. */
+  /** The size of that data, in bytes. */
   readonly size?: number;
-  /** For how long it has not been changed, in milliseconds. */
+  /** Time since the file's last modification, in milliseconds. */
   readonly age?: number;
-  /** The node whose change comes a moment later, though the trace has it already. */
+  /** The node whose change takes effect just after this operation, although the trace lists it earlier. */
   readonly before?: string;
-  /** Why it was not done. */
+  /** The error code of a failed operation. */
   readonly code?: string;
 }
 
-/** More than a report shows of a content, even if its JSON is shortened. */
+/** Bytes of content kept: more than a report shows, even of shortened JSON. */
 const KEPT_BYTES = 2000;
 
 const READING: ReadonlySet<FileAction['kind']> = new Set(['read', 'look', 'fail']);
@@ -43,7 +43,7 @@ export function isChange(kind: FileAction['kind']): boolean {
   return !READING.has(kind);
 }
 
-/** An action as the trace has it, with what it depends on and what depends on it. `mount`: the folder at which its disk begins. */
+/** An action for the trace, with the paths that it reads and changes. `mount`: the mount point of its disk. */
 export function tracedFileAction(did: FileAction, mount = ''): ToldAction {
   const { kind } = did;
   const file = did.file.slice(mount.length);
@@ -56,7 +56,7 @@ export function tracedFileAction(did: FileAction, mount = ''): ToldAction {
   };
 }
 
-/** Content of a file, as far as an action keeps it. */
+/** The size and leading text of file content, for an action. */
 export function contentOf(data: Uint8Array): Pick<FileAction, 'text' | 'size'> {
   const text = Buffer.from(data.buffer, data.byteOffset, Math.min(data.length, KEPT_BYTES)).toString();
   return { size: data.length, ...(text.includes('\u0000') ? {} : { text }) };
@@ -82,7 +82,7 @@ const FAILURES: Readonly<Record<string, string>> = {
   ENOENT: 'finds no',
 };
 
-/** What a program did with a file, following the name of its node. */
+/** Describes a file operation, to follow the name of its node. */
 export function formatFileAction(action: FileAction): string {
   const { before } = action;
   return before === undefined ? inWords(action) : `${inWords(action)} (just before the change by ${before})`;
@@ -101,7 +101,7 @@ function inWords({ kind, file, to, text, size = 0, age, code = '' }: FileAction)
   return `${WORDS[kind]} ${name}${other}${about}${since}`;
 }
 
-/** A path with long names, such as digests, cut. */
+/** Abbreviates long path components, such as digests. */
 function shortPath(path: string): string {
   return path.replace(/[^/]{25,}/g, (name) => `${name.slice(0, 12)}…${name.slice(-8)}`);
 }

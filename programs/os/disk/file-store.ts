@@ -4,15 +4,15 @@ import type { FileAction } from './file-action.ts';
 import { Timeline } from './timeline.ts';
 import type { Change, Volume } from './volume.ts';
 
-/** Is told what is done with files: by path, and by the other path if there are two. */
+/** A listener for file operations; `to` is the second path, if any. */
 export type Watcher = (kind: FileAction['kind'], path: string, to?: string) => void;
 
 /** Files and folders that programs use: those of their machine's disk, or those of a server. */
 export abstract class FileStore {
   abstract readonly volume: Volume;
-  /** The machine or the server that has them, where programs of several nodes can use them; otherwise null. */
+  /** The name of the machine or server, if programs of several nodes can use the files; otherwise null. */
   readonly name: string | null;
-  /** The order of the calls of all its users; null while one program alone uses it. */
+  /** Orders the calls of all its users; null while only one program uses it. */
   timeline: Timeline | null;
 
   constructor(name: string | null) {
@@ -20,28 +20,28 @@ export abstract class FileStore {
     this.timeline = name === null ? null : new Timeline();
   }
 
-  /** That of the program whose step it is. */
+  /** The kernel of the current program. */
   protected abstract get kernel(): Kernel;
-  /** Whether a fault has filled it. */
+  /** Whether a disk-full fault is active. */
   abstract get isFull(): boolean;
-  /** How long a sync takes at present. */
+  /** The current latency of a sync. */
   abstract get latency(): MicrosRange;
-  /** What the clock of its machine shows. */
+  /** The local time of its machine. */
   abstract get clock(): Micros;
-  /** The same in milliseconds since 1970. */
+  /** That time in milliseconds since 1970. */
   abstract get now(): number;
 
-  /** Makes a node durable as it is now, while the program goes on. */
+  /** Syncs an inode asynchronously. */
   abstract sync(node: number, done: () => void): void;
-  /** Makes a node durable before anything else leaves the program: it waits for that. */
+  /** Syncs an inode synchronously: no output leaves the program before it is durable. */
   abstract syncNow(node: number): void;
 
-  /** How long a request or its answer takes to get there. */
+  /** One-way network latency to the store. */
   wayMicros(): Micros {
     return 0;
   }
 
-  /** Whether requests and answers get through at present. */
+  /** Whether the store is currently reachable. */
   isReachedBy(_kernel: Kernel): boolean {
     return true;
   }
@@ -52,7 +52,7 @@ export abstract class FileStore {
     else timeline.change(volume, { change, now, at: this.clock, by: this.kernel.name });
   }
 
-  /** Tells the trace what the program does. */
+  /** Records an action in the trace. */
   tell(action: () => ToldAction): void {
     const { kernel, name } = this;
     if (kernel.isObserved) return;

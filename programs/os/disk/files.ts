@@ -14,34 +14,34 @@ const { O_APPEND, O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDONLY, O_RDWR, O_
   constants;
 const ACCESS = O_RDONLY | O_WRONLY | O_RDWR;
 
-/** The first numbers stand for the standard streams. */
+/** Descriptors 0 to 2 are the standard streams. */
 const FIRST_DESCRIPTOR = 3;
 
-/** What a path leads to: a name in a folder, and the node that has it; null if there is none. */
+/** A resolved path: a directory entry and its inode, which is null if the entry does not exist. */
 interface Place {
   readonly store: FileStore;
   readonly folder: FolderNode;
   readonly name: string;
   readonly node: Node | null;
-  /** The whole path, without links. */
+  /** The absolute path, with symlinks resolved. */
   readonly path: string;
 }
 
-/** Whether the last name of a path may be that of a link, or stands for what the link leads to. */
+/** Whether a symlink in the last path component is returned itself (`link`) or followed (`target`). */
 type Last = 'link' | 'target';
 
-/** More links are not followed. */
+/** Max symlinks followed in one path. */
 const MAX_LINKS = 40;
 const MAX_NAME_BYTES = 255;
 const BLOCK_BYTES = 4096;
 const NAME_AND_PARENT = /^((?:.*?\/)??(?!\.\.?\/)[^/]+)\/+\.\.(?=\/|$)(.*)$/;
 
-/** The paths of a call, as the program has given them: errors name them all. */
+/** The path arguments of a call as the program passed them, for error messages. */
 type Said = readonly [path: string, dest?: string];
 
 /** A file or folder that a program has open. */
 interface OpenFile {
-  /** As the program has named it when it was opened. */
+  /** The path that the program opened it with. */
   readonly path: string;
   readonly store: FileStore;
   readonly node: Node;
@@ -49,45 +49,45 @@ interface OpenFile {
   position: number;
 }
 
-/** A program has a file made durable; the file is durable. */
+/** A trace note: a sync has started, or has completed. */
 export interface SyncNote {
   readonly kind: 'fsync' | 'fsync-done';
-  /** As the program has named it. */
+  /** The path as the program passed it. */
   readonly file: string;
-  /** There if a database has done it, and reports need not tell of it. */
+  /** Set for a database's syncs, which reports omit. */
   readonly isRoutine?: true;
 }
 
-/** What the system does with files for one start of a program. */
+/** The file system calls of one start of a program. */
 export class Files {
   readonly disk: Disk;
-  /** The disks of servers, by the folders at which they begin. */
+  /** The network disks, by mount point. */
   readonly mounts: ReadonlyMap<string, FileStore>;
-  /** The paths of what the program has made or changed itself. */
+  /** The paths that the program has created or changed itself. */
   readonly written = new Set<string>();
-  /** Relative paths begin here. */
+  /** The working directory. */
   directory = '/';
-  /** The permissions that new files do not have. */
+  /** The umask. */
   withheld = 0o022;
   private readonly open = new Map<number, OpenFile>();
   private readonly isTold: boolean;
-  /** Whether the program has asked for what is done: a crash can come after each change then. */
+  /** Whether a system call of the program is in progress: a crash can then follow each change. */
   private isCalled = false;
   private transferred = 0;
 
-  /** `isTold`: whether the trace has what is done. */
+  /** `isTold`: whether operations are recorded in the trace. */
   constructor(disk: Disk, mounts: ReadonlyMap<string, FileStore>, { isTold = true } = {}) {
     this.disk = disk;
     this.mounts = mounts;
     this.isTold = isTold;
   }
 
-  /** The same disks, with no file open. */
+  /** A new instance for the same disks, with no open files. */
   another(options: { readonly isTold?: boolean } = {}): Files {
     return new Files(this.disk, this.mounts, options);
   }
 
-  /** The disk that a descriptor or the beginning of a path stands for. */
+  /** The disk of a descriptor, or of a path by its mount point. */
   storeAt(target: string | number): FileStore {
     if (this.mounts.size === 0) return this.disk;
     if (typeof target === 'number') return this.open.get(target)?.store ?? this.disk;
@@ -96,13 +96,13 @@ export class Files {
     return this.disk;
   }
 
-  /** The disk that a node is on. */
+  /** The disk that an inode is on. */
   storeOf(node: Node): FileStore {
     for (const store of this.mounts.values()) if (store.volume.nodes.get(node.id) === node) return store;
     return this.disk;
   }
 
-  /** Does what the program asks of the system, with the files of a disk as they are at the program's time. */
+  /** Runs a system call of the program, on the disk's state as of the program's time. */
   inCall<R>(store: FileStore, call: () => R): R {
     const before = this.isCalled;
     this.isCalled = true;
@@ -116,7 +116,7 @@ export class Files {
     }
   }
 
-  /** How many bytes its calls have read or written since this was last asked. */
+  /** Returns and resets the number of bytes that its calls have read or written. */
   takeTransferred(): number {
     const { transferred } = this;
     this.transferred = 0;
@@ -126,7 +126,7 @@ export class Files {
   openFile(path: string, flags: number, mode: number): number {
     const call = 'open';
     const isWritten = (flags & ACCESS) !== O_RDONLY;
-    // What the program makes if it is missing is its own, and not a part of its project.
+    // A file opened with `O_CREAT` is the program's own, and is not taken from its project.
     const ofProject = (flags & O_CREAT) === 0;
     const isNew = (flags & O_CREAT) !== 0 && (flags & O_EXCL) !== 0;
     const last = isNew || (flags & O_NOFOLLOW) !== 0 ? 'link' : 'target';
@@ -156,7 +156,7 @@ export class Files {
     if (!this.open.delete(descriptor)) throw systemError('EBADF', 'close');
   }
 
-  /** Reads into a buffer. A position of null stands for the one after what was read or written last. Returns the number of bytes. */
+  /** Reads into a buffer. A null position means the current file position. Returns the number of bytes. */
   read(descriptor: number, into: Uint8Array, position: number | null): number {
     const file = this.opened('read', descriptor);
     if ((file.flags & ACCESS) === O_WRONLY) throw systemError('EBADF', 'read');
@@ -166,12 +166,15 @@ export class Files {
     into.set(found);
     if (this.isCalled) this.transferred += found.length;
     if (position === null) file.position += found.length;
-    // Programs read on until there is nothing more.
+    // The final empty read at EOF is not traced.
     if (found.length > 0 || size === 0) this.tell('read', file.path, () => contentOf(found));
     return found.length;
   }
 
-  /** As `write`, but on a full disk the room ends with a block: what lies before the last one is written, without an error. */
+  /**
+   * Like `write`, but on a full disk it is a short write: the data before its last block is written, without an
+   * error.
+   */
   writePart(descriptor: number, data: Uint8Array, position: number | null): number {
     if (!this.storeAt(descriptor).isFull) return this.write(descriptor, data, position);
     const { node, flags, position: next } = this.opened('write', descriptor);
@@ -193,7 +196,7 @@ export class Files {
       this.tell('fail', file.path, () => ({ code: 'ENOSPC' }));
       throw systemError('ENOSPC', 'write');
     }
-    // The program may use its buffer again.
+    // Copied, because the program may reuse its buffer.
     if (data.length > 0)
       file.store.change({ kind: 'write', node: node.id, position: at, data: Buffer.from(data) });
     if (position === null) file.position = at + data.length;
@@ -209,13 +212,13 @@ export class Files {
     this.tell('resize', path);
   }
 
-  /** Changes the permissions or the times of what is at a path. */
+  /** Changes the mode or the times of an inode. */
   touch(path: string, node: Node, to: Omit<Change & { kind: 'attributes' }, 'kind' | 'node'>): void {
     this.storeOf(node).change({ kind: 'attributes', node: node.id, ...to });
     this.tell('touch', path);
   }
 
-  /** Makes what is at a path durable, while the program waits. */
+  /** Syncs an inode, blocking the program. */
   syncNow(file: string, node: Node): void {
     const { kernel } = program();
     if (this.isTold) kernel.note({ kind: 'fsync', file } satisfies SyncNote);
@@ -225,27 +228,27 @@ export class Files {
     crashAt('saved');
   }
 
-  /** Whether what is written must be durable at once. */
+  /** Whether the file was opened with `O_SYNC`. */
   isSynchronous(descriptor: number): boolean {
     return (this.opened('write', descriptor).flags & O_SYNC) !== 0;
   }
 
-  /** The node that a descriptor stands for. */
+  /** The inode of a descriptor. */
   nodeOf(call: string, descriptor: number): Node {
     return this.opened(call, descriptor).node;
   }
 
-  /** What the program has called the file that a descriptor stands for. */
+  /** The path with which a descriptor was opened. */
   pathOf(call: string, descriptor: number): string {
     return this.opened(call, descriptor).path;
   }
 
-  /** The node at a path. */
+  /** The inode at a path. */
   find(call: string, path: string, last: Last = 'target'): Node {
     const { store, node } = this.place(call, path, { last });
     if (node === null) throw this.failure('ENOENT', call, path);
     this.tell('look', path, () => {
-      // A program can set the time of a file to any other.
+      // A program can set a file's time to the future.
       const age = store.now - node.modified;
       return age < 0 ? {} : { age };
     });
@@ -257,7 +260,7 @@ export class Files {
     if (folder.kind !== 'folder') throw systemError('ENOTDIR', 'scandir', path);
     const store = this.storeOf(folder);
     const { nodes } = store.volume;
-    // Programs list their working directory to find what they have written themselves.
+    // A relative listing of `/` omits project files: programs list their working directory to find their own output.
     const isOwn = this.resolved(path) === '/' && !path.startsWith('/');
     for (const name of isOwn || store !== this.disk
       ? []
@@ -268,13 +271,13 @@ export class Files {
       .sort(([a], [b]) => (a < b ? -1 : 1));
   }
 
-  /** The whole path of what is at this one, without links. */
+  /** The absolute path, with symlinks resolved. */
   realPath(path: string): string {
     this.find('realpath', path);
     return this.place('realpath', path).path;
   }
 
-  /** Makes a symbolic link, which may lead to nothing. */
+  /** Creates a symlink, which may dangle. */
   makeLink(target: string, path: string): void {
     const said = [target, path] as const;
     if (target === '') throw systemError('ENOENT', 'symlink', ...said);
@@ -342,12 +345,12 @@ export class Files {
     this.tell('link', path, () => ({ to: this.resolved(dest) }));
   }
 
-  /** The whole path, from the root. */
+  /** The absolute path. */
   resolved(path: string): string {
     return posix.resolve(this.directory, path);
   }
 
-  /** Tells the trace what was done, and those who wait for it. */
+  /** Reports an operation to the watchers and the trace. After a change, a pending crash may strike. */
   private tell(kind: FileAction['kind'], path: string, more: () => Partial<FileAction> = () => ({})): void {
     const { watchers } = this.disk.host;
     if (watchers.size > 0) for (const each of watchers) each(kind, this.resolved(path), more().to);
@@ -369,7 +372,7 @@ export class Files {
     crashAt('change');
   }
 
-  /** The error of a call that finds something else than it needs. */
+  /** Traces a failed call, and returns its error. */
   private failure(code: ErrorCode, call: string, path: string, dest?: string): Error {
     this.tell('fail', path, () => ({ code }));
     return systemError(code, call, path, dest);
@@ -382,7 +385,7 @@ export class Files {
     return volume.nodes.get(node) as Node;
   }
 
-  /** `ofProject`: whether what the program's project has there counts. */
+  /** Resolves a path. `ofProject`: whether a project file can be its last component. */
   private place(
     call: string,
     path: string,
@@ -392,7 +395,7 @@ export class Files {
     const { root } = disk.volume;
     const { said = [path], ofProject = true } = how;
     if (path === '') throw systemError('ENOENT', call, ...said);
-    // What has a slash behind its name must be a folder, or lead to one.
+    // A path with a trailing slash must be a folder, or a symlink to one.
     const isFolder = path.endsWith('/');
     const last = isFolder ? 'target' : (how.last ?? 'target');
     let whole = this.resolved(path.includes('..') ? this.withoutParents(call, path, said) : path);
@@ -429,7 +432,7 @@ export class Files {
     throw systemError('ELOOP', call, ...said);
   }
 
-  /** The path without `..` behind a name. That must be one of a folder, or of a link to one, whose parent is another. */
+  /** Resolves each `name/..` in a path. `name` must be a folder or a symlink to one, whose parent may be elsewhere. */
   private withoutParents(call: string, path: string, said: Said): string {
     const [, name, rest = ''] = NAME_AND_PARENT.exec(path) ?? [];
     if (name === undefined) return path;

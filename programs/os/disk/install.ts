@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type { InitialFiles } from './initial-files.ts';
 import type { Volume } from './volume.ts';
 
-/** Puts folders and files on a disk, where it has nothing of their names. */
+/** Creates the folders and files that do not exist on a volume yet. */
 export function install(volume: Volume, folders: readonly string[], files: InitialFiles, now: number): void {
   const nodeAt = (path: string, content?: InitialFiles[string]): number => {
     if (path === '/') return volume.root.id;

@@ -1,15 +1,15 @@
 import type { Change, Volume } from './volume.ts';
 
-/** A change that may not be durable yet, or a sync that has made others durable. */
+/** A journal entry: a change that may not be durable yet, or a sync that made earlier ones durable. */
 export interface Entry {
   readonly before: Entry | null;
-  /** Counts from 1, and goes on when older changes have become durable. */
+  /** Sequence number from 1; not reset when older changes become durable. */
   readonly position: number;
   readonly at: number;
   readonly change: Change | Synced;
 }
 
-/** All changes of a node up to a position are durable: of a file its content, of a folder its names. */
+/** All changes of an inode up to a position are durable: a file's content, or a folder's entries. */
 interface Synced {
   readonly kind: 'synced';
   readonly node: number;
@@ -17,8 +17,8 @@ interface Synced {
 }
 
 /**
- * What a disk holds, with all that has happened since everything on it was durable. It is never changed, so that the simulated
- * world can keep it as the durable image of a node. What of it a loss of power has spared is decided at the next start.
+ * A disk's last fully durable state, and the journal of changes since. Immutable, so that the world can keep it as a
+ * node's durable image. Which changes survive a power loss is decided at the next start.
  */
 export interface Image {
   readonly durable: Volume;

@@ -2,19 +2,19 @@ import { entriesOf } from './journal.ts';
 import type { Image } from './journal.ts';
 import type { FileNode, FolderNode, Volume } from './volume.ts';
 
-/** What a machine has lost with its power. */
+/** A trace note: the files whose changes were lost in a power loss. */
 export interface LostNote {
   readonly kind: 'lost';
-  /** The first ones, by path. */
+  /** The first few paths. */
   readonly files: readonly string[];
-  /** How many there are besides. */
+  /** The number of further files. */
   readonly more: number;
 }
 
-/** Most files that a note names. */
+/** Max files named in a note. */
 const NAMED = 3;
 
-/** Tells which files are not as they were; null if all are. */
+/** The note for the files that differ after a power loss; null if none does. */
 export function lostNote(before: Image, after: Volume): LostNote | null {
   const files = lostFiles(before, after);
   const more = Math.max(0, files.length - NAMED);
@@ -33,7 +33,7 @@ function lostFiles(before: Image, after: Volume): readonly string[] {
     .sort();
 }
 
-/** Of a link, the path that stands in it. */
+/** A file, or a string: a symlink's target, or the marker of an empty folder. */
 type Leaf = FileNode | string;
 
 function leavesOf(volume: Volume): ReadonlyMap<string, Leaf> {

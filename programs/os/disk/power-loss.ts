@@ -3,13 +3,13 @@ import { entriesOf } from './journal.ts';
 import type { Entry, Image } from './journal.ts';
 import type { Change, Volume } from './volume.ts';
 
-/** Disks write this many bytes completely or not at all. */
+/** The unit of atomic writes, in bytes. */
 const SECTOR = 512;
 
 /**
- * What is on a disk after a loss of power. All that was synced is. Of the rest:
- * - Names survive in the order in which they were given: a file system writes them to one journal.
- * - Of a file's content, what was written up to some moment survives, but some sectors may be older or newer.
+ * A disk's state after a power loss. Everything that was synced survives. Of the rest:
+ * - A prefix of the directory changes survives: a file system writes them to one journal, in order.
+ * - A file's content survives up to some point in time, but some sectors may be older or newer.
  */
 export function afterPowerLoss(image: Image, random: Stream): Volume {
   const entries = entriesOf(image);
@@ -54,7 +54,7 @@ export function damage(volume: Volume, random: Stream): void {
   for (let at = from; at < to; at += 1) data[at] = random.int(0, 255);
 }
 
-/** Up to which position changes are durable: those of names, and those of each file. */
+/** The journal positions up to which changes are durable: for directory entries, and for each file. */
 interface SyncedPositions {
   readonly names: number;
   readonly files: ReadonlyMap<number, number>;
@@ -74,7 +74,7 @@ function syncedIn(entries: readonly Entry[], durable: Volume): SyncedPositions {
   return { names, files };
 }
 
-/** Up to which change the content of each file has reached the disk. */
+/** Decides up to which change each file's content has reached the disk. */
 class Contents {
   private readonly positions: readonly [first: number, last: number];
   private readonly synced: ReadonlyMap<number, number>;

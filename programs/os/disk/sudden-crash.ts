@@ -3,13 +3,14 @@ import { ExitError, program } from '../../runtime/current.ts';
 import { SIGNALS } from '../../runtime/signals.ts';
 
 /**
- * Ends the program here if a crash has waited for this moment. Synchronous code cannot be stopped from outside, so the program asks.
+ * Kills the program here if a crash is waiting for this point (a file change or a sync). Synchronous code cannot be
+ * stopped from outside, so the program polls.
  *
- * @throws {ExitError} then, as `process.exit` does: nothing that its code still does counts
+ * @throws {ExitError} in that case, as `process.exit` does
  */
 export function crashAt(moment: DiskMoment): void {
   const { kernel, process, termination } = program();
-  // Signals of the plan are for the program that the machine has started.
+  // The plan's signals go only to the main program, not to its children.
   const isOwn = kernel.childProcesses !== null;
   const handled = !isOwn ? SIGNALS : process.listenerCount('SIGTERM') > 0 ? ['SIGTERM'] : [];
   const crash = kernel.out.takeCrash?.(moment, handled) ?? null;

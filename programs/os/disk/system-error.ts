@@ -1,4 +1,4 @@
-/** The errors of the system that programs see, as Linux numbers them and Node describes them. */
+/** The system errors that programs see, with Linux's numbers and Node's descriptions. */
 const ERRORS = {
   EPERM: [-1, 'operation not permitted'],
   ENOENT: [-2, 'no such file or directory'],
@@ -20,7 +20,7 @@ const ERRORS = {
 /** The name of such an error. */
 export type ErrorCode = keyof typeof ERRORS;
 
-/** An error as Node throws it for a call of the system. */
+/** An error as Node throws it for a system call. */
 export function systemError(code: ErrorCode, syscall: string, path?: string, dest?: string): Error {
   const [errno, description] = ERRORS[code];
   const paths = path === undefined ? '' : ` '${path}'${dest === undefined ? '' : ` -> '${dest}'`}`;

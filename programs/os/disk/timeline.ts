@@ -4,7 +4,7 @@ import type { Change, Volume } from './volume.ts';
 /** A change, and when it is made. */
 export interface TimedChange {
   readonly change: Change;
-  /** By the clock of the disk's machine, and as the time of day. */
+  /** The time on the disk's machine, and (`now`) as Unix time in milliseconds. */
   readonly at: Micros;
   readonly now: number;
   /** The node that makes it. */
@@ -12,29 +12,30 @@ export interface TimedChange {
 }
 
 /**
- * Lets the synchronous calls of several programs interleave, though each program runs through its step at once and is then ahead
- * of the others by the time that its calls took. Another program that reads meanwhile sees the files as they are at its own time. One
- * that changes something waits until the first is through, since that has not seen the change. So both can read before either writes.
+ * Interleaves the synchronous calls of several programs, although each runs its whole step at once and is then ahead
+ * of the others by the duration of its calls. Another program that reads meanwhile sees the files as of its own time.
+ * One that writes waits until the first has finished, since that one has not seen the change. So both can read before
+ * either writes.
  */
 export class Timeline {
   /** The time of the latest call. */
   private horizon: Micros = 0;
-  /** The changes that a program may still have to wait for, the oldest first. */
+  /** The changes that may still be in another program's future, oldest first. */
   private ahead: (TimedChange & { readonly undo: () => void })[] = [];
-  /** Those that are undone for the call that goes on. */
+  /** The changes temporarily undone for the current call. */
   private undone: readonly TimedChange[] = [];
 
-  /** Who has made a change that the call which goes on does not see yet; null: nobody. */
+  /** The node whose change the current call does not see yet; null for none. */
   get unseen(): string | null {
     return this.undone[0]?.by ?? null;
   }
 
-  /** How long a change has to wait that is to be made at this time. */
+  /** How long a change requested at this time must wait. */
   waitAt(time: Micros): Micros {
     return Math.max(0, this.horizon - time);
   }
 
-  /** Makes a call at a time. `present`: no program is at an earlier time than this. */
+  /** Runs a call on the volume as of `time`. `present`: no program is at an earlier time. */
   callAt<R>(volume: Volume, time: Micros, present: Micros, call: () => R): R {
     this.horizon = Math.max(this.horizon, time);
     if ((this.ahead[0]?.at ?? Infinity) <= present) this.ahead = this.ahead.filter(({ at }) => at > present);
@@ -66,13 +67,13 @@ export class Timeline {
   }
 }
 
-/** A node that was created stays while its name is undone, since a program may have it open. */
+/** Redoes a link without recreating its inode, which survives the undo because a program may have it open. */
 function withSameNode(change: Change): Change {
   if (change.kind !== 'link') return change;
   return { kind: 'link', folder: change.folder, name: change.name, node: change.node };
 }
 
-/** What takes back a change that is about to be made. */
+/** Returns a function that undoes a change that is about to be applied. */
 function undoOf(volume: Volume, change: Change): () => void {
   if (change.kind === 'link' || change.kind === 'unlink' || change.kind === 'rename') {
     const undos = (change.kind === 'rename' ? [change.from, change.to] : [change]).map(({ folder, name }) => {

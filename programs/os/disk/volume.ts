@@ -1,10 +1,10 @@
-/** A file, a folder or a link, whatever its names are. */
+/** An inode: a file, a folder or a symlink. */
 export type Node = FileNode | FolderNode | LinkNode;
 
 interface Attributes {
   readonly id: number;
   mode: number;
-  /** Milliseconds since 1970. Nothing but a program that says so changes this first one, as on most disks of servers. */
+  /** Times in milliseconds since 1970. Reads do not update `accessed`, as with `noatime`, which most servers use. */
   accessed: number;
   modified: number;
   changed: number;
@@ -14,14 +14,14 @@ interface Attributes {
 /** A file. */
 export interface FileNode extends Attributes {
   readonly kind: 'file';
-  /** Has room for more than the file's `size`. */
+  /** The buffer, which may be larger than `size`. */
   data: Buffer;
   size: number;
   /** The path of the project's file that it is a copy of; absent once it has been written to. */
   projectPath?: string | undefined;
 }
 
-/** A folder, with the numbers of the nodes in it by their names. */
+/** A folder, with inode numbers by name. */
 export interface FolderNode extends Attributes {
   readonly kind: 'folder';
   readonly entries: Map<string, number>;
@@ -30,11 +30,11 @@ export interface FolderNode extends Attributes {
 /** A symbolic link. */
 export interface LinkNode extends Attributes {
   readonly kind: 'link';
-  /** The path that stands in it. */
+  /** The path that the symlink points to. */
   readonly target: string;
 }
 
-/** What can be done to a volume. Nodes are given by number, so that a change means the same after others were lost. */
+/** A change to a volume. Inodes are given by number, so that a change keeps its meaning after others are lost. */
 export type Change =
   | { readonly kind: 'write'; readonly node: number; readonly position: number; readonly data: Buffer }
   | { readonly kind: 'truncate'; readonly node: number; readonly size: number }
@@ -45,7 +45,7 @@ export type Change =
       readonly accessed?: number;
       readonly modified?: number;
     }
-  /** Gives a node a name in a folder. `creates`: the node is new. */
+  /** Adds a directory entry for an inode. `creates`: the inode is new. */
   | {
       readonly kind: 'link';
       readonly folder: number;
@@ -56,7 +56,7 @@ export type Change =
   | { readonly kind: 'unlink'; readonly folder: number; readonly name: string }
   | { readonly kind: 'rename'; readonly from: Entry; readonly to: Entry };
 
-/** A name in a folder. */
+/** A directory entry. */
 export interface Entry {
   readonly folder: number;
   readonly name: string;
@@ -64,10 +64,10 @@ export interface Entry {
 
 const ROOT = 1;
 
-/** Files and folders. */
+/** A file system: its inodes by number. */
 export class Volume {
   readonly nodes = new Map<number, Node>();
-  /** The paths at which the files of the program's project have been found: they are here since then, unless a program has removed them. */
+  /** The paths of project files already copied to the volume: one that is missing has been removed by a program. */
   readonly sought = new Set<string>();
   private created = ROOT;
 
@@ -79,13 +79,13 @@ export class Volume {
     return this.nodes.get(ROOT) as FolderNode;
   }
 
-  /** A number that no node has had. */
+  /** A new inode number. */
   nextNode(): number {
     this.created += 1;
     return this.created;
   }
 
-  /** Makes a change, at a time. One to a node that is not there any more changes nothing. */
+  /** Applies a change at a time. A change to an inode that no longer exists is ignored. */
   apply(change: Change, now: number): void {
     switch (change.kind) {
       case 'write': {
@@ -143,7 +143,7 @@ export class Volume {
     }
   }
 
-  /** The same content, apart from nodes that have no name. */
+  /** A deep copy, without unlinked inodes. */
   copy(): Volume {
     const copy = new Volume(0);
     copy.created = this.created;
@@ -163,7 +163,7 @@ export class Volume {
     return copy;
   }
 
-  /** How many names a node has. A folder is also `.` in itself and `..` in those that it has. */
+  /** The link count of an inode. A folder's includes its own `.` and the `..` of its subfolders. */
   namesOf(id: number): number {
     const folder = this.folder(id);
     if (folder !== undefined)
@@ -176,7 +176,7 @@ export class Volume {
 
   private reachable(): ReadonlySet<number> {
     const found = new Set([ROOT]);
-    // What is added meanwhile is visited, too.
+    // Ids added during the loop are visited too.
     for (const id of found) {
       const node = this.nodes.get(id);
       if (node?.kind === 'folder') for (const entry of node.entries.values()) found.add(entry);
@@ -227,7 +227,7 @@ function writeTo(file: FileNode, position: number, data: Buffer, now: number): v
   file.modified = now;
 }
 
-/** What is added is zero. */
+/** Resizes a file, filling any extension with zeros. */
 function resize(file: FileNode, size: number, now: number): void {
   if (size > file.data.length) {
     const larger = Buffer.alloc(Math.max(size, 2 * file.data.length));

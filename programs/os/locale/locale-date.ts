@@ -3,21 +3,21 @@ import type { Locale } from './locale.ts';
 
 const RealDate = Date;
 
-/** Dates alone, which the language takes for UTC. */
+/** Matches date-only strings, which JavaScript parses as UTC. */
 const IS_DAY = /^\s*[+-]?\d{4,6}(?:-\d\d){0,2}\s*$/;
-/** What names a time zone: a word, or a number after the time. */
+/** Matches a time zone: a name, or an offset after the time. */
 const HAS_ZONE = /(?<![a-z])(?:Z|UTC?|GMT|[ECMP][SD]T)(?![a-z])|\d:\d\d.*[+-]\d/i;
-/** The form of ISO 8601, whose parts are joined by a letter. */
+/** Matches an ISO 8601 date and time. */
 const IS_ISO = /^\s*[+-]?\d{4,6}-\d\d(?:-\d\d)?T/;
 
-/** A text as a time. Where it says no time zone, it is that of the region, wherever the real machine is. */
+/** Parses a date string. Without a time zone, the simulated locale's applies, not the real machine's. */
 function parsed(text: string, { zone }: Locale): number {
   const said = text.replace(/\([^)]*\)/g, '');
   if (IS_DAY.test(said) || HAS_ZONE.test(said)) return RealDate.parse(text);
   return zone.timeOf(RealDate.parse(IS_ISO.test(text) ? `${text.trimEnd()}Z` : `${text} UTC`));
 }
 
-/** What the constructor is given, without what would depend on the real machine. */
+/** Converts `Date` constructor arguments so that they do not depend on the real time zone. */
 function independentOf(values: readonly unknown[], where: Locale): readonly unknown[] {
   const [first] = values;
   if (values.length === 1) return [typeof first === 'string' ? parsed(first, where) : first];
@@ -25,7 +25,7 @@ function independentOf(values: readonly unknown[], where: Locale): readonly unkn
   return [where.zone.timeOf(RealDate.UTC(year, month, ...rest))];
 }
 
-/** `Date` with another clock, and with the time zone of the region. */
+/** `Date` with the clock `now` and the current locale's time zone. */
 export function dateWith(now: () => number): DateConstructor {
   const parse = (text: unknown): number => {
     const where = locale();
@@ -44,10 +44,10 @@ export function dateWith(now: () => number): DateConstructor {
 
 type Method = (this: Date, ...values: unknown[]) => unknown;
 
-/** A method of dates as it is in a region. */
+/** A `Date` method for a given locale. */
 export type MethodIn = (where: Locale, date: Date, values: readonly unknown[]) => unknown;
 
-/** A date whose fields in UTC are those that the clocks in the region show. */
+/** A date whose UTC fields are the locale's local time. */
 function shown(date: Date, { zone }: Locale): Date {
   const time = RealDate.prototype.getTime.call(date);
   return new RealDate(time + zone.offsetAt(time));
@@ -72,11 +72,11 @@ const valid =
   (where, date) =>
     Number.isNaN(date.getTime()) ? 'Invalid Date' : text(date, where);
 
-/** What of a date depends on the time zone, by name. */
+/** The `Date` methods that depend on the time zone, by name. */
 export const DATE_METHODS: ReadonlyMap<string, MethodIn> = new Map<string, MethodIn>([
   [
     'getTimezoneOffset',
-    // Without a difference it is 0, and not -0.
+    // Gives 0 rather than -0.
     ({ zone }, date) =>
       Number.isNaN(date.getTime()) ? NaN : 0 - Math.trunc(zone.offsetAt(date.getTime()) / 60_000),
   ],

@@ -10,13 +10,13 @@ type Inner = (where: Locale, self: unknown, values: readonly unknown[]) => unkno
 
 const RealDate = Date;
 
-/** `Date` for code that is no program: the time is that of the real machine, where such code may ask for it at all. */
+/** `Date` for non-program code: the real clock, with the neutral locale. */
 export const LocaleDate = dateWith(() => RealDate.now());
 
-/** The languages that this version of Node has data for, by what was asked for; false: it would take the machine's own instead. */
+/** Cache of whether Node has data for a language tag; if not, it would fall back to the real machine's language. */
 const known = new Map<string, boolean>();
 
-/** What is asked for, such that the language of the real machine never takes the place of one that is missing. */
+/** The `locales` argument with the simulated language as fallback, so that the real machine's is never used. */
 function languagesOf(asked: unknown, { language }: Locale): unknown {
   if (asked === undefined) return language;
   if (typeof asked !== 'string') return [...Intl.getCanonicalLocales(asked as string[]), language];
@@ -25,18 +25,18 @@ function languagesOf(asked: unknown, { language }: Locale): unknown {
     isKnown = Intl.Collator.supportedLocalesOf(asked).length > 0;
     known.set(asked, isKnown);
   }
-  // A text is quicker than a list: Node remembers what it has made for it.
+  // A string is faster than an array: Node caches its formatter.
   return isKnown ? asked : language;
 }
 
-/** The settings of a date format, with the region's time zone if they name none. */
+/** Date format options, with the locale's time zone as default. */
 function inZone(options: unknown, { zone }: Locale): unknown {
   const given = (options ?? {}) as Intl.DateTimeFormatOptions;
   if (given.timeZone !== undefined) return given;
   return Object.create(given, { timeZone: { value: zone.name } }) as unknown;
 }
 
-/** What a function is given that takes languages and settings, and before them so many other values. */
+/** Rewrites the `locales` and `options` arguments, which start at index `at`. */
 function localized(
   values: readonly unknown[],
   where: Locale,
@@ -48,7 +48,7 @@ function localized(
   return at === 0 ? [languages, options] : [values[0], languages, options];
 }
 
-/** Puts another method in the place of one, where code runs that must not depend on this machine. */
+/** Patches a method, so that `inner` runs wherever a simulated locale is active. */
 function replace(owner: object, key: string, inner: (real: Callable) => Inner): void {
   const real = Reflect.get(owner, key) as Callable;
   const inLocale = inner(real);
@@ -82,7 +82,7 @@ function dated(format: Intl.DateTimeFormat): Intl.DateTimeFormat {
   });
 }
 
-/** Has the constructors of `Intl` take the region's language and time zone if none are given. */
+/** Patches the `Intl` constructors to default to the locale's language and time zone. */
 function replaceFormats(): void {
   for (const name of Object.getOwnPropertyNames(Intl)) {
     const Real = Reflect.get(Intl, name) as Callable & { readonly prototype: object };
@@ -96,7 +96,7 @@ function replaceFormats(): void {
     };
     const value: unknown = new Proxy(Real, {
       construct: (_real, values: unknown[], target) => made(values, target as Callable),
-      // Some can be called without `new`, and the others say that they cannot.
+      // These three can be called without `new`; the others throw.
       apply: (real, self, values: unknown[]) =>
         /^(?:DateTimeFormat|NumberFormat|Collator)$/.test(name)
           ? made(values, real)
@@ -139,8 +139,8 @@ function replaceNavigator(): void {
 let isReplaced = false;
 
 /**
- * From now on, whatever reads the language or the time zone of the real machine asks for the region first. Without one, it works as
- * before.
+ * Patches everything that reads the real language or time zone to use the active simulated locale. Without one, it
+ * works as before.
  */
 export function guardLocale(): void {
   if (isReplaced) return;
@@ -151,7 +151,7 @@ export function guardLocale(): void {
   replaceLocalized(Number.prototype, 'toLocaleString');
   replaceLocalized(BigInt.prototype, 'toLocaleString');
   replaceLocalized(String.prototype, 'localeCompare', 1);
-  // Node takes the machine's language here only where it is asked for one that is missing.
+  // Node uses the machine's language here only when an unsupported one is requested.
   for (const key of ['toLocaleLowerCase', 'toLocaleUpperCase'])
     replace(
       String.prototype,

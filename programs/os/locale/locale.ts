@@ -1,7 +1,7 @@
 import { running } from '../../runtime/current.ts';
 import { TimeZone } from './time-zone.ts';
 
-/** What a machine's language and time zone are set to. */
+/** A machine's language and time zone. */
 export interface Locale {
   /** Such as `de-DE`. */
   readonly language: string;
@@ -10,23 +10,23 @@ export interface Locale {
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
-/** What servers are set to that nobody has told anything. */
+/** The default language. */
 export const ENGLISH = 'en-US';
 
-/** What machines are set to of which nothing is said, as most servers are. */
+/** The default locale, as on most servers. */
 const USUAL: Locale = { language: ENGLISH, zone: new TimeZone('UTC') };
 
-/** The constructor of the machine that simulates: `Intl` may be another one for programs. */
+/** The real constructor, from before `Intl` is patched. */
 const { Collator } = Intl;
 
-/** The region that a program's environment variables name. It can change its time zone while it runs, as in Node. */
+/** The locale from a program's environment variables. As in Node, it can change its time zone while it runs. */
 export class ProgramLocale implements Locale {
   readonly language: string;
   private readonly variables: () => Variables;
   private known = USUAL.zone;
   private setting = '';
 
-  /** `variables`: those of now. */
+  /** `variables` returns the current environment. */
   constructor(variables: () => Variables) {
     this.variables = variables;
     this.language = languageOf(variables());
@@ -42,15 +42,15 @@ export class ProgramLocale implements Locale {
   }
 }
 
-/** Whether code that is no program runs as on a machine of which nothing is said. */
+/** Whether non-program code uses the default locale instead of the real one. */
 let isIndependent = false;
 
-/** What language and time zone the code that runs finds; null: those of this machine. */
+/** The locale of the running code; null for the real machine's. */
 export function locale(): Locale | null {
   return running()?.locale ?? (isIndependent ? USUAL : null);
 }
 
-/** Whether code that is no program finds the usual language and time zone from now on, or those of this machine. */
+/** Sets whether non-program code uses the default locale or the real machine's. */
 export function setIndependent(next: boolean): void {
   isIndependent = next;
 }

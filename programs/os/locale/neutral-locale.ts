@@ -2,13 +2,13 @@ import { renewConstructors } from '../../runtime/patches/constructor-property.ts
 import { setIndependent } from './locale.ts';
 import { LocaleDate, guardLocale } from './locale-functions.ts';
 
-/** So many actions go on. */
+/** Number of active users of the neutral locale. */
 let actions = 0;
 let usualDate = Date;
 
 /**
- * From now on, no code of this thread finds the language and the time zone of the machine: a property that writes a number says the
- * same everywhere. Returns what ends that.
+ * Hides the real language and time zone from all code in this thread, so that a property formats a number the same
+ * everywhere. Returns a function that undoes it.
  */
 export function useNeutralLocale(): () => void {
   guardLocale();
@@ -24,12 +24,12 @@ export function useNeutralLocale(): () => void {
     if (actions > 0) return;
     setIndependent(false);
     renewConstructors();
-    // Fake timers may have put another one in its place.
+    // Fake timers may have replaced `Date` meanwhile.
     if (Date === LocaleDate) globalThis.Date = usualDate;
   };
 }
 
-/** Carries something out that must be the same on every machine. */
+/** Runs an action under the neutral locale, so that it behaves the same on every machine. */
 export async function independently<R>(action: () => Promise<R>): Promise<R> {
   const end = useNeutralLocale();
   try {

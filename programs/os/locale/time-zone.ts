@@ -1,31 +1,31 @@
-/** The constructor of the machine that simulates: `Intl` may be another one for programs. */
+/** The real constructor, from before `Intl` is patched. */
 const { DateTimeFormat } = Intl;
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
-/** Clocks are changed at a quarter of an hour. */
+/** UTC offsets change only on a quarter of an hour. */
 const STEP_MS = 15 * MINUTE_MS;
-/** The last time that a `Date` can have. */
+/** The max time value of a `Date`. */
 const LAST = 8.64e15;
-/** So many steps are remembered. */
+/** Max cached offsets. */
 const MAX_OFFSETS = 10_000;
 
 /** A time zone. Times are in milliseconds since 1970, and local ones are what a clock in the zone shows, counted in the same way. */
 export class TimeZone {
   readonly name: string;
   readonly isUtc: boolean;
-  /** Null for UTC, which needs none: the first one takes long to make. */
+  /** Null for UTC, which needs none: creating the first formatter is slow. */
   private readonly format: Intl.DateTimeFormat | null;
   private readonly offsets = new Map<number, number>();
 
-  /** `name`: as the variable `TZ` has it. One that nobody knows is UTC, as on Linux. */
+  /** `name`: the value of `TZ`. An unknown zone is UTC, as on Linux. */
   constructor(name: string) {
     this.format = name === 'UTC' ? null : formatIn(name.replace(/^:/, ''));
     this.name = this.format?.resolvedOptions().timeZone ?? 'UTC';
     this.isUtc = this.name === 'UTC';
   }
 
-  /** How far the clocks are ahead of UTC. */
+  /** The offset from UTC at a time, in milliseconds. */
   offsetAt(time: number): number {
     if (this.isUtc || this.format === null || !(Math.abs(time) <= LAST)) return 0;
     const step = Math.floor(time / STEP_MS);
@@ -40,7 +40,10 @@ export class TimeZone {
     return offset;
   }
 
-  /** When clocks show this: the first time if they do so twice, and as if they had not been changed if they skip it. */
+  /**
+   * Converts a local time to UTC. An ambiguous time resolves to its first occurrence, and a skipped one with the
+   * earlier offset.
+   */
   timeOf(local: number): number {
     if (this.isUtc) return local;
     const before = this.offsetAt(local - DAY_MS);
@@ -49,7 +52,7 @@ export class TimeZone {
     return local - (isAfter ? after : before);
   }
 
-  /** What the zone is called at a time, such as _Central European Summer Time_. */
+  /** The zone's name at a time, such as _Central European Summer Time_. */
   nameAt(time: number, language: string): string {
     const parts = new DateTimeFormat(language, { timeZone: this.name, timeZoneName: 'long' }).formatToParts(
       time,

@@ -11,7 +11,7 @@ const USUAL_FOLDERS = ['/tmp', '/home/node'];
 /** By the list of a world's nodes, the machine of each that has started. */
 const worlds = new WeakMap<readonly string[], Map<NodeIndex, Host>>();
 
-/** The machine of a node that starts. `name`: that of one which it shares; null: it has its own. */
+/** The machine of a starting node. `name`: that of a shared machine; null if it has its own. */
 export function hostFor(node: NodeIndex, name: string | null, { nodes }: HostOutbox<ProcessTypes>): Host {
   const hosts = worlds.get(nodes) ?? new Map<NodeIndex, Host>();
   worlds.set(nodes, hosts);
@@ -21,7 +21,7 @@ export function hostFor(node: NodeIndex, name: string | null, { nodes }: HostOut
   return host;
 }
 
-/** A machine with programs, throughout a run: what the nodes on it have in common. */
+/** A machine for the length of a run: the state that its nodes share. */
 export class Host {
   /** Its name, if several nodes can be on it. */
   readonly sharedAs: string | null;
@@ -29,14 +29,14 @@ export class Host {
   readonly first: NodeIndex;
   /** The machines of all nodes of the run. */
   readonly all: ReadonlyMap<NodeIndex, Host>;
-  /** The latest start of each node's program since the machine has power. */
+  /** The latest start of each node's program since the last boot. */
   readonly programs = new Map<NodeIndex, RunningProgram>();
-  /** Those who want to know what its programs do with files. */
+  /** The listeners for file operations (`fs.watch`). */
   readonly watchers = new Set<Watcher>();
-  /** How often it had lost power when it was last started. */
+  /** The power loss count at the last boot. */
   losses = -1;
   private disk: Disk | null = null;
-  /** The nodes whose first files are on the disk. */
+  /** The nodes whose initial files are on the disk. */
   private readonly installed = new Set<NodeIndex>();
   private lastPid = 0;
 
@@ -46,7 +46,7 @@ export class Host {
     this.all = all;
   }
 
-  /** A node starts on it: the first one after a loss of power starts the machine. Returns the disk, with the node's files. */
+  /** Starts a node; the first one after a power loss boots the machine. Returns the disk, with the node's files. */
   start(
     kernel: Kernel,
     found: StoredDisk<ProcessTypes>,
@@ -68,7 +68,7 @@ export class Host {
     return this.disk;
   }
 
-  /** The id of the next process of a node. They are used again after a loss of power. */
+  /** The next pid for a node. Pids are reused after a power loss. */
   nextPid(node: NodeIndex): number {
     this.lastPid = Math.max(this.lastPid + 1, FIRST_PID + node);
     return this.lastPid;

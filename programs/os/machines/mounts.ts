@@ -5,13 +5,13 @@ import type { Kernel } from '../../runtime/kernel.ts';
 import type { ProgramProcess } from '../../runtime/load-programs.ts';
 import { networkDiskOf } from './network-disk.ts';
 
-/** The names of nodes with shared disks, by the paths at which a program finds them. */
+/** Shared-disk node names, by mount point. */
 export type Mounts = Readonly<Record<string, string>>;
 
 /**
- * The same with each path in its shortest form.
+ * Validates mounts, and normalizes their paths.
  *
- * @throws {TypeError} if a disk cannot be mounted so
+ * @throws {TypeError} if a mount is invalid
  */
 export function checkedMounts(mounts: Mounts): Mounts {
   const entries = Object.entries(mounts).map(([path, node]) => [posix.resolve('/', path), node] as const);
@@ -27,8 +27,8 @@ export function checkedMounts(mounts: Mounts): Mounts {
 /**
  * The disks that a program has mounted, by path.
  *
- * @param at where they were named
- * @throws {ImpureProcessError} if a node is no shared disk: the system is wrong, and no run of it means anything
+ * @param at where the mounts were declared
+ * @throws {ImpureProcessError} if a node is not a shared disk: the system is invalid, so no run of it is meaningful
  */
 export function mounted(
   mounts: Mounts,

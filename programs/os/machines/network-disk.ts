@@ -10,13 +10,13 @@ import { Volume } from '../disk/volume.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import { CALL } from '../../runtime/timer-queue.ts';
 
-/** After so long, what the network has lost is sent again. */
+/** Retransmission delay after a lost packet. */
 const REPEAT_MICROS = 200 * MILLISECOND;
 
 /** By the list of a world's nodes, the disks of its servers. */
 const worlds = new WeakMap<readonly string[], Map<NodeIndex, NetworkDisk>>();
 
-/** The disk of a server in this program's world. `files`: what is on it at first. */
+/** The disk of a server in this program's world. `files`: its initial files. */
 export function networkDiskOf(nodes: readonly string[], server: NodeIndex, files: InitialFiles): NetworkDisk {
   const disks = worlds.get(nodes) ?? new Map<NodeIndex, NetworkDisk>();
   worlds.set(nodes, disks);
@@ -83,7 +83,7 @@ export class NetworkDisk extends FileStore {
     kernel.spend(kernel.diskRandom.int(...this.latency));
   }
 
-  /** Leaves only the first files. */
+  /** Resets the disk to its initial files. */
   wipe(): void {
     this.volume = this.firstVolume();
     this.timeline = new Timeline();

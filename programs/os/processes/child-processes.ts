@@ -4,32 +4,32 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 import { isFaultTimer } from '../../runtime/signals.ts';
 import type { Segment } from '../tcp/segment.ts';
 
-/** How a thread or a child process has ended. */
+/** The exit status of a thread or child process. */
 export interface Ending {
   readonly exitCode: number;
   readonly signal: string | null;
-  /** The error that nothing has caught; null: there was none. */
+  /** The uncaught error; null for none. */
   readonly thrown: { readonly error: unknown } | null;
 }
 
-/** A program that another one has started on the same machine: a thread, or a process of its own. */
+/** A worker thread or child process. */
 export interface Child {
   readonly program: RunningProgram;
-  /** The program that the machine itself has started has ended. */
+  /** Called when the node's main program has exited. */
   readonly left: () => void;
 }
 
-/** The programs of a machine besides the one that it has started itself. */
+/** The threads and child processes of a node's main program. */
 export class ChildProcesses {
   readonly all: Child[] = [];
-  /** So many threads and processes have been started. */
+  /** Numbers of threads and (`processes`) of processes started so far. */
   threads = 0;
   processes = 0;
-  /** What the threads share: `setEnvironmentData`, and the channels by their names. */
+  /** State shared by the threads: `setEnvironmentData`, and (`broadcasts`) the broadcast channels by name. */
   readonly shared = new Map<unknown, unknown>();
   readonly broadcasts = new Map<string, Set<BroadcastChannel>>();
 
-  /** Whose step it is that handles this. Each of them has timers, ports and connections of its own. */
+  /** The program that handles an input. Each has its own timers, ports and connections. */
   programFor(main: RunningProgram, input: ProgramInput): RunningProgram {
     if (this.all.length === 0) return main;
     const programs = [main, ...this.all.map(({ program }) => program)];
@@ -46,19 +46,19 @@ export class ChildProcesses {
     return next;
   }
 
-  /** The step is over: for these, too. `hasEnded`: whether the machine's own program has. */
+  /** Ends the step for all children. `hasEnded`: whether the main program has exited. */
   settle(hasEnded: boolean): void {
     if (this.all.length === 0) return;
     if (hasEnded) for (const { left } of [...this.all]) left();
     for (const { program } of [...this.all]) program.settle();
-    // What an ended program has sent last may have to be sent again.
+    // A child that has exited is kept while its last data may need retransmission.
     const kept = this.all.filter(
       ({ program: { kernel, termination } }) => termination.exitCode === null || kernel.ownWake !== null,
     );
     this.all.splice(0, this.all.length, ...kept);
   }
 
-  /** When the next of them has something to do; null: none has. */
+  /** When the next child has work; null if none has. */
   get nextWake(): number | null {
     if (this.all.length === 0) return null;
     const due = this.all.flatMap(({ program }) => program.kernel.ownWake ?? []);

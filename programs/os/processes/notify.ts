@@ -1,12 +1,12 @@
 import { running } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 
-/** How long one program takes to tell another of the same machine something. */
+/** Latency of a notification between programs on one machine. */
 const NOTIFY_MICROS = 20;
 
-/** Does something in another program of the same machine, in a step of its own. */
+/** Runs an action in another program of the same machine, in a step of its own. */
 export function notify(to: RunningProgram, action: () => void, delay = NOTIFY_MICROS): void {
-  // The program whose step it is may have just ended.
+  // The current program may have just exited.
   const from = running()?.kernel ?? to.kernel;
   const due = Math.max(from.now, to.kernel.now) + delay;
   const act = (): void => {

@@ -6,7 +6,7 @@ import { RunningProgram } from '../../runtime/running-program.ts';
 import type { Ending } from './child-processes.ts';
 import { notify } from './notify.ts';
 
-/** What runs in a companion. */
+/** The entry module of a thread or child process. */
 export interface Source {
   /** Its path on the machine. */
   readonly place: string;
@@ -14,7 +14,7 @@ export interface Source {
   readonly text?: string;
 }
 
-/** A start of a companion. */
+/** The parameters for starting a thread or child process. */
 export interface ChildStart {
   readonly source: Source;
   readonly invocation: Invocation;
@@ -23,7 +23,7 @@ export interface ChildStart {
   /** Called before its code runs. */
   readonly prepare: (started: RunningProgram) => void;
   readonly ended: (ending: Ending) => void;
-  /** Called when the machine's own program has ended. */
+  /** Called when the node's main program has exited. */
   readonly left: (started: RunningProgram) => void;
 }
 

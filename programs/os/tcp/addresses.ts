@@ -13,7 +13,7 @@ export function moveAddress({ nodes, self }: Kernel, from: NodeIndex): void {
   moved.set(nodes, new Map([...(moved.get(nodes) ?? []), [from, self]]));
 }
 
-/** The node that a host name or an address stands for on a machine; null if there is none. */
+/** The node that a host name or address resolves to on a machine; null if there is none. */
 export function nodeOf({ self, nodes, host: own, out }: Kernel, host: string): NodeIndex | null {
   if (LOOPBACK.has(host) || OWN_NETWORK.test(host) || host === own.sharedAs) return self;
   const [, byAddress] = /^(?:::ffff:)?10\.0\.0\.(\d+)$/.exec(host) ?? [];

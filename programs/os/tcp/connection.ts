@@ -11,7 +11,7 @@ import type { Path } from './sender.ts';
 import { KeepAlive } from './keep-alive.ts';
 import type { KeepAliveSettings } from './keep-alive.ts';
 
-/** Between whom a connection is, and which end of it this is. */
+/** The endpoints of a connection, and which side this is. */
 export interface ConnectionEnd {
   readonly id: string;
   readonly side: Side;
@@ -22,69 +22,72 @@ export interface ConnectionEnd {
   readonly sender: number;
 }
 
-/** What a connection needs of the machine that it is on. */
+/** The machine's services that a connection uses. */
 export interface Link {
   readonly now: Micros;
   after(delay: Micros, callback: () => void): Timer;
   send(to: NodeIndex, segment: Segment): void;
   /** A whole number from 0 to `most`, drawn from the seed. */
   random(most: number): number;
-  /** Whether that is the machine itself. */
+  /** Whether a node is this one, so that the connection is over loopback. */
   isOwn(node: NodeIndex): boolean;
   /** Whether the machine of a node has no power, and so does not answer ARP. Absent: that is not known. */
   isPoweredOff?(node: NodeIndex): boolean;
-  /** Has {@link Connection.settle} called at the end of the step. */
+  /** Schedules {@link Connection.settle} for the end of the step. */
   settleLater(connection: Connection): void;
-  /** The connection is broken: whatever still comes for it is answered as if there had been none. */
+  /** Drops a broken connection: later segments for it are handled as for an unknown one. */
   forget(connection: Connection): void;
 }
 
-/** Who uses a connection: a socket. */
+/** The callbacks of a connection's owner, such as a socket. */
 export interface User extends Reader {
   connected(): void;
   /** There is room to send again. */
   drained(): void;
   failed(code: FailureCode): void;
-  /** Whether the program goes on until the connection is closed. */
+  /** Whether the connection keeps the program alive. */
   hasRef(): boolean;
 }
 
-/** What is sent: a text has a character for each byte. */
+/** Data to send: a buffer, or a latin1 string. */
 export type Bytes = Buffer | string;
 
-/** What a socket sends and receives over. */
+/** The byte stream under a socket. */
 export interface Transport {
-  /** So many bytes are written and have not arrived. Absent: that is not known. */
+  /** Bytes written but not yet acknowledged. Absent if unknown. */
   readonly queued?: number;
   use(user: User): void;
-  /** Sends bytes. Returns whether there is room for more; otherwise the user is told later. */
+  /** Sends bytes. Returns whether there is room for more; otherwise `drained` is called later. */
   write(data: Bytes): boolean;
-  /** Nothing more will be written. */
+  /** Half-closes: sends a FIN after the written data. */
   end(): void;
-  /** The reader has room again. */
+  /** Resumes reading. */
   resume(): void;
-  /** Nobody reads until then. Absent: what comes waits in the socket. */
+  /** Pauses reading until `resume`. If absent, incoming data is buffered in the socket. */
   hold?(): void;
   /** Sets the keep-alive options; null turns probes off. Absent: it has none of its own. */
   keepAlive?(settings: KeepAliveSettings | null): void;
-  /** Nobody uses it any more. What was written still arrives. */
+  /** Closes the connection. Written data still arrives. */
   close(): void;
-  /** Ends it at once, and tells the other end. */
+  /** Aborts the connection with a RST. */
   reset(): void;
 }
 
-/** Why a connection has failed, as the system calls it. */
+/** The system error codes of a failed connection. */
 export type FailureCode = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT' | 'EHOSTUNREACH';
 
-/** The first wait for an answer to the opening, and how often it is repeated with twice the wait, as Linux has them. */
+/**
+ * The initial SYN timeout, which doubles with each attempt, and (`MAX_OPENINGS`) the number of attempts, as on Linux.
+ */
 const FIRST_OPENING_WAIT = SECOND;
 const MAX_OPENINGS = 7;
 /** Linux's `tcp_synack_retries`. */
 const SYN_ACK_RETRIES = 5;
 
 /**
- * One end of a TCP connection over a network that loses, repeats and reorders: what was written arrives whole and in order, or the
- * connection fails. Nothing tells it that the other end has vanished but its silence, or the machine's answer after a restart.
+ * One end of a TCP connection over a network that loses, duplicates and reorders: written data arrives complete and
+ * in order, or the connection fails. A dead peer is detected only by a timeout, or by its machine's RST after a
+ * restart.
  */
 export class Connection implements Transport, Path {
   readonly id: string;
@@ -97,12 +100,12 @@ export class Connection implements Transport, Path {
   private readonly receiving = new Receiver();
   private readonly asked = new PendingRequests();
   private user: User | null = null;
-  /** `done`: both ends have said all, and know it. */
+  /** `done`: both FINs are sent and acknowledged. */
   private phase: 'opening' | 'open' | 'done' | 'broken' = 'opening';
   /** The program has closed its end. */
   private isClosed = false;
   private openingTimer: Timer | null = null;
-  /** When the other end was asked for its first answer; null: it was asked several times. */
+  /** When the SYN or SYN-ACK was sent, for the first RTT sample; null after a retransmission. */
   private askedAt: Micros | null;
   private owesAcknowledgement = false;
   private hasDrained = false;
@@ -121,7 +124,7 @@ export class Connection implements Transport, Path {
     this.askedAt = link.now;
   }
 
-  /** Programs print sockets, which lead here. */
+  /** Programs print sockets, which refer to this object. */
   [inspect.custom](): string {
     return 'Connection {}';
   }
@@ -153,7 +156,7 @@ export class Connection implements Transport, Path {
     return this.user?.hasRef() === true && !this.isOver;
   }
 
-  /** Opens it from the client's end. */
+  /** Sends the SYN from the client's end, and retransmits it on timeout. */
   open(attempt = 1, wasOff = false): void {
     if (attempt > 1) this.askedAgain();
     const { id: connection, port, sender } = this;
@@ -180,18 +183,18 @@ export class Connection implements Transport, Path {
     });
   }
 
-  /** The other end is there, without its answer. */
+  /** Marks a loopback connection as established, without waiting for the handshake. */
   agreed(): void {
     this.askedAt = null;
     this.opened();
   }
 
-  /** Nobody knows which of several attempts will be answered. */
+  /** Discards the handshake's RTT sample after a retransmission (Karn's algorithm). */
   askedAgain(): void {
     this.askedAt = null;
   }
 
-  /** Sends bytes. Returns whether there is room for more; otherwise the user is told later. */
+  /** Sends bytes. Returns whether there is room for more; otherwise `drained` is called later. */
   write(data: Bytes): boolean {
     this.prober?.writes();
     this.awaitsResponse = true;
@@ -200,35 +203,35 @@ export class Connection implements Transport, Path {
     return hasRoom;
   }
 
-  /** Nothing more will be written. */
+  /** Half-closes: sends a FIN after the written data. */
   end(): void {
     this.sending.end();
     this.transmit();
   }
 
-  /** Within a machine, all that is written in one step is there before the other end reads. */
+  /** On loopback, all writes of one step are delivered before the other end reads. */
   private transmit(): void {
     if (this.isLocal) this.link.settleLater(this);
     else if (this.phase === 'open') this.sending.transmit();
   }
 
-  /** Nobody reads it until {@link resume} is called. */
+  /** Pauses reading until {@link resume} is called. */
   hold(): void {
     this.receiving.hold();
   }
 
-  /** The reader has room again. */
+  /** Resumes reading, and sends a window update if needed. */
   resume(): void {
     if (this.receiving.resume()) this.owe();
   }
 
-  /** The program has closed its end, and reads no more. What it has written still arrives. */
+  /** Closes the program's end, which reads no more. Written data still arrives. */
   close(): void {
     if (this.isOver || this.isClosed) return;
     this.isClosed = true;
     this.keepAlive(null);
     this.user = null;
-    // It may be that of a program that has ended, whose code must not go on in the next one.
+    // The reader may belong to a program that has exited, whose code must not run in the next one.
     this.receiving.reader = null;
     if (this.phase === 'opening' && this.isLocal) this.agreed();
     if (this.phase === 'opening' || this.receiving.hasUnread) {
@@ -239,7 +242,10 @@ export class Connection implements Transport, Path {
     this.finishIfOver();
   }
 
-  /** The program has ended, and its timers with it. The system goes on by itself until the other end knows all, by this link. */
+  /**
+   * After the program has exited and lost its timers, closes the connection and finishes sending through `link`, as
+   * the kernel does.
+   */
   leaveTo(link: Link): void {
     this.link = link;
     this.close();
@@ -248,7 +254,7 @@ export class Connection implements Transport, Path {
     this.sending.restart();
   }
 
-  /** Ends it at once, and tells the other end. */
+  /** Aborts the connection with a RST. */
   reset(): void {
     if (this.isOver) return;
     this.link.send(this.peer, { kind: 'rst', connection: this.id, to: this.otherSide });
@@ -286,7 +292,7 @@ export class Connection implements Transport, Path {
     this.abort('ETIMEDOUT');
   }
 
-  /** Handles a segment from the other end. Returns whether its user may have been told of it. */
+  /** Handles a segment from the peer. Returns whether the user's callbacks may have run. */
   take(segment: Exclude<Segment, { kind: 'syn' | 'datagram' }>): boolean {
     if (this.isOver) {
       // The other end has missed the last acknowledgement.
@@ -313,13 +319,13 @@ export class Connection implements Transport, Path {
     return segment.kind !== 'ack' || !wasOpen || this.hasDrained;
   }
 
-  /** The step is over: what it has left to be sent goes out. */
+  /** At the end of the step: sends pending loopback data and any owed ACK. */
   settle(): void {
     if (this.isLocal && this.phase === 'open') this.sending.transmit();
     this.acknowledge();
   }
 
-  /** Tells the other end what has come, if nothing sent since then has told it. */
+  /** Sends an ACK, unless data sent since has carried it. */
   private acknowledge(): void {
     if (this.owesAcknowledgement && !this.isOver) this.sendReceived();
   }
@@ -391,7 +397,7 @@ export class Connection implements Transport, Path {
     }
     const isNew = receiving.count > before;
     if (wasClosed && isNew) {
-      // Nobody reads it, and the other end should know.
+      // Data after close is answered with a RST.
       this.reset();
       return;
     }
@@ -402,20 +408,20 @@ export class Connection implements Transport, Path {
     return this.side === 'client' ? 'server' : 'client';
   }
 
-  /** How much has come so far. To send it settles what is owed. */
+  /** The acknowledgement number for an outgoing segment, which counts the FIN. Clears the owed ACK. */
   private received(): number {
     this.owesAcknowledgement = false;
     const { count, hasEnded } = this.receiving;
     return hasEnded ? count + 1 : count;
   }
 
-  /** Data that is sent in the same step carries the acknowledgement. */
+  /** Schedules an ACK for the end of the step; data sent in the same step carries it instead. */
   private owe(): void {
     this.owesAcknowledgement = true;
     this.link.settleLater(this);
   }
 
-  /** Both ends have said all, and know it. */
+  /** Completes the connection once the peer's FIN is received and this end's is acknowledged. */
   private finishIfOver(): void {
     if (this.phase !== 'open' || !this.receiving.hasEnded || !this.sending.isOver) return;
     this.acknowledge();

@@ -2,8 +2,8 @@ import { continuedDigest, digestOfPayload, digestOfText, digestWith } from '../.
 import { isSegment } from './segment.ts';
 
 /**
- * A number that depends on all that a segment says: the digest of its fields with spaces between them. That text is never put together,
- * since this happens at every message. Anything else that nodes send each other has the ordinary digest.
+ * The digest of a segment's fields, separated by spaces. It is computed without building that string, since this runs
+ * for every message. Other payloads get the ordinary digest.
  */
 export function digestOfSegment(payload: unknown): number {
   if (!isSegment(payload)) return digestOfPayload(payload);
@@ -26,7 +26,7 @@ function withText(before: number, text: string): number {
   return continuedDigest(digestWith(before, SPACE), text);
 }
 
-/** The same with the digits of a whole number that is not negative. */
+/** Like `withText`, for the digits of a non-negative integer. */
 function withNumber(before: number, value: number): number {
   let unit = 1;
   while (unit * 10 <= value) unit *= 10;

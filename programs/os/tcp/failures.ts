@@ -12,7 +12,7 @@ const ERRNO: Readonly<Record<FailureCode, number>> = {
   EHOSTUNREACH: -113,
 };
 
-/** A connection has not come about. */
+/** A trace note: a connection attempt has failed. */
 export interface UnreachedNote {
   readonly kind: 'unreached';
   /** The code of the error. */
@@ -20,7 +20,7 @@ export interface UnreachedNote {
   readonly message: string;
 }
 
-/** The error with which Node reports that a connection has failed, with a remedy where a server is missing. */
+/** Node's error for a failed connection, with a hint if a server is missing. */
 export function systemFailure(
   code: FailureCode,
   isConnecting: boolean,
@@ -37,7 +37,7 @@ export function systemFailure(
   return refused ? unreached(error) : error;
 }
 
-/** The error for a host that no node stands for. */
+/** The error for a host that resolves to no node. */
 export function hostNotFound(host: string, port: number): Error {
   const details = { errno: -3008, code: 'ENOTFOUND', syscall: 'getaddrinfo', hostname: host };
   return unreached(

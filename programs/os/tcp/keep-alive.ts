@@ -29,7 +29,7 @@ export function nodeKeepAlive(seconds: number): KeepAliveSettings {
     : SYSTEM_KEEP_ALIVE;
 }
 
-/** What keep-alive needs of its connection. */
+/** The part of a connection that keep-alive uses. */
 interface Probed {
   readonly now: Micros;
   /** Bytes that are not acknowledged yet. */

@@ -5,7 +5,7 @@ export interface OnLocalhost {
   readonly localhost?: { readonly from: number; readonly to: number };
 }
 
-/** The part of a node for its option `localhost`. `to`: its own port. @throws {TypeError} if the option is no port */
+/** The node's fields for its option `localhost`. `to`: its own port. @throws {TypeError} if the option is not a port */
 export function onLocalhost(caller: string, from: number | undefined, to: number): OnLocalhost {
   if (from === undefined) return {};
   if (!Number.isInteger(from) || from < 1 || from > 65_535)

@@ -1,14 +1,14 @@
 const REQUEST = /^([A-Z]+ \S+) HTTP\/1\.[01]\r\n/;
 const LAST_RESPONSE = /^HTTP\/1\.[01] (?!1\d\d)\d{3}/;
 
-/** Finds out which request a response answers, so that reports can say it. What is not certain is left out. */
+/** Matches HTTP responses to their requests, for reports. Ambiguous cases are left unmatched. */
 export class PendingRequests {
-  /** The requests that have come and are not answered yet. */
+  /** The received requests that have no response yet. */
   private open: string[] = [];
-  /** The beginning of a line that has come in part. */
+  /** A partially received line. */
   private begun = '';
 
-  /** Data has come from the client. */
+  /** Scans data from the client for a request line. */
   received(data: string): void {
     const line = this.begun + data;
     this.begun = line.includes('\r\n') ? '' : line;
@@ -16,7 +16,7 @@ export class PendingRequests {
     if (request !== undefined) this.open.push(request);
   }
 
-  /** The request that this data begins to answer; undefined if it does not begin a response. */
+  /** The request whose response begins with this data; undefined if it does not begin a response. */
   answeredBy(data: string): string | undefined {
     if (this.open.length === 0 || !LAST_RESPONSE.test(data)) return undefined;
     if (this.open.length === 1) return this.open.pop();

@@ -6,7 +6,7 @@ import type { Link, User } from './connection.ts';
 import { forwardedFrom } from './local-ports.ts';
 import type { Datagram, Segment, Side } from './segment.ts';
 
-/** A message to oneself does not leave the machine. */
+/** Latency of the loopback interface. */
 const LOOPBACK_MICROS = 20;
 /** Node's default for the `backlog` of `listen`. */
 const DEFAULT_BACKLOG = 511;
@@ -19,20 +19,20 @@ export class Ports implements Link {
   private readonly kernel: Kernel;
   private readonly listeners = new Map<number | string, (connection: Connection) => void>();
   private readonly connections = new Set<Connection>();
-  /** The same by side and id, which has the start of the client's program in it: no two have the same. */
+  /** The connections by side and id. An id includes the client's incarnation, and so is unique. */
   private readonly byId = { client: new Map<string, Connection>(), server: new Map<string, Connection>() };
-  /** The ids of servers' ends that are broken: what comes late for them opens no new one. */
+  /** Ids of broken server-side connections: a delayed SYN must not reopen them. */
   private readonly past = new Set<string>();
-  /** Those that have something left to do at the end of the step. */
+  /** Connections with something to send at the end of the step. */
   private readonly owing: Connection[] = [];
-  /** Those on which other programs of the machine listen, too: each gets a connection in turn. */
+  /** Ports shared with other programs of the node, which get connections in turn. */
   private readonly shared = new Set<number | string>();
   private turn = 0;
-  /** Those that are listened on without keeping the program running. */
+  /** Listening ports that do not keep the program alive (`unref`). */
   private readonly unawaited = new Set<number | string>();
-  /** A connection that does, as far as is known: to look for another takes time. */
+  /** A cached connection that keeps the program alive: searching for another is slow. */
   private awaited: Connection | undefined;
-  /** Those on which messages are expected that travel alone. */
+  /** The UDP receivers, by port. */
   private readonly datagrams = new Map<number, (from: NodeIndex, message: Datagram) => void>();
   private opened = 0;
   /** Whether the program has ever listened, and has ever accepted a connection. */
@@ -41,7 +41,7 @@ export class Ports implements Link {
   private readonly backlogs = new Map<number | string, number>();
   /** The connection requests that have arrived before the program could accept any of them. */
   private queue = { at: -1, lengths: new Map<number | string, number>() };
-  /** Those of all programs on the machine. */
+  /** The `Ports` of all programs of the node. */
   private family: Ports[] = [this];
 
   constructor(kernel: Kernel) {
@@ -64,7 +64,7 @@ export class Ports implements Link {
     return this.kernel.out.peer?.(node).isPoweredOff === true;
   }
 
-  /** What the programs of this start of the node have done on the network. */
+  /** The network activity of the programs in this start of the node. */
   get activity(): {
     readonly hasListened: boolean;
     readonly hasAccepted: boolean;
@@ -117,13 +117,13 @@ export class Ports implements Link {
     target.kernel.after(LOOPBACK_MICROS, () => target.take(to, segment));
   }
 
-  /** These are of another program on the same machine. */
+  /** Adds this instance to those of the node's other programs. */
   join(others: Ports): void {
     this.family = others.family;
     this.family.push(this);
   }
 
-  /** Which program of the machine a segment is for. Of those that share a port, each takes a turn. */
+  /** The program that a segment is for. Programs that share a port get new connections round-robin. */
   receiverOf(segment: Segment): Ports | undefined {
     const found = this.family.filter((each) => each.expects(segment));
     if (segment.kind !== 'syn' || found.length < 2) return found[0];
@@ -161,8 +161,8 @@ export class Ports implements Link {
   }
 
   /**
-   * Has new connections to a port handed over; a port of 0 stands for any that is free, and a text for the path of a Unix domain socket.
-   * Null if the port is taken. `isShared`: others may listen on it, too, if they say the same.
+   * Listens on a port: 0 picks a free one, and a string is the path of a Unix domain socket. Returns the port; null
+   * if it is taken. `isShared`: other programs that also set it may listen on the same port.
    */
   listen(
     port: number | string,
@@ -188,7 +188,7 @@ export class Ports implements Link {
     return null;
   }
 
-  /** Has messages to a port handed over that travel alone; 0 stands for any that is free. Null if the port is taken. */
+  /** Binds a UDP port; 0 picks a free one. Returns the port; null if it is taken. */
   listenForDatagrams(port: number, receive: (from: NodeIndex, message: Datagram) => void): number | null {
     const isTaken = (each: number): boolean => this.isTaken(each, 'udp');
     let chosen = port;
@@ -215,17 +215,17 @@ export class Ports implements Link {
     );
   }
 
-  /** The node that gets what is sent to a port of another node's machine. */
+  /** The node that receives traffic for a port on `node`'s machine. */
   private listenerAt(node: NodeIndex, port: number | string, protocol: 'tcp' | 'udp'): NodeIndex {
     return this.kernel.host.all.get(node)?.listenerOn(port, protocol) ?? node;
   }
 
-  /** So many ports are listened on, and keep the program running. */
+  /** Number of listening ports that keep the program alive. */
   get openPorts(): number {
     return this.listeners.size - this.unawaited.size;
   }
 
-  /** So many connections keep the program running. */
+  /** Number of connections that keep the program alive. */
   get openConnections(): number {
     return [...this.connections].filter(({ isAwaited }) => isAwaited).length;
   }
@@ -238,7 +238,7 @@ export class Ports implements Link {
     return this.awaited !== undefined;
   }
 
-  /** Whether that is known without a search. */
+  /** Whether a port or the cached connection keeps the program alive, without a search. */
   get hasKnown(): boolean {
     return this.openPorts > 0 || this.awaited?.isAwaited === true;
   }
@@ -249,13 +249,13 @@ export class Ports implements Link {
     this.unawaited.delete(port);
   }
 
-  /** Says whether a port that is listened on keeps the program running. */
+  /** Sets whether a listening port keeps the program alive. */
   awaitPort(port: number | string, isAwaited: boolean): void {
     if (isAwaited) this.unawaited.delete(port);
     else this.unawaited.add(port);
   }
 
-  /** `own`: the port that the client asks for. Absent: it gets the next one. */
+  /** Opens a connection. `own`: the client's local port; by default the next ephemeral one. */
   connect(target: NodeIndex, named: number | string, own?: number): Connection {
     const isUnused = this.kernel.host.has(target) && !this.isTaken(named);
     const [node, port] = (isUnused ? forwardedFrom(this.kernel.out, named) : null) ?? [target, named];
@@ -270,7 +270,7 @@ export class Ports implements Link {
     return connection;
   }
 
-  /** Handles a segment. Returns whether the program may have been told of it: most acknowledgements concern the system alone. */
+  /** Handles a segment. Returns whether the program's code may have run: most ACKs concern only the kernel. */
   take(from: NodeIndex, segment: Segment): boolean {
     this.kernel.tap?.received(segment);
     if (segment.kind === 'datagram') {
@@ -289,14 +289,14 @@ export class Ports implements Link {
     return false;
   }
 
-  /** The step is over. */
+  /** Ends the step: the connections send what is pending. */
   settle(): void {
     if (this.owing.length === 0) return;
     for (const connection of this.owing) connection.settle();
     this.owing.length = 0;
   }
 
-  /** The program has ended: the system closes what it has left open. */
+  /** After the program has exited: closes all its ports and connections. */
   closeAll(): void {
     this.listeners.clear();
     this.datagrams.clear();
@@ -304,13 +304,13 @@ export class Ports implements Link {
     for (const connection of [...this.connections]) connection.leaveTo(this);
   }
 
-  /** The run is over: nothing comes any more. */
+  /** Releases everything after the run. */
   dispose(): void {
     for (const each of [this.connections, this.byId.client, this.byId.server, this.listeners]) each.clear();
     this.awaited = undefined;
   }
 
-  /** Goes on with what the program has left that ran on this machine before. */
+  /** Takes over the closing connections of the previous start of the program. */
   inherit({ connections, past }: Ports): void {
     for (const connection of connections) {
       this.add(connection);
@@ -326,7 +326,7 @@ export class Ports implements Link {
       this.refuse(from, id, 'client');
       return;
     }
-    // A repeated one means that the answer was lost.
+    // A duplicate SYN means that the SYN-ACK was lost.
     const opened = this.byId.server.get(id);
     if (opened !== undefined) opened.askedAgain();
     else if (this.overflows(port)) return;
@@ -338,7 +338,7 @@ export class Ports implements Link {
       if (from !== this.kernel.self) connection.awaitHandshake();
     }
     this.send(from, { kind: 'syn-ack', connection: id, to: 'client' });
-    // Within a machine, the system has them agree by itself, and a server hears of it first.
+    // On loopback the kernel completes the handshake at once, and the server is notified first.
     if (from === this.kernel.self && opened === undefined) this.byId.server.get(id)?.agreed();
   }
 
@@ -358,7 +358,7 @@ export class Ports implements Link {
   }
 }
 
-/** Uses a connection until the client's end has answered, and it is handed over. */
+/** The placeholder user of a connection until the handshake completes and the listener takes over. */
 const NOBODY: User = {
   connected() {},
   received: () => false,

@@ -1,36 +1,36 @@
-/** Most bytes that wait for a reader. */
+/** The receive window: max bytes buffered for the reader. */
 export const ROOM = 65_536;
 
-/** The system takes some more than it has asked for, and from here on nothing. */
+/** Hard limit of unread bytes: data beyond the window is accepted up to this size. */
 const MAX_UNREAD = 4 * 2 ** 20;
 
-/** Who reads. */
+/** The consumer of a connection's data. */
 export interface Reader {
-  /** Returns whether more is welcome; otherwise {@link Receiver.resume} is called later. */
+  /** Returns false for backpressure; {@link Receiver.resume} is then called later. */
   received(data: Buffer): boolean;
-  /** The same for a reader that needs no buffer: the text has a character for each byte. */
+  /** Like `received`, with a latin1 string instead of a buffer. */
   receivedText?(data: string): boolean;
-  /** Nothing more comes. */
+  /** Called at EOF. */
   ended(): void;
 }
 
-/** What comes in on a connection: put in order, and kept while the reader has no room. */
+/** The receiving side of a connection: reorders segments, and buffers data while the reader is paused. */
 export class Receiver {
-  /** How many bytes have come without gaps. */
+  /** Bytes received in order. */
   count = 0;
-  /** The reader has been told that all has come. */
+  /** Whether EOF has been delivered to the reader. */
   hasEnded = false;
   reader: Reader | null = null;
   private endAt: number | null = null;
-  /** What came before its turn, by its position. Null: nothing has yet. */
+  /** Out-of-order segments by sequence number; null until the first. */
   private early: Map<number, string> | null = null;
   private unread: string[] = [];
   private unreadBytes = 0;
   private isWelcome = true;
-  /** Nobody reads: the end is not noticed either. */
+  /** Reading is paused, so EOF is not delivered either. */
   private isHeld = false;
 
-  /** How many more bytes there is room for. */
+  /** The free receive window, in bytes. */
   get room(): number {
     return Math.max(0, ROOM - this.unreadBytes);
   }
@@ -42,7 +42,7 @@ export class Receiver {
   accept(at: number, data: string): void {
     if (this.unreadBytes >= MAX_UNREAD) return;
     if (at > this.count) {
-      // What is sent again may hold more than the first time.
+      // A retransmission may be longer than the original segment.
       this.early ??= new Map();
       if (data.length > (this.early.get(at)?.length ?? 0)) this.early.set(at, data);
       return;
@@ -54,7 +54,7 @@ export class Receiver {
     this.handEnd();
   }
 
-  /** Takes what has come before its turn, as far as that is now. */
+  /** Appends the out-of-order segments that are now in sequence. */
   private appendEarly(early: Map<number, string>): void {
     while (early.size > 0) {
       const next = [...early.keys()].find((position) => position <= this.count);
@@ -64,7 +64,7 @@ export class Receiver {
     }
   }
 
-  /** Takes of this data what has not come yet. */
+  /** Appends the part of a segment that is new. */
   private append(at: number, data: string): void {
     if (at + data.length <= this.count) return;
     const fresh = at === this.count ? data : data.slice(this.count - at);
@@ -72,19 +72,19 @@ export class Receiver {
     this.hand(fresh);
   }
 
-  /** So many bytes come in all. */
+  /** Handles a FIN at this sequence number. */
   acceptEnd(at: number): void {
     this.endAt = at;
     this.handEnd();
   }
 
-  /** Nobody reads until {@link resume} is called. */
+  /** Pauses reading until {@link resume} is called. */
   hold(): void {
     this.isWelcome = false;
     this.isHeld = true;
   }
 
-  /** The reader has room again. Returns whether the other end should be told. */
+  /** Resumes reading. Returns whether a window update should be sent. */
   resume(): boolean {
     if (this.isWelcome) return false;
     this.isWelcome = true;

@@ -1,18 +1,18 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 
-/** The wait of a connection that has not measured anything yet, and the longest one. */
+/** The initial retransmission timeout (RTO), and (`MAX_WAIT`) the max. */
 const FIRST_WAIT = SECOND;
 const MAX_WAIT = 120 * SECOND;
-/** An answer may come so much later than usual, however regular the others were. */
+/** Min margin of the RTO above the smoothed round-trip time. */
 const MIN_SLACK = 200 * MILLISECOND;
 
-/** How long a connection waits for an acknowledgement before it sends again: RFC 6298, with the bounds of Linux. */
+/** The retransmission timeout: RFC 6298, with the bounds of Linux. */
 export class RetransmissionTimeout {
   private roundTrip: Micros | null = null;
   private variation: Micros = 0;
 
-  /** An answer has taken so long. */
+  /** Adds a round-trip time sample. */
   measure(sample: Micros): void {
     if (this.roundTrip === null) {
       this.roundTrip = sample;
@@ -24,8 +24,8 @@ export class RetransmissionTimeout {
   }
 
   /**
-   * The wait after so many others since the last answer. The first one is before a probe (RFC 8985), which comes sooner if several
-   * segments are under way. From the third on, each is twice the one before.
+   * The timeout after `tries` consecutive timeouts. The first precedes a tail loss probe (RFC 8985), and is shorter
+   * if several segments are in flight. From the third on, each doubles.
    */
   waitAfter(tries: number, areSeveral: boolean): Micros {
     const { roundTrip } = this;

@@ -1,6 +1,6 @@
 /**
- * What programs send each other over the simulated network: segments of TCP connections. Bytes are texts with a character
- * for each byte, so that traces show HTTP as it is.
+ * The packets of the simulated network: TCP segments and UDP datagrams. Data is a latin1 string, so that traces show
+ * HTTP as it is.
  */
 export type Segment =
   /** `sender`: the port of the client. */
@@ -14,7 +14,7 @@ export type Segment =
   | (End & { readonly kind: 'rst' })
   | (End & { readonly kind: 'keep-alive' })
   | (End & Received & { readonly kind: 'ack' })
-  /** `at`: how many bytes went before it. `request`: what an HTTP response answers, for reports. */
+  /** `at`: the sequence number, in bytes. `request`: the request of an HTTP response, for reports. */
   | (End &
       Received & {
         readonly kind: 'data';
@@ -25,7 +25,7 @@ export type Segment =
   | (End & Received & { readonly kind: 'fin'; readonly at: number })
   | Datagram;
 
-/** A message that travels alone. `port`: where it goes; `sender`: the port that it comes from; `group`: only its members take it. */
+/** A UDP datagram. `port`: the destination port; `sender`: the source port; `group`: the multicast group. */
 export interface Datagram {
   readonly kind: 'datagram';
   readonly connection: 'udp';
@@ -35,7 +35,7 @@ export interface Datagram {
   readonly data: string;
 }
 
-/** Which connection, and which end of it is meant: a program can be connected to itself. */
+/** The destination connection and side: a program can be connected to itself. */
 interface End {
   readonly connection: string;
   readonly to: Side;
@@ -44,11 +44,11 @@ interface End {
 /** The end that has opened a connection, or the one that was listening. */
 export type Side = 'client' | 'server';
 
-/** What the sender has received so far. */
+/** The acknowledgement fields of a segment. */
 interface Received {
-  /** How many bytes, without gaps. */
+  /** The acknowledgement number: bytes received in order. */
   readonly received: number;
-  /** How many more it has room for. */
+  /** The receive window, in bytes. */
   readonly room: number;
 }
 

@@ -3,10 +3,10 @@ import type { Timer } from '../../runtime/timer-queue.ts';
 import { RetransmissionTimeout } from './retransmission-timeout.ts';
 import { ROOM } from './receiver.ts';
 
-/** What sending needs of its connection. */
+/** The part of a connection that the sender uses. */
 export interface Path {
   readonly now: Micros;
-  /** Whether the other end is on the same machine, where nothing is cut. */
+  /** Whether the connection is over loopback, where writes are not split at random. */
   readonly isLocal: boolean;
   after(delay: Micros, callback: () => void): Timer;
   /** A whole number from 0 to `most`, drawn from the seed. */
@@ -15,11 +15,11 @@ export interface Path {
   sendEnd(at: number): void;
   /** There is room to write again. */
   drained(): void;
-  /** The other end has been silent for too long. */
+  /** Called when the retransmissions are exhausted. */
   gaveUp(): void;
 }
 
-/** A part of what is sent. `at`: how many bytes go before it. */
+/** A segment of outgoing data. `at`: its sequence number. */
 interface Part {
   readonly at: number;
   data: string;
@@ -27,40 +27,42 @@ interface Part {
   resent: boolean;
 }
 
-/** How many bytes go before what follows a part. */
+/** The sequence number after a part. */
 const endOf = (part: Part | undefined): number =>
   part === undefined ? Infinity : part.at + part.data.length;
 
-/** Most bytes in one segment between machines. Within one, a program reads as much at once as there is. */
+/** Max segment size between machines. On loopback, a program reads all available data at once. */
 const MAX_BYTES = 16_384;
-/** One write in so many is cut in two. */
+/** One write in this many is split in two. */
 const CUT = 16;
-/** So many waits pass without an answer before a connection is given up, as on Linux. */
+/** Retransmission timeouts after which a connection fails, as on Linux. */
 const MAX_TRIES = 15;
-/** Waits grow no further while the other end answers that it takes nothing. */
+/** Cap of the backoff for zero-window probes. */
 const MAX_PROBE_TRIES = 8;
 
-/** What goes out on a connection: sent again until the other end has acknowledged it. */
+/** The sending side of a connection: retransmits data until the peer acknowledges it. */
 export class Sender {
-  /** The other end knows that all has been said. */
+  /** Whether the peer has acknowledged the FIN. */
   isOver = false;
   private readonly way: Path;
   private readonly rto = new RetransmissionTimeout();
-  /** What is not acknowledged yet, sent or not, in order. */
+  /** The unacknowledged parts, sent or not, in order. */
   private readonly parts: Part[] = [];
   private written = 0;
   private sent = 0;
   private acknowledged = 0;
-  /** How many bytes the other end has room for beyond those that it has acknowledged. */
+  /** The peer's receive window, in bytes. */
   private room = ROOM;
   private isEnding = false;
   private endIsSent = false;
-  /** So many waits have passed since the other end has last acknowledged anything new. */
+  /** Timeouts since the peer last acknowledged new data. */
   private tries = 0;
   private timer: Timer | null = null;
-  /** After a wait: until so many bytes are acknowledged, what is missing is sent again without another wait. */
+  /**
+   * The recovery point after a timeout: until it is acknowledged, each partial ACK triggers a retransmission at once.
+   */
   private repairedAt = 0;
-  /** The other end has taken nothing of what was sent last, for lack of room. */
+  /** The peer has a zero window, and has not accepted the last data sent. */
   private isBlocked = false;
 
   constructor(way: Path) {
@@ -72,7 +74,7 @@ export class Sender {
     let text = typeof data === 'string' ? data : data.toString('latin1');
     const last = this.parts.at(-1);
     if (last !== undefined && last.at >= this.sent) {
-      // What has to wait travels together.
+      // Data that has to wait is coalesced into one segment.
       const more = text.slice(0, this.most - last.data.length);
       last.data += more;
       this.written += more.length;
@@ -80,7 +82,7 @@ export class Sender {
     }
     while (text.length > 0) {
       const most = Math.min(text.length, this.most);
-      // Programs that take a chunk for a whole message are wrong, and rarely notice it on a quick network.
+      // Programs that treat a chunk as a whole message are wrong, and rarely notice on a fast network.
       const isCut = !this.way.isLocal && most > 1 && this.way.random(CUT - 1) === 0;
       const length = isCut ? 1 + this.way.random(most - 2) : most;
       this.parts.push({ at: this.written, data: text.slice(0, length), sentAt: null, resent: false });
@@ -94,14 +96,17 @@ export class Sender {
     this.isEnding = true;
   }
 
-  /** Sends what the other end has room for. When it has not answered a probe, nothing new goes out until it does, as on Linux. */
+  /**
+   * Sends as much as the peer's window allows. After an unanswered probe, no new data is sent until the peer
+   * responds, as on Linux.
+   */
   transmit(): void {
     if (this.tries > 1 && this.isWaiting) return;
     const wereSeveral = this.areSeveral;
     const limit = this.acknowledged + this.room;
     for (const part of this.parts) {
       if (part.at < this.sent) continue;
-      // The first part always goes: the answer says whether there is room again.
+      // The first part is always sent, as a window probe.
       if (part.at + part.data.length > limit && part.at > this.acknowledged) break;
       this.sent = part.at + part.data.length;
       part.sentAt = this.way.now;
@@ -114,7 +119,7 @@ export class Sender {
     if (this.timer === null || (this.tries === 0 && this.areSeveral !== wereSeveral)) this.restart();
   }
 
-  /** The other end has received so many bytes, and one more if it knows of the end. */
+  /** Handles an ACK. `received` counts one extra byte for the FIN. */
   acknowledge(received: number, room: number): void {
     this.room = room;
     if (received > this.written && this.endIsSent) this.isOver = true;
@@ -125,7 +130,7 @@ export class Sender {
     this.transmit();
   }
 
-  /** The other end is there, however long its program does not read. */
+  /** Handles the response to a zero-window probe: the peer is alive, however long its program does not read. */
   private probed(): void {
     this.isBlocked = this.room === 0;
     this.tries = this.isBlocked ? Math.min(this.tries, MAX_PROBE_TRIES) : 0;
@@ -134,7 +139,7 @@ export class Sender {
     this.restart();
   }
 
-  /** So many bytes the other end has not acknowledged. */
+  /** Unacknowledged bytes. */
   get queued(): number {
     return this.written - this.acknowledged;
   }
@@ -144,7 +149,7 @@ export class Sender {
     return this.tries > 1 && this.timer !== null && !this.isBlocked;
   }
 
-  /** How long the other end has taken to answer. */
+  /** Adds a round-trip time sample. */
   measure(roundTrip: Micros): void {
     this.rto.measure(roundTrip);
   }
@@ -154,7 +159,7 @@ export class Sender {
     this.timer = null;
   }
 
-  /** Waits for an answer from now on, if there is anything to wait for. */
+  /** Restarts the retransmission timer, if anything is unacknowledged. */
   restart(): void {
     this.stop();
     if (!this.isWaiting) return;
@@ -183,7 +188,7 @@ export class Sender {
     return this.sent > this.acknowledged || (this.endIsSent && !this.isOver);
   }
 
-  /** Whether several segments are under way. */
+  /** Whether several segments are in flight. */
   private get areSeveral(): boolean {
     const second = this.parts[1];
     return second !== undefined && second.at < this.sent;
@@ -193,7 +198,7 @@ export class Sender {
     const hadRoom = this.hasRoom;
     let last: Part | undefined;
     while (endOf(this.parts[0]) <= bytes) last = this.parts.shift();
-    // Of what was sent twice, nobody knows which one was answered.
+    // Retransmitted data gives no RTT sample (Karn's algorithm).
     if (last !== undefined && last.sentAt !== null && !last.resent) this.measure(this.way.now - last.sentAt);
     this.acknowledged = bytes;
     this.tries = 0;
@@ -203,7 +208,7 @@ export class Sender {
     if (!hadRoom && this.hasRoom) this.way.drained();
   }
 
-  /** Sends again the first of what the other end has not acknowledged: as much as one segment holds. */
+  /** Retransmits the oldest unacknowledged data, up to one segment. */
   private resend(): void {
     const first = this.parts[0];
     if (first === undefined || first.at >= this.sent) {
