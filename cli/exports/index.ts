@@ -83,7 +83,7 @@ export { mariadb } from '../../programs/databases/mariadb/mariadb.ts';
 export type { MariadbOptions } from '../../programs/databases/mariadb/mariadb.ts';
 export { mongodb } from '../../programs/databases/mongodb/mongodb.ts';
 export type { MongodbOptions } from '../../programs/databases/mongodb/mongodb.ts';
-export type { MongodbQuery } from '../../programs/databases/mongodb/member.ts';
+export type { MongodbQuery } from '../../programs/databases/mongodb/query.ts';
 export { pgbouncer } from '../../programs/databases/pgbouncer/pgbouncer.ts';
 export type { PgbouncerOptions } from '../../programs/databases/pgbouncer/pgbouncer.ts';
 export { haproxy } from '../../programs/databases/haproxy/haproxy.ts';

@@ -8,15 +8,7 @@ import type { AdminClient } from './admin-client.ts';
 import { isWrite, tracedCommand } from './commands.ts';
 import { MessageReader } from './protocol.ts';
 import type { Document } from './protocol.ts';
-
-/** A query of {@link mongodb}: the documents of a collection that match `filter`, passed through `pipeline`. */
-export interface MongodbQuery {
-  readonly collection: string;
-  /** Default: all documents. */
-  readonly filter?: Readonly<Record<string, unknown>>;
-  /** The stages of an aggregation. */
-  readonly pipeline?: readonly Readonly<Record<string, unknown>>[];
-}
+import type { MongodbQuery } from './query.ts';
 
 /** The queries that properties run after each write. */
 export interface WatchedCollections {

@@ -9,7 +9,7 @@ import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
 import { momentOf } from '../shared/server/server-process.ts';
 import { AdminClient } from './admin-client.ts';
 import { Member } from './member.ts';
-import type { MongodbQuery } from './member.ts';
+import type { MongodbQuery } from './query.ts';
 import { makeTemplate, mongoLauncher } from './template.ts';
 
 /** Options of {@link mongodb}. */

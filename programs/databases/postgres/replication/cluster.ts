@@ -5,6 +5,7 @@ import type { Watched } from '../../shared/invariants.ts';
 import { addressOfNode } from '../../shared/server/server-nodes.ts';
 import type { Data, Server } from '../server.ts';
 import type { Template } from '../template.ts';
+import type { StandbySettings } from './options.ts';
 import { WalArchive } from './wal-archive.ts';
 
 /*
@@ -14,15 +15,6 @@ import { WalArchive } from './wal-archive.ts';
 
 /** The port on which a primary talks to its standbys. */
 export const REPLICATION_PORT = 5433;
-
-/** The options of a standby. Times are in microseconds. */
-export interface StandbySettings {
-  readonly replicaOf: string;
-  readonly maxLag: number;
-  readonly isSynchronous: boolean;
-  /** Null: it is never promoted. */
-  readonly failoverAfter: number | null;
-}
 
 /** What a `postgres` node shows to the others of its cluster. */
 export interface ClusterMember {

@@ -3,7 +3,7 @@ import type { DatabaseData, DatabaseMachine, ServerSource } from '../machine.ts'
 import type { Server } from '../server.ts';
 import { WatchedState } from '../watched-state.ts';
 import { Cluster, standbysOf } from './cluster.ts';
-import type { StandbySettings } from './cluster.ts';
+import type { StandbySettings } from './options.ts';
 import { Primary } from './primary.ts';
 import { Standby } from './standby.ts';
 import type { Progress } from './standby.ts';

@@ -1,6 +1,5 @@
 import { microsOf } from '../../../runtime/duration.ts';
 import type { Duration } from '../../../runtime/duration.ts';
-import type { StandbySettings } from './cluster.ts';
 
 /** The options of {@link postgres} for replication. */
 export interface PostgresReplicaOptions {
@@ -16,6 +15,15 @@ export interface PostgresReplicaOptions {
   readonly failover?: Duration;
   /** Whether standbys may connect. Only a script needs to say so, since it starts them later. */
   readonly replicas?: boolean;
+}
+
+/** The options of a standby. Times are in microseconds. */
+export interface StandbySettings {
+  readonly replicaOf: string;
+  readonly maxLag: number;
+  readonly isSynchronous: boolean;
+  /** Null: it is never promoted. */
+  readonly failoverAfter: number | null;
 }
 
 /** Null for a primary. @throws {TypeError} if the options contradict each other */

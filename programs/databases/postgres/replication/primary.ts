@@ -4,7 +4,8 @@ import type { RunningProgram } from '../../../runtime/running-program.ts';
 import type { Role } from '../machine.ts';
 import type { Server } from '../server.ts';
 import { REPLICATION_PORT, onPositions, standbysOf } from './cluster.ts';
-import type { Cluster, StandbySettings } from './cluster.ts';
+import type { Cluster } from './cluster.ts';
+import type { StandbySettings } from './options.ts';
 
 const MIN_LAG_MICROS = 1000;
 /** How soon it notices that a standby has taken its place. */

@@ -9,7 +9,8 @@ import type { RunningProgram } from '../../../runtime/running-program.ts';
 import type { DatabaseData, DatabaseMachine } from '../machine.ts';
 import type { Server } from '../server.ts';
 import { REPLICATION_PORT, onPositions } from './cluster.ts';
-import type { Cluster, StandbySettings } from './cluster.ts';
+import type { Cluster } from './cluster.ts';
+import type { StandbySettings } from './options.ts';
 
 const HEARTBEAT_MICROS = 500_000;
 /** After so many heartbeats without a response, it connects anew. */
