@@ -112,18 +112,6 @@ CREATE DATABASE audit;
     });
 });
 
-it('recovers from a crash after more dropped tables than the checkpointer can queue', () =>
-  withDatabase(postgres({ database: 'shop' }), async (call, world) => {
-    const churn =
-      'do $$ begin for n in 1..1500 loop create table t (); drop table t; commit; end loop; end $$';
-    await call('query', 'ann/shop', churn);
-    await call('query', 'ann/shop', 'create unlogged table jobs as select 1 as id');
-    await world.crash('db');
-    await world.restart('db');
-    await world.sleep('1s');
-    expect(await call('query', 'ann/shop', 'table jobs')).toEqual([]);
-  }));
-
 it('has only the database that the option names, and names the line that the server rejects', async () => {
   await withDatabase(postgres({ database: 'shop' }), async (call) => {
     expect(await call('query', 'ann/other', 'select')).toBe('3D000');

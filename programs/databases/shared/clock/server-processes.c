@@ -142,7 +142,7 @@ int setitimer(__itimer_which_t which, const struct itimerval *restrict value, st
 /* Whether this process, or the one that has started it, has had a connection. */
 static int has_clients;
 
-/* The first byte of the wait events for sleeping, and the sleep after which recovery retries a full queue of the checkpointer. */
+/* The first byte of the wait events for sleeping, and the sleep after which recovery retries a request to the checkpointer. */
 #define WAIT_TIMEOUT 9
 #define RETRY_MS 10
 
