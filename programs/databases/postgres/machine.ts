@@ -173,7 +173,9 @@ export class DatabaseMachine {
 
   private setMachine(): void {
     const { kernel, files } = this.program;
-    this.data.server?.machine.set(this.now, kernel.random.int(0, 2 ** 48), files.disk.isFull);
+    const { server } = this.data;
+    // A standby would exit if it could not replay the log.
+    server?.machine.set(this.now, kernel.random.int(0, 2 ** 48), files.disk.isFull && !server.isStandby);
   }
 
   /** Carries out what the client has asked for, as far as it can be done now. */

@@ -55,7 +55,7 @@ export class Server {
   private control: Backend | null = null;
   private isUnnamed: boolean;
   private hasWritten = false;
-  private isStandby: boolean;
+  isStandby: boolean;
   /** The process that replays the log of a standby, once it is known. */
   startupPid: number | null = null;
   /** Users that only the clients of a standby have named. It cannot create roles, so they log in as `postgres`. */
