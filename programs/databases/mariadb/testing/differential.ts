@@ -25,7 +25,8 @@ export const MARIADB: Subject = {
     ],
     ...['read committed', 'serializable'].map((level) => `set session transaction isolation level ${level}`),
     ...[1, 2].flatMap((id) => [
-      `begin; select balance from accounts where id = ${id} for update`,
+      // Not after a `begin`, whose implicit commit would let a blocked session race with it.
+      `select balance from accounts where id = ${id} for update`,
       `update accounts set balance = balance + 1 where id = ${id}`,
       `update accounts set balance = balance - 6 where id = ${id}`,
       `insert into orders (name) values ('${id}') returning id`,
