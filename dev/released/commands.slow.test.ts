@@ -78,8 +78,21 @@ it('the package has every entry point, and the command', () => {
     './sim/index.ts': 'sim/index',
     './gates/index.ts': 'gates/index',
   };
-  for (const [path, module] of Object.entries(modules))
-    expect(exports[path]).toMatchObject({ types: `./dist/${module}.d.ts`, default: `./dist/${module}.js` });
+  const commonJs: Record<string, string | undefined> = { '.': 'index', './assert': 'assert' };
+  for (const [path, module] of Object.entries(modules)) {
+    const [file, name] = [`./dist/${module}.js`, commonJs[path]];
+    const require = {
+      types: `./cli/commonjs/${name}.d.cts`,
+      module: file,
+      'module-sync': file,
+      default: `./cli/commonjs/${name}.cjs`,
+    };
+    expect(exports[path]).toEqual({
+      ...(name !== undefined && { require }),
+      types: `./dist/${module}.d.ts`,
+      default: file,
+    });
+  }
   expect(exports).toHaveProperty(['./package.json']);
   expect(bin).toHaveProperty('lockstep');
 });
