@@ -25,7 +25,7 @@ export function writeExperiment(file: string, system: string, data: ExperimentDa
   writeFileWhole(path, `${lines.join('\n')}\n`);
 }
 
-/** Runs such a module as any system is run. If it fails, its trace, report and page are in `directory`. */
+/** Runs the module of an experiment as a system. If it fails, its trace, report and page are in `directory`. */
 export async function prove(
   { file, directory }: Tasks['proof']['given'],
   host: Host,

@@ -168,8 +168,7 @@ function accepted<M extends MachineTypes>(
 }
 
 /**
- * Whether the response is to a message sent so long after the oldest unacknowledged one that the latter counts as
- * lost.
+ * Whether the oldest unacknowledged message counts as lost, because this response is to one sent much later.
  */
 function isLongAfter<M extends MachineTypes>(
   message: AppendResponse,

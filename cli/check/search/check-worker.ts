@@ -12,7 +12,7 @@ import type { LoadedSystem } from '../../system/loaded-system.ts';
 import { prove } from '../proof.ts';
 import type { CheckTask, TaskAnswer, Tasks } from './tasks.ts';
 
-/** Time goes on in a world, and recorded tokens expire. */
+/** Virtual time advances between experiments, so recorded tokens would expire in an older world. */
 const MAX_AGE = 10 * MINUTE;
 /** Signatures of webhooks are usually valid for five minutes. */
 const MAX_AGE_FOR_WEBHOOKS = 3 * MINUTE;

@@ -46,7 +46,7 @@ export class Conversation {
     return this.transaction !== null;
   }
 
-  /** `passed` goes on to the server, and logs `user` in, if any. `encrypted`: the client's first bytes of TLS, if it has begun that. */
+  /** `passed`: the bytes to forward to the server. `user`: the user that they log in. `encrypted`: the start of a TLS handshake. */
   fromClient(data: Buffer): { readonly passed: Buffer; readonly user?: string; readonly encrypted?: Buffer } {
     const bytes = Buffer.concat([this.unread, data]);
     const { packets, rest } = packetsIn(bytes);

@@ -17,8 +17,8 @@ export class AdminClient {
     this.server = server;
   }
 
-  /** Returns the response, or null if there is none after advancing the server's clock by `patience` microseconds. */
-  async request(command: Document, patience = 0): Promise<Document | null> {
+  /** Returns the response, or null if there is none after advancing the server's clock by `timeout` microseconds. */
+  async request(command: Document, timeout = 0): Promise<Document | null> {
     const { server } = this;
     const { rounds } = server;
     if (this.connection?.isClosed !== false) {
@@ -26,7 +26,7 @@ export class AdminClient {
       this.reader = new MessageReader();
     }
     const { connection } = this;
-    const deadline = server.now + patience;
+    const deadline = server.now + timeout;
     await rounds.send(connection, commandBytes({ ...command, $db: command['$db'] ?? 'admin' }));
     for (;;) {
       const [response] = this.reader.take(connection.take());

@@ -17,8 +17,8 @@ export interface WatchedCollections {
   readonly invariants: Readonly<Record<string, MongodbQuery>>;
 }
 
-/** A query yields to other threads now and then, and the server's clock may run ahead by so many microseconds for it. */
-const QUERY_PATIENCE = 50_000;
+/** Timeout of an invariant's query, in microseconds. The server's clock runs ahead of the node's while the query waits. */
+const QUERY_TIMEOUT = 50_000;
 const MAX_STATE_DOCUMENTS = 100_000;
 
 /** Writes the commands of a server's clients to the trace, and checks its invariants. */
@@ -63,7 +63,7 @@ export class Member implements Protocol {
 
   async afterRound(): Promise<void> {
     // Queries that keep timing out must not drive the server's clock further ahead.
-    if (!this.isStale || this.admin.leadOver(clockOf(this.program)) >= QUERY_PATIENCE) return;
+    if (!this.isStale || this.admin.leadOver(clockOf(this.program)) >= QUERY_TIMEOUT) return;
     this.isStale = false;
     const { state, invariants } = this.watched;
     const documents = state === undefined ? undefined : await this.select(state, MAX_STATE_DOCUMENTS);
@@ -82,7 +82,7 @@ export class Member implements Protocol {
   private async exists(name: string): Promise<boolean> {
     if (this.collections.has(name)) return true;
     const command = { listCollections: 1, filter: { name }, nameOnly: true, $db: this.watched.database };
-    const response = (await this.admin.request(command, QUERY_PATIENCE)) as {
+    const response = (await this.admin.request(command, QUERY_TIMEOUT)) as {
       cursor?: { firstBatch: unknown[] };
     } | null;
     if (response?.cursor?.firstBatch.length === 1) this.collections.add(name);
@@ -106,7 +106,7 @@ export class Member implements Protocol {
       cursor: { batchSize: limit + 1 },
       $db: this.watched.database,
     };
-    const response = await this.admin.request(command, QUERY_PATIENCE);
+    const response = await this.admin.request(command, QUERY_TIMEOUT);
     this.isStale ||= response === null;
     if (response === null) return { cause: 'locked', message: 'a client has locked its collection' };
     const { cursor, codeName, errmsg } = response as {

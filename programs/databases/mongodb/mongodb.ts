@@ -28,7 +28,7 @@ export interface MongodbOptions {
   readonly invariants?: Readonly<Record<string, MongodbQuery>>;
 }
 
-/** A server starts so long before it is needed, in microseconds: its start takes some of its time. */
+/** How far a starting server's clock is set back, in microseconds, because its start-up takes virtual time. */
 const START_MICROS = 3_000_000;
 /** How often the first member stands for election at the start of a run. Otherwise that would take ten seconds. */
 const STEP_UP = { attempts: 10, micros: 300_000 };

@@ -353,12 +353,12 @@ export class DatabaseMachine {
     return this.program.files.disk.syncMicros();
   }
 
-  /** Sessions that have waited go on, one by one, in the order in which they came. */
+  /** Resumes the woken sessions one by one, in the order in which they blocked. */
   private async resumeBlocked(): Promise<void> {
     while (await this.resumeNext());
   }
 
-  /** Lets the first such session go on that has at least so many pending signals. Returns whether there was one. */
+  /** Resumes the first woken session that has at least `signals` pending signals. Returns whether there was one. */
   async resumeNext(signals = 0): Promise<boolean> {
     const next = this.nextFree(signals);
     if (next === null) return false;

@@ -13,7 +13,7 @@ import type { Cluster } from './cluster.ts';
 import type { StandbySettings } from './options.ts';
 
 const HEARTBEAT_MICROS = 500_000;
-/** After so many heartbeats without a response, it connects anew. */
+/** Missed heartbeats after which the standby reconnects. */
 const RECONNECT_AFTER = 4;
 
 /** The startup process repeats its signal to a session whose query conflicts with the log. A released lock signals once. */

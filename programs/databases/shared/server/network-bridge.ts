@@ -21,7 +21,7 @@ export interface Tap {
 export interface Protocol {
   /** Further ports of the node, and the port of the server that each leads to. */
   readonly aliases?: ReadonlyMap<number, number>;
-  /** Timers alone wake the server at most once in so many microseconds. */
+  /** Min interval between rounds that only a timer causes, in microseconds. */
   readonly tick?: number;
   tap?(): Tap;
   /** Runs after each round, and can use connections of its own. */

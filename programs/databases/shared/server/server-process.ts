@@ -22,7 +22,7 @@ export function momentOf(program: RunningProgram): Moment {
   return { now: clockOf(program), random: program.kernel.random.int(0, 2 ** 48) };
 }
 
-/** The server fires the timers of so many microseconds one by one, in one round; see `clock/server-runtime/clock.c`. */
+/** Max interval, in microseconds, whose timers the server fires on time within one round; see `clock/server-runtime/clock.c`. */
 export const MAX_TICK = 20_000;
 
 /** A real server under `clock/server-runtime`, and the data that it keeps through crashes. */
