@@ -12,6 +12,7 @@ import { promisify } from 'node:util';
 import { describe, expect, it, vi } from 'vitest';
 import { always, createWorld, defineSystem } from '../../../sim/index.ts';
 import { loadCode } from '../load-programs.ts';
+import { library } from '../modules/compile/libraries.ts';
 import { program } from '../program.ts';
 import { globalObject } from '../../node/globals/globals.ts';
 import { runToEnd } from '../settle.ts';
@@ -82,6 +83,8 @@ describe('a program', async () => {
   });
   // Without a run before this one: what that had left under way would end this one.
   await loadCode(system);
+  // The program's eval needs the parser, which Lockstep reads from the disk on first use.
+  library('acorn');
   const input = system.generate(1, 5_000_000);
   const world = createWorld(system.build({ ...input, plan: { ...input.plan, faults: [] } }));
   let resources: Resources = { made: new Set(), used: new Set() };
