@@ -16,6 +16,7 @@ import { library } from '../modules/compile/libraries.ts';
 import { program } from '../program.ts';
 import { globalObject } from '../../node/globals/globals.ts';
 import { runToEnd } from '../settle.ts';
+import { THREAD_STATUS } from '../watchdog/watchdog.ts';
 
 /** Functions of these modules that work at once, so that Node makes nothing that a hook would see. */
 const WITH_SYNCHRONOUS_CALLS = [fs, childProcess] as object[] as Record<string, () => unknown>[];
@@ -30,7 +31,9 @@ async function synchronousCallsOf(action: () => Promise<void>): Promise<readonly
   syncBuiltinESMExports();
   try {
     await action();
-    return spies.filter(({ spy }) => spy.mock.calls.length > 0).map(({ name }) => name);
+    // On a busy machine, a step takes long enough for the watchdog to read its CPU time.
+    const isCounted = ([path]: unknown[]): boolean => path !== THREAD_STATUS;
+    return spies.filter(({ spy }) => spy.mock.calls.some(isCounted)).map(({ name }) => name);
   } finally {
     for (const { spy } of spies) spy.mockRestore();
     syncBuiltinESMExports();

@@ -22,6 +22,9 @@ const REPEAT_DIVISOR = { seconds: 20, bytes: 8 };
 /** Node's bookkeeping of callbacks, which must not be left half done. */
 const CRITICAL = /^node:internal\/(?:async_hooks|timers|fixed_queue|process\/execution)/;
 
+/** The only file that the watchdog reads, during a long step. */
+export const THREAD_STATUS = '/proc/thread-self/stat';
+
 const SHOWN_FRAMES = 3;
 const ENDLESS_LOOP = 'endless loop';
 
@@ -116,13 +119,8 @@ function collectGarbage(): true {
 function cpuSeconds(): number {
   try {
     // utime, in hundredths of a second, is the twelfth field after the command's name.
-    return (
-      Number(
-        readFileSync('/proc/thread-self/stat', 'latin1')
-          .replace(/^.*\) /, '')
-          .split(' ')[11],
-      ) / 100
-    );
+    const fields = readFileSync(THREAD_STATUS, 'utf8').replace(/^.*\) /, '');
+    return Number(fields.split(' ')[11]) / 100;
   } catch {
     return process.cpuUsage().user / 1e6;
   }
