@@ -5,6 +5,9 @@ import { createBackend } from '../../create-backend.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
 
+/** The cache, and the two folders above it, whose times change when it is created. */
+const CACHE = /(?:^|\/)node_modules(?:\/\.cache(?:\/lockstep(?:\/.*)?)?)?$/;
+
 /** A user's project with a git history, on a machine without a network. The command runs beside its folder, `project`. */
 export class Project extends Sandbox {
   readonly top = join(this.directory, 'project');
@@ -56,9 +59,12 @@ export class Project extends Sandbox {
     return this.run(createBackend(this.host()), ...argv);
   }
 
-  /** All files of the project, those of git included, with what shows a change. */
+  /** The size and time of each file of the project, git's included. Only the cache of compiled modules is left out. */
   snapshot(): readonly string[] {
-    return (readdirSync(this.top, { recursive: true }) as string[]).sort().map((path) => {
+    const paths = (readdirSync(this.top, { recursive: true }) as string[]).filter(
+      (path) => !CACHE.test(path),
+    );
+    return paths.sort().map((path) => {
       const { size, mtimeMs } = statSync(join(this.top, path));
       return `${path} ${size} ${mtimeMs}`;
     });
