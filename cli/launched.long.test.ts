@@ -148,7 +148,10 @@ describe('the launched command', { timeout: TIMEOUT_MS }, () => {
     const [files, traced] = [readdirSync(join(directory, 'reports/out')), trace()];
     rmSync(join(directory, 'reports'), { recursive: true });
     const many = await launched([...argv, '--jobs', '2']);
-    expect([many.code, many.stderr]).toEqual([1, '']);
+    expect(alone.stderr).toMatch(
+      /^note: append-without-skip is a known bug of another scenario.*\n.*swarm instead\.\n$/,
+    );
+    expect([many.code, many.stderr]).toEqual([1, alone.stderr]);
     expect(alone.code).toBe(1);
     expect(timeless(many.stdout)).toEqual(timeless(alone.stdout));
     expect([readdirSync(join(directory, 'reports/out')), trace()]).toEqual([files, traced]);
