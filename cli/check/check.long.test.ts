@@ -208,6 +208,34 @@ describe('with one bug', { timeout: 0 }, () => {
     });
   });
 
+  it('logs in again if the service keeps its sessions in memory, also after a kill', async () => {
+    const service = `
+      import { randomUUID } from 'node:crypto';
+      import { createServer } from 'node:http';
+      import { connect } from './sql.mjs';
+      const { query } = await connect();
+      const sessions = new Set();
+      createServer(async ({ url, headers }, response) => {
+        if (url === '/login') {
+          const cookie = 'sid=' + randomUUID();
+          sessions.add(cookie);
+          return response.writeHead(204, { 'set-cookie': cookie + '; HttpOnly' }).end();
+        }
+        if (!sessions.has(headers.cookie)) return response.writeHead(401).end();
+        await query('update accounts set balance = balance - 1 where id = 1');
+        await query('update accounts set balance = balance + 1 where id = 2');
+        response.writeHead(201).end();
+      }).listen(8080);`;
+    const flow = `
+      const { headers } = await send('POST', '/login');
+      await send('POST', '/transfers', { headers: { cookie: headers['set-cookie'].split(';')[0] } });`;
+    expect(await checked(project(flow, { 'bank.mjs': service }), '--jobs', '1')).toMatchObject({
+      findings: [{ id: 'half-done POST /transfers', seen: [{ label: 'killed' }, { responses: '201' }] }],
+      unproven: [],
+      unchecked: [],
+    });
+  });
+
   it('reports a route that depends on the memory of the service as not checked', async () => {
     const service = `
       import { serve } from './serve.mjs';

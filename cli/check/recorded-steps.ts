@@ -1,3 +1,4 @@
+import { cookiesSetBy } from '../../programs/check/flow/logins.ts';
 import { changedBetween, statusOf } from '../../programs/check/flow/step.ts';
 import type { Snapshot, Step, StepRequest } from '../../programs/check/flow/step.ts';
 import type { RecordedRequest, RecordedState, TestRecording } from '../record/test-recording.ts';
@@ -23,6 +24,7 @@ export function stepsOf({ requests }: TestRecording): readonly Step[] {
         before: snapshotOf(before),
         status: statusOf(response.status, Buffer.from(response.body, 'base64').toString()),
         changed: changedBetween(snapshotOf(before), snapshotOf(after)),
+        cookies: cookiesSetBy([response.headers['set-cookie'] ?? []].flat()),
         ...(caveat !== null && { caveat }),
       },
     ];

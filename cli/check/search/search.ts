@@ -1,3 +1,4 @@
+import { withLogins } from '../../../programs/check/flow/logins.ts';
 import { formatStatus } from '../../../programs/check/flow/step.ts';
 import type { Step } from '../../../programs/check/flow/step.ts';
 import {
@@ -95,7 +96,7 @@ export class Search {
 
   /** @throws {CommandError} of kind `system` if the service does not start */
   async run(recorded: readonly Step[]): Promise<void> {
-    const examples = examplesOf(await this.withPrefix(recorded));
+    const examples = examplesOf(await this.withSessions(await this.withPrefix(recorded)));
     const kinds = kindsOf(examples);
     for (const { route, status } of neverSuccessful(examples))
       this.skip(route, `none of its requests succeeded (${formatStatus(status)})`);
@@ -197,6 +198,22 @@ export class Search {
       const { request, before, status } = prefixed(step, prefix);
       const { done } = await this.ask('survey', { step: { request, before, status }, ignore: [] }, Infinity);
       if (done?.result.status !== NOT_FOUND) return steps.map((each) => prefixed(each, prefix));
+    }
+    return steps;
+  }
+
+  /** Cookies are useless if their sessions were in the memory of another process. Logins are repeated only if that helps. */
+  private async withSessions(steps: readonly Step[]): Promise<readonly Step[]> {
+    const renewed = withLogins(steps);
+    const example = kindsOf(examplesOf(renewed))
+      .flatMap(({ examples }) => examples)
+      .find(({ request, changed }) => request.login !== undefined && changed.length > 0);
+    if (example === undefined) return steps;
+    for (const candidate of [steps, renewed]) {
+      const { request, before, status } = candidate[example.index] ?? example;
+      const { done } = await this.ask('survey', { step: { request, before, status }, ignore: [] }, Infinity);
+      // A redirect to the login page may have the same status as a success.
+      if (done?.result.status === status && done.result.changesData) return candidate;
     }
     return steps;
   }

@@ -2,12 +2,14 @@ import { isStepOf } from '../../runtime/current.ts';
 import { EarlierResponses } from '../../runtime/requests/earlier-responses.ts';
 import { isFetch } from '../../runtime/requests/requests.ts';
 import type { HttpRequest } from '../../runtime/requests/requests.ts';
+import { setCookieHeaders } from '../lab/http-client.ts';
 import type { WholeResponse } from '../lab/http-client.ts';
 import { LabError } from '../lab/lab-error.ts';
 import type { Lab } from '../lab/lab.ts';
 import { Trial } from '../lab/trial.ts';
 import { MAX_DELAYED_WORK } from '../probes/survey.ts';
 import type { Flow, FlowRequestOptions, FlowResponse } from './flow.ts';
+import { cookiesSetBy } from './logins.ts';
 import { changedBetween, statusOf } from './step.ts';
 import type { Step, StepRequest } from './step.ts';
 
@@ -57,6 +59,7 @@ export class FlowRecorder {
       before,
       status: statusOf(response.status, response.body),
       changed: changedBetween(before, trial.state),
+      cookies: cookiesSetBy(setCookieHeaders(response)),
     });
     return response;
   }

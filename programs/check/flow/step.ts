@@ -11,6 +11,8 @@ export interface StepRequest {
   readonly body: string;
   /** Whether a mock has sent it. */
   readonly isWebhook?: true;
+  /** The request that opens its session, if the service keeps that in memory. */
+  readonly login?: StepRequest | undefined;
 }
 
 /** The rows of each table of one database or mock, as a JSON array. */
@@ -26,6 +28,8 @@ export interface Step {
   readonly status: number;
   /** The tables that it changed, by node and name. */
   readonly changed: readonly string[];
+  /** The cookies that its response set, as `name=value`. */
+  readonly cookies?: readonly string[];
   /** Why its replay may differ, if a reason is known. */
   readonly caveat?: string;
 }

@@ -17,6 +17,11 @@ export interface WholeResponse {
   readonly body: string;
 }
 
+/** The values of a response's `Set-Cookie` headers. */
+export function setCookieHeaders({ headers }: WholeResponse): readonly string[] {
+  return headers.filter((_, at) => at % 2 === 1 && headers[at - 1]?.toLowerCase() === 'set-cookie');
+}
+
 const CLOSED: WholeResponse = { status: 0, headers: [], body: '' };
 /** Replaced, so that the response is not compressed and the connection is not reused. */
 const REPLACED = /^(?:host|connection|content-length|transfer-encoding|accept-encoding|expect)$/;

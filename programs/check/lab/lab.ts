@@ -7,6 +7,7 @@ import { Stores } from '../state/stores.ts';
 import { LabError } from './lab-error.ts';
 import { Scheduler } from './scheduler.ts';
 import { Services } from './services.ts';
+import { Sessions } from './sessions.ts';
 import { Traffic } from './traffic.ts';
 
 /** A service has started when it has made no call for this long, or at the latest after the second time. */
@@ -21,6 +22,7 @@ const MAX_FUTILE_RESTARTS = 2;
 /** One world in which experiments run. Its asynchronous functions are for the script on the `check` node. */
 export class Lab {
   readonly services = new Services();
+  readonly sessions = new Sessions(this.services);
   readonly stores: Stores;
   readonly traffic: Traffic;
   /** The webhooks that mocks would have sent. */
@@ -84,6 +86,7 @@ export class Lab {
    */
   async ready(): Promise<void> {
     const { scheduler, traffic } = this;
+    this.sessions.clear();
     for (let attempt = 0; attempt === 0 || this.services.isDown; attempt += 1) {
       if (attempt > 2)
         throw new LabError(`the service exits after its start: ${this.services.takeCrash() ?? 'no error'}`);

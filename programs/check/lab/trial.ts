@@ -57,10 +57,17 @@ export class Trial {
     lab.experiments += 1;
   }
 
-  /** Restores the data first. `title`: for the trace. */
-  static async from(lab: Lab, state: Snapshot, timing: Timing, title: string): Promise<Trial> {
+  /** Restores the data first. `title`: for the trace. `requests`: those that need their sessions. */
+  static async from(
+    lab: Lab,
+    state: Snapshot,
+    timing: Timing,
+    title: string,
+    requests: readonly StepRequest[],
+  ): Promise<Trial> {
     if (lab.services.isDown) await lab.ready();
-    const base = await lab.restore(state);
+    let base = await lab.restore(state);
+    if (await lab.sessions.open(lab.scheduler, requests)) base = await lab.restore(state);
     lab.note(`restores the data, and tries ${title}`);
     return new Trial(lab, base, timing);
   }
@@ -72,11 +79,11 @@ export class Trial {
     instance = 1,
     receive?: (response: WholeResponse) => void,
   ): Actor {
-    const { scheduler, services, traffic, now } = this.lab;
+    const { scheduler, services, sessions, traffic, now } = this.lab;
     const actor = new Actor(name, now);
     const endpoint = services.endpoint(scheduler, request.host, instance);
     traffic.causes.current = { actor, sender: null, stack: [] };
-    const close = sendRequest(scheduler.program.kernel, endpoint, request, (response) => {
+    const close = sendRequest(scheduler.program.kernel, endpoint, sessions.apply(request), (response) => {
       actor.status ??= statusOf(response.status, response.body);
       actor.body = response.body;
       actor.move(this.lab.now);

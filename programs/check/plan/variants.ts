@@ -19,7 +19,7 @@ export function asUserOf(request: StepRequest, other: StepRequest): StepRequest 
     ...Object.entries(request.headers).filter(([name]) => !CREDENTIAL.test(name)),
     ...Object.entries(other.headers).filter(([name]) => CREDENTIAL.test(name)),
   ];
-  return { ...request, headers: Object.fromEntries(headers) };
+  return { ...request, headers: Object.fromEntries(headers), login: other.login };
 }
 
 /**

@@ -108,6 +108,8 @@ async function interrupt(run: ProbeRun, { fault, times }: Planned, aftermath?: M
   }
   const outcome = await trial.outcome(aftermath);
   if (isSuccess(outcome.statuses.A)) return { fault, times, outcome, retried: null };
+  // A restart has ended the sessions in the service's memory.
+  await run.lab.sessions.open(run.lab.scheduler, run.requests);
   run.lab.note('retries the request');
   run.send(trial, 'B');
   return { fault, times, outcome, retried: await trial.outcome() };

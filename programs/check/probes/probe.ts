@@ -98,7 +98,11 @@ export class ProbeRun {
   }
 
   trial(title: string): Promise<Trial> {
-    return Trial.from(this.lab, this.probe.state, this.probe.timing, title);
+    return Trial.from(this.lab, this.probe.state, this.probe.timing, title, this.requests);
+  }
+
+  get requests(): readonly StepRequest[] {
+    return [this.subject('A').request, this.subject('B').request];
   }
 
   send(trial: Trial, name: ActorName): ReturnType<Trial['send']> {

@@ -53,12 +53,15 @@ async function replayed(
     before,
     { silence: 0, aftermath: MARGIN },
     `${request.method} ${request.path}`,
+    [request],
   );
   const actor = trial.send('A', request);
   await trial.finish();
   const silence = actor.longestSilence + MARGIN;
   const early = lab.services.isDown ? before : await lab.read();
   const outcome = await trial.outcome(MAX_DELAYED_WORK);
+  // The request may have ended its session.
+  lab.sessions.clear();
   const counts = ({ table }: { readonly table: string }): boolean => !isIgnored(ignore, table);
   const changes = outcome.changes.filter(counts);
   // A job that a queue runs is not attributed to the request, and shows only in the data.

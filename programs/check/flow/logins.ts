@@ -1,0 +1,32 @@
+import type { Step, StepRequest } from './step.ts';
+
+/** The `name=value` part of each `Set-Cookie` header. */
+export function cookiesSetBy(headers: readonly string[]): readonly string[] {
+  return headers.map((header) => header.replace(/;.*/s, '').trim());
+}
+
+/** The `name=value` pairs that a request sends. */
+export function cookiesOf({ headers }: StepRequest): readonly string[] {
+  return [headers['cookie'] ?? []].flat().flatMap((header) => header.split(/;\s*/));
+}
+
+/**
+ * Gives each request its `login`: the earlier request that set one of its cookies without changing any data. Such a session can only
+ * be in the cookie, or in the service's memory.
+ */
+export function withLogins(steps: readonly Step[]): readonly Step[] {
+  const firstSetBy = new Map<string, Step>();
+  return steps.map((step) => {
+    const login = cookiesOf(step.request)
+      .map((cookie) => firstSetBy.get(unescaped(cookie)))
+      .findLast((each) => each?.changed.length === 0);
+    for (const cookie of (step.cookies ?? []).map(unescaped))
+      if (!firstSetBy.has(cookie)) firstSetBy.set(cookie, step);
+    return login === undefined ? step : { ...step, request: { ...step.request, login: login.request } };
+  });
+}
+
+/** Test clients may decode a cookie, and escape other characters when they send it. */
+function unescaped(cookie: string): string {
+  return cookie.replace(/%([\da-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
+}
