@@ -66,7 +66,10 @@ export async function fetchWithCookies(
 }
 
 function withCookies(sent: Sent, jar: CookieJar): Sent {
-  const cookie = jar.headerFor(sent.url, program().kernel.milliseconds);
+  const url = new URL(sent.url);
+  // The request stands for one that a TLS proxy has forwarded, so it carries `Secure` cookies.
+  if (sent.headers['x-forwarded-proto'] === 'https') url.protocol = 'https:';
+  const cookie = jar.headerFor(url, program().kernel.milliseconds);
   return cookie === '' ? sent : { ...sent, headers: { cookie, ...sent.headers } };
 }
 

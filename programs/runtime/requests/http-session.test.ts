@@ -13,6 +13,7 @@ const SERVER = `
   let logins = 0;
   (await import('node:http')).createServer(({ url, headers }, response) => {
     if (url === '/form') return response.writeHead(302, { location: '/echo', 'set-cookie': ['sid=7; HttpOnly', 'a=1'] }).end();
+    if (url === '/secure') return response.writeHead(200, { 'set-cookie': 'sid=8; Secure' }).end('set');
     if (url === '/login') return response.end(JSON.stringify({ data: { access_token: 't' + (logins += 1) } }));
     if (url === '/admin' && headers.authorization !== 'root') response.statusCode = 401;
     response.end(headers.cookie ?? headers.authorization ?? headers['x-key'] ?? 'nothing');
@@ -39,6 +40,11 @@ describe('httpClient', () => {
     const own = { url: 'http://api/echo', headers: { Cookie: 'mine=1' } };
     expect((await session({}, '/form', '/echo', own)).said).toEqual(['sid=7; a=1', 'sid=7; a=1', 'mine=1']);
     expect((await session({ cookies: false }, '/form', '/echo')).said).toEqual(['nothing', 'nothing']);
+  });
+
+  it('sends a Secure cookie over HTTP only with a request that a TLS proxy has forwarded', async () => {
+    const forwarded = { url: 'http://api/echo', headers: { 'X-Forwarded-Proto': 'https' } };
+    expect((await session({}, '/secure', '/echo', forwarded)).said).toEqual(['set', 'nothing', 'sid=8']);
   });
 
   it('logs in first, and again after a 401', async () => {
