@@ -28,3 +28,10 @@ it('a built file is named by its source map', async () => {
     'Error: here\n    at Object.<anonymous> (../src/main.ts:3:1)',
   ]);
 });
+
+it('an uncaught error with a read-only stack is reported as itself', async () => {
+  const folder = temporaryProject({
+    'main.mjs': `setTimeout(() => { throw Object.defineProperty(new Error('here'), 'stack', { writable: false }); }, 1);`,
+  });
+  await expect(logsOf(join(folder, 'main.mjs'))).rejects.toThrow(/^(?![^]*read only)[^]*here/);
+});

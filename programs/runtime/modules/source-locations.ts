@@ -61,7 +61,8 @@ export class SourceLocations {
     });
     if (own.length === 0) return;
     this.restored.add(error);
-    error.stack = [first, ...own].join('\n');
+    // The stack may be read-only.
+    Reflect.set(error, 'stack', [first, ...own].join('\n'));
   }
 
   /**
