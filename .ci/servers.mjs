@@ -1,15 +1,28 @@
 import assert from 'node:assert/strict';
+import { readdirSync, rmSync } from 'node:fs';
 import { sim } from './command.mjs';
 
-/** `node .ci/servers.mjs SEEDS NAME…` runs each system of `dev/servers` in two processes, which must give the same hash. */
+/**
+ * `node .ci/servers.mjs SEEDS NAME…` runs each system of `dev/servers` in two processes, which must give the same hash, and replays
+ * the trace of the first seed.
+ */
 const [seeds = '', ...names] = process.argv.slice(2);
 
 for (const name of names) {
-  const system = ['--system', `dev/servers/${name}.mjs`, '--out', `build/ci/servers-${name}`, '--no-shrink'];
+  const out = `build/ci/servers-${name}`;
+  const system = ['--system', `dev/servers/${name}.mjs`, '--out', out, '--no-shrink'];
+  rmSync(out, { recursive: true, force: true });
+  const traced = sim([...system, '--seed', String(Number.parseInt(seeds)), '--trace']);
+  assert.equal(traced.status, 0, `${name}: the traced run has failed`);
+  const trace = readdirSync(out, { recursive: true, encoding: 'utf8' }).find((path) =>
+    path.endsWith('trace.jsonl'),
+  );
+  assert.ok(trace, `${name}: no trace was written`);
+  assert.equal(sim(['replay', `${out}/${trace}`]).status, 0, `${name}: the replay differs from its trace`);
   const [first, second] = [1, 2].map(() => sim([...system, '--seeds', seeds, '--jobs', '1']));
   assert.equal(first?.status, 0, `${name}: a run has failed`);
   assert.equal(second?.document.hash, first.document.hash, `${name}: the runs differ between processes`);
   process.stdout.write(
-    `${name}: seeds ${seeds}, twice ${first.document.hash}; ${first.seconds.toFixed(0)} s\n`,
+    `${name}: seeds ${seeds}, twice ${first.document.hash}, one replayed; ${first.seconds.toFixed(0)} s\n`,
   );
 }
