@@ -1,10 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
-
-/*
- * Executes the steps of a script in several sessions, against a real server or a simulated node. The result must not depend on
- * timing, so each step ends only when all sessions are idle or blocked, and at most one session is ever blocked.
- */
+import { sessionSteps } from '../../shared/testing/session-steps.mjs';
 
 const SCHEMA = `
   create table accounts (id int primary key, balance int check (balance >= 0));
@@ -16,9 +11,6 @@ const TABLES = `select ${['accounts', 'orders', 'jobs'].map((table) => `(select 
 
 let url;
 let admin = null;
-let sessions = new Map();
-/** The session whose statement is unfinished. Its client may have disconnected. */
-let blocked = null;
 
 async function open(settings = {}) {
   const client = new pg.Client({ connectionString: url, ...settings }).on('error', () => {});
@@ -41,52 +33,22 @@ async function outcomeOf(client, sql) {
   return outcome;
 }
 
-/** Waits until a session has finished, or is blocked. Returns whether it has finished. */
-async function settle(session) {
-  for (;;) {
-    if (!session.isDisconnected && session.outcome !== undefined) return true;
-    const [row] = await query(
-      `select cardinality(pg_blocking_pids(pid)) as blockers from pg_stat_activity where pid = ${session.pid}`,
-    );
-    if (row === undefined || row.blockers > 0) return row === undefined;
-    await sleep(2);
-  }
+async function stateOf({ processID }) {
+  const [row] = await query(
+    `select cardinality(pg_blocking_pids(pid)) as blockers from pg_stat_activity where pid = ${processID}`,
+  );
+  if (row === undefined) return 'ended';
+  return row.blockers > 0 ? 'blocked' : 'running';
 }
 
-async function execute(name, sql) {
-  if (!sessions.has(name)) {
-    const client = await open({ options: '-c deadlock_timeout=1h' });
-    sessions.set(name, { client, pid: client.processID });
-  }
-  const session = sessions.get(name);
-  if (session === blocked) return 'busy';
-  await outcomeOf(session.client, `set lock_timeout = ${blocked === null ? 0 : 5}`);
-  session.outcome = undefined;
-  const done = outcomeOf(session.client, sql).then((outcome) => (session.outcome = outcome));
-  if (blocked !== null || (await settle(session))) return done;
-  blocked = session;
-  return 'blocked';
-}
+const sessions = sessionSteps({
+  open: () => open({ options: '-c deadlock_timeout=1h' }),
+  outcomeOf,
+  stateOf,
+  lockTimeout: (mayWait) => `set lock_timeout = ${mayWait ? 0 : 5}`,
+});
 
-async function disconnect(name) {
-  const session = sessions.get(name);
-  if (session === undefined) return 'not connected';
-  sessions.delete(name);
-  session.isDisconnected = true;
-  session.client.connection.stream.destroy();
-  // A server that ends the statement gets the time to do so.
-  if (session === blocked) await sleep(50);
-  return (await settle(session)) ? 'ended' : 'still blocked';
-}
-
-/** One step: `sql` is null for a disconnect. Returns its outcome, and that of a blocked statement that it has released. */
-export async function step(name, sql) {
-  const outcome = await (sql === null ? disconnect(name) : execute(name, sql));
-  if (blocked === null || !(await settle(blocked))) return [outcome];
-  const released = blocked.isDisconnected ? 'ended' : blocked.outcome;
-  blocked = null;
-  return [outcome, released];
-}
+export const { step } = sessions;
 
 /** Creates the tables anew. */
 export async function begin(address) {
@@ -101,13 +63,13 @@ export async function beforeCrash() {
 
 /** Forgets all connections. */
 export function afterCrash() {
-  for (const client of [admin, ...Array.from(sessions.values(), (each) => each.client)])
-    client?.connection.stream.destroy();
-  [admin, sessions, blocked] = [null, new Map(), null];
+  admin?.connection.stream.destroy();
+  admin = null;
+  sessions.forget();
 }
 
 /** Disconnects all sessions, and returns the rows of all tables. */
 export async function end() {
-  for (const name of [...sessions.keys()]) await step(name, null);
+  await sessions.disconnectAll();
   return query(TABLES);
 }
