@@ -1,6 +1,6 @@
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Message } from './messages.ts';
-import type { DatabaseData } from './machine.ts';
+import type { DatabaseData } from './database-data.ts';
 
 /** Sessions set it to have their commits confirmed early. */
 export const SETTING = 'synchronous_commit';

@@ -7,64 +7,28 @@ import { RealTasks } from '../shared/real-tasks.ts';
 import type { Backend } from './backend.ts';
 import { AdminSession } from './admin-session.ts';
 import { AsyncCommits } from './async-commits.ts';
-import { bytesOf } from './messages.ts';
-import type { Message, Opening } from './messages.ts';
-import type { ProcessState } from '../shared/machine-file.ts';
+import type { DatabaseData } from './database-data.ts';
+import type { Opening } from './messages.ts';
 import { signal } from '../shared/real-process.ts';
-import type { Server } from './server.ts';
+import type { Role } from './replication/role.ts';
+import { Responder } from './responder.ts';
+import { nextWoken, processesOf } from './session-processes.ts';
+import type { SessionProcess } from './session-processes.ts';
+import { StatementTrace } from './statement-trace.ts';
 import { Session } from './session.ts';
 import type { WatchedState } from './watched-state.ts';
-import { tracedStatement, toldWait } from '../shared/statement-action.ts';
-import { beginsTransaction, endsTransaction, fieldOf, resultsIn, statementsIn } from './statements.ts';
+import { toldWait } from '../shared/statement-action.ts';
+import { fieldOf, statementsIn } from './statements.ts';
 import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
 import { ClientSessions } from '../shared/client-sessions.ts';
 import { MENTIONS_KEEP_ALIVE, storedAssignments, withAssignments } from './keep-alive-settings.ts';
 
-/** How long the server takes for an exchange, in microseconds of the run. */
-const SERVICE_MICROS = [50, 2000] as const;
 /** After so many real milliseconds without an answer, it is asked whether the session waits. */
 const TIMEOUT_MS = { first: 1, most: 50 };
 
 /** SQLSTATE codes of a refused connection. */
 const UNKNOWN_ROLE = '28000';
 const UNKNOWN_DATABASE = '3D000';
-
-/** A session, and what its process does. */
-interface Seen {
-  readonly session: Session;
-  readonly backend: Backend;
-  readonly state: ProcessState;
-}
-
-/** Starts the server of a node, whose first client gives these names. */
-export interface ServerSource {
-  start(user: string, database: string): Promise<Server>;
-}
-
-/** What a server does for its cluster. */
-export interface Role {
-  accept?(client: Socket): void;
-  afterRound(server: Server): Promise<void>;
-  /** Decides when a response leaves, in the order of the calls. Absent: at once. */
-  respond?(send: () => void): void;
-}
-
-/** The data of a node in one run, and the server on them, which starts when the first client names the database. */
-export class DatabaseData {
-  server: Server | null = null;
-  /** Whether a role, a database or the server may have settings for dead connections. */
-  mayStoreKeepAlive = false;
-  private readonly template: ServerSource;
-
-  constructor(template: ServerSource) {
-    this.template = template;
-  }
-
-  async serverFor(user: string, database: string): Promise<Server> {
-    this.server ??= await this.template.start(user, database);
-    return this.server;
-  }
-}
 
 /**
  * Carries what clients say to the real server, and back. One session works at a time, and one that waits for another is stopped:
@@ -77,7 +41,8 @@ export class DatabaseMachine {
   private readonly watched: WatchedState;
   private sessions: Session[] = [];
   private opened = 0;
-  private transactions = 0;
+  private readonly responder: Responder;
+  private readonly trace: StatementTrace;
   private readonly tasks: RealTasks;
   private readonly late: AsyncCommits;
   private readonly clients: ClientSessions;
@@ -91,6 +56,10 @@ export class DatabaseMachine {
     this.watched = watched;
     this.tasks = new RealTasks(program);
     this.clients = new ClientSessions(program);
+    this.trace = new StatementTrace(program);
+    this.responder = new Responder(data, program, (send) =>
+      this.role?.respond ? this.role.respond(send) : send(),
+    );
     this.late = new AsyncCommits(data, program);
     const session = new AdminSession();
     program.admin = {
@@ -291,11 +260,11 @@ export class DatabaseMachine {
 
   /** The answer goes to the client. */
   private forwardResponse(session: Session): void {
-    this.traceStatements(session);
+    this.trace.record(session);
     this.hasUncheckedCommit ||=
       session.backend?.isReady === true && String(session.backend.heard.at(-1)?.body) === 'I';
     const messages = session.backend?.take() ?? [];
-    this.reply(session, messages);
+    this.responder.send(session, messages);
     const [error, last] = [messages.find(({ kind }) => kind === 'E'), messages.at(-1)];
     const { client } = session;
     if (error !== undefined) this.clients.rejects(client, fieldOf(error.body, 'M'));
@@ -306,53 +275,6 @@ export class DatabaseMachine {
     if (last?.kind === 'Z') this.clients.responds(client, String(last.body) !== 'I', session.answersAt);
   }
 
-  /** What was done stands in the trace. */
-  private traceStatements(session: Session): void {
-    const heard = session.backend?.heard ?? [];
-    // What it copies is still to come.
-    if (heard.at(-1)?.kind === 'G') return;
-    for (const [at, statement] of statementsIn(session.asked, session.prepared).entries()) {
-      if (beginsTransaction(statement)) session.transaction ??= this.transactions += 1;
-      const { transaction } = session;
-      this.program.files.disk.tell(() =>
-        tracedStatement(statement, resultsIn(heard)[at] ?? '', {
-          ...(session.asked.every(({ kind }) => kind !== 'P' && kind !== 'Q') && { isPrepared: true }),
-          ...(transaction === null ? {} : { transaction }),
-          ...(transaction !== null && endsTransaction(statement) ? { then: 'ends' } : {}),
-        }),
-      );
-      if (endsTransaction(statement)) session.transaction = null;
-    }
-  }
-
-  /** What the server has said leaves the machine, after the time that the seed gives it. */
-  private reply(session: Session, messages: readonly Message[]): void {
-    const { kernel } = this.program;
-    const { socket, backend } = session;
-    const bytes = Buffer.concat(messages.map(bytesOf));
-    const isOver = backend?.isClosed === true;
-    const service = kernel.random.int(...SERVICE_MICROS) + this.syncMicros(session);
-    // Answers on a connection stay in order.
-    session.answersAt = Math.max(kernel.now + service, session.answersAt + 1);
-    const send = (): void => {
-      if (socket.destroyed) return;
-      if (bytes.length > 0) socket.write(bytes);
-      if (isOver) socket.end();
-    };
-    kernel.after(session.answersAt - kernel.now, () =>
-      this.role?.respond ? this.role.respond(send) : send(),
-    );
-  }
-
-  /** What a session has committed is on the disk before it is confirmed. */
-  private syncMicros({ backend }: Session): number {
-    const machine = this.data.server?.machine;
-    if (machine === undefined || backend === null || !machine.process(backend.pid).hasLogged) return 0;
-    machine.clear(backend.pid, 'logged');
-    this.data.server?.written();
-    return this.program.files.disk.syncMicros();
-  }
-
   /** Resumes the woken sessions one by one, in the order in which they blocked. */
   private async resumeBlocked(): Promise<void> {
     while (await this.resumeNext());
@@ -360,7 +282,7 @@ export class DatabaseMachine {
 
   /** Resumes the first woken session that has at least `signals` pending signals. Returns whether there was one. */
   async resumeNext(signals = 0): Promise<boolean> {
-    const next = this.nextFree(signals);
+    const next = nextWoken(this.data.server, this.sessions, signals);
     if (next === null) return false;
     if (this.hasUncheckedCommit) await this.check();
     signal(next.state.real, 'SIGCONT');
@@ -369,33 +291,13 @@ export class DatabaseMachine {
     return true;
   }
 
-  /** One that another session has called. If that was for something else, it waits again. */
-  private nextFree(signals: number): Seen | null {
-    const waiting = this.sessions.filter(({ waitsSince }) => waitsSince !== null);
-    waiting.sort((one, other) => (one.waitsSince ?? 0) - (other.waitsSince ?? 0) || one.id - other.id);
-    return this.look(waiting).find(({ state }) => state.wasCalled && state.pendingSignals >= signals) ?? null;
-  }
-
-  /** What the processes of these sessions do, as far as they have one. */
-  private look(sessions: readonly Session[]): readonly Seen[] {
-    const open = sessions.flatMap((session) => {
-      const { backend } = session;
-      return backend === null || backend.isClosed ? [] : [{ session, backend }];
-    });
-    const states = this.data.server?.machine.processes(open.map(({ backend }) => backend.pid)) ?? [];
-    return states.flatMap((state, at) => {
-      const each = open[at];
-      return each === undefined ? [] : [{ ...each, state }];
-    });
-  }
-
   /** What a session is told while its client says nothing: a notification, or that it is to end. */
   private async deliver(): Promise<void> {
-    for (const { session, backend, state } of this.look(this.sessions)) {
+    for (const { session, backend, state } of processesOf(this.data.server, this.sessions)) {
       if (backend.isReady && state.wasCalled) await this.takeNews(session, backend);
     }
     for (const session of this.sessions.filter(({ backend }) => backend?.isClosed === true)) {
-      this.reply(session, session.backend?.take() ?? []);
+      this.responder.send(session, session.backend?.take() ?? []);
       this.sessions = this.sessions.filter((other) => other !== session);
     }
   }
@@ -409,12 +311,12 @@ export class DatabaseMachine {
     await backend.ready();
     if (backend.isClosed) return;
     const news = backend.take().filter(({ kind }) => kind !== 'Z');
-    if (news.length > 0) this.reply(session, news);
+    if (news.length > 0) this.responder.send(session, news);
   }
 
   /** Timeouts of the server, and its sleep, follow the clock of the machine. */
   private setAlarm(): void {
-    const due = this.look(this.sessions).flatMap(({ state }) => state.due ?? []);
+    const due = processesOf(this.data.server, this.sessions).flatMap(({ state }) => state.due ?? []);
     const { kernel } = this.program;
     if (this.alarm !== null) this.alarm.callback = null;
     this.alarm = null;
@@ -423,7 +325,7 @@ export class DatabaseMachine {
       this.alarm = null;
       this.enqueue(async () => {
         for (const session of [...this.sessions]) {
-          const [seen] = this.look([session]);
+          const [seen] = processesOf(this.data.server, [session]);
           if (seen !== undefined && (seen.state.due ?? Infinity) <= this.now) await this.wake(seen);
         }
       });
@@ -431,7 +333,7 @@ export class DatabaseMachine {
   }
 
   /** A session finds out what time it is. */
-  private async wake({ session, backend }: Seen): Promise<void> {
+  private async wake({ session, backend }: SessionProcess): Promise<void> {
     const machine = this.data.server?.machine;
     machine?.clear(backend.pid, 'alarm');
     machine?.signal(backend.pid, 'SIGALRM', 'SIGCONT');

@@ -1,5 +1,6 @@
 import type { RunningProgram } from '../../../runtime/running-program.ts';
-import type { DatabaseData, DatabaseMachine, ServerSource } from '../machine.ts';
+import type { DatabaseData, ServerSource } from '../database-data.ts';
+import type { DatabaseMachine } from '../machine.ts';
 import type { Server } from '../server.ts';
 import { WatchedState } from '../watched-state.ts';
 import { Cluster, standbysOf } from './cluster.ts';

@@ -1,7 +1,7 @@
 import { Server as Listener } from '../../../node/net/net.ts';
 import type { Socket } from '../../../node/net/socket.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
-import type { Role } from '../machine.ts';
+import type { Role } from './role.ts';
 import type { Server } from '../server.ts';
 import { REPLICATION_PORT, onPositions, standbysOf } from './cluster.ts';
 import type { Cluster } from './cluster.ts';

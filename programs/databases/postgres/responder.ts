@@ -1,0 +1,47 @@
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import type { DatabaseData } from './database-data.ts';
+import { bytesOf } from './messages.ts';
+import type { Message } from './messages.ts';
+import type { Session } from './session.ts';
+
+/** How long the server takes for an exchange, in microseconds of the run. */
+const SERVICE_MICROS = [50, 2000] as const;
+
+/** Sends the server's messages to its clients, after a seeded service time. */
+export class Responder {
+  private readonly data: DatabaseData;
+  private readonly program: RunningProgram;
+  private readonly release: (send: () => void) => void;
+
+  /** `release` can delay a response further. */
+  constructor(data: DatabaseData, program: RunningProgram, release: Responder['release']) {
+    this.data = data;
+    this.program = program;
+    this.release = release;
+  }
+
+  send(session: Session, messages: readonly Message[]): void {
+    const { kernel } = this.program;
+    const { socket, backend } = session;
+    const bytes = Buffer.concat(messages.map(bytesOf));
+    const isOver = backend?.isClosed === true;
+    const service = kernel.random.int(...SERVICE_MICROS) + this.syncMicros(session);
+    // Responses on a connection stay in order.
+    session.answersAt = Math.max(kernel.now + service, session.answersAt + 1);
+    const send = (): void => {
+      if (socket.destroyed) return;
+      if (bytes.length > 0) socket.write(bytes);
+      if (isOver) socket.end();
+    };
+    kernel.after(session.answersAt - kernel.now, () => this.release(send));
+  }
+
+  /** A commit is on the disk before it is confirmed. */
+  private syncMicros({ backend }: Session): number {
+    const machine = this.data.server?.machine;
+    if (machine === undefined || backend === null || !machine.process(backend.pid).hasLogged) return 0;
+    machine.clear(backend.pid, 'logged');
+    this.data.server?.written();
+    return this.program.files.disk.syncMicros();
+  }
+}

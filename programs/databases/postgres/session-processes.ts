@@ -1,0 +1,38 @@
+import type { ProcessState } from '../shared/machine-file.ts';
+import type { Backend } from './backend.ts';
+import type { Server } from './server.ts';
+import type { Session } from './session.ts';
+
+/** A session, and the state of its process. */
+export interface SessionProcess {
+  readonly session: Session;
+  readonly backend: Backend;
+  readonly state: ProcessState;
+}
+
+/** The processes of those sessions that have one. */
+export function processesOf(server: Server | null, sessions: readonly Session[]): readonly SessionProcess[] {
+  const open = sessions.flatMap((session) => {
+    const { backend } = session;
+    return backend === null || backend.isClosed ? [] : [{ session, backend }];
+  });
+  const states = server?.machine.processes(open.map(({ backend }) => backend.pid)) ?? [];
+  return states.flatMap((state, at) => {
+    const each = open[at];
+    return each === undefined ? [] : [{ ...each, state }];
+  });
+}
+
+/** The longest blocked session that another has woken, and that has at least `signals` pending signals. It may block again. */
+export function nextWoken(
+  server: Server | null,
+  sessions: readonly Session[],
+  signals: number,
+): SessionProcess | null {
+  const waiting = sessions.filter(({ waitsSince }) => waitsSince !== null);
+  waiting.sort((one, other) => (one.waitsSince ?? 0) - (other.waitsSince ?? 0) || one.id - other.id);
+  return (
+    processesOf(server, waiting).find(({ state }) => state.wasCalled && state.pendingSignals >= signals) ??
+    null
+  );
+}

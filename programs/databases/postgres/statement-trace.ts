@@ -1,0 +1,33 @@
+import type { RunningProgram } from '../../runtime/running-program.ts';
+import { tracedStatement } from '../shared/statement-action.ts';
+import type { Session } from './session.ts';
+import { beginsTransaction, endsTransaction, resultsIn, statementsIn } from './statements.ts';
+
+/** Writes the statements of a server's sessions to the trace, and numbers their transactions. */
+export class StatementTrace {
+  private readonly program: RunningProgram;
+  private transactions = 0;
+
+  constructor(program: RunningProgram) {
+    this.program = program;
+  }
+
+  /** Records the statements that the server has just responded to. */
+  record(session: Session): void {
+    const heard = session.backend?.heard ?? [];
+    // The data of a COPY is still to come.
+    if (heard.at(-1)?.kind === 'G') return;
+    for (const [at, statement] of statementsIn(session.asked, session.prepared).entries()) {
+      if (beginsTransaction(statement)) session.transaction ??= this.transactions += 1;
+      const { transaction } = session;
+      this.program.files.disk.tell(() =>
+        tracedStatement(statement, resultsIn(heard)[at] ?? '', {
+          ...(session.asked.every(({ kind }) => kind !== 'P' && kind !== 'Q') && { isPrepared: true }),
+          ...(transaction === null ? {} : { transaction }),
+          ...(transaction !== null && endsTransaction(statement) ? { then: 'ends' } : {}),
+        }),
+      );
+      if (endsTransaction(statement)) session.transaction = null;
+    }
+  }
+}
