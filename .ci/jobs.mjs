@@ -41,7 +41,7 @@ const LONG_TESTS = {
   scenarios: ['scenarios/'],
   balancer: ['live/simulated/haproxy.', 'examples/failover/'],
   live: ['live/'],
-  mongodb: ['programs/databases/mongodb/'],
+  mongodb: ['programs/databases/mongodb/', 'cli/check/mongodb.'],
   differential: ['postgres', 'mariadb', 'redis'].map(
     (server) => `programs/databases/${server}/differential.`,
   ),

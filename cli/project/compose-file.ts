@@ -25,6 +25,7 @@ export interface ComposeService {
 const IMAGES: readonly (readonly [RegExp, ServerRole])[] = [
   [/^(?:postgres(?:ql)?|postgis|pgvector|timescaledb.*)$/, 'postgres'],
   [/^(?:mysql(?:-server)?|mariadb|percona.*)$/, 'mariadb'],
+  [/^mongo(?:db(?:-community-server)?)?$/, 'mongodb'],
   [/^(?:redis(?:-stack.*)?|valkey)$/, 'redis'],
   [/^(?:maildev|mailhog|mailpit|mailcatcher|smtp4dev)$/, 'mail'],
 ];

@@ -1,5 +1,5 @@
 /** The servers that a service can have in a generated system. */
-export type ServerRole = 'postgres' | 'mariadb' | 'redis' | 'mail';
+export type ServerRole = 'postgres' | 'mariadb' | 'mongodb' | 'redis' | 'mail';
 
 /** The SQL servers. */
 export type SqlRole = 'postgres' | 'mariadb';
@@ -8,6 +8,7 @@ export type SqlRole = 'postgres' | 'mariadb';
 export const PORTS: Readonly<Record<ServerRole, readonly [number, ...number[]]>> = {
   postgres: [5432],
   mariadb: [3306],
+  mongodb: [27_017],
   redis: [6379],
   mail: [1025, 25, 587, 2525],
 };
@@ -22,6 +23,7 @@ export interface ServerVariable {
 const SCHEMES: readonly (readonly [RegExp, ServerRole])[] = [
   [/^postgres(?:ql)?:\/\//, 'postgres'],
   [/^(?:mysql2?|mariadb):\/\//, 'mariadb'],
+  [/^mongodb(?:\+srv)?:\/\//, 'mongodb'],
   [/^rediss?:\/\//, 'redis'],
   [/^smtps?:\/\//, 'mail'],
 ];
@@ -48,7 +50,8 @@ export function serverVariable(name: string, value: string, sql: SqlRole | null)
 }
 
 function roleInName(name: string, sql: SqlRole | null): ServerRole | null {
-  if (/MONGO|PGADMIN|DYNAMO/.test(name)) return null;
+  if (/MONGO_?EXPRESS|^ME_CONFIG|PGADMIN|DYNAMO/.test(name)) return null;
+  if (/MONGO/.test(name)) return 'mongodb';
   if (/REDIS|VALKEY/.test(name)) return 'redis';
   if (/SMTP|(?:^|_)E?MAIL(?:ER)?_/.test(name)) return 'mail';
   if (/POSTGRES|^PG|_PG_/.test(name)) return 'postgres';

@@ -2,13 +2,20 @@
  * Direct access to the data of a database or a mock, without the simulated network. Its functions must be called in a step of that
  * node.
  */
-export type Admin = SqlAdmin | RedisAdmin | MockAdmin;
+export type Admin = SqlAdmin | MongodbAdmin | RedisAdmin | MockAdmin;
 
 /** A privileged session that never waits for a lock. */
 export interface SqlAdmin {
   readonly kind: 'postgres' | 'mariadb';
   /** The rows of a statement. PostgreSQL takes several statements, and returns only the first value, in the column `value`. */
   query(statement: string): Promise<readonly Readonly<Record<string, unknown>>[]>;
+}
+
+/** A connection to MongoDB. */
+export interface MongodbAdmin {
+  readonly kind: 'mongodb';
+  /** Runs a command in the database `$db`, or in `admin`. Numbers in the response keep their BSON types. Rejects on an error. */
+  run(command: Readonly<Record<string, unknown>>): Promise<Readonly<Record<string, unknown>>>;
 }
 
 /** A connection to Redis. */

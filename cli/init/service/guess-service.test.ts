@@ -153,3 +153,16 @@ it('keeps any value a string in the written module, and accepts any env file and
   });
   fc.assert(property, { seed: 1, numRuns: 60 });
 });
+
+it('adds MongoDB, and finds it on localhost if no variable names it', () => {
+  const scripts = { start: 'node src/main.ts' };
+  const url = 'mongodb+srv://ann:secret@cluster.example/shop?replicaSet=atlas';
+  const named = guessService(project(scripts, ['mongoose'], { '.env.example': `DB=${url}` }));
+  expect(named).toMatchObject({ servers: ['mongodb'], env: { DB: 'mongodb://mongo:27017/shop' } });
+  expect(systemText(named)).toContain('mongo: mongodb(),');
+  const login = { '.env.example': 'MONGO_USER=ann\nMONGO_PASSWORD=secret' };
+  expect(systemText(guessService(project(scripts, ['mongodb'], login)))).toContain(
+    "mongo: mongodb({ users: { 'ann': 'secret' }, localhost: 27017 }),",
+  );
+  expect(guessService(project(scripts, ['mongoose', 'pg'], {})).servers).toEqual(['postgres']);
+});

@@ -23,11 +23,13 @@ const CLIENTS: Readonly<Record<ServerRole, RegExp>> = {
   postgres:
     /^(?:pg|postgres|pg-promise|slonik|@prisma\/adapter-pg|@mikro-orm\/postgresql|@fastify\/postgres)$/,
   mariadb: /^(?:mysql2?|mariadb|@prisma\/adapter-mariadb|@mikro-orm\/(?:mysql|mariadb)|@fastify\/mysql)$/,
+  mongodb:
+    /^(?:mongodb|mongoose|@nestjs\/mongoose|@typegoose\/typegoose|@mikro-orm\/mongodb|@fastify\/mongodb)$/,
   redis: /^(?:redis|ioredis|iovalkey|bull|bullmq|@fastify\/redis|@keyv\/redis|cache-manager-(?:io)?redis.*)$/,
   mail: /^(?:nodemailer|@nestjs-modules\/mailer|@adonisjs\/mail)$/,
 };
 const UNSUPPORTED_IMAGE =
-  /mongo(?:db)?$|rabbitmq|kafka|redpanda|elasticsearch|opensearch|nats|cassandra|clickhouse|memcached|mssql|minio|localstack|keycloak/;
+  /rabbitmq|kafka|redpanda|elasticsearch|opensearch|nats|cassandra|clickhouse|memcached|mssql|minio|localstack|keycloak/;
 
 /** Reads a project's scripts, packages, env files and Compose file. Nothing is executed. @throws {CommandError} */
 export function guessService(directory: string): Guess {
@@ -54,7 +56,14 @@ export function guessService(directory: string): Guess {
   const others = (['redis', 'mail'] as const).filter(
     (role) => hasClient(role) || (inCompose(role) && inVariables(role)),
   );
-  const servers = sql === null ? others : ([sql, ...others] as const);
+  // A template may have the clients of both kinds of database, and use one.
+  const mongoWeight = [hasClient, inCompose, inVariables].filter((is) => is('mongodb')).length;
+  const hasMongo = mongoWeight >= (sql === null ? 1 : 2);
+  const servers = [
+    ...(sql === null ? [] : ([sql] as const)),
+    ...(hasMongo ? (['mongodb'] as const) : []),
+    ...others,
+  ];
 
   const env = { ...ofContainer, ...guessOverrides(given, servers, sql) };
   const localhost = servers
@@ -87,6 +96,7 @@ export function guessService(directory: string): Guess {
     servers,
     localhost: Object.fromEntries(localhost),
     database: sql === null ? '' : databaseIn(variables, sql),
+    mongoLogin: mongoLoginIn(variables),
     ...tables,
     missing: [
       ...(needsDotEnv && !existsSync(join(directory, '.env'))
@@ -120,6 +130,17 @@ function databaseIn(variables: readonly (readonly [string, string])[], sql: SqlR
         : [];
   });
   return names[0] ?? 'app';
+}
+
+function mongoLoginIn(variables: readonly (readonly [string, string])[]): Guess['mongoLogin'] {
+  const [user, password] = ['user', 'password'].map(
+    (part) =>
+      variables.find(([name, value]) => {
+        const found = serverVariable(name, value, null);
+        return found?.role === 'mongodb' && found.part === part && value !== '';
+      })?.[1],
+  );
+  return user === undefined || password === undefined ? null : [user, password];
 }
 
 function manifestOf(directory: string): { readonly scripts: Scripts; readonly packages: readonly string[] } {

@@ -21,6 +21,7 @@ const SECRET_SUFFIX = '-is-only-for-lockstep-0123456789';
 const SCHEMES: Readonly<Record<ServerRole, string>> = {
   postgres: 'postgres',
   mariadb: 'mysql',
+  mongodb: 'mongodb',
   redis: 'redis',
   mail: 'smtp',
 };
@@ -117,6 +118,9 @@ function valueFor({ role, part }: ServerVariable, value: string): string {
     case 'password':
       return value === '' && isSql ? 'app' : value;
     case 'url': {
+      // The login and the options are those of another deployment, such as the name of its replica set.
+      if (role === 'mongodb')
+        return `${SCHEMES[role]}://${host}:${port}${value === '' ? '/app' : (/\/\/[^/?]*(\/[^?]*)/.exec(value)?.[1] ?? '')}`;
       const [, login = isSql ? 'app:app@' : '', path = isSql ? '/app' : '', query = ''] =
         /^\w+:\/\/([^/]*@)?[^/?]*(\/[^?]+)?\/?(?:\?(.*))?$/.exec(value) ?? [];
       const kept = query

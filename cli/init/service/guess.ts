@@ -13,6 +13,8 @@ export interface Guess {
   readonly localhost: Readonly<Partial<Record<ServerRole, number>>>;
   /** The name of the SQL database. */
   readonly database: string;
+  /** The MongoDB user and password, if variables of their own name them. */
+  readonly mongoLogin: readonly [user: string, password: string] | null;
   /** SQL files and folders. */
   readonly schema: readonly string[];
   readonly migrate: string | null;
@@ -24,6 +26,7 @@ export interface Guess {
 export const NODE_NAMES: Readonly<Record<ServerRole, string>> = {
   postgres: 'db',
   mariadb: 'db',
+  mongodb: 'mongo',
   redis: 'redis',
   mail: 'mail',
 };

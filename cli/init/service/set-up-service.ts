@@ -17,6 +17,7 @@ export const SYSTEM_FILE = 'lockstep/system.ts';
 const SERVER_NAMES = {
   postgres: 'PostgreSQL',
   mariadb: 'MariaDB',
+  mongodb: 'MongoDB',
   redis: 'Redis',
   mail: 'SMTP mock',
 } as const;

@@ -5,6 +5,7 @@ import type { Guess } from './guess.ts';
 const FUNCTIONS: Readonly<Record<ServerRole, string>> = {
   postgres: 'postgres',
   mariadb: 'mariadb',
+  mongodb: 'mongodb',
   redis: 'redis',
   mail: 'smtpService',
 };
@@ -23,6 +24,7 @@ export function systemText({
   env,
   servers,
   database,
+  mongoLogin,
   schema,
   migrate,
 }: Guess): string {
@@ -35,6 +37,9 @@ export function systemText({
     ].flat();
     const options = [
       ...(NODE_NAMES[role] === 'db' ? forSql : []),
+      ...(role === 'mongodb' && mongoLogin !== null
+        ? [`users: { ${mongoLogin.map(quoted).join(': ')} }`]
+        : []),
       ...(localhost[role] === undefined ? [] : [`localhost: ${localhost[role]}`]),
     ];
     return options.length === 0 ? '' : `{ ${options.join(', ')} }`;

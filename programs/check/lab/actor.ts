@@ -5,7 +5,7 @@ import type { Operation } from '../protocols/protocol.ts';
 export type ActorName = 'A' | 'B';
 
 /** The kinds of server that a request can call. */
-export type ServerKind = 'postgres' | 'mariadb' | 'sqlite' | 'redis' | 'http' | 'smtp';
+export type ServerKind = 'postgres' | 'mariadb' | 'sqlite' | 'mongodb' | 'redis' | 'http' | 'smtp';
 
 /** Names a call of a request. A position would change with caches and throttled clean-ups. */
 export interface CallName {

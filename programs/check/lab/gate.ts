@@ -104,7 +104,8 @@ export class Gate implements Transport, User {
       typeof data === 'string' ? Buffer.from(data, 'latin1') : data,
     )) {
       const { cause = null, call = null } = this.pending.shift() ?? {};
-      this.transactionOf = reply.isInTransaction ? (this.transactionOf ?? cause?.actor ?? null) : null;
+      const isOpenHere = reply.isInTransaction && this.protocol.hasSessions !== true;
+      this.transactionOf = isOpenHere ? (this.transactionOf ?? cause?.actor ?? null) : null;
       if (call === null || cause === null) continue;
       this.owner.end(cause, Object.assign(call, reply));
       isLost ||= call.fault !== null;

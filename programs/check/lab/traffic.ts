@@ -8,6 +8,7 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Tap } from '../../runtime/tap.ts';
 import { MariadbProtocol } from '../protocols/mariadb.ts';
 import { HttpProtocol, SmtpProtocol } from '../protocols/mocks.ts';
+import { MongodbProtocol } from '../protocols/mongodb.ts';
 import { PostgresProtocol } from '../protocols/postgres.ts';
 import type { Operation, Protocol } from '../protocols/protocol.ts';
 import { RedisProtocol } from '../protocols/redis.ts';
@@ -22,6 +23,7 @@ import { inStepOf } from './scheduler.ts';
 const PROTOCOLS: Readonly<Record<Admin['kind'], new (node: string) => Protocol>> = {
   postgres: PostgresProtocol,
   mariadb: MariadbProtocol,
+  mongodb: MongodbProtocol,
   redis: RedisProtocol,
   http: HttpProtocol,
   smtp: SmtpProtocol,

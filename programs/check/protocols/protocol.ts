@@ -25,6 +25,8 @@ export interface Reply {
 
 /** Follows one connection. The bytes of the units are those that the client has sent, in order. */
 export interface Protocol {
+  /** Whether a transaction belongs to a session that can use any connection. */
+  readonly hasSessions?: boolean;
   /** The units that are complete with this data. */
   split(data: Buffer): readonly Unit[];
   /** The replies that are complete with this data. */

@@ -3,7 +3,7 @@ import type { Tables } from '../flow/step.ts';
 /** A row as JSON. */
 export type Row = Readonly<Record<string, unknown>>;
 
-/** What kind of data a table holds. */
+/** What kind of data a table holds. A collection of MongoDB is compared as an SQL table is. */
 export type DataKind = 'sql' | 'redis' | 'mock' | 'mail';
 
 /** The data of one database or mock. `read` and `write` must be called in a step of its node. */

@@ -6,6 +6,7 @@ import type { Snapshot, Tables } from '../flow/step.ts';
 import type { Scheduler } from '../lab/scheduler.ts';
 import { MariadbStore } from './mariadb-store.ts';
 import { MockStore } from './mock-store.ts';
+import { MongodbStore } from './mongodb-store.ts';
 import { PostgresStore } from './postgres-store.ts';
 import { RedisStore } from './redis-store.ts';
 import { SqliteStore } from './sqlite-store.ts';
@@ -77,12 +78,13 @@ export class Stores {
     for (const [key, { store, node }] of [...this.entries]) {
       const [program, now] = [this.programOf(node), this.latest[key]];
       if (program === undefined || now === undefined) continue;
-      const target =
-        store.kind === 'sql'
-          ? { ...this.initial[key], ...snapshot[key] }
-          : (snapshot[key] ?? this.initial[key] ?? {});
+      // A collection is created by its first document, so a new world may lack it.
+      const hasFixedTables = store.kind === 'sql' && !(store instanceof MongodbStore);
+      const target = hasFixedTables
+        ? { ...this.initial[key], ...snapshot[key] }
+        : (snapshot[key] ?? this.initial[key] ?? {});
       const [source, readBack] = [this.restored.from[key], this.restored.as[key]];
-      const tables = Object.keys(store.kind === 'sql' ? now : { ...now, ...target }).filter(
+      const tables = Object.keys(hasFixedTables ? now : { ...now, ...target }).filter(
         (table) =>
           now[table] !== target[table] &&
           (source?.[table] !== target[table] || readBack?.[table] !== now[table]),
@@ -122,6 +124,8 @@ function storeOf(admin: Admin, node: string, clock: () => number): Store {
       return new PostgresStore(admin);
     case 'mariadb':
       return new MariadbStore(admin);
+    case 'mongodb':
+      return new MongodbStore(admin);
     case 'redis':
       return new RedisStore(admin, node, clock);
     case 'http':

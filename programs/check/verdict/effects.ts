@@ -94,7 +94,7 @@ export function areSame(one: Effects, other: Effects): boolean {
   return one.size === other.size && [...one].every(([key, effect]) => isSameEffect(effect, other.get(key)));
 }
 
-const KEY_COLUMNS = ['id', 'uuid', 'key', 'name'];
+const KEY_COLUMNS = ['id', '_id', 'uuid', 'key', 'name'];
 
 /** Tells a row from the others of its table, as a rule. */
 function keyOf(row: Row): string {

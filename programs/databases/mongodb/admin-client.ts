@@ -1,3 +1,4 @@
+import type { DeserializeOptions } from 'bson';
 import { MAX_TICK } from '../shared/server/server-process.ts';
 import type { ServerProcess } from '../shared/server/server-process.ts';
 import type { Connection } from '../shared/server/server-rounds.ts';
@@ -10,10 +11,12 @@ const TIMEOUT_MICROS = 60_000_000;
 /** A connection of the simulator itself. */
 export class AdminClient {
   private readonly server: ServerProcess;
+  private readonly decoding: DeserializeOptions;
   private connection: Connection | null = null;
   private reader = new MessageReader();
 
-  constructor(server: ServerProcess) {
+  constructor(server: ServerProcess, decoding: DeserializeOptions = {}) {
+    this.decoding = decoding;
     this.server = server;
   }
 
@@ -29,7 +32,7 @@ export class AdminClient {
     const deadline = server.now + timeout;
     await rounds.send(connection, commandBytes({ ...command, $db: command['$db'] ?? 'admin' }));
     for (;;) {
-      const [response] = this.reader.take(connection.take());
+      const [response] = this.reader.take(connection.take(), this.decoding);
       if (response !== undefined) return response.body;
       if (connection.isClosed || server.now + server.microsUntilDue > deadline) break;
       await server.wait();

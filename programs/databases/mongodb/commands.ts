@@ -20,12 +20,24 @@ export function isWrite(command: Document): boolean {
   return WRITES.has(name) || ['commitTransaction', 'aggregate', 'bulkWrite'].includes(name);
 }
 
+/** What a command does to the documents of its collection; null if it concerns none. */
+export function accessOf(command: Document): 'read' | 'write' | null {
+  const name = nameOf(command);
+  if (READS.has(name)) return 'read';
+  return WRITES.has(name) && !name.startsWith('create') ? 'write' : null;
+}
+
+/** Whether a command commits or aborts a transaction. */
+export function endsTransaction(command: Document): boolean {
+  return ENDS.has(nameOf(command));
+}
+
 function json(value: unknown): string {
   return JSON.stringify(Array.isArray(value) && value.length === 1 ? value[0] : value);
 }
 
 /** `find users {"email":"ann@example.com"}` */
-function formatCommand(command: Document): string {
+export function formatCommand(command: Document): string {
   const name = nameOf(command);
   const target = command[name];
   const given = ARGUMENTS.filter((field) => field !== name && field in command).map((field) =>
@@ -35,7 +47,7 @@ function formatCommand(command: Document): string {
 }
 
 /** `1 document: {"email":"ann@example.com"}` */
-function formatResponse(response: Document): string {
+export function formatResponse(response: Document): string {
   const { ok, writeErrors, writeConcernError, cursor, n, nModified, value } = response;
   const error = (
     ok === 1 ? ((writeErrors as Document[] | undefined)?.[0] ?? writeConcernError) : response

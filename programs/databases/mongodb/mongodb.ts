@@ -1,3 +1,4 @@
+import { onLocalhost } from '../../os/tcp/local-ports.ts';
 import type { ProgramProcess } from '../../runtime/load-programs.ts';
 import type { Code } from '../../runtime/modules/code.ts';
 import { ConfigurationError } from '../../runtime/program-error.ts';
@@ -8,7 +9,9 @@ import { invariant } from '../shared/invariants.ts';
 import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
 import { momentOf } from '../shared/server/server-process.ts';
 import { AdminClient } from './admin-client.ts';
+import { dataAccess } from './data-access.ts';
 import { Member } from './member.ts';
+import { PORT } from './protocol.ts';
 import type { MongodbQuery } from './query.ts';
 import { makeTemplate, mongoLauncher } from './template.ts';
 
@@ -22,6 +25,8 @@ export interface MongodbOptions {
   readonly replicaSet?: string;
   /** Passwords by user name, for clients that log in. They are users of `admin` and of `database`, with all privileges. */
   readonly users?: Readonly<Record<string, string>>;
+  /** A port of `localhost` on which all programs also reach it, for an address in their code: `27017`. Default: none. */
+  readonly localhost?: number;
   /** A query whose documents properties read with `world.state(name)`, as JSON. Default: the state is `{}`. */
   readonly state?: MongodbQuery;
   /** Invariants: for each description, a query that selects the violating documents. Each becomes a property. */
@@ -48,7 +53,15 @@ const STEP_UP = { attempts: 10, micros: 300_000 };
  * ```
  */
 export function mongodb(options: MongodbOptions = {}): ProgramProcess {
-  expectKnown('mongodb', options, ['database', 'members', 'replicaSet', 'users', 'state', 'invariants']);
+  expectKnown('mongodb', options, [
+    'database',
+    'members',
+    'replicaSet',
+    'users',
+    'localhost',
+    'state',
+    'invariants',
+  ]);
   const { database, members, replicaSet = 'rs0', users = {}, state, invariants = {} } = options;
   for (const query of [...(state === undefined ? [] : [state]), ...Object.values(invariants)]) {
     if (typeof (query as Partial<MongodbQuery> | null)?.collection !== 'string')
@@ -93,6 +106,7 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
           for (let attempt = 1; attempt <= STEP_UP.attempts; attempt += 1)
             program.kernel.after(attempt * STEP_UP.micros, () => enqueue(() => stepUp(admin)));
         }
+        if (others.length === 0) program.admin = dataAccess(server, enqueue);
         return new Member(program, admin, { database, state, invariants });
       },
     });
@@ -107,6 +121,7 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
       (program) => nodes?.stateOf(program),
       () => undefined,
     ),
+    ...onLocalhost('mongodb', options.localhost, PORT),
     isDatabase: true,
     properties: () => [],
     invariants: Object.keys(invariants).map(invariant),

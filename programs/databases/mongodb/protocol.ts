@@ -10,6 +10,7 @@ export const PORT = 27_017;
 const [OP_REPLY, OP_QUERY, OP_MSG] = [1, 2004, 2013];
 const HEAD_BYTES = 16;
 const CHECKSUM_PRESENT = 1;
+const MORE_TO_COME = 2;
 const DOCUMENT_SEQUENCE = 1;
 
 let library: typeof Bson | undefined;
@@ -37,20 +38,25 @@ export function commandBytes(command: Document): Buffer {
   return Buffer.concat([head, body]);
 }
 
+/** Whether the server responds to this request. It does not to an unacknowledged write. */
+export function expectsResponse(bytes: Buffer): boolean {
+  return bytes.readInt32LE(12) !== OP_MSG || (bytes.readInt32LE(HEAD_BYTES) & MORE_TO_COME) === 0;
+}
+
 /** The message that consists of exactly these bytes; null if they are something else, or compressed. */
-export function messageOf(bytes: Buffer): Message | null {
+export function messageOf(bytes: Buffer, options?: Bson.DeserializeOptions): Message | null {
   if (bytes.length < HEAD_BYTES + 10 || bytes.readInt32LE() !== bytes.length) return null;
   try {
-    const body = bodyOf(bytes);
+    const body = bodyOf(bytes, options);
     return body === null ? null : { isResponse: bytes.readInt32LE(8) !== 0, body };
   } catch {
     return null;
   }
 }
 
-function bodyOf(bytes: Buffer): Document | null {
+function bodyOf(bytes: Buffer, options?: Bson.DeserializeOptions): Document | null {
   const documentAt = (at: number): Document =>
-    bson().deserialize(bytes.subarray(at, at + bytes.readInt32LE(at)));
+    bson().deserialize(bytes.subarray(at, at + bytes.readInt32LE(at)), options);
   const operation = bytes.readInt32LE(12);
   // Only the handshake still uses these two.
   if (operation === OP_QUERY) return documentAt(bytes.indexOf(0, HEAD_BYTES + 4) + 9);
@@ -78,16 +84,20 @@ function bodyOf(bytes: Buffer): Document | null {
 export class MessageReader {
   private unread: Buffer = Buffer.alloc(0);
 
-  take(data: Buffer): readonly Message[] {
+  take(data: Buffer, options?: Bson.DeserializeOptions): readonly Message[] {
+    return this.frames(data).flatMap((bytes) => messageOf(bytes, options) ?? []);
+  }
+
+  /** The bytes of each message that is complete with this data. */
+  frames(data: Buffer): readonly Buffer[] {
     this.unread = Buffer.concat([this.unread, data]);
-    const messages: Message[] = [];
+    const frames: Buffer[] = [];
     while (this.unread.length >= HEAD_BYTES) {
       const length = Math.max(HEAD_BYTES, this.unread.readInt32LE());
       if (length > this.unread.length) break;
-      const message = messageOf(this.unread.subarray(0, length));
-      if (message !== null) messages.push(message);
+      frames.push(this.unread.subarray(0, length));
       this.unread = this.unread.subarray(length);
     }
-    return messages;
+    return frames;
   }
 }
