@@ -4,7 +4,11 @@ import { installClients } from '../shared/testing/install-clients.ts';
 import { MARIADB } from './testing/differential.ts';
 
 it('agrees with a real server on 2,000 random scripts', { timeout: 3_600_000 }, async () => {
-  installClients('mysql2', `${import.meta.dirname}/testing/sessions.mjs`);
+  installClients(
+    'mysql2',
+    `${import.meta.dirname}/testing/sessions.mjs`,
+    `${import.meta.dirname}/../shared/testing/session-steps.mjs`,
+  );
   const count = await expectSameAsRealServer(MARIADB, 2_000, freshSeed());
   expect([count('still blocked'), count('crash')]).not.toContain(0);
 });

@@ -1,6 +1,6 @@
 import mysql from 'mysql2/promise';
-// The path is that from build/mysql2, where this file runs beside its driver.
-import { sessionSteps } from '../../programs/databases/shared/testing/session-steps.mjs';
+// The test copies this module from shared/testing.
+import { sessionSteps } from './session-steps.mjs';
 
 const SCHEMA = `
   drop table if exists accounts, orders, jobs, flushed;
