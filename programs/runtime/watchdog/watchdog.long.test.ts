@@ -1,7 +1,9 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { expect, it } from 'vitest';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, it, onTestFinished } from 'vitest';
 import { temporaryProject } from '../../testing/temporary-project.ts';
 
 const SYSTEM = `
@@ -13,12 +15,16 @@ const SYSTEM = `
     chaos: 5_000_000,
   });`;
 
-/** A campaign over a server whose handler, on line 2, runs this. */
-function campaign(handler: string, jobs: number, stepLimit = '1') {
-  const cwd = temporaryProject({
-    'system.mjs': SYSTEM,
+/** A project with a server whose handler, on line 2, runs this. */
+function projectWith(handler: string, system = SYSTEM): string {
+  return temporaryProject({
+    'system.mjs': system,
     'app.mjs': `const kept = [];\n(await import('node:http')).createServer(async (_, response) => { ${handler}; response.end(); }).listen(80);`,
   });
+}
+
+function campaign(handler: string, jobs: number, stepLimit = '1') {
+  const cwd = projectWith(handler);
   const options = [
     '--system',
     './system.mjs',
@@ -62,3 +68,33 @@ it.each([
 ])('memory that is exhausted %s fails its run', { timeout: 130_000 }, (_, handler) => {
   expect(campaign(handler, 1, '60')).toContain('exhausts the memory');
 });
+
+/** The user CPU time of a process. */
+function cpuSeconds(pid: number | undefined): number {
+  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/^.*\) /, '');
+  return Number(fields.split(' ')[11]) / 100;
+}
+
+it.runIf(process.platform === 'linux')(
+  'Ctrl-C during an endless loop ends the campaign',
+  { timeout: 130_000 },
+  async () => {
+    const options = ['--system', './system.mjs', '--seeds', '1..100000', '--no-shrink', '--jobs', '1'];
+    const command = spawn(process.execPath, [resolve('cli/launch.mjs'), 'sim', ...options], {
+      cwd: projectWith('for (;;);', `${SYSTEM} console.error('loaded');`),
+      env: { ...process.env, LOCKSTEP_STEP_LIMIT: '6', NO_COLOR: '1' },
+    });
+    onTestFinished(() => void command.kill('SIGKILL'));
+    const closed = once(command, 'close');
+    let output = '';
+    for (const stream of [command.stdout, command.stderr])
+      stream.setEncoding('utf8').on('data', (piece: string) => (output += piece));
+    await once(command.stderr, 'data');
+    // Measured in CPU time, so that the signal arrives inside the first loop on a busy machine, too.
+    const inLoop = cpuSeconds(command.pid) + 3;
+    while (cpuSeconds(command.pid) < inLoop) await sleep(100);
+    command.kill('SIGINT');
+    expect(await closed).toEqual([130, null]);
+    expect(output).toMatch(/^loaded\n[^]*interrupted/);
+  },
+);
