@@ -76,6 +76,20 @@ describe('answersInTheEnd', () => {
     });
   });
 
+  it.each([
+    ['90s', '6min'],
+    ['5min', '20min'],
+  ] as const)('fails a call that turns false, and proposes more time than %s', async (quiet, longer) => {
+    const system = defineSystem({
+      nodes: { app: programWith('let calls = 0; export const ask = () => (calls += 1) === 1;') },
+      faults: [],
+      properties: [answersInTheEnd({ ask: 'ask', quiet })],
+    });
+    const { violation } = await observedRun(system);
+    expect(violation?.message).toBe('A request that succeeded before no longer succeeds.');
+    expect(violation?.remedy).toContain(`quiet: '${longer}'`);
+  });
+
   it('does not take the backoff of TCP after a long partition for a hang', async () => {
     const system = defineSystem({
       nodes: {
@@ -95,11 +109,18 @@ describe('answersInTheEnd', () => {
     expect([violation, responses]).toEqual([null, [{ result: true }]]);
   });
 
-  it('calls only the programs that export the function, also while others are loading', async () => {
+  it.each([
+    ['loops', 'for (;;) await new Promise((done) => setTimeout(done, 5000));'],
+    [
+      'waits for its server to close',
+      `const server = (await import('node:net')).createServer().listen(7);
+      await new Promise((done) => server.on('close', done));`,
+    ],
+  ])('does not call a program without the function that %s at its top level', async (_, text) => {
     const system = defineSystem({
       nodes: {
         app: programWith(`export const ask = () => 'fine';`),
-        loop: programWith('for (;;) await new Promise((done) => setTimeout(done, 5000));'),
+        worker: programWith(text),
       },
       faults: [],
       properties: [answersInTheEnd({ ask: 'ask' })],

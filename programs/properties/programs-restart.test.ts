@@ -64,6 +64,25 @@ describe('a service that has not run', () => {
     expect(run.programs?.[0]).toMatchObject({ starts: 5, neverStarted: { log: ['PORT is missing'] } });
   });
 
+  it.each([
+    ['exits', `process.stdout.write('migration is locked\\n'); process.exit(3);`],
+    ['sets an exit code', `console.info('migration is locked'); process.exitCode = 1;`],
+  ])('does not pass if it %s at every start after a kill during its migration', async (_, refusal) => {
+    const text = `
+      import { existsSync, mkdirSync, rmdirSync } from 'node:fs';
+      if (existsSync('migrating')) { ${refusal} } else {
+        mkdirSync('migrating');
+        await new Promise((done) => setTimeout(done, 3500));
+        rmdirSync('migrating');
+        ${LISTEN}
+      }`;
+    const { violation } = await observedRun(service(text), { faults: KILL, span });
+    expect(violation).toMatchObject({
+      property: 'programs-restart',
+      clues: [{ label: 'last log', lines: ['app: migration is locked'] }],
+    });
+  });
+
   it('may fail for a while if it waits for another node', async () => {
     const system = defineSystem({
       nodes: {

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { always, defineSystem } from '../../sim/index.ts';
 import { httpClient, program } from '../runtime/program.ts';
 import { runSystem } from '../runtime/run-system.ts';
+import { programWith } from '../testing/observed-run.ts';
 
 it('answers to requests are counted by their status, or by the code of their error', async () => {
   const host = (name: string): object => ({ url: `http://${name}` });
@@ -35,4 +36,17 @@ it('a client that has ended is told apart from errors of the service', async () 
     generate: () => ({ faults: [{ at: 1000, fault: { kind: 'crash', node: 'ann', signal: 'SIGKILL' } }] }),
   });
   expect((await runSystem(system, 1)).measures).toHaveProperty(['answers with an ended client']);
+});
+
+it.each([
+  ['async () => false', ['answers with false']],
+  ['() => (calls += 1) % 2 === 0 && 0', ['answers with a result', 'answers with false']],
+])('results of %s are counted apart if they are false', async (source, kinds) => {
+  const system = defineSystem({
+    nodes: { app: programWith(`let calls = 0; export const ask = ${source};`) },
+    properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+    requests: { app: [{ call: 'ask' }] },
+    faults: [],
+  });
+  expect(Object.keys((await runSystem(system, 1)).measures).sort()).toEqual(kinds);
 });

@@ -58,3 +58,27 @@ it('sends no more than a serial service can serve, and more to a concurrent one'
   );
   expect(serial.generate(1).calibration?.serviceTime).toBeGreaterThanOrEqual(300_000);
 });
+
+it('serves every request of a service that listens only after many round trips', async () => {
+  const system = defineSystem({
+    nodes: {
+      echo: programWith(
+        `(await import('node:net')).createServer((socket) => socket.pipe(socket)).listen(7);`,
+      ),
+      app: programWith(`
+        await new Promise((done) => setTimeout(done, 100));
+        const socket = (await import('node:net')).connect(7, 'echo');
+        for (let step = 0; step < 200; step += 1) await new Promise((done) => socket.once('data', done).write('?'));
+        (await import('node:http')).createServer((_, response) => response.end()).listen(80);`),
+      ann: httpClient(),
+    },
+    requests: { ann: [{ url: 'http://app/' }] },
+    faults: [],
+    chaos: 2 * SECOND,
+  });
+  for (const seed of [1, 2, 3]) {
+    const { attempts } = await observedRun(system, { seed });
+    expect(attempts?.[0]?.failures).toEqual([]);
+    expect(attempts?.[0]?.succeeded).toBeGreaterThan(0);
+  }
+});
