@@ -41,6 +41,7 @@ export function guessStart(directory: string, scripts: Scripts): string {
     ...START_SCRIPTS.filter((name) => scripts.has(name)).map(commandOf),
     'node .',
     'node server.js',
+    'node server.ts',
   ];
   const starts = commands.flatMap((command) => {
     try {
@@ -58,7 +59,11 @@ export function guessStart(directory: string, scripts: Scripts): string {
     'usage',
     `no script of package.json starts a service (looked for ${START_SCRIPTS.join(', ')})`,
     {
-      notes: [...problems, 'Run this in the folder of the service, after installing its packages.'],
+      notes: [
+        ...problems,
+        'Run this in the folder of the service, after installing its packages.',
+        'If it starts in another way, add a start script, or write lockstep/system.ts: see docs/programs.md.',
+      ],
     },
   );
 }

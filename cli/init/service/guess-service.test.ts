@@ -129,6 +129,10 @@ it.each([
   expect(guessService(project({ start: 'tsx src/main.ts', migrate }, ['pg'], {})).migrate).toBe(expected);
 });
 
+it.each(['server.js', 'server.ts'])('starts %s if there is no start script', (file) => {
+  expect(guessService(project({}, [], { [file]: '' })).start).toBe(`node ${file}`);
+});
+
 it('says why no script starts a service', () => {
   expect(() => guessService(project({ start: 'node dist/main.js' }, [], {}))).toThrow(
     'no script of package.json starts a service',
