@@ -14,7 +14,9 @@ let uri;
 let admin = null;
 
 async function open() {
-  return (await mysql.createConnection({ uri, multipleStatements: true })).on('error', () => {});
+  // The simulated network loses packets, which now and then delays a login beyond the default of 10 s.
+  const connection = await mysql.createConnection({ uri, multipleStatements: true, connectTimeout: 300_000 });
+  return connection.on('error', () => {});
 }
 
 async function query(sql) {
