@@ -21,3 +21,7 @@ it("a logger's line is shown with its level, message and error", () => {
   for (const other of ['{"level":3,"floor":2}', '{"level":50,"msg":"cut', 'plain'])
     expect(readableLine(other)).toBe(other);
 });
+
+it('shows a line without the colours of its logger', () => {
+  expect(readableLine('\u{1b}[31merror\u{1b}[39m: the store is gone')).toBe('error: the store is gone');
+});

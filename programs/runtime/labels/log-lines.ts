@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from 'node:util';
 import type { LogNote } from '../../node/process/console.ts';
 
 type Level = LogNote['level'];
@@ -48,8 +49,9 @@ function entryOf(line: string): Entry | null {
   }
 }
 
-/** A log line in readable form. For JSON, that is the level, the message, and the error with its stack. */
-export function readableLine(line: string): string {
+/** A log line in readable form, without colours. For JSON, that is the level, the message, and the error with its stack. */
+export function readableLine(logged: string): string {
+  const line = stripVTControlCharacters(logged);
   const entry = entryOf(line);
   const level = levelNameOf(line);
   const message = entry?.msg ?? entry?.message;
