@@ -38,6 +38,16 @@ it('has transactions and change streams, a virtual clock, and random numbers fro
   expect(results[2]).not.toEqual(results[0]);
 });
 
+it("does not read the real machine's mounts, memory and processors", () =>
+  simulate(1, async (world) => {
+    await world.start('docs', docs);
+    await world.start('client', client);
+    expect(await world.call('client', 'hostInfo')).toMatchObject({
+      system: { memSizeMB: 8192, numCores: 1 },
+      extra: { mountInfo: [] },
+    });
+  }));
+
 it('keeps acknowledged writes through a crash, and nothing of a wiped disk', () =>
   simulate(1, async (world) => {
     await world.start('docs', docs);

@@ -24,6 +24,10 @@ export function names() {
   return items.distinct('_id');
 }
 
+export function hostInfo() {
+  return client.db('admin').command({ hostInfo: 1 });
+}
+
 let acknowledged = 0;
 
 /** Inserts a document, and checks that the primary has all that were acknowledged before. */

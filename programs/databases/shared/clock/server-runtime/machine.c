@@ -62,10 +62,16 @@ char *getcwd(char *path, size_t size) {
 }
 char *__getcwd_chk(char *path, size_t size, size_t room) { return (void)room, getcwd(path, size); }
 
-/* Files that describe the real machine, and what the server finds in them. */
+/* Files that describe the real machine, by the start of their paths, and what the server finds in them. The first match counts, and
+   NULL is the real file. A server's timers can move with what it reads: MongoDB's do with the table of mounts. */
 static const char *const FILES[][2] = {
-  {"/proc/self/stat", ""},
-  {"/proc/self/smaps", ""},
+  {"/proc/self/cwd", NULL},
+  {"/proc/self/exe", NULL},
+  {"/proc/self/fd/", NULL},
+  {"/proc/sys/", NULL},
+  {"/proc/cpuinfo", "processor\t: 0\nphysical id\t: 0\ncore id\t\t: 0\n\n"},
+  {"/proc/meminfo", "MemTotal:        8388608 kB\n"},
+  {"/proc/", ""},
   {"/etc/resolv.conf", ""},
   {"/etc/hosts", "127.0.0.1 localhost\n"},
   /* Without it, Abseil measures the processor's frequency. */
@@ -80,7 +86,8 @@ static int isRandomDevice(const char *path) { return strcmp(path, "/dev/urandom"
 /* An open file with the simulated content; -1 if the path has none. */
 static int openSimulated(const char *path) {
   for (size_t at = 0; at < sizeof FILES / sizeof *FILES; at += 1) {
-    if (strcmp(path, FILES[at][0]) != 0) continue;
+    if (strncmp(path, FILES[at][0], strlen(FILES[at][0])) != 0) continue;
+    if (!FILES[at][1]) break;
     int file = (int)CALL(SYS_memfd_create, "simulated", 0);
     CALL(SYS_pwrite64, file, FILES[at][1], strlen(FILES[at][1]), 0);
     return file;
