@@ -3,6 +3,7 @@ import type {
   DefinedSystem,
   ProcessTypes,
   ProgramNode,
+  ProgramOptions,
   PropertyFamily,
   SystemDefinition,
   TimedFault,
@@ -18,9 +19,9 @@ import { AUTHORITY, CERTIFICATES } from './certificates.generated.ts';
 const CONTROLLERS = ['ctrl1', 'ctrl2', 'ctrl3'];
 const CLIENTS = ['client1', 'client2'];
 
-function machine(file: string, name: string, env: Readonly<Record<string, string>> = {}): ProgramNode {
+function machine(file: string, name: string, options: ProgramOptions = {}): ProgramNode {
   const { cert = '', key = '' } = CERTIFICATES[name] ?? {};
-  return program(file, { env, files: { 'ca.pem': AUTHORITY, 'own.pem': cert, 'own.key': key } });
+  return program(file, { ...options, files: { 'ca.pem': AUTHORITY, 'own.pem': cert, 'own.key': key } });
 }
 
 /** A minority that has been away comes back, finds the others, and an election may fail once or twice. */
@@ -70,8 +71,11 @@ const outage: NonNullable<SystemDefinition['generate']> = (random, { faults, cha
 
 /** The cluster and its clients. `syncs`: whether a controller waits for its disk before it goes on, as it must. */
 export function simulatedCluster({ syncs }: { readonly syncs: boolean }): DefinedSystem {
-  const controller = (name: string): ProgramNode =>
-    machine('./controller.ts', name, { SYNCS: syncs ? 'yes' : 'no' });
+  // Without syncs, a power loss often damages the state file, and the controller would exit again every second.
+  const options: ProgramOptions = syncs
+    ? { env: { SYNCS: 'yes' } }
+    : { env: { SYNCS: 'no' }, restart: false };
+  const controller = (name: string): ProgramNode => machine('./controller.ts', name, options);
   return defineSystem({
     nodes: {
       ...Object.fromEntries(CONTROLLERS.map((name) => [name, controller(name)])),
