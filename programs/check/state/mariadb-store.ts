@@ -20,6 +20,7 @@ interface Column {
 /** The tables of MariaDB. Values are strings, null, or `{ hex }`. */
 export class MariadbStore implements Store {
   readonly kind = 'sql';
+  readonly hasFixedTables = true;
   private readonly admin: SqlAdmin;
   private tables = new Map<string, Column[]>();
   private triggers: readonly string[] = [];

@@ -5,6 +5,7 @@ import type { Row, Store } from './store.ts';
 /** The state of a mock. Each of its fields is a table whose text is `[value]`. */
 export class MockStore implements Store {
   readonly kind: 'mock' | 'mail';
+  readonly hasFixedTables = false;
   private readonly admin: MockAdmin;
   private readonly node: string;
 

@@ -12,6 +12,7 @@ const writeConcern = { w: 1 };
 /** The collections of MongoDB. Each is a table named `DATABASE.COLLECTION`, in canonical Extended JSON. */
 export class MongodbStore implements Store {
   readonly kind = 'sql';
+  readonly hasFixedTables = false;
   private readonly admin: MongodbAdmin;
   /** All collections that have existed, so that a dropped one is restored too. */
   private readonly names = new Set<string>();

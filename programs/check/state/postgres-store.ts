@@ -24,6 +24,7 @@ interface Catalog {
 /** The tables of PostgreSQL. Only those are read whose rows have changed. */
 export class PostgresStore implements Store {
   readonly kind = 'sql';
+  readonly hasFixedTables = true;
   private readonly admin: SqlAdmin;
   private catalog: Catalog | null = null;
   private readonly known = new Map<string, { readonly version: string; readonly rows: string }>();

@@ -45,6 +45,7 @@ const MIN_TTL = 600_000;
 /** The keys of Redis. Each is a table named `DATABASE:KEY`, as in recordings. */
 export class RedisStore implements Store {
   readonly kind = 'redis';
+  readonly hasFixedTables = false;
   private readonly admin: RedisAdmin;
   private readonly node: string;
   private readonly clock: () => number;

@@ -18,6 +18,7 @@ const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 /** The tables of a program's SQLite database. Large integers are `{ integer }`, and blobs are `{ hex }`. */
 export class SqliteStore implements Store {
   readonly kind = 'sql';
+  readonly hasFixedTables = true;
   private readonly path: string;
   /** The program's own connection: a database in memory has no other. */
   private own: { readonly connection: Connection; readonly program: RunningProgram } | null = null;

@@ -9,6 +9,8 @@ export type DataKind = 'sql' | 'redis' | 'mock' | 'mail';
 /** The data of one database or mock. `read` and `write` must be called in a step of its node. */
 export interface Store {
   readonly kind: DataKind;
+  /** Whether a schema decides which tables exist. Otherwise a table appears with its first row, and a new world may lack it. */
+  readonly hasFixedTables: boolean;
   read(): Promise<Tables> | Tables;
   /** Gives these tables the rows of `target`. */
   write(target: Tables, tables: readonly string[]): Promise<void> | void;

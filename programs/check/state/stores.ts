@@ -78,8 +78,7 @@ export class Stores {
     for (const [key, { store, node }] of [...this.entries]) {
       const [program, now] = [this.programOf(node), this.latest[key]];
       if (program === undefined || now === undefined) continue;
-      // A collection is created by its first document, so a new world may lack it.
-      const hasFixedTables = store.kind === 'sql' && !(store instanceof MongodbStore);
+      const { hasFixedTables } = store;
       const target = hasFixedTables
         ? { ...this.initial[key], ...snapshot[key] }
         : (snapshot[key] ?? this.initial[key] ?? {});
