@@ -36,8 +36,8 @@ export class RunShrinking<C, T extends ProcessTypes> implements Shrinking {
   private robust: (Failing<C, Violation> & { readonly robustness: Robustness }) | null = null;
   /** The smallest failure for which {@link RunShrinking.best} was made, and what it is as a run. */
   private bestRun: { readonly of: Failing<C, Violation>; readonly run: ShrunkRun } | null = null;
-  /** The file's text of the smallest so far; null if it cannot be written to one. */
-  private written: string | null = null;
+  /** Whether a failing candidate could be written to a file. */
+  private isWritable = false;
   /** The last candidates that violated nothing. */
   private readonly passed: C[] = [];
 
@@ -51,12 +51,14 @@ export class RunShrinking<C, T extends ProcessTypes> implements Shrinking {
   }
 
   get best(): ShrunkRun | null {
-    const { shrinker, written } = this;
-    if (shrinker === null || written === null) return null;
+    const { shrinker } = this;
+    if (shrinker === null || !this.isWritable) return null;
     const best = this.robust ?? shrinker.best;
     // To draw and to print a plan takes as long as many a candidate's run, and it is asked for after each of them.
     if (this.bestRun?.of !== best) {
-      const run = { file: written, violation: best.failure, prepared: this.candidates.runOf(best.candidate) };
+      const file = this.candidates.fileOf(best.candidate);
+      if (file === null) return null;
+      const run = { file, violation: best.failure, prepared: this.candidates.runOf(best.candidate) };
       this.bestRun = {
         of: best,
         run: this.robust === null ? run : { ...run, robustness: this.robust.robustness },
@@ -82,7 +84,7 @@ export class RunShrinking<C, T extends ProcessTypes> implements Shrinking {
   async makeRobust(yieldNow: YieldNow): Promise<void> {
     const { candidates } = this;
     const shrunk = this.shrinker?.best;
-    if (shrunk === undefined || this.written === null || candidates.withPlanOf === undefined) return;
+    if (shrunk === undefined || !this.isWritable || candidates.withPlanOf === undefined) return;
     const start = candidates.inputOf(shrunk.candidate);
     if (start.order !== undefined) return;
     const candidateOf = candidates.withPlanOf.bind(candidates, shrunk.candidate);
@@ -122,9 +124,9 @@ export class RunShrinking<C, T extends ProcessTypes> implements Shrinking {
     const failure = await this.violationOf(candidate, yieldNow);
     if (failure === null && this.passed.push(candidate) > PASSED_KEPT) this.passed.shift();
     if (failure === null || failure === undefined || !this.candidates.isSame(failure)) return null;
-    const text = this.candidates.fileOf(candidate);
-    if (this.written !== null && text === null) return null;
-    this.written = text;
+    const isWritable = this.candidates.fileOf(candidate) !== null;
+    if (this.isWritable && !isWritable) return null;
+    this.isWritable = isWritable;
     return failure;
   }
 

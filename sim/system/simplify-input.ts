@@ -3,6 +3,7 @@ import type { Micros } from '../clock/micros.ts';
 import { someSteps } from '../plan/event-order.ts';
 import type { Fault, FaultPlan, TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import { calmerProfiles } from '../shrink/calmer-profile.ts';
+import { prolonged } from '../shrink/retime.ts';
 import { eachTried, inTurn, redrawn, repeated } from '../shrink/shrink-search.ts';
 import type { Failing, Pass } from '../shrink/shrink-search.ts';
 import { farFewerItems, fewerItems, lastItems } from '../shrink/shrink-list.ts';
@@ -111,6 +112,20 @@ function seedsUpTo(last: number): (input: SystemInput) => Iterable<SystemInput> 
   };
 }
 
+/** Of the other seeds, so many may pass with a plan that counts as reliable. */
+const MAX_PASSING_SEEDS = 2;
+
+/** Skips a pass if most other seeds fail too: such a plan is worth more than a smaller one that needs a rare seed. */
+function unlessReliable(pass: InputPass): InputPass {
+  return function* (from) {
+    let passing = 0;
+    // The run has been cut off at its failure, which comes later with some seeds.
+    for (const other of otherSeeds(prolonged(from.candidate, 2)))
+      if ((yield other) === null && (passing += 1) > MAX_PASSING_SEEDS) return yield* pass(from);
+    return from;
+  };
+}
+
 const endingThere = (pass: InputPass): InputPass => inTurn(pass, endsThere);
 
 /**
@@ -133,7 +148,7 @@ const everything = (own: InputPass): InputPass =>
         endingThere(plainerFaults),
       ),
     ),
-    endingThere(redrawn(fewerItems(requests), manySeeds)),
+    endingThere(unlessReliable(redrawn(fewerItems(requests), manySeeds))),
     roundTimes,
   );
 
