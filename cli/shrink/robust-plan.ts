@@ -5,6 +5,16 @@ import type { SystemInput } from '../../sim/index.ts';
 /** Seeds that each figure of {@link Robustness} is measured with. */
 const SEEDS = Array.from({ length: 20 }, (_, index) => index + 1);
 
+/** One run of a measurement: with this seed, or with the intervals that it draws. */
+interface Trial {
+  readonly seed: number;
+  readonly isRetimed: boolean;
+}
+
+const TRIALS: readonly Trial[] = SEEDS.flatMap((seed) =>
+  [false, true].map((isRetimed) => ({ seed, isRetimed })),
+);
+
 /** Percent by which intervals vary when robustness is measured, and when better ones are looked for. */
 const MEASURED_SPREAD = 5;
 const SEARCHED_SPREAD = 25;
@@ -30,6 +40,11 @@ export interface RobustPlan {
   readonly robustness: Robustness;
 }
 
+interface MeasuredPlan extends RobustPlan {
+  /** The trials in which it does not fail. */
+  readonly passing: readonly Trial[];
+}
+
 /**
  * Yields a failing input with its robustness, then ever more robust ones with the same faults and requests at other times.
  *
@@ -37,22 +52,18 @@ export interface RobustPlan {
  * mean of the failing timings around it lies further inside.
  */
 export async function* robustPlans(start: SystemInput, fails: Fails): AsyncGenerator<RobustPlan> {
-  let best = await measured(start, fails, 0);
+  let best = await measured(start, fails, null);
   if (best === null) return;
   yield best;
   for (const factor of PROLONGED) {
     if (failuresOf(best) >= ROBUST) return;
-    const longer: RobustPlan | null = await measured(
-      prolonged(start, factor),
-      fails,
-      failuresOf(best) + MIN_GAIN,
-    );
+    const longer: MeasuredPlan | null = await measured(prolonged(start, factor), fails, best);
     if (longer !== null) yield (best = longer);
   }
   let center = best.input;
   for (let round = 1; round <= MAX_ROUNDS && failuresOf(best) < ROBUST; round += 1) {
     center = await centered(center, fails, round);
-    const moved: RobustPlan | null = await measured(center, fails, failuresOf(best) + MIN_GAIN);
+    const moved: MeasuredPlan | null = await measured(center, fails, best);
     if (moved !== null) yield (best = moved);
     // The times are not what the failure depends on.
     else if (best.robustness.timings + MIN_GAIN > best.robustness.seeds) return;
@@ -63,20 +74,27 @@ function failuresOf({ robustness }: RobustPlan): number {
   return robustness.seeds + robustness.timings;
 }
 
-/** Measures a plan, and gives it a seed that fails. Null as soon as it cannot reach `minFailures`. */
-async function measured(input: SystemInput, fails: Fails, minFailures: number): Promise<RobustPlan | null> {
-  const failingSeeds: number[] = [];
-  let timings = 0;
-  for (const [done, seed] of SEEDS.entries()) {
-    if (failingSeeds.length + timings + 2 * (SEEDS.length - done) < minFailures) return null;
-    if (await fails({ ...input, seed })) failingSeeds.push(seed);
-    if (await fails(retimed(input, seed, MEASURED_SPREAD))) timings += 1;
+/** Measures a plan, and gives it a seed that fails. Null as soon as it cannot beat `rival`. */
+async function measured(
+  input: SystemInput,
+  fails: Fails,
+  rival: MeasuredPlan | null,
+): Promise<MeasuredPlan | null> {
+  const maxPassing = rival === null ? TRIALS.length : rival.passing.length - MIN_GAIN;
+  const passing: Trial[] = [];
+  // A plan that is no better mostly passes where its rival does, so a few runs rule it out.
+  for (const trial of new Set([...(rival?.passing ?? []), ...TRIALS])) {
+    const { seed, isRetimed } = trial;
+    if (await fails(isRetimed ? retimed(input, seed, MEASURED_SPREAD) : { ...input, seed })) continue;
+    if (passing.push(trial) > maxPassing) return null;
   }
-  const keepsSeed = minFailures === 0 || failingSeeds.some((seed) => seed === input.seed);
-  const seed = keepsSeed ? input.seed : failingSeeds[0];
-  if (seed === undefined || failingSeeds.length + timings < minFailures) return null;
-  const robustness = { runs: SEEDS.length, seeds: failingSeeds.length, timings, percent: MEASURED_SPREAD };
-  return { input: { ...input, seed }, robustness };
+  const failing = TRIALS.filter((trial) => !passing.includes(trial));
+  const seeds = failing.filter(({ isRetimed }) => !isRetimed).map(({ seed }) => seed);
+  const seed = rival === null || seeds.some((each) => each === input.seed) ? input.seed : seeds[0];
+  if (seed === undefined) return null;
+  const timings = failing.length - seeds.length;
+  const robustness = { runs: SEEDS.length, seeds: seeds.length, timings, percent: MEASURED_SPREAD };
+  return { input: { ...input, seed }, robustness, passing };
 }
 
 /** The input with the mean intervals of those of its variations that fail, rounded for the reader. */

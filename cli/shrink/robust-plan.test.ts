@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { SECOND, always, defineSystem } from '../../sim/index.ts';
+import type { SystemInput } from '../../sim/index.ts';
+import { robustPlans } from './robust-plan.ts';
+
+const generated = defineSystem({
+  nodes: { server: { timers: [], start: () => 0, step: () => 0 } },
+  properties: [always('anything', () => true)],
+}).generate(1);
+const START: SystemInput = {
+  ...generated,
+  plan: { ...generated.plan, faults: [], requests: [] },
+  span: { chaos: SECOND, recovery: 0 },
+};
+
+async function searched(fails: (input: SystemInput) => boolean) {
+  const [plans, inputs]: [unknown[], SystemInput[]] = [[], []];
+  const counted = (input: SystemInput) => Promise.resolve(inputs.push(input) > 0 && fails(input));
+  for await (const { input, robustness } of robustPlans(START, counted))
+    plans.push([input.span.chaos, robustness.seeds, robustness.timings]);
+  return { plans, inputs };
+}
+
+it('rules out a plan that is no better in a few runs', async () => {
+  const { plans, inputs } = await searched(({ seed }) => Number(seed) < 18);
+  expect(plans).toEqual([[SECOND, 17, 17]]);
+  // Of the six runs that passed, three would have to fail now.
+  expect(inputs.filter(({ span }) => span.chaos > 3 * SECOND)).toHaveLength(4);
+});
+
+it('measures a better plan with all runs', async () => {
+  const { plans } = await searched(({ seed, span }) =>
+    span.chaos > 3 * SECOND ? seed !== 2 : Number(seed) < 18,
+  );
+  expect(plans).toEqual([
+    [SECOND, 17, 17],
+    [4 * SECOND, 19, 19],
+  ]);
+});
