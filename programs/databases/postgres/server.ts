@@ -72,13 +72,21 @@ export class Server {
     this.isStandby = name.startsWith(STANDBY);
   }
 
-  static async start(supervisor: ServerSupervisor, name: string, { data }: Start): Promise<Server> {
+  static start(supervisor: ServerSupervisor, name: string, start: Start): Promise<Server> {
+    return Server.launch(supervisor, name, start).started();
+  }
+
+  /** A server that is starting. Until {@link started} resolves, it can only be ended. */
+  static launch(supervisor: ServerSupervisor, name: string, { data }: Start): Server {
     const machine = new MachineFile(join(supervisor.folder, `${name}.machine`));
     machine.set(START_OF_RUN * 1000, 1);
     supervisor.start(name, undefined, data?.folder);
-    const server = new Server(supervisor, name, machine, data);
-    await server.ready();
-    return server;
+    return new Server(supervisor, name, machine, data);
+  }
+
+  async started(): Promise<this> {
+    await this.ready();
+    return this;
   }
 
   /** Where its data are. */

@@ -16,6 +16,7 @@ import { MACHINE_CLOCK } from '../shared/clock/machine-clock.generated.ts';
 import { SERVER_PROCESSES } from '../shared/clock/server-processes.generated.ts';
 import { installedServer, serverUser } from './installation.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
+import { SpareServers } from '../shared/spare-servers.ts';
 import type { ServerKind } from '../shared/server-supervisor.ts';
 import { SETTING as EARLY } from './async-commits.ts';
 import { loadSchema } from './load-schema.ts';
@@ -142,6 +143,10 @@ export class Template {
   private readonly supervisor: ServerSupervisor;
   private readonly made: Made;
   private started = 0;
+  private readonly spares = new SpareServers((data: Data) => {
+    this.started += 1;
+    return Server.launch(this.supervisor, `run${this.started}`, { data });
+  });
 
   private constructor(supervisor: ServerSupervisor, made: Made) {
     this.supervisor = supervisor;
@@ -215,9 +220,7 @@ export class Template {
 
   /** A server for one run, whose first client gives these names. */
   async start(user: string, database: string): Promise<Server> {
-    const data = await this.named(user, database, '');
-    this.started += 1;
-    return Server.start(this.supervisor, `run${this.started}`, { data });
+    return this.spares.take(await this.named(user, database, '')).started();
   }
 
   /** What a primary and its standbys start from. */
