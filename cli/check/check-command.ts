@@ -1,3 +1,4 @@
+import { partValue } from '../campaign/shards/seed-share.ts';
 import { asCalled } from '../../reports/index.ts';
 import { jobsOf, junitOf, outOf } from '../options/raw-options.ts';
 import { durationValue, systemValue } from '../options/values.ts';
@@ -18,9 +19,9 @@ export const CHECK: Subcommand<CheckRequest> = {
     ['--accept', 'add the findings to check.yaml beside the system, so that only new ones fail'],
     ['--keep', 'write the experiment of each finding beside the system, as a regression test'],
   ],
-  accepts: [...SHOWING, 'system', 'for', 'jobs', 'out', 'junit'],
-  help: asCalled(`Also accepted: --system (default: ${USUAL_SYSTEM}), --for (default: 2m), --jobs, --out, --junit,
---json, --quiet, --verbose (with minor findings).
+  accepts: [...SHOWING, 'system', 'for', 'jobs', 'shard', 'out', 'junit'],
+  help: asCalled(`Also accepted: --system (default: ${USUAL_SYSTEM}), --for (default: 2m), --jobs, --shard, --out,
+--junit, --json, --quiet, --verbose (with minor findings).
 
 Writes ${USUAL_SYSTEM} from the project's scripts and configuration, if it is missing.
 Without a test command, the requests are those of the system's flow, of the last recording, or of
@@ -37,6 +38,7 @@ Exit codes: 0 no new major finding, 1 a finding, 4 nothing could be checked.
     tests: words,
     forMs: raw.for === undefined ? DEFAULT_MS : durationValue('--for', raw.for) / 1000,
     jobs: jobsOf(raw),
+    shard: raw.shard === undefined ? null : partValue('--shard', raw.shard),
     out: outOf(raw),
     junit: junitOf(raw),
     accepts: own['accept'] === true,

@@ -124,6 +124,19 @@ it.each(SERVICES)(
   },
 );
 
+it('divides the combinations among shards, and passes a shard that gets none', { timeout: 0 }, async () => {
+  const directory = serviceProject('bank.mjs', BANK_FLOW, { dialect: 'sqlite' });
+  const whole = await checked(directory);
+  const [one, other] = [
+    await checked(directory, '--shard', '1/2'),
+    await checked(directory, '--shard', '2/2'),
+  ];
+  expect([...one.ids, ...other.ids].sort()).toEqual(BANK_BUGS);
+  expect(one.probes.done + other.probes.done).toBe(whole.probes.done);
+  expect(Math.min(one.probes.done, other.probes.done)).toBeGreaterThan(0);
+  expect(await checked(directory, '--shard', '1/1000')).toMatchObject({ code: 0, probes: { done: 0 } });
+});
+
 describe('with one bug', { timeout: 0 }, () => {
   const MEMBERS = "await send('POST', '/members', { json: { email: 'ann@bank.example' } });";
   const ID = 'race POST /members (members)';

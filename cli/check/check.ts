@@ -32,6 +32,7 @@ import { CHECK_SUITE, checkSuite } from './report/check-suite.ts';
 import { checkSummary, checkVerdictLine } from './report/check-summary.ts';
 import { loadChecked, localWorker } from './search/check-threads.ts';
 import { Search } from './search/search.ts';
+import type { CheckShard } from './search/shard.ts';
 
 /** What `check` is asked for. */
 export interface CheckRequest extends Request, JunitOptions {
@@ -41,6 +42,7 @@ export interface CheckRequest extends Request, JunitOptions {
   readonly tests: readonly string[];
   readonly forMs: number;
   readonly jobs: number | null;
+  readonly shard: CheckShard | null;
   readonly out: string;
   readonly accepts: boolean;
   readonly keeps: boolean;
@@ -119,7 +121,7 @@ async function searched(
   interrupt: Interrupt,
 ): Promise<CheckReport> {
   const began = host.clock();
-  const { forMs, jobs, out, keeps } = request;
+  const { forMs, jobs, shard, out, keeps } = request;
   const size = jobs ?? Math.min(host.processors, Math.ceil(totalmem() / BYTES_PER_WORKER));
   const workers =
     (size > 1 ? await host.startCheck?.(size, loaded.path) : undefined) ?? localWorker(loaded, host);
@@ -130,7 +132,16 @@ async function searched(
     .filter(isService)
     .every(({ process }) => isSettling(process) && process.machine === undefined);
   const isStopped = (): boolean => interrupt.pressed();
-  const search = new Search({ workers, host, progress, accepted, forMs, allowsTwoInstances, isStopped });
+  const search = new Search({
+    workers,
+    host,
+    progress,
+    accepted,
+    forMs,
+    shard,
+    allowsTwoInstances,
+    isStopped,
+  });
   try {
     search.startsAt = recording?.requests.at(-1)?.time ?? 0;
     const steps =
@@ -156,6 +167,7 @@ async function searched(
         : [],
       experiments: search.experiments,
       probes: { done: search.probes, left: search.waiting.length },
+      shard: shard === null ? null : { ...shard, probesElsewhere: search.elsewhere },
       isInterrupted: interrupt.pressed(),
       realMs: host.clock() - began,
     };

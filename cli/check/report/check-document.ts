@@ -16,6 +16,7 @@ export function checkDocument(report: CheckReport): object {
       experiments,
       probes,
     },
+    ...(report.shard !== null && { shard: report.shard }),
     findings: report.findings.map(findingDocument),
     minor: report.minor.map(findingDocument),
     accepted: report.accepted,

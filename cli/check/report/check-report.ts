@@ -3,6 +3,7 @@ import type { CheckFinding } from '../../../programs/check/verdict/finding.ts';
 import type { RunFiles } from '../../../reports/index.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
+import type { CheckShard } from '../search/shard.ts';
 
 /** A route that may change data, and was not checked. */
 export interface UncheckedRoute {
@@ -44,6 +45,8 @@ export interface CheckReport {
   readonly experiments: number;
   /** Series of experiments: those that have run, and those for which the time has run out. */
   readonly probes: { readonly done: number; readonly left: number };
+  /** Null without `--shard`. */
+  readonly shard: (CheckShard & { readonly probesElsewhere: number }) | null;
   readonly isInterrupted: boolean;
   readonly realMs: number;
 }
@@ -53,10 +56,13 @@ export function verdictOf({
   findings,
   isInterrupted,
   checkedRoutes,
+  probes,
+  shard,
 }: CheckReport): 'violated' | 'interrupted' | 'vacuous' | 'passed' {
   if (findings.length > 0) return 'violated';
   if (isInterrupted) return 'interrupted';
-  return checkedRoutes.length === 0 ? 'vacuous' : 'passed';
+  const isEmptyShard = probes.done + probes.left === 0 && (shard?.probesElsewhere ?? 0) > 0;
+  return checkedRoutes.length === 0 && !isEmptyShard ? 'vacuous' : 'passed';
 }
 
 /** The exit code of a check. */

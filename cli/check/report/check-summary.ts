@@ -113,7 +113,8 @@ export function checkVerdictLine(report: CheckReport, paint: Paint): string {
 
 /** The findings, then the verdict with what was and was not checked. */
 export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boolean): string[] {
-  const { findings, minor, accepted, unproven, unchecked, probes, backgroundTables, acceptFile } = report;
+  const { findings, minor, accepted, unproven, unchecked, probes, shard, backgroundTables, acceptFile } =
+    report;
   const listed = isVerbose ? unchecked : unchecked.slice(0, MAX_UNCHECKED);
   const notChecked = [
     ...listed.map(({ route, reason }) => `${route}: ${reason}`),
@@ -137,6 +138,12 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
       'tried',
       `${counted(report.experiments, 'experiment')} with the ${counted(report.requests, 'request')} ${SOURCES[report.source]}, in ${duration(report.realMs)}`,
     ],
+    ...named(
+      'shard',
+      shard === null
+        ? []
+        : [`${shard.number}/${shard.of}; the others have ${counted(shard.probesElsewhere, 'combination')}`],
+    ),
     ...named(
       'minor',
       minor.length === 0 ? [] : [`${counted(minor.length, 'finding')}${isVerbose ? '' : ' (--verbose)'}`],

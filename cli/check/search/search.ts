@@ -24,6 +24,8 @@ import type { Host } from '../../host.ts';
 import type { Progress } from '../../output/work-progress.ts';
 import type { Accepted } from '../accept-file.ts';
 import type { UncheckedRoute } from '../report/check-report.ts';
+import { isInShard } from './shard.ts';
+import type { CheckShard } from './shard.ts';
 import type { CheckWorkers, TaskAnswer, Tasks } from './tasks.ts';
 
 /** So many examples of a kind are tried until one replays. */
@@ -40,6 +42,8 @@ export interface SearchSetting {
   readonly progress: Progress;
   readonly accepted: Accepted;
   readonly forMs: number;
+  /** Null: this machine does all of it. */
+  readonly shard: CheckShard | null;
   /** Whether the service can run twice. */
   readonly allowsTwoInstances: boolean;
   isStopped(this: void): boolean;
@@ -66,6 +70,8 @@ export class Search {
   lacksSecondInstance = false;
   experiments = 0;
   probes = 0;
+  /** How many probes are left to the other shards. */
+  elsewhere = 0;
   /** What the clocks of its worlds show at the start, in milliseconds since 1970. */
   startsAt = 0;
   private readonly setting: SearchSetting;
@@ -116,13 +122,14 @@ export class Search {
       }),
     ]);
     const ignore = [...this.setting.accepted.ignore, ...this.background];
-    this.waiting.push(
-      ...planProbes(
-        kinds.flatMap((kind) => surveyed.get(kind) ?? []),
-        examples,
-        ignore,
-      ),
+    const planned = planProbes(
+      kinds.flatMap((kind) => surveyed.get(kind) ?? []),
+      examples,
+      ignore,
     );
+    const { shard } = this.setting;
+    this.waiting.push(...planned.filter(({ probe }) => shard === null || isInShard(probe, shard)));
+    this.elsewhere = planned.length - this.waiting.length;
     const abandoned: PlannedProbe[] = [];
     await this.onEachWorker(async () => {
       while (this.leftMs > 0) {

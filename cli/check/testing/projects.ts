@@ -86,7 +86,7 @@ export interface Checked {
   readonly unproven: readonly string[];
   readonly checkedRoutes: readonly string[];
   readonly unchecked: readonly { readonly route: string; readonly reason: string }[];
-  readonly probes: { readonly left: number };
+  readonly probes: { readonly done: number; readonly left: number };
 }
 
 export async function checked(

@@ -1,0 +1,21 @@
+import { createHash } from 'node:crypto';
+import type { Probe } from '../../../programs/check/probes/probe.ts';
+import type { Shard } from '../../campaign/shards/seed-share.ts';
+
+/** One of several machines that share a check. */
+export type CheckShard = Pick<Shard, 'number' | 'of'>;
+
+/**
+ * Whether a probe is this shard's. Only its kind and its routes decide: each machine may have its own recording, with other ids and
+ * another order of the requests.
+ */
+export function isInShard(
+  { kind, subjects }: Pick<Probe, 'kind' | 'subjects'>,
+  { number, of }: CheckShard,
+): boolean {
+  const routes = [...new Set(subjects.flatMap((subject) => subject?.route ?? []))].sort();
+  const digest = createHash('sha256')
+    .update(JSON.stringify([kind, routes]))
+    .digest();
+  return digest.readUInt32BE() % of === number - 1;
+}
