@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
+import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname } from 'node:path';
 import { sim } from './command.mjs';
 import { nodeOf } from './node-version.mjs';
@@ -14,6 +14,9 @@ const INSTALLED = `build/ci/applications/${name}`;
 const cwd = `${INSTALLED}/${name}`;
 const node = nodeOf('22');
 
+// The benchmark of ratios uses the application while this file exists.
+const marker = `${INSTALLED}/installed`;
+rmSync(marker, { force: true });
 for (const path of [name, 'application-system.mjs', 'round-trip.mjs'])
   cpSync(`dev/applications/${path}`, `${INSTALLED}/${path}`, { recursive: true });
 const env = {
@@ -23,6 +26,7 @@ const env = {
 };
 execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd, env, stdio: 'inherit' });
 execFileSync('npm', ['run', 'build', '--if-present'], { cwd, env, stdio: 'inherit' });
+writeFileSync(marker, '');
 
 const options = ['--system', `${cwd}/system.mjs`, '--seed', '1', '--no-shrink', '--out', `${INSTALLED}/out`];
 const hashes = [1, 2].map(() => {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** Less than the duration of a run, so that a client that never finishes fails it. */
-const DEADLINE_MS = 15_000;
+const DEADLINE_MS = Number(process.env.DEADLINE_MS ?? 15_000);
 
 /** Sends JSON to the application, and returns the response with its parsed body. Throws unless the status is 2xx. */
 export async function request(method, path, { json, headers } = {}) {

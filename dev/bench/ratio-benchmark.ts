@@ -3,6 +3,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync } from
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { APPLICATIONS, APPLICATIONS_FOLDER, APPLICATIONS_NODE } from './applications/installed.ts';
 import type { ProgramSample } from './program-benchmark.ts';
 import { median } from './statistics.ts';
 
@@ -117,6 +118,7 @@ export async function ratioSamples(rounds: number, tell: (what: string) => void)
     ratios: [
       ratioOf("a request of a program / Node's http server in memory", requests, 'µs', 5),
       ratioOf('one of the first 40 runs of programs / a later one', runs, 'ms', 1.7),
+      ...(await applicationRatios(rounds, tell)),
       ...started,
       ratioOf('CPU time of two jobs / one, 200 seeds', jobs, 's', 1.15),
       ratioOf('busy threads / threads, a million seeds (simulated)', fleets, 'threads', 0.9),
@@ -130,6 +132,28 @@ export async function ratioSamples(rounds: number, tell: (what: string) => void)
       ),
     ],
   };
+}
+
+async function applicationRatios(rounds: number, tell: (what: string) => void): Promise<Ratio[]> {
+  const ratios: Ratio[] = [];
+  for (const name of Object.keys(APPLICATIONS)) {
+    const isInstalled = existsSync(join(ROOT, APPLICATIONS_FOLDER, name, 'installed'));
+    tell(isInstalled ? name : `${name} is left out: .ci/run applications installs it`);
+    if (!isInstalled) continue;
+    const args = [
+      '--max-semi-space-size=32',
+      '--import',
+      'tsx',
+      'dev/bench/applications/application-cost.ts',
+    ];
+    const { stdout } = await promisify(execFile)(APPLICATIONS_NODE, [...args, name, String(rounds)], {
+      cwd: ROOT,
+    });
+    ratios.push(
+      ratioOf(`a later run of ${name} / plain Node, CPU time`, JSON.parse(stdout) as Pair[], 'ms', 0.5),
+    );
+  }
+  return ratios;
 }
 
 function ratioOf(name: string, pairs: readonly Pair[], unit: string, goal: number): Ratio {

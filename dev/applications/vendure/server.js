@@ -1,7 +1,7 @@
 const { bootstrap } = require('@vendure/core');
 
 void bootstrap({
-  apiOptions: { port: 8080 },
+  apiOptions: { hostname: process.env.HOST ?? '', port: 8080 },
   authOptions: {
     superadminCredentials: { identifier: 'ann', password: 'correct horse' },
     tokenMethod: 'bearer',
