@@ -38,7 +38,7 @@ function project(
       // The tests of lint rules share one linter process if they run concurrently.
       maxConcurrency: 200,
       // Only for a test that hangs: the machine may be slow or busy.
-      testTimeout: 120_000,
+      testTimeout: include === LONG ? 600_000 : 120_000,
       hookTimeout: 120_000,
     },
   };

@@ -12,9 +12,6 @@ import {
 
 const LAUNCHER = fileURLToPath(new URL('launch.mjs', import.meta.url));
 
-/** The first launch of a changed tree bundles it, on a machine that may be busy. */
-const TIMEOUT_MS = 120_000;
-
 let directory: string;
 
 beforeEach(() => {
@@ -67,7 +64,7 @@ function shell(line: string): Promise<Ended> {
   });
 }
 
-describe('the launched command', { timeout: TIMEOUT_MS }, () => {
+describe('the launched command', () => {
   it('gives the same document in two processes', async () => {
     const argv = ['--seed', '42', '--json'];
     const first = await launched(argv);
