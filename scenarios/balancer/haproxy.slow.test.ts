@@ -178,9 +178,9 @@ describe.concurrent('HAProxy with the articles’ configuration', () => {
   ])('%s (S3.4)', async (_name, lines, expected) => {
     const answers = Array.from({ length: 20 }, (_, check): CheckAnswer => (check < 4 ? 200 : 429));
     const servers = ['ctrl1', 'ctrl2', 'ctrl3'].map((name) => ({ name, answers }));
-    // Without a timeout of its own, a check that a busy machine delays by one interval would fail.
+    // A busy machine delays checks. `inter` is also the timeout of their TLS handshake, and `timeout check` that of the response.
     const haproxy = await Haproxy.start(
-      ['timeout check 5s', 'default-server inter 300ms', ...lines],
+      ['timeout check 5s', 'default-server inter 2s fastinter 300ms', ...lines],
       servers,
     );
     try {
