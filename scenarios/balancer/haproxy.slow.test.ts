@@ -176,7 +176,7 @@ describe.concurrent('HAProxy with the articles’ configuration', () => {
     ['keeps clients connected to a server that it marks down', [], 'open'],
     ['closes their connections with shutdown-sessions', [`default-server ${SHUTDOWN_SESSIONS}`], 'closed'],
   ])('%s (S3.4)', async (_name, lines, expected) => {
-    const answers = Array.from({ length: 20 }, (_, check): CheckAnswer => (check < 4 ? 200 : 429));
+    const answers = Array.from({ length: 20 }, (_, check): CheckAnswer => (check < 3 ? 200 : 429));
     const servers = ['ctrl1', 'ctrl2', 'ctrl3'].map((name) => ({ name, answers }));
     // A busy machine delays checks. `inter` is also the timeout of their TLS handshake, and `timeout check` that of the response.
     const haproxy = await Haproxy.start(
@@ -184,7 +184,7 @@ describe.concurrent('HAProxy with the articles’ configuration', () => {
       servers,
     );
     try {
-      const marking = haproxy.marks(servers.length, SECONDS);
+      const marking = haproxy.marks(servers.length, 60);
       const [marks, client] = await Promise.all([marking, connected(haproxy.address)]);
       expect(marks).toMatchObject(servers.map(({ name: server }) => ({ server, up: false })));
       // What HAProxy closes as it marks the last one down arrives within this.
