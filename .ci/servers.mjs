@@ -19,10 +19,17 @@ for (const name of names) {
   );
   assert.ok(trace, `${name}: no trace was written`);
   assert.equal(sim(['replay', `${out}/${trace}`]).status, 0, `${name}: the replay differs from its trace`);
-  const [first, second] = [1, 2].map(() => sim([...system, '--seeds', seeds, '--jobs', '1']));
-  assert.equal(first?.status, 0, `${name}: a run has failed`);
-  assert.equal(second?.document.hash, first.document.hash, `${name}: the runs differ between processes`);
+  const [first, second] = [campaign(system), campaign(system)];
+  assert.equal(second.document.hash, first.document.hash, `${name}: the runs differ between processes`);
   process.stdout.write(
     `${name}: seeds ${seeds}, twice ${first.document.hash}, one replayed; ${first.seconds.toFixed(0)} s\n`,
   );
+}
+
+/** @param {readonly string[]} system the options that name it */
+function campaign(system) {
+  const outcome = sim([...system, '--seeds', seeds, '--jobs', '1']);
+  const { error, failures } = outcome.document;
+  assert.equal(outcome.status, 0, `${system[1]}: ${JSON.stringify(error ?? failures, null, 2)}`);
+  return outcome;
 }
