@@ -23,7 +23,7 @@ export function processesOf(server: Server | null, sessions: readonly Session[])
   });
 }
 
-/** The longest blocked session that another has woken, and that has at least `signals` pending signals. It may block again. */
+/** The longest blocked session that another has woken, and that is awaited or has at least `signals` pending signals. It may block again. */
 export function nextWoken(
   server: Server | null,
   sessions: readonly Session[],
@@ -32,7 +32,8 @@ export function nextWoken(
   const waiting = sessions.filter(({ waitsSince }) => waitsSince !== null);
   waiting.sort((one, other) => (one.waitsSince ?? 0) - (other.waitsSince ?? 0) || one.id - other.id);
   return (
-    processesOf(server, waiting).find(({ state }) => state.wasCalled && state.pendingSignals >= signals) ??
-    null
+    processesOf(server, waiting).find(
+      ({ state }) => state.isAwaited || (state.wasCalled && state.pendingSignals >= signals),
+    ) ?? null
   );
 }

@@ -19,6 +19,9 @@ const HEARD = 40;
 const EVENT = 48;
 const LOGGED = 56;
 
+/** A value of the field at `CALLED`. */
+const AWAITED = 3;
+
 /** Processes that begin {@link MachineFile.aside} have numbers from here on. */
 const ASIDE = 4000;
 
@@ -42,6 +45,8 @@ export interface ProcessState {
   readonly waitsFor: WaitsFor | null;
   /** Whether another process has woken it since {@link MachineFile.clear}. */
   readonly wasCalled: boolean;
+  /** Whether that process is a standby's startup process, and waits for it to abort its query. */
+  readonly isAwaited: boolean;
   /** How many signals were sent to it since it began to wait. */
   readonly pendingSignals: number;
   /** Whether it has written to the log of the server since then. */
@@ -145,6 +150,7 @@ function stateAt(bytes: Buffer, at: number): ProcessState {
     isIdle: wakes !== 0 && numberAt(bytes, at + SIGNALS) === numberAt(bytes, at + HEARD),
     waitsFor: event === 0 ? null : waitOf(event >>> 24),
     wasCalled: called > 0,
+    isAwaited: called === AWAITED,
     pendingSignals: numberAt(bytes, at + SIGNALS) - numberAt(bytes, at + HEARD),
     hasLogged: numberAt(bytes, at + LOGGED) > 0,
   };

@@ -52,6 +52,17 @@ it('lags, refuses writes, cancels conflicting queries, and follows through crash
     expect(await query('eve@replica', 'select count(*)::int from orders')).toEqual([{ count: 30_000 }]);
   }));
 
+it('keeps the connection of a conflicting query, however long its cancellation takes in real time', () =>
+  withStandby({}, async (query) => {
+    const session = await query('bob@replica', 'select pg_backend_pid()');
+    // The server logs the statement before it aborts the transaction.
+    const sleeping = query('bob@replica', `select pg_sleep(60) from orders -- ${'x'.repeat(3_000_000)}`);
+    await query('ann@db', 'select pg_sleep(10)');
+    await query('ann@db', 'truncate orders');
+    expect(await sleeping).toBe('40001');
+    expect(await query('bob@replica', 'select pg_backend_pid()')).toEqual(session);
+  }));
+
 it.each([
   [false, orders(1, 3)],
   [true, orders(1, 2, 3)],

@@ -17,7 +17,7 @@ const HEARTBEAT_MICROS = 500_000;
 /** Missed heartbeats after which the standby reconnects. */
 const RECONNECT_AFTER = 4;
 
-/** The startup process repeats its signal to a session whose query conflicts with the log. A released lock signals once. */
+/** The startup process repeats its signal to the sessions of a dropped database. A released lock signals once. */
 const CONFLICT_SIGNALS = 3;
 
 /** How much of the log a standby has. It lasts through crashes. */

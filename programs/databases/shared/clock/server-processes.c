@@ -16,6 +16,7 @@
 #include <sys/epoll.h>
 #include <sys/file.h>
 #include <sys/mman.h>
+#include <sys/select.h>
 #include <sys/shm.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -23,6 +24,7 @@
 #include <sys/time.h>
 #include <sys/uio.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 /* The digest of this file: a test compares it. */
@@ -40,7 +42,7 @@ static volatile struct {
     int64_t real; /* its number on the real machine; 0: it has ended */
     int64_t alarm; /* when it is to get SIGALRM */
     int64_t wakes; /* when it is to go on after a wait; -1: when it is called */
-    int64_t called; /* 1: another process has sent it a signal; 2: one that ends what it does */
+    int64_t called; /* 1: another process has sent it a signal; 2: one that ends what it does; 3: and waits for its reaction */
     int64_t signals; /* how many it was sent */
     int64_t heard; /* and how many when it began to wait */
     int64_t event; /* what it waits for, as the server numbers it; 0: unknown */
@@ -116,6 +118,12 @@ pid_t waitpid(pid_t process, int *status, int options) {
   return real;
 }
 
+/* Whether this process, or the one that has started it, has had a connection. */
+static int has_clients;
+
+/* The idle process that this one has last sent SIGUSR1, if this one has no clients; 0: none. */
+static int cancelled;
+
 /* Who gives a lock to another process wakes it by a signal. Below 0 is a group, which has the number of its first process. */
 int kill(pid_t process, int signal) {
   int at = process < 0 ? -process : process;
@@ -125,10 +133,33 @@ int kill(pid_t process, int signal) {
     errno = ESRCH;
     return -1;
   }
+  if (signal == SIGUSR1 && !has_clients && &my_wait_event_info) cancelled = machine->processes[at].wakes ? at : 0;
   int isEnd = signal == SIGINT || signal == SIGTERM;
   if (signal != 0) machine->processes[at].signals += 1;
   if (signal != 0 && machine->processes[at].called < 2) machine->processes[at].called = isEnd ? 2 : 1;
   return (int)syscall(SYS_kill, process < 0 ? -real : real, signal);
+}
+
+/* A standby's startup process cancels a query that conflicts with the log, sleeps for 5 ms, and repeats the signal. One that arrives
+   while the session aborts would end its connection too. So that sleep lasts until the session has reacted. */
+static void await_cancelled(void) {
+  int at = cancelled;
+  cancelled = 0;
+  if (at == 0) return;
+  machine->processes[at].called = 3;
+  while (machine->processes[at].real && (!machine->processes[at].wakes || machine->processes[at].signals != machine->processes[at].heard))
+    syscall(SYS_nanosleep, &(struct timespec){.tv_nsec = 500000}, NULL);
+}
+
+/* The server sleeps with this up to version 15, and then with nanosleep. */
+int select(int count, fd_set *restrict reading, fd_set *restrict writing, fd_set *restrict failing, struct timeval *restrict timeout) {
+  if (count == 0) await_cancelled();
+  return ((__typeof__(select) *)dlsym(RTLD_NEXT, "select"))(count, reading, writing, failing, timeout);
+}
+
+int nanosleep(const struct timespec *span, struct timespec *left) {
+  await_cancelled();
+  return (int)syscall(SYS_nanosleep, span, left);
 }
 
 /* Alarms and the ends of waits would come after real time: the simulator sends them as its clock goes on. */
@@ -138,9 +169,6 @@ int setitimer(__itimer_which_t which, const struct itimerval *restrict value, st
   machine->processes[self].alarm = delay > 0 ? machine->now + delay : 0;
   return 0;
 }
-
-/* Whether this process, or the one that has started it, has had a connection. */
-static int has_clients;
 
 /* The first byte of the wait events for sleeping, and the sleep after which recovery retries a request to the checkpointer. */
 #define WAIT_TIMEOUT 9
