@@ -227,7 +227,7 @@ function installed(): string {
     ...within('dist', /^command\./),
     ...within('scenarios', /\.yaml$/),
   ])
-    cpSync(join(ROOT, path), join(PACKAGE, path));
+    cpSync(join(ROOT, path), join(PACKAGE, path), { recursive: true });
   return join(PACKAGE, bin.lockstep);
 }
 
