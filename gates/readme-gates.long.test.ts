@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { block, timeless, transcript } from '../cli/testing/readme.ts';
 import { Project } from './testing/project.ts';
 
-describe("the README's gate of one's own", { timeout: 120_000 }, () => {
+describe("the README's gate of one's own", () => {
   let project: Project;
   beforeAll(() => {
     project = new Project({ 'ring.ts': block('ring.ts'), 'ring.test.ts': block('ring.test.ts') });

@@ -45,7 +45,7 @@ const VIOLATIONS: readonly (readonly [
   ['odd layout', 'cli/planted.ts', '/** Planted. */\nexport   const planted = 1;\n', 'format', 'planted.ts'],
 ];
 
-describe('the gate', { timeout: 120_000 }, () => {
+describe('the gate', () => {
   let repository: SmallRepository;
   beforeAll(() => {
     repository = createSmallRepository();

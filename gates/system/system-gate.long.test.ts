@@ -211,7 +211,7 @@ const fine = always('all is well', () => true);
 gate('passes', defineSystem({ nodes: { a: process }, properties: [fine] }), { runs: 20 });
 `;
 
-describe('a test file with gates', { timeout: 120_000 }, () => {
+describe('a test file with gates', () => {
   let project: Project;
   let stdout: string;
   beforeAll(() => {

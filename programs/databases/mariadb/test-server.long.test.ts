@@ -50,4 +50,4 @@ it('admits any password and database name, and reads contents that a refill rest
   expect((await server.snapshot())()).not.toEqual(contents);
   for (const statement of refillStatements(contents)) await send(query(statement));
   expect((await server.snapshot())()).toEqual(contents);
-}, 120_000);
+});

@@ -21,7 +21,7 @@ function installed(): string {
 }
 
 // The file holds what the same program comes to with the native part of version 12.11.1.
-it('does what better-sqlite3 does with its native part', { timeout: 120_000 }, async () => {
+it('does what better-sqlite3 does with its native part', async () => {
   const file = installed();
   let outcomes: unknown;
   await simulate(1, async (world) => {
