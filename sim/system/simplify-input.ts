@@ -112,7 +112,7 @@ function seedsUpTo(last: number): (input: SystemInput) => Iterable<SystemInput> 
   };
 }
 
-/** Of the other seeds, so many may pass with a plan that counts as reliable. */
+/** A plan counts as reliable if it passes with at most this many of the other seeds. */
 const MAX_PASSING_SEEDS = 2;
 
 /** Skips a pass if most other seeds fail too: such a plan is worth more than a smaller one that needs a rare seed. */
