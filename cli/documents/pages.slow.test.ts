@@ -77,6 +77,7 @@ const RUN_BY: Readonly<Record<string, readonly [file: string, text: string]>> = 
   '.ci/run --long': ['dev/ci/queue.slow.test.ts', "'--long'"],
   '.ci/run types lint': ['dev/ci/gate.long.test.ts', "'types', 'lint'"],
   '.ci/run install fresh-chaos': ['.github/workflows/ci.yml', '.ci/run install'],
+  '.ci/run applications': ['.ci/jobs.mjs', "name: 'applications'"],
   '.ci/run': ['.ci/run', '#!'],
   'docs/examples/gate.sh commit': ['cli/documents/gate-script.slow.test.ts', "'commit'"],
   'docs/examples/gate.sh night': ['cli/documents/gate-script.slow.test.ts', "'night'"],
