@@ -27,7 +27,7 @@ export interface ServiceChoices {
 type ConnectionFault = 'reset' | 'terminate' | 'kill';
 
 /** More requests than the 10 connections that most pools have. */
-const CROWD = 16;
+const BURST = 16;
 
 /** The input with faults of single connections, slow links and DNS failures, each in some of the runs. */
 export function withConnectionFaults(input: SystemInput, choices: ServiceChoices): SystemInput {
@@ -45,13 +45,13 @@ export function withConnectionFaults(input: SystemInput, choices: ServiceChoices
     ...slowLinks(stream, span.chaos, choices),
     ...dnsFailures(stream, span.chaos, choices),
   ];
-  const crowds = stream.chance(0.5) ? crowdsAt(stream, ends, choices) : [];
+  const bursts = stream.chance(0.5) ? ends.slice(0, 4).map((end) => burstAt(stream, end, choices)) : [];
   return {
     ...input,
     plan: {
       ...plan,
-      faults: inOrder([...general, ...added]),
-      requests: inOrder([...plan.requests, ...crowds]),
+      faults: inOrder([...general, ...added, ...bursts.flatMap(({ faults }) => faults)]),
+      requests: inOrder([...plan.requests, ...bursts.flatMap(({ requests }) => requests)]),
     },
   };
 }
@@ -120,17 +120,26 @@ function connectionFault(kind: ConnectionFault, node: string, phase: SessionPhas
   return { kind: 'isolate', node, only: kind === 'reset' ? 'connection' : 'session', ...trigger };
 }
 
-/** Bursts that exhaust a pool at the first few of these faults. */
-function crowdsAt(
+/**
+ * A burst that exhausts a pool at the time of a fault. It repeats one request, because in a mixture the quick ones free
+ * their connections. One of its transactions also loses its connection, which the pool then gives to a waiting request.
+ */
+function burstAt(
   stream: Stream,
-  faults: readonly TimedFault[],
-  { repeatable, calibration }: ServiceChoices,
-): readonly TimedRequest[] {
-  if (repeatable.length === 0 || calibration === null) return [];
-  const size = Math.min(CROWD, maxBurst(calibration.serviceTime));
-  return faults
-    .slice(0, 4)
-    .flatMap(({ at }) => Array.from({ length: size }, () => ({ at, ...stream.pick(repeatable) })));
+  { at }: TimedFault,
+  { repeatable, calibration, databases, kinds }: ServiceChoices,
+): { readonly requests: readonly TimedRequest[]; readonly faults: readonly TimedFault[] } {
+  if (repeatable.length === 0 || calibration === null) return { requests: [], faults: [] };
+  const size = Math.min(BURST, maxBurst(calibration.serviceTime));
+  const request = { at, ...stream.pick(repeatable) };
+  const requests = Array.from({ length: size }, () => request);
+  const targets = databases.filter((node) => calibration.phases.get(node)?.includes('transaction') === true);
+  const usable = (['reset', 'terminate'] as const).filter((kind) => kinds.includes(kind));
+  if (targets.length === 0 || usable.length === 0) return { requests, faults: [] };
+  // `n` counts over all sessions, and the first few are only the pauses after BEGIN.
+  const n = stream.int(1, 2 * size);
+  const fault = connectionFault(stream.pick(usable), stream.pick(targets), 'transaction', n);
+  return { requests, faults: [{ at, fault }] };
 }
 
 /** A server that is far away for a long time, which widens the window of every race. */
