@@ -49,7 +49,7 @@ it('writes a system from scripts, the example env file and the Compose file', ()
   });
   const guess = guessService(directory);
   expect(systemText(guess))
-    .toBe(`import { answersInTheEnd, defineSystem, httpClient, postgres, program, smtpService } from 'lockstep';
+    .toBe(`import { defineSystem, httpClient, postgres, program, smtpService } from 'lockstep';
 
 const envFile = '.env.example';
 // The name of a node is its host name. Recorded tests get these variables too.
@@ -65,11 +65,11 @@ export default defineSystem({
   nodes: {
     db: postgres({ migrate: { command: 'npm run migration:run && npm run seed', envFile, env } }),
     mail: smtpService(),
+    // Remove \`restart\` if a crash should fail the run, also while a database is down.
     service: program('npm run dev', { envFile, env, restart: '1s' }),
     client: httpClient(),
   },
   requests: { client: [{ url: 'http://service:8000/' }] },
-  properties: [answersInTheEnd()],
 });
 `);
   expect(guess.missing).toEqual([

@@ -44,13 +44,7 @@ export function systemText({
     ];
     return options.length === 0 ? '' : `{ ${options.join(', ')} }`;
   };
-  const imported = [
-    'answersInTheEnd',
-    'defineSystem',
-    'httpClient',
-    'program',
-    ...servers.map((role) => FUNCTIONS[role]),
-  ];
+  const imported = ['defineSystem', 'httpClient', 'program', ...servers.map((role) => FUNCTIONS[role])];
   const variables = Object.entries(env).map(
     ([name, value]) => `  ${/^\w+$/.test(name) ? name : quoted(name)}: ${quoted(value)},\n`,
   );
@@ -64,11 +58,11 @@ export function systemText({
     'export default defineSystem({',
     '  nodes: {',
     ...servers.map((role) => `    ${NODE_NAMES[role]}: ${FUNCTIONS[role]}(${optionsOf(role)}),`),
+    '    // Remove `restart` if a crash should fail the run, also while a database is down.',
     `    service: program(${quoted(start)}, { ${shared}, restart: '1s' }),`,
     '    client: httpClient(),',
     '  },',
     `  requests: { client: [{ url: 'http://service:${port}/' }] },`,
-    '  properties: [answersInTheEnd()],',
     '});',
     '',
   ].join('\n');
