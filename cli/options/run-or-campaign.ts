@@ -57,7 +57,7 @@ export function runOptions(): Option[] {
       'write the HTML report and trace even if the run passes; or the HTML report of a campaign',
     ),
     new Option('--seeds <A..B>', 'a campaign: one run per seed of the range, inclusive'),
-    new Option('--shard <K/N>', 'run only shard K of N of these seeds (see merge)'),
+    new Option('--shard <K/N>', 'run only shard K of N of the seeds (see merge), or of a check'),
     new Option('--queue <URL>', 'distribute the runs to workers on other machines (see docs/campaigns.md)'),
     new Option('--for <TIME>', 'a campaign that ends after this wall-clock time, such as 10m'),
     new Option(
