@@ -137,6 +137,23 @@ it('divides the combinations among shards, and passes a shard that gets none', {
   expect(await checked(directory, '--shard', '1/1000')).toMatchObject({ code: 0, probes: { done: 0 } });
 });
 
+it('reports no gap in a shard for two routes that do not fit together', { timeout: 0 }, async () => {
+  // Each route fails on the data on which the other one succeeds.
+  const service = `
+    import { serve } from './serve.mjs';
+    import { connect } from './sql.mjs';
+    const { query } = await connect();
+    const change = (from, to) => async () =>
+      (await query('update tickets set drawn = ? where drawn = ? returning id', to, from)).length > 0 ? 200 : 404;
+    serve({ 'POST /open': change(0, 1), 'POST /close': change(1, 2) });`;
+  const directory = serviceProject('door.mjs', "await send('POST', '/open'); await send('POST', '/close');", {
+    dialect: 'sqlite',
+    files: { 'door.mjs': service },
+  });
+  for (const shard of [1, 2, 3, 4, 5, 6])
+    expect(await checked(directory, '--shard', `${shard}/6`)).toMatchObject({ code: 0, unchecked: [] });
+});
+
 describe('with one bug', { timeout: 0 }, () => {
   const MEMBERS = "await send('POST', '/members', { json: { email: 'ann@bank.example' } });";
   const ID = 'race POST /members (members)';

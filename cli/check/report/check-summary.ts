@@ -142,7 +142,9 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
       'shard',
       shard === null
         ? []
-        : [`${shard.number}/${shard.of}; the others have ${counted(shard.probesElsewhere, 'combination')}`],
+        : [
+            `${shard.number}/${shard.of}; the others start with ${counted(shard.probesElsewhere, 'combination')}`,
+          ],
     ),
     ...named(
       'minor',

@@ -24,7 +24,7 @@ import type { Host } from '../../host.ts';
 import type { Progress } from '../../output/work-progress.ts';
 import type { Accepted } from '../accept-file.ts';
 import type { UncheckedRoute } from '../report/check-report.ts';
-import { isInShard } from './shard.ts';
+import { isInShard, routesOf } from './shard.ts';
 import type { CheckShard } from './shard.ts';
 import type { CheckWorkers, TaskAnswer, Tasks } from './tasks.ts';
 
@@ -259,12 +259,14 @@ export class Search {
       );
     }
     if (done === null && failure === null) return false;
-    this.probes += 1;
     const skipped = failure?.message ?? done?.result.skipped ?? null;
-    for (const subject of probe.subjects) {
-      if (subject === undefined) continue;
-      if (skipped === null) this.checked.add(subject.route);
-      else this.skip(subject.route, skipped.replace(`${subject.route} `, 'it '));
+    const routes = routesOf(probe);
+    // Two routes that do not fit together say nothing about either: each has probes of its own, perhaps in another shard.
+    if (skipped !== null && routes.length > 1) return true;
+    this.probes += 1;
+    for (const route of routes) {
+      if (skipped === null) this.checked.add(route);
+      else this.skip(route, skipped.replace(`${route} `, 'it '));
     }
     if (
       done?.result.needsTwoInstances === true &&
