@@ -12,6 +12,9 @@ export type Scripts = ReadonlyMap<string, string>;
 const START_SCRIPTS = ['start', 'dev', 'start:dev', 'develop', 'serve', 'start:prod'];
 const MIGRATE_SCRIPT =
   /^(?:(?:db|database|prisma|knex|typeorm|sequelize|drizzle)[:_-])?migrat(?:e|ions?)(?:[:_-](?:run|up|latest|deploy|apply|db))?$/;
+const PREPARES_DATA = /migrat|seed/;
+/** Prisma downloads its engine and dbmate is statically linked, so their SQL files are used instead. */
+const UNUSABLE = /\b(?:prisma|dbmate|docker|generate|revert|rollback|undo)\b/;
 const LACKS_DIRECTION = /\bnode-pg-migrate(?!.*\sup\b)/;
 const SEED_SCRIPT =
   /^(?:(?:db|database)[:_-])?seed(?::(?:run|up|all))?(?::(?!.*(?:document|mongo|undo|create))[\w:]+)?$/;
@@ -39,6 +42,7 @@ export function guessStart(directory: string, scripts: Scripts): string {
   const problems: string[] = [];
   const commands = [
     ...START_SCRIPTS.filter((name) => scripts.has(name)).map(commandOf),
+    ...commandsInShellScripts(directory, scripts).filter((command) => !PREPARES_DATA.test(command)),
     'node .',
     'node server.js',
     'node server.ts',
@@ -57,12 +61,12 @@ export function guessStart(directory: string, scripts: Scripts): string {
   if (best !== undefined) return best.command;
   throw new CommandError(
     'usage',
-    `no script of package.json starts a service (looked for ${START_SCRIPTS.join(', ')})`,
+    `no script of package.json leads to a Node program that can be started (looked for ${START_SCRIPTS.join(', ')})`,
     {
       notes: [
         ...problems,
         'Run this in the folder of the service, after installing its packages.',
-        'If it starts in another way, add a start script, or write lockstep/system.ts: see docs/programs.md.',
+        'If it starts in another way, add a script such as "serve": "node server.js", or write lockstep/system.ts: see docs/programs.md.',
       ],
     },
   );
@@ -75,18 +79,19 @@ export function guessTables(
   initialSql: readonly string[],
 ): Pick<Guess, 'schema' | 'migrate' | 'missing'> {
   const names = [...scripts.keys()];
-  // Prisma downloads its engine and dbmate is statically linked, so their SQL files are used instead.
-  const isUsable = (name: string): boolean =>
-    !/\b(?:prisma|dbmate|docker|generate|revert|rollback|undo)\b/.test(scripts.get(name) ?? '');
-  const migration = names.find((name) => MIGRATE_SCRIPT.test(name) && isUsable(name));
+  const isUsable = (name: string): boolean => !UNUSABLE.test(scripts.get(name) ?? '');
+  const script = names.find((name) => MIGRATE_SCRIPT.test(name) && isUsable(name));
+  const migration =
+    script === undefined
+      ? commandsInShellScripts(directory, scripts).find(
+          (line) => line.includes('migrat') && !UNUSABLE.test(line),
+        )
+      : commandOf(script) + (LACKS_DIRECTION.test(scripts.get(script) ?? '') ? ' up' : '');
   const hasSql = (folder: string): boolean =>
     filesIn(join(directory, folder), true).some((name) => name.endsWith('.sql'));
   const found = SQL_FOLDERS.find(hasSql) ?? SQL_FILES.find((file) => existsSync(join(directory, file)));
   const schema = migration !== undefined ? [] : found === undefined ? initialSql : [found];
-  const commands =
-    migration === undefined
-      ? []
-      : [commandOf(migration) + (LACKS_DIRECTION.test(scripts.get(migration) ?? '') ? ' up' : '')];
+  const commands = migration === undefined ? [] : [migration];
   if (commands.length + schema.length === 0)
     return {
       schema,
@@ -106,6 +111,13 @@ export function guessTables(
     migrate: commands.length === 0 ? null : commands.join(' && '),
     missing: unused.map((name) => `If the tests need the rows of '${commandOf(name)}', add it to migrate.`),
   };
+}
+
+/** The Node commands in the shell scripts that start the service, whichever branch they are in. */
+function commandsInShellScripts(directory: string, scripts: Scripts): readonly string[] {
+  return START_SCRIPTS.flatMap((name) => scripts.get(name)?.match(/[\w./-]+\.sh\b/g) ?? [])
+    .flatMap((file) => (readProjectFile(join(directory, file)) ?? '').split(/[\n|;&]/))
+    .flatMap((line) => /^(?:exec )?((?:node|npx|tsx|ts-node|nodemon) [^$]*)$/.exec(line.trim())?.[1] ?? []);
 }
 
 /** The words of the project's workflows and shell scripts. */

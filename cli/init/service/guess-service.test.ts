@@ -117,6 +117,27 @@ it('takes variables and ports from the Compose file if there is no env file', ()
   expect(systemText(guess)).toContain('db: postgres({ localhost: 5433 }),\n    redis: redis(),');
 });
 
+it('takes the addresses that the env file lacks from the Compose file', () => {
+  const files = {
+    '.env.example': 'DB_USER=ann',
+    'compose.yml': `${COMPOSE}  api: { build: ., environment: [DB_HOST=postgres, DB_USER=bob, NODE_ENV=production] }`,
+  };
+  expect(guessService(project({ start: 'tsx src/main.ts' }, ['pg'], files)).env).toEqual({ DB_HOST: 'db' });
+});
+
+it('finds the service and its migration in the shell script that starts it', () => {
+  const files = {
+    'migrate.js': '',
+    'lib/server.js': '',
+    'bin/start.sh':
+      '# node old.js\r\nnode migrate.js up\r\nif [ -n "$DEV" ]; then\r\n  exec node lib/server.js | npx pino-pretty\r\nfi',
+  };
+  expect(guessService(project({ start: 'sh bin/start.sh' }, ['pg'], files))).toMatchObject({
+    start: 'node lib/server.js',
+    migrate: 'node migrate.js up',
+  });
+});
+
 it('takes the name of the database from the variable that has it', () => {
   const files = { '.env.example': 'CAN_DROP_DATABASE=0\n  \nMYSQL_DATABASE=shop' };
   expect(guessService(project({ start: 'tsx src/main.ts' }, ['mysql2'], files)).database).toBe('shop');
@@ -135,7 +156,7 @@ it.each(['server.js', 'server.ts'])('starts %s if there is no start script', (fi
 
 it('says why no script starts a service', () => {
   expect(() => guessService(project({ start: 'node dist/main.js' }, [], {}))).toThrow(
-    'no script of package.json starts a service',
+    'no script of package.json leads to a Node program',
   );
 });
 

@@ -42,8 +42,14 @@ export function guessService(directory: string): Guess {
   ) as Variables;
   const [composeFile] = composeFiles(directory);
   const compose = composeFile === undefined ? [] : composeServices(directory, composeFile, inFiles);
-  const ofContainer = envFiles.length === 0 ? compose?.find(({ image }) => image === '')?.environment : {};
-  const given = envFiles.length === 0 ? { ...variablesInSources(directory), ...ofContainer } : inFiles;
+  // An env file that is written for Compose often leaves the addresses of the servers to it.
+  const ofContainer = Object.fromEntries(
+    Object.entries(compose?.find(({ image }) => image === '')?.environment ?? {}).filter(
+      ([name, value]) =>
+        envFiles.length === 0 || (!(name in inFiles) && serverVariable(name, value, 'postgres') !== null),
+    ),
+  );
+  const given = { ...(envFiles.length === 0 ? variablesInSources(directory) : inFiles), ...ofContainer };
 
   const hasClient = (role: ServerRole): boolean => packages.some((name) => CLIENTS[role].test(name));
   const inCompose = (role: ServerRole): boolean => compose?.some((service) => service.role === role) === true;
