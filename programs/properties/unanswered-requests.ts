@@ -3,6 +3,7 @@ import { responseKind } from './responses.ts';
 import { NOT_MADE } from '../../sim/format/text/measure-name.ts';
 import { isFetch, formatTarget } from '../runtime/requests/requests.ts';
 import { isServiceFault } from '../services/service-faults.ts';
+import { waitsIn } from './waits.ts';
 
 /**
  * Counts the requests of the plan that no fault can have hindered and that had no answer all the same: those before the first fault, and
@@ -12,6 +13,8 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
   let asked = 0;
   /** By what was asked for, how often there was no answer. */
   const unanswered = new Map<string, number>();
+  /** What the programs waited for, when one of these requests first showed a cause. */
+  let cause: string | undefined;
   return {
     watches: [
       (view) => {
@@ -36,6 +39,7 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
             if (kind === NOT_MADE || (hasStruck && request.at < view.recoveryFrom)) return;
             asked += 1;
             if (typeof response === 'object' && response !== null && 'status' in response) return;
+            cause ??= waitsIn(view)[0];
             const what = formatTarget(request.body) ?? '';
             unanswered.set(what, (unanswered.get(what) ?? 0) + 1);
           },
@@ -47,7 +51,8 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
       if (most === undefined) return {};
       const times = [...unanswered.values()].reduce((sum, each) => sum + each, 0);
       const of = `${times} of ${asked} request${asked === 1 ? '' : 's'}`;
-      const text = `${of} got no response while no fault was active, most often ${most[0]}`;
+      const waiting = cause === undefined ? '' : `; waiting for ${cause}`;
+      const text = `${of} got no response while no fault was active, most often ${most[0]}${waiting}`;
       return { findings: [{ kind: 'unanswered', subjects: [], text, times }] };
     },
   };

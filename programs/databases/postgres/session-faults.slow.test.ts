@@ -1,12 +1,13 @@
+import { fileURLToPath } from 'node:url';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { SECOND, defineSystem } from '../../../sim/index.ts';
+import { SECOND, always, defineSystem } from '../../../sim/index.ts';
 import type { DefinedSystem, Fault, SessionPhase } from '../../../sim/index.ts';
 import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
 import { answersInTheEnd } from '../../properties/ready-made/answers-in-the-end.ts';
 import { noLeaks } from '../../properties/ready-made/no-leaks.ts';
-import { program } from '../../runtime/program.ts';
-import { observedRun } from '../../testing/observed-run.ts';
+import { httpClient, program } from '../../runtime/program.ts';
+import { observedRun, programWith } from '../../testing/observed-run.ts';
 import { withAssignments } from './keep-alive-settings.ts';
 import { postgres } from './postgres.ts';
 
@@ -75,6 +76,27 @@ describe('noLeaks', () => {
       'an empty pool: the pg pool of app has 2 connections checked out, and 1 caller waiting',
     ]);
   });
+});
+
+it('names what unanswered requests wait for, also if no property is violated', async () => {
+  const app = programWith(`
+    import { createServer } from 'node:http';
+    import { add } from ${JSON.stringify(fileURLToPath(new URL('testing/pooled-counter.mjs', import.meta.url)))};
+    createServer((_, response) => add('no commit').then(() => response.end())).listen(80);`);
+  const system = defineSystem({
+    nodes: { db: postgres(), app, ann: httpClient() },
+    properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+  });
+  const requests = [2, 3].map((second) => ({
+    at: second * SECOND,
+    node: 'ann',
+    body: { url: 'http://app/' },
+  }));
+  const { violation, findings } = await observedRun(system, { faults: [], requests, span });
+  expect(violation).toBeNull();
+  expect(findings?.find(({ kind }) => kind === 'unanswered')?.text).toMatch(
+    /^1 of 2 requests .*; waiting for a lock in db: app is blocked in update counter/,
+  );
 });
 
 describe('a client that loses power in a transaction', () => {
