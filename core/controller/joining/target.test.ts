@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { makeSlice } from './join-context.ts';
+import { onReserve } from './target.ts';
+import { contextOf } from './testing/test-context.ts';
+
+const BLANK = makeSlice(7, 0, null);
+
+/** What a node that has passed validation sends when the reservation request arrives. */
+function responsesOf(slice, cluster) {
+  const sent = [];
+  const out = { send: (_to, message) => sent.push(message), saveJoining() {}, note() {} };
+  const context = { ...contextOf(3, null, 7, 0, []), cluster };
+  onReserve({ slice, standingAt: Infinity }, 0, { kind: 'join-reserve', cluster: 1, join: 5 }, context, out);
+  return sent;
+}
+
+it('reserves a node that is still blank', () => {
+  expect(responsesOf(BLANK, 0)).toMatchObject([{ kind: 'join-reserved' }]);
+});
+
+it.each([
+  ['founded a cluster', BLANK, 2],
+  ['been bound to another cluster, and has not started Raft yet', { ...BLANK, cluster: 2 }, 0],
+])('refuses a node that has %s since its validation', (_, slice, cluster) => {
+  expect(responsesOf(slice, cluster)).toMatchObject([{ kind: 'join-not-reserved', why: 'initialised' }]);
+});
