@@ -126,7 +126,7 @@ export class JoinChecks {
       'join-rejects-initialised',
       leader,
       node,
-      `lets ${this.name(node)} pass, an initialised node`,
+      `accepts the node ${this.name(node)}, which is already initialized`,
       {
         expected: 'ALREADY_INITIALIZED',
         seen: 'its state passed',

@@ -165,7 +165,7 @@ export class Threshold {
     this.report.violate('dynamic-threshold', {
       node,
       others: [peer],
-      message: `${this.view.name(node)} does not wait for ${this.view.name(peer)} for as long as the delay between them requires.`,
+      message: `The timeout of ${this.view.name(node)} for ${this.view.name(peer)} does not match the delay between them.`,
       expected,
       seen,
     });
