@@ -1,14 +1,15 @@
 import { expect, it } from 'vitest';
 import { makeSlice } from './join-context.ts';
+import type { JoinSlice } from './join-context.ts';
 import { onReserve } from './target.ts';
 import { contextOf } from './testing/test-context.ts';
 
 const BLANK = makeSlice(7, 0, null);
 
 /** What a node that has passed validation sends when the reservation request arrives. */
-function responsesOf(slice, cluster) {
-  const sent = [];
-  const out = { send: (_to, message) => sent.push(message), saveJoining() {}, note() {} };
+function responsesOf(slice: JoinSlice, cluster: number): readonly unknown[] {
+  const sent: unknown[] = [];
+  const out = { send: (_to: number, message: unknown) => sent.push(message), saveJoining() {}, note() {} };
   const context = { ...contextOf(3, null, 7, 0, []), cluster };
   onReserve({ slice, standingAt: Infinity }, 0, { kind: 'join-reserve', cluster: 1, join: 5 }, context, out);
   return sent;
