@@ -80,13 +80,13 @@ export const GATE = [
   {
     ...single(
       'programs',
-      'each example finds its bug, with the same hash on Node 24',
-      'node .ci/programs.mjs 1/1 24',
-      80,
+      'a quarter of the examples find their bugs, with the same hash on Node 24',
+      'node .ci/programs.mjs 2/4 24',
+      30,
     ),
     debian: DATABASES,
   },
-  single('mutants', 'a sample of the known bugs, each found with seed 1', 'node .ci/mutants.mjs', 60),
+  single('mutants', 'a sample of the known bugs, each found with seed 1', 'node .ci/mutants.mjs', 25),
   {
     name: 'campaigns',
     covers: 'seeds 1..15 of each scenario, 1..2 of the stress scenarios',
@@ -110,9 +110,10 @@ export const LONG = [
       return campaigns('fresh-scenarios', others, firstFreshSeed(), { seeds: 100, stressSeeds: 20 }, 700);
     },
   },
+  ...[1, 2, 3, 4].map(knownBugs),
   {
     name: 'versions',
-    covers: `each example has the same hash with Node ${NODE_VERSIONS.join(', ')}`,
+    covers: `each example finds its bug, with the same hash with Node ${NODE_VERSIONS.join(', ')}`,
     debian: DATABASES,
     tasks: () =>
       shards(2, (shard) =>
@@ -355,6 +356,19 @@ function fresh(name, scenario, count, offset) {
           1200,
         );
       }),
+  };
+}
+
+/**
+ * @param {number} quarter from 1
+ * @returns {Job}
+ */
+function knownBugs(quarter) {
+  const parts = [`${2 * quarter - 1}/8`, `${2 * quarter}/8`];
+  return {
+    name: `known-bugs-${quarter}`,
+    covers: 'a quarter of the known bugs, each found within 200 seeds',
+    tasks: () => parts.map((shard) => task(`known bugs ${shard}`, `node .ci/mutants.mjs ${shard}`, 600)),
   };
 }
 

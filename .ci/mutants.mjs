@@ -1,32 +1,45 @@
+import { readdirSync } from 'node:fs';
 import { sim } from './command.mjs';
+import { shardOf } from './shard.mjs';
 
 /**
- * Puts known bugs into the code, one after the other, and sees that each is found with the very first seed. These are a
- * few of each kind that show so soon; `npm run sim -- mutants` tries all.
+ * `node .ci/mutants.mjs [SHARD]` puts known bugs into the code, one after the other, and requires that each is found: a shard of
+ * all of them within 200 seeds, or else the sample with seed 1.
  */
-const KNOWN = [
-  ...['vote-twice-same-term', 'vote-not-persisted', 'reply-before-persist', 'no-prevote', 'no-checkquorum'],
-  ...[
-    'no-truncate-on-conflict',
-    'commit-loop-breaks-on-old-term',
-    'snapshot-drops-sessions',
-    'read-without-confirmation',
-  ],
-  ...['lease-starts-at-ack', 'static-heartbeat-15s', 'status-events-out-of-order', 'warning-without-repair'],
-  ...['join-state-before-network', 'join-not-reserved', 'endpoint-without-lease'],
+const [shard] = process.argv.slice(2);
+
+/** One for replication, and one for each of the four documented properties. */
+const SAMPLE = [
+  'no-truncate-on-conflict',
+  'vote-twice-same-term',
+  'static-heartbeat-15s',
+  'warning-without-repair',
+  'join-not-reserved',
 ];
 
+const [ids, seeds] = shard === undefined ? [SAMPLE, '1..1'] : [shardOf(allIds(), shard), '1..200'];
 const { status, document, seconds } = sim([
-  ...['mutants', '--only', KNOWN.join(',')],
-  ...['--seeds', '1..1', '--jobs', '1'],
+  'mutants',
+  '--only',
+  ids.join(','),
+  '--seeds',
+  seeds,
+  '--jobs',
+  '1',
 ]);
 if (document.error) {
   process.stdout.write(`${document.error.kind}: ${document.error.message}\n`);
 } else {
   const missed = document.mutants.filter((/** @type {{ found: boolean }} */ { found }) => !found);
   process.stdout.write(
-    `${KNOWN.length} known bugs, seed 1, ${missed.length} missed, ${seconds.toFixed(1)} s\n`,
+    `${ids.length} known bugs, seeds ${seeds}, ${missed.length} missed, ${seconds.toFixed(1)} s\n`,
   );
   for (const { id } of missed) process.stdout.write(`  missed: ${id}\n`);
 }
 process.exitCode = status ?? 5;
+
+function allIds() {
+  return readdirSync('scenarios/mutants')
+    .flatMap((file) => /^(.+)\.json$/.exec(file)?.[1] ?? [])
+    .sort();
+}
