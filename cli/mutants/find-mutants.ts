@@ -189,7 +189,7 @@ export const MUTANTS: Subcommand<MutantsRequest> = {
 (default: all processors), --junit, --json, --quiet, --verbose.
 
 Examples:
-  npm run sim -- mutants                           every known bug: minutes
+  npm run sim -- mutants                           every known bug: an hour
   npm run sim -- mutants --only no-noop,apply-twice --seeds 1..20 --shrink
   npm run sim -- --mutant no-noop --seed 1         one run with the bug in the code
   npm run sim -- list mutants
