@@ -49,7 +49,7 @@ export function decisiveEventReport(found: DecisiveEvent, paint: Paint): string[
     ['next', next === undefined ? [] : [next]],
   ];
   const rows: [string, string[]][] = isCertain
-    ? [['violated', [`${formatShare(before)} from the start, without any planned fault`]]]
+    ? [['start', [`${formatShare(before)}, without any planned fault`]]]
     : [
         ['event', isOne ? eventLines(first) : [`between ${moment(first.at)} and ${moment(latest.at)}`]],
         ['before', [formatShare(before)]],
