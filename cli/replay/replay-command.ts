@@ -128,7 +128,13 @@ function divergenceError(file: string, { line, event, expected, seen }: Divergen
   const where = event === null ? `line ${line}` : `event ${event}`;
   return new CommandError('divergence', `the run diverges from the trace at ${where}`, {
     position: { file, line },
-    notes: [`  in the trace  ${expected}`, `  in this run   ${seen}`],
+    notes: [
+      `  in the trace  ${expected}`,
+      `  in this run   ${seen}`,
+      ...(event === null
+        ? []
+        : ['For programs, use the version of Node that wrote the trace. Other causes: docs/determinism.md.']),
+    ],
   });
 }
 
