@@ -26,7 +26,7 @@ const ABOUT: Readonly<Record<string, string>> = {
     "Who is online, as every controller lists it. The truth is the simulation's: with a leader that holds a lease in reach, whether that leader and the other work both ways; without one, whether the two themselves do. It is judged once everything that it follows from has been constant for the bound, in the documented conditions (delays of at most 200 ms, nothing lost, the settings as documented); elsewhere it is measured only.",
   recovery: 'What must be true again after the chaos, when all is healed and restarted.',
   serving:
-    'Most bounds hold only for timeouts, links and disks that leave a cluster time to work; elsewhere what takes time is measured, and not judged. This one is judged for all settings that a scenario states: if no client is served with them, the run fails. Only timeouts that a swarm generates are excused where they are too short for the network and the disks.',
+    'Most bounds hold only for timeouts, links and disks that leave a cluster time to work, with at most 5 % loss, no bandwidth limit, and saves of at most 100 ms; elsewhere what takes time is measured, and not judged. This one is judged for all settings that a scenario states: if no client is served with them, the run fails. Only timeouts that a swarm generates are excused where they are too short for the network and the disks. The share of served operations is judged from 40 of a kind.',
   coverage:
     'What a campaign must have seen: they cannot be violated, only missed. A campaign without a truncated log has shown nothing about truncation.',
   'world-fidelity':
