@@ -21,6 +21,7 @@ import { digestOfSegment } from '../os/tcp/digest.ts';
 import type { Segment } from '../os/tcp/segment.ts';
 import { runsAfter } from './termination.ts';
 import type { StartNote } from './termination.ts';
+import { checkHeap } from './watchdog/watchdog.ts';
 import { programLabels } from './labels/labels.ts';
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import { defaultProperties } from '../properties/default-properties.ts';
@@ -206,6 +207,7 @@ export function processOf(
       const { exitCode, hasFinished } = program.termination;
       try {
         program.childProcesses.settle(exitCode !== null || hasFinished);
+        checkHeap(program);
         program.settle();
         if (seen === null && isAsAtStart(program)) return state;
         // Computing the state may read the program's files, database or clock.

@@ -23,7 +23,7 @@ function projectWith(handler: string, system = SYSTEM): string {
   });
 }
 
-function campaign(handler: string, jobs: number, stepLimit = '1') {
+function campaign(handler: string, jobs: number, stepLimit = '1', heapMb = 512) {
   const cwd = projectWith(handler);
   const options = [
     '--system',
@@ -36,7 +36,7 @@ function campaign(handler: string, jobs: number, stepLimit = '1') {
     '--jobs',
     String(jobs),
   ];
-  const command = ['--max-old-space-size=512', resolve('cli/launch.mjs'), 'sim', ...options];
+  const command = [`--max-old-space-size=${heapMb}`, resolve('cli/launch.mjs'), 'sim', ...options];
   const env = { ...process.env, LOCKSTEP_STEP_LIMIT: stepLimit, NO_COLOR: '1' };
   const { status, stdout, stderr } = spawnSync(process.execPath, command, {
     cwd,
@@ -62,11 +62,15 @@ it('endless promises fail their run', { timeout: 130_000 }, () => {
   expect(campaign('for (;;) await null', 1)).toContain('blocks its event loop');
 });
 
+const LEAK = 'setInterval(() => kept.push(new Array(1e5).fill(1)), 1)';
+
 it.each([
-  ['in one step', 'for (;;) kept.push(new Array(1e4).fill(1))'],
-  ['over many steps', 'setInterval(() => kept.push(new Array(1e5).fill(1)), 1)'],
-])('memory that is exhausted %s fails its run', { timeout: 130_000 }, (_, handler) => {
-  expect(campaign(handler, 1, '60')).toContain('exhausts the memory');
+  ['in one step', 'for (;;) kept.push(new Array(1e4).fill(1))', 1, 512],
+  ['over many steps', LEAK, 1, 512],
+  ['over many steps in a small heap', LEAK, 1, 256],
+  ['over many steps in threads of the campaign', LEAK, 2, 256],
+])('memory that is exhausted %s fails its run', { timeout: 130_000 }, (_, handler, jobs, heapMb) => {
+  expect(campaign(handler, jobs, '60', heapMb)).toContain('exhausts the memory');
 });
 
 /** The user CPU time of a process. */

@@ -1,20 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { Session, url as debuggerUrl } from 'node:inspector';
-import { getHeapStatistics, setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { OUT_OF_MEMORY, RunawayError } from '../../../sim/index.ts';
+import type { Clue } from '../../../sim/index.ts';
 import { ExitError, running } from '../current.ts';
 import { isWaitedFor } from '../real-work.ts';
 import type { RunningProgram } from '../running-program.ts';
+import { collectGarbage, isHeapFull, usedBytes } from './heap.ts';
 import { HEARTBEAT, WATCHING, shared } from './heartbeat.ts';
 import { startWatchdogThread } from './watchdog-thread.ts';
 
 /** CPU time of one step, in seconds, unless `LOCKSTEP_STEP_LIMIT` states another. */
 const DEFAULT_LIMIT = 10;
 
-/** Max bytes that one step may allocate and keep; and the share of V8's heap beyond which it would soon abort. */
+/** Max bytes that one step may allocate and keep. */
 const MAX_STEP_BYTES = 2 ** 30;
-const MAX_HEAP_SHARE = 0.75;
+
+/** The heap is checked after this many steps, since a check takes almost a microsecond. */
+const STEPS_PER_CHECK = 8;
 
 /** The limit that a function has exceeded before is divided by this: reports and shrinking repeat its run many times. */
 const REPEAT_DIVISOR = { seconds: 20, bytes: 8 };
@@ -29,6 +31,7 @@ const SHOWN_FRAMES = 3;
 const ENDLESS_LOOP = 'endless loop';
 
 let limitSeconds: number | null = null;
+let uncheckedSteps = 0;
 
 /** The step that was inspected last, with the CPU time and the memory at its first inspection. */
 let step = { beat: 0, seconds: 0, bytes: 0 };
@@ -55,17 +58,31 @@ export function setWatchdog(isOn: boolean): void {
   shared[WATCHING] = Number(isOn && debuggerUrl() === undefined);
 }
 
+/** Called at the end of each step. Short steps can fill the heap between two inspections of the watchdog's thread. */
+export function checkHeap(program: RunningProgram): void {
+  if (program.places === null || (uncheckedSteps += 1) < STEPS_PER_CHECK) return;
+  uncheckedSteps = 0;
+  if (limitSeconds === 0 || shared[WATCHING] === 0) return;
+  // A collection takes as long as a step that hangs.
+  shared[WATCHING] = 0;
+  if (isHeapFull()) program.termination.refuse(outOfMemory([]));
+  shared[WATCHING] = 1;
+}
+
 /** Runs on top of the interrupted stack. */
 function inspect(): (() => void) | null {
   const program = running();
   if (shared[WATCHING] === 0 || program === null || program.kernel.isObserved || isWaitedFor()) return null;
   const beat = shared[HEARTBEAT] ?? 0;
-  if (beat !== step.beat) step = { beat, seconds: cpuSeconds(), bytes: usedBytes() };
+  const isFirstInspection = beat !== step.beat;
+  if (isFirstInspection) step = { beat, seconds: cpuSeconds(), bytes: usedBytes() };
   const frames = interruptedFrames();
   if (CRITICAL.test(frames[0]?.getFileName() ?? '')) return null;
   const own = frames.filter((frame) =>
     program.places?.onMachine(frame.getFileName() ?? '', frame.getLineNumber() ?? 0, 1),
   );
+  // This is the simulator's part of a short step, which must not be left half done.
+  if (isFirstInspection && own.length === 0) return null;
   const name = `${own[0]?.getFileName()} ${own[0]?.getFunctionName()}`;
   const error = runawayError(runawayFunctions.get(name), placesOf(program, own));
   if (error === null) return null;
@@ -79,13 +96,7 @@ function runawayError(earlierCause: string | undefined, lines: readonly string[]
   const maxBytes = MAX_STEP_BYTES / (earlierCause === OUT_OF_MEMORY ? REPEAT_DIVISOR.bytes : 1);
   const maxSeconds =
     (limitSeconds ?? Infinity) / (earlierCause === ENDLESS_LOOP ? REPEAT_DIVISOR.seconds : 1);
-  if (isOutOfMemory(maxBytes) && collectGarbage() && isOutOfMemory(maxBytes))
-    return new RunawayError('A program exhausts the memory.', {
-      ...{ cause: OUT_OF_MEMORY, clues },
-      expected: "a step keeps less than 1 GB, and all programs fit into 75 % of Node's heap",
-      seen: 'it was stopped while allocating more',
-      remedy: 'If the programs need a larger heap, give Node one with --max-old-space-size.',
-    });
+  if (isHeapFull() || stepKeepsMoreThan(maxBytes)) return outOfMemory(clues);
   if (cpuSeconds() - step.seconds < maxSeconds) return null;
   return new RunawayError('A program blocks its event loop for ever.', {
     ...{ cause: ENDLESS_LOOP, clues },
@@ -95,21 +106,19 @@ function runawayError(earlierCause: string | undefined, lines: readonly string[]
   });
 }
 
-function isOutOfMemory(maxStepBytes: number): boolean {
-  const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
-  return used > MAX_HEAP_SHARE * limit || usedBytes() - step.bytes > maxStepBytes;
+function outOfMemory(clues: readonly Clue[]): RunawayError {
+  return new RunawayError('A program exhausts the memory.', {
+    ...{ cause: OUT_OF_MEMORY, clues },
+    expected: "a step keeps less than 1 GB, and all programs fit into 75 % of Node's heap",
+    seen: 'it was stopped while allocating more',
+    remedy: 'If the programs need a larger heap, give Node one with --max-old-space-size.',
+  });
 }
 
-/** With buffers, which are outside the heap. */
-function usedBytes(): number {
-  const { used_heap_size: used, external_memory: external } = getHeapStatistics();
-  return used + external;
-}
-
-function collectGarbage(): true {
-  setFlagsFromString('--expose-gc');
-  (runInNewContext('gc') as () => void)();
-  return true;
+function stepKeepsMoreThan(maxBytes: number): boolean {
+  if (usedBytes() - step.bytes <= maxBytes) return false;
+  collectGarbage();
+  return usedBytes() - step.bytes > maxBytes;
 }
 
 /**
