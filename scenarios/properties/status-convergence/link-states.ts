@@ -10,7 +10,10 @@ const RANKS: Readonly<Record<Reach, number>> = { broken: 0, unclear: 1, works: 2
 /** More than there are conditions of two nodes: 9 of one with itself, 81 of two. */
 export const CONDITIONS = 90;
 
-/** Which nodes run, and which pairs of them work both ways, as of the last refresh. */
+/**
+ * Which nodes run, and which pairs of them work both ways, as of the last refresh. Nothing is read from the world in
+ * between: a node that is resumed steps before the change of conditions is announced, and a mixture of old and new would hide it.
+ */
 export class LinkStates {
   private readonly view: View;
   private readonly connectivity: Connectivity;
@@ -21,6 +24,8 @@ export class LinkStates {
   private readonly stuck: boolean[] = [];
   /** By node. */
   private readonly nodes: Reach[] = [];
+  /** By ordered pair: the link from the first to the second. */
+  private readonly links: Reach[] = [];
   private readonly pairs: Reach[] = [];
   /** By pair: true time of the last change of that. */
   private readonly changedAt: number[] = [];
@@ -33,6 +38,7 @@ export class LinkStates {
       this.nodes.push('broken');
     }
     for (let pair = 0; pair < this.count * this.count; pair += 1) {
+      this.links.push('broken');
       this.pairs.push('broken');
       this.changedAt.push(0);
     }
@@ -64,6 +70,10 @@ export class LinkStates {
       if (!this.view.isMember(a)) continue;
       for (let b = 0; b <= a; b += 1) {
         if (!this.view.isMember(b)) continue;
+        if (b < a) {
+          this.links[a * this.count + b] = this.linkNow(a, b);
+          this.links[b * this.count + a] = this.linkNow(b, a);
+        }
         const reach = this.reachOf(a, b);
         if (reach === this.between(a, b)) continue;
         this.changedAt[a * this.count + b] = this.view.now;
@@ -108,6 +118,10 @@ export class LinkStates {
   }
 
   private carries(from: number, to: number): Reach {
+    return this.links[from * this.count + to] ?? 'broken';
+  }
+
+  private linkNow(from: number, to: number): Reach {
     if (this.view.link(from, to).cut) return 'broken';
     return this.connectivity.carries(from, to) ? 'works' : 'unclear';
   }

@@ -262,3 +262,12 @@ describe('a span', () => {
     expect([stand.truth.of(0, 1)?.since, stand.truth.of(2, 3)?.since]).toEqual([0, 10]);
   });
 });
+
+describe('a step between a change of links and its announcement', () => {
+  it('does not hide that change', () => {
+    const stand = new Stand().cut(0, 1);
+    stand.world.setOneWay(0, 1, {});
+    stand.truth.refresh();
+    expect(stand.settle().online(0, 1)).toBe(true);
+  });
+});
