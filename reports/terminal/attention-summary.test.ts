@@ -90,3 +90,18 @@ describe('the summary of a run that passed', () => {
     expect(lines.some((line) => /and \d+ more, with --verbose/.test(line))).toBe(true);
   });
 });
+
+describe('the summary of a run that tested nothing', () => {
+  it('names the findings, however many lines the log of a program that never started takes', () => {
+    const log = Array.from({ length: 12 }, (_, i) => `log line ${i}`);
+    const lastError = { message: 'Cannot find native binding', place: null };
+    const programs = [{ node: 'app', starts: 5, ends: 5, lastError, neverStarted: { log } }];
+    const findings = [
+      finding('no request got a response'),
+      explained('app was refused an addon'),
+      finding('c'),
+    ];
+    const lines = runSummary({ ...passedReport, account: undefined, programs, findings }, plainPaint);
+    expect(lines.join('\n')).toMatch(/app was refused an addon\n.*\n.*Wait, then retry/);
+  });
+});

@@ -22,6 +22,7 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
   // The effects of generated faults are expected: `--verbose` lists them.
   const account = isRoutine === true ? undefined : report.account?.();
   const evidence = evidenceOf(report);
+  const vacuous = nothingTested(evidence);
   const head = [
     ...folded(passedLine(report, paint)),
     ...summaryFacts([['injected', injectedLines(runInjected(report))]], paint.dim),
@@ -29,7 +30,7 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
   ];
   const before = summaryFacts(
     [
-      ['vacuous', vacuousLines(nothingTested(evidence))],
+      ['vacuous', vacuousLines(vacuous)],
       ['clients', clientLines(report.service, evidence).flatMap(onOneLineOrMore)],
       ...Object.entries(account?.facts ?? {}).map(
         ([title, lines]) => [title, lines.flatMap(onOneLineOrMore)] as const,
@@ -48,7 +49,8 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
     ],
     paint.dim,
   );
-  const room = MAX_LINES - head.length - before.length - after.length;
+  // If nothing was tested, a finding is often the cause, such as a refused addon.
+  const room = vacuous.length > 0 ? Infinity : MAX_LINES - head.length - before.length - after.length;
   const findings = account?.summary ?? mostUsefulFirst(notToldBefore(report.findings ?? [], evidence));
   const found = summaryFacts(
     [['attention', isRoutine === true ? [] : findingLines(findings, room)]],
