@@ -82,3 +82,22 @@ it('serves every request of a service that listens only after many round trips',
     expect(attempts?.[0]?.succeeded).toBeGreaterThan(0);
   }
 });
+
+it('waits for the server that refuses the connections of a called program', async () => {
+  const system = defineSystem({
+    nodes: {
+      app: programWith(`
+        import { createServer } from 'node:http';
+        setTimeout(() => createServer((_, response) => response.end()).listen(80), 20_000);`),
+      customer: programWith(`export const visit = async () => (await fetch('http://app/')).text();`),
+      // This makes the system a service.
+      ann: httpClient(),
+    },
+    requests: { customer: [{ call: 'visit' }] },
+    faults: [],
+    chaos: 2 * SECOND,
+  });
+  const { attempts } = await observedRun(system);
+  expect(attempts?.[0]?.failures).toEqual([]);
+  expect(attempts?.[0]?.succeeded).toBeGreaterThan(0);
+});

@@ -14,7 +14,7 @@ import type {
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import { PROGRAMS_RESTART } from '../properties/programs-restart.ts';
 import { operations } from '../properties/ready-made/operations.ts';
-import { isServed } from '../properties/responses.ts';
+import { isServed, responseKind } from '../properties/responses.ts';
 import { habitsIn } from './baseline-profile.ts';
 import { programOf } from './program-states.ts';
 import { formatTarget, isFetch } from './requests/requests.ts';
@@ -117,7 +117,8 @@ class Probe {
   /** When each has first responded with a server error. */
   private readonly failing = new Map<string, Micros>();
   private readonly served: { readonly target: string; readonly askedAt: Micros; readonly at: Micros }[] = [];
-  private firstSign = Infinity;
+  /** Those that were refused a connection before they served a request. For them, having loaded is not enough. */
+  private readonly refused = new Set<string>();
 
   constructor(targets: readonly string[]) {
     this.targets = targets;
@@ -125,14 +126,13 @@ class Probe {
 
   monitor(view: WorldView<ProcessTypes>): Monitor<ProcessTypes> {
     const mark = (times: Map<string, Micros>, target: string): void => {
-      if (times.has(target) || !this.targets.includes(target)) return;
-      times.set(target, view.now);
-      this.firstSign = Math.min(this.firstSign, view.now);
+      if (!times.has(target) && this.targets.includes(target)) times.set(target, view.now);
     };
     return {
       onSend: (from) => void this.senders.add(from),
       onStep: (node, _before, state) => {
-        if (programOf(state)?.hasLoaded === true) mark(this.ready, view.name(node));
+        const name = view.name(node);
+        if (programOf(state)?.hasLoaded === true && !this.refused.has(name)) mark(this.ready, name);
       },
       ...operations(view, (operation) => () => {
         const { node, request, answer, askedAt } = operation;
@@ -141,6 +141,13 @@ class Probe {
           mark(this.ready, target);
           this.served.push({ target, askedAt, at: view.now });
         } else if ('status' in Object(answer)) mark(this.failing, target);
+        else if (
+          responseKind(answer) === 'ECONNREFUSED' &&
+          !this.served.some((each) => each.target === target)
+        ) {
+          this.refused.add(target);
+          this.ready.delete(target);
+        }
       }),
     };
   }
@@ -154,7 +161,8 @@ class Probe {
 
   isDone(now: Micros): boolean {
     if (this.targets.length === 0) return false;
-    if (this.ready.size < this.targets.length) return now > this.firstSign + MAX_STRAGGLING;
+    if (this.ready.size < this.targets.length)
+      return now > Math.min(...this.ready.values(), ...this.failing.values()) + MAX_STRAGGLING;
     const { readyAt } = this;
     return (
       now > readyAt + MAX_SAMPLING ||
