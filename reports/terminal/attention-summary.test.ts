@@ -54,6 +54,13 @@ describe('what needs attention', () => {
     ]);
     expect(findingLines(found('ABCDEFGHIJ')).slice(-2)).toEqual(['G', 'and 3 more, with --verbose']);
   });
+
+  it('begins the first finding if there is no room for all of it', () => {
+    expect(findingLines([finding('long '.repeat(40))], 2)).toEqual([
+      expect.stringMatching(/^long long .* …$/),
+      'and more, with --verbose',
+    ]);
+  });
 });
 
 describe('the summary of a run that passed', () => {

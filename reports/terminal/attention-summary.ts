@@ -76,6 +76,10 @@ function fitted(entries: readonly Entry[], most = LINES): string[] {
   };
   let shown = titles.length;
   while (heightOf(shown) > most) shown -= 1;
+  if (shown === 0 && entries[0] !== undefined) {
+    const begun = hanging(entries[0].what, SUMMARY_WIDTH - 2).slice(0, most - 1);
+    return [...begun.slice(0, -1), `${begun.at(-1)} …`, 'and more, with --verbose'];
+  }
   let room = most - heightOf(shown);
   const lines = titles.slice(0, shown).flatMap((title, i) => {
     const details = (entries[i]?.details ?? []).flatMap((text) => hanging(text, SUMMARY_WIDTH - 2));
