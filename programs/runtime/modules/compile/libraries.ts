@@ -13,5 +13,14 @@ interface Libraries {
 
 /** Loads a library on first use. Systems without programs need none of them, and a warm cache needs only the resolver. */
 export function library<Name extends keyof Libraries>(name: Name): Libraries[Name] {
-  return createRequire(import.meta.url)(name) as Libraries[Name];
+  try {
+    return createRequire(import.meta.url)(name) as Libraries[Name];
+  } catch (cause) {
+    // The library's own message reads as if the user's code had failed, and blames a bug in npm.
+    if (!(cause instanceof Error) || !cause.message.startsWith('Cannot find native binding')) throw cause;
+    throw new Error(
+      `Lockstep's dependency ${name} lacks its binary for this machine. Install Lockstep again, with optional dependencies, and with Node 20.19, or 22.12 or newer. For pnpm, node-version in .npmrc counts as Node's version.`,
+      { cause },
+    );
+  }
 }
