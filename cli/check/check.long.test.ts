@@ -236,17 +236,23 @@ describe('with one bug', { timeout: 0 }, () => {
       code: 4,
       unchecked: [{ reason: 'the time ran out' }],
     });
+    expect((await lockstep(project(), 'check', '--for', '1ms', '--quiet')).stdout).toBe(
+      'NOTHING CHECKED  the time ran out before any route was checked: raise --for\n',
+    );
   });
 
-  it('logs in again if the service keeps its sessions in memory, also after a kill', async () => {
+  const withSessions = (loginsPerMinute: number): string => {
     const service = `
       import { randomUUID } from 'node:crypto';
       import { createServer } from 'node:http';
       import { connect } from './sql.mjs';
       const { query } = await connect();
       const sessions = new Set();
+      let logins = 0;
+      setInterval(() => (logins = 0), 60_000);
       createServer(async ({ url, headers }, response) => {
         if (url === '/login') {
+          if ((logins += 1) > ${loginsPerMinute}) return response.writeHead(429).end();
           const cookie = 'sid=' + randomUUID();
           sessions.add(cookie);
           return response.writeHead(204, { 'set-cookie': cookie + '; HttpOnly' }).end();
@@ -259,7 +265,23 @@ describe('with one bug', { timeout: 0 }, () => {
     const flow = `
       const { headers } = await send('POST', '/login');
       await send('POST', '/transfers', { headers: { cookie: headers['set-cookie'].split(';')[0] } });`;
-    expect(await checked(project(flow, { 'bank.mjs': service }), '--jobs', '1')).toMatchObject({
+    return project(flow, { 'bank.mjs': service });
+  };
+
+  it('names the response to a repeated login that fails', async () => {
+    expect(await checked(withSessions(1), '--jobs', '1')).toMatchObject({
+      code: 4,
+      unchecked: [
+        {
+          route: 'POST /transfers',
+          reason: 'recorded with 201, replayed with 401; its login, POST /login, was replayed with 429',
+        },
+      ],
+    });
+  });
+
+  it('logs in again if the service keeps its sessions in memory, also after a kill', async () => {
+    expect(await checked(withSessions(Infinity), '--jobs', '1')).toMatchObject({
       findings: [{ id: 'half-done POST /transfers', seen: [{ label: 'killed' }, { responses: '201' }] }],
       unproven: [],
       unchecked: [],

@@ -11,6 +11,9 @@ export interface UncheckedRoute {
   readonly reason: string;
 }
 
+/** The reason of a route for which the budget was too short. */
+export const OUT_OF_TIME = 'the time ran out';
+
 /** A finding with the requests that it is about. */
 export interface ReportedFinding extends CheckFinding {
   readonly subjects: readonly Subject[];

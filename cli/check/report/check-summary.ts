@@ -4,7 +4,7 @@ import type { FindingKind } from '../../../programs/check/verdict/finding.ts';
 import { shortContent } from '../../../programs/runtime/labels/short-text.ts';
 import { columns, count, counted, duration, replayCommand } from '../../../reports/index.ts';
 import type { Paint } from '../../../reports/index.ts';
-import { verdictOf } from './check-report.ts';
+import { OUT_OF_TIME, verdictOf } from './check-report.ts';
 import type { CheckReport, ProvenFinding, ReportedFinding } from './check-report.ts';
 
 const HEADINGS: Readonly<Record<FindingKind, string>> = {
@@ -95,6 +95,13 @@ function otherText(second: Subject, first: Subject): string {
   return users[0] === users[1] || users.includes('') ? text : `${text}, with other credentials`;
 }
 
+function whyVacuous({ unchecked }: CheckReport): string {
+  if (unchecked.length === 0) return 'no request changes data';
+  return unchecked.some(({ reason }) => reason === OUT_OF_TIME)
+    ? `${OUT_OF_TIME} before any route was checked: raise --for`
+    : 'no route that changes data could be checked';
+}
+
 /** The verdict in one line. */
 export function checkVerdictLine(report: CheckReport, paint: Paint): string {
   const { findings, checkedRoutes, unchecked } = report;
@@ -105,7 +112,7 @@ export function checkVerdictLine(report: CheckReport, paint: Paint): string {
     case 'interrupted':
       return `${paint.bold(paint.yellow('INTERRUPTED'))}  nothing was proven in ${routes}`;
     case 'vacuous':
-      return `${paint.bold(paint.yellow('NOTHING CHECKED'))}  ${unchecked.length === 0 ? 'no request changes data' : 'no route that changes data could be checked'}`;
+      return `${paint.bold(paint.yellow('NOTHING CHECKED'))}  ${whyVacuous(report)}`;
     case 'passed':
       return `${paint.bold(paint.green('PASSED'))}  no new major finding in ${routes}`;
   }

@@ -23,6 +23,7 @@ import { CommandError } from '../../command-error.ts';
 import type { Host } from '../../host.ts';
 import type { Progress } from '../../output/work-progress.ts';
 import type { Accepted } from '../accept-file.ts';
+import { OUT_OF_TIME } from '../report/check-report.ts';
 import type { UncheckedRoute } from '../report/check-report.ts';
 import { isInShard, routesOf } from './shard.ts';
 import type { CheckShard } from './shard.ts';
@@ -139,7 +140,7 @@ export class Search {
       }
     });
     this.waiting.push(...abandoned);
-    for (const { probe } of this.waiting) this.skip(probe.subjects[0].route, 'the time ran out');
+    for (const { probe } of this.waiting) this.skip(probe.subjects[0].route, OUT_OF_TIME);
     for (const route of this.checked) this.unchecked.delete(route);
   }
 
@@ -221,6 +222,8 @@ export class Search {
       const { done } = await this.ask('survey', { step: { request, before, status }, ignore: [] }, Infinity);
       // A redirect to the login page may have the same status as a success.
       if (done?.result.status === status && done.result.changesData) return candidate;
+      // The surveys then name the login as the cause.
+      if (done !== null && done.result.failedLogin !== null) return candidate;
     }
     return steps;
   }
@@ -230,8 +233,7 @@ export class Search {
       const { request, before, status } = example;
       const given = { step: { request, before, status }, ignore: this.setting.accepted.ignore };
       const { done = null, failure = null } = this.leftMs > 0 ? await this.ask('survey', given) : {};
-      const mismatch =
-        done === null ? (failure?.message ?? 'the time ran out') : mismatchOf(example, done.result);
+      const mismatch = done === null ? (failure?.message ?? OUT_OF_TIME) : mismatchOf(example, done.result);
       if (mismatch !== null) this.skip(route, mismatch);
       else if (done?.result.changesData === true)
         return { route, examples: examples.slice(at), survey: done.result };
@@ -290,9 +292,14 @@ function expectDone<K extends keyof Tasks>({ done, failure }: TaskAnswer<K>): Ta
 }
 
 /** How the replay of a request differs from its recording; null if it does not. */
-function mismatchOf(example: Example, { status, body, crash }: Survey): string | null {
+function mismatchOf(example: Example, { status, body, crash, failedLogin }: Survey): string | null {
   if (crash !== null) return `its replay ends the service: ${crash}`;
   if (status === example.status) return null;
   const now = `${formatStatus(status)} ${body.replace(/\s+/g, ' ')}`.trim();
-  return `recorded with ${example.status}, replayed with ${now}${example.caveat === undefined ? '' : `; ${example.caveat}`}`;
+  const { login } = example.request;
+  const cause =
+    login === undefined || failedLogin === null
+      ? example.caveat
+      : `its login, ${login.method} ${login.path}, was replayed with ${formatStatus(failedLogin)}`;
+  return `recorded with ${example.status}, replayed with ${now}${cause === undefined ? '' : `; ${cause}`}`;
 }

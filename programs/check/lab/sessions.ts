@@ -2,6 +2,7 @@ import { SECOND } from '../../../sim/index.ts';
 import { cookiesOf, cookiesSetBy } from '../flow/logins.ts';
 import type { StepRequest } from '../flow/step.ts';
 import { sendRequest, setCookieHeaders } from './http-client.ts';
+import type { WholeResponse } from './http-client.ts';
 import type { Scheduler } from './scheduler.ts';
 import type { Services } from './services.ts';
 
@@ -12,7 +13,7 @@ const nameOf = (cookie: string): string => cookie.replace(/=.*/s, '');
 /** The sessions that the running service keeps in its memory, for requests that have a `login`. */
 export class Sessions {
   /** By login request. */
-  private readonly cookies = new Map<string, readonly string[]>();
+  private readonly responses = new Map<string, WholeResponse>();
   private readonly services: Services;
 
   constructor(services: Services) {
@@ -21,33 +22,40 @@ export class Sessions {
 
   /** Sends the login of each request that has no session yet. Returns whether it sent any. */
   async open(scheduler: Scheduler, requests: readonly StepRequest[]): Promise<boolean> {
-    const known = this.cookies.size;
+    const known = this.responses.size;
     for (const { login } of requests) {
       const key = JSON.stringify(login);
-      if (login === undefined || this.cookies.has(key)) continue;
+      if (login === undefined || this.responses.has(key)) continue;
       const endpoint = this.services.endpoint(scheduler, login.host);
       const close = sendRequest(scheduler.program.kernel, endpoint, login, (response) => {
-        this.cookies.set(key, cookiesSetBy(setCookieHeaders(response)));
+        this.responses.set(key, response);
         scheduler.changed();
       });
-      await scheduler.until(() => this.cookies.has(key), LOGIN_TIMEOUT);
+      await scheduler.until(() => this.responses.has(key), LOGIN_TIMEOUT);
       close();
     }
-    return this.cookies.size > known;
+    return this.responses.size > known;
   }
 
   /** The request with the cookies of its current session. */
   apply(request: StepRequest): StepRequest {
-    const fresh = this.cookies.get(JSON.stringify(request.login));
-    if (fresh === undefined) return request;
+    const response = this.responses.get(JSON.stringify(request.login));
+    if (response === undefined) return request;
+    const fresh = cookiesSetBy(setCookieHeaders(response));
     const cookies = cookiesOf(request).map(
       (cookie) => fresh.findLast((each) => nameOf(each) === nameOf(cookie)) ?? cookie,
     );
     return { ...request, headers: { ...request.headers, cookie: cookies.join('; ') } };
   }
 
+  /** The status of the request's login, if that has set no cookie. */
+  failedLoginOf({ login }: StepRequest): number | null {
+    const response = this.responses.get(JSON.stringify(login));
+    return response === undefined || setCookieHeaders(response).length > 0 ? null : response.status;
+  }
+
   /** Forgets all sessions. */
   clear(): void {
-    this.cookies.clear();
+    this.responses.clear();
   }
 }

@@ -14,6 +14,8 @@ export interface Survey extends Footprint {
   /** The start of the response's body. */
   readonly body: string;
   readonly crash: string | null;
+  /** The status of its repeated login, if that has opened no session. */
+  readonly failedLogin: number | null;
   readonly changesData: boolean;
   readonly calls: number;
   /** How many of its calls make a change lasting. */
@@ -55,6 +57,7 @@ async function replayed(
     `${request.method} ${request.path}`,
     [request],
   );
+  const failedLogin = lab.sessions.failedLoginOf(request);
   const actor = trial.send('A', request);
   await trial.finish();
   const silence = actor.longestSilence + MARGIN;
@@ -73,6 +76,7 @@ async function replayed(
     status: actor.status ?? 0,
     body: actor.body.slice(0, MAX_BODY_LENGTH),
     crash: outcome.crash,
+    failedLogin,
     changesData: changes.length > 0,
     calls: outcome.calls.length,
     commits: outcome.calls.filter(isCommit).length,
