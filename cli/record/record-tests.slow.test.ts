@@ -98,9 +98,11 @@ it('starts the service for tests that expect it to be running', async () => {
 it('shows the output of a command that makes no request, and keeps the last recording', async () => {
   const read = (): string => readFileSync(join(directory, 'lockstep/recorded/requests.jsonl'), 'utf8');
   const before = read();
-  await expect(recordTests(['echo no tests; exit 3'], loaded, show, host)).rejects.toMatchObject({
-    message: "no HTTP request was recorded from 'echo no tests; exit 3' (exit code 3)",
-    notes: ['  no tests'],
+  const line = 'echo no tests; echo "  at main"; exit 3';
+  await expect(recordTests([line], loaded, show, host)).rejects.toMatchObject({
+    message: `no HTTP request was recorded from '${line}' (exit code 3)`,
+    notes: ['  no tests', 'The whole output is in lockstep/recorded/output.log.'],
   });
+  expect(readFileSync(join(directory, 'lockstep/recorded/output.log'), 'utf8')).toBe('no tests\n  at main\n');
   expect(read()).toBe(before);
 }, 120_000);

@@ -14,13 +14,14 @@ import { writeFileWhole } from '../output/output-file.ts';
 import type { Show } from '../output/show.ts';
 import type { LoadedSystem } from '../system/loaded-system.ts';
 import { realStartOf, variablesOf } from './real-service.ts';
-import { readTestRecording, recordingPathOf, writeTestRecording } from './recording-file.ts';
+import { ignoreFolderOf, readTestRecording, recordingPathOf, writeTestRecording } from './recording-file.ts';
 import type { RecordedRequest, TestRecording } from './test-recording.ts';
 import { inTestSandbox } from './test-sandbox.ts';
 
 const TIMEOUT_MS = 30 * 60_000;
 const START_TIMEOUT_MS = 5 * 60_000;
 const MAX_LOG_CHARS = 10_000_000;
+const STACK_FRAME = /^\s+at /;
 
 /** Tests must not wait for input, and tools must not look for updates. */
 const UNATTENDED = { CI: 'true', npm_config_update_notifier: 'false' };
@@ -86,12 +87,18 @@ export async function recordTests(
 
         const requests = await collector.requests();
         const notes = notesOn(requests, sandbox.ports().refused);
+        ignoreFolderOf(logPath);
+        writeFileWhole(logPath, stripVTControlCharacters(log));
         if (requests.length === 0)
           throw new CommandError(
             'usage',
             `no HTTP request was recorded from '${line}' (${outcome.failure ?? 'exit code 0'})`,
             {
-              notes: [...notes, ...lastLines(outcome.output)],
+              notes: [
+                ...notes,
+                ...lastLines(outcome.output),
+                `The whole output is in ${relative(directory, logPath)}.`,
+              ],
             },
           );
         if (outcome.failure !== null)
@@ -101,7 +108,6 @@ export async function recordTests(
         for (const node of empty) notes.push(...offerSchema(node, requests, loaded.path, directory));
         const recording = { command, exitCode: outcome.exitCode, startedService, notes, requests };
         writeTestRecording(path, recording);
-        writeFileWhole(logPath, stripVTControlCharacters(log));
         show.notes([
           `Recorded ${counted(requests.length, 'request')} in ${relative(directory, path)}`,
           ...notes,
@@ -173,7 +179,10 @@ async function withService(
 }
 
 function lastLines(output: string): readonly string[] {
-  return (stripVTControlCharacters(output).match(/.*\S.*/g) ?? []).slice(-25).map((line) => `  ${line}`);
+  return (stripVTControlCharacters(output).match(/.*\S.*/g) ?? [])
+    .filter((line) => !STACK_FRAME.test(line))
+    .slice(-25)
+    .map((line) => `  ${line}`);
 }
 
 function notesOn(requests: readonly RecordedRequest[], refused: readonly number[]): string[] {

@@ -32,9 +32,14 @@ export function recordingPathOf(systemFile: string): string {
   return join(dirname(systemFile), 'recorded', 'requests.jsonl');
 }
 
-/** Writes a recording, and a `.gitignore` for its folder: requests and rows hold tokens. */
-export function writeTestRecording(path: string, { requests, ...rest }: TestRecording): void {
+/** Hides the folder of a file from git: requests, rows and the output of tests hold tokens. */
+export function ignoreFolderOf(path: string): void {
   writeFileWhole(join(dirname(path), '.gitignore'), '*\n');
+}
+
+/** Writes a recording, and a `.gitignore` for its folder. */
+export function writeTestRecording(path: string, { requests, ...rest }: TestRecording): void {
+  ignoreFolderOf(path);
   const file = new OutputFile(path);
   const line = (value: object): void => file.write(`${JSON.stringify(value)}\n`);
   const numbers = new Map<RecordedState, number>();
