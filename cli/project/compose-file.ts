@@ -30,6 +30,8 @@ const IMAGES: readonly (readonly [RegExp, ServerRole])[] = [
   [/^(?:maildev|mailhog|mailpit|mailcatcher|smtp4dev)$/, 'mail'],
 ];
 
+const FOR_DEVELOPMENT = /compose[._-](?:override|dev|development|local)\.ya?ml$/;
+
 /** The project's Compose files, the main one first. */
 export function composeFiles(directory: string): readonly string[] {
   return ['.', 'docker', 'infra', 'test', 'tests']
@@ -39,12 +41,27 @@ export function composeFiles(directory: string): readonly string[] {
     .sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
 }
 
-/** Null if the file is no valid YAML. */
-export function composeServices(
+/** The services of the main file, with the variables that the files for development add. Null if it is no valid YAML. */
+export function developmentServices(
   directory: string,
-  file: string,
+  main: string,
   variables: Variables,
 ): readonly ComposeService[] | null {
+  const overrides = composeFiles(directory)
+    .filter((file) => file !== main && FOR_DEVELOPMENT.test(file))
+    .map((file) => servicesIn(directory, file) ?? {});
+  const added = (name: string): readonly Variables[] =>
+    overrides.map((services) => environmentOf(services[name], variables));
+  return (
+    composeServices(directory, main, variables)?.map((service) => ({
+      ...service,
+      environment: Object.assign({}, service.environment, ...added(service.name)) as Variables,
+    })) ?? null
+  );
+}
+
+/** By name. Null if the file is no valid YAML. */
+function servicesIn(directory: string, file: string): Readonly<Record<string, unknown>> | null {
   const document = parseDocument(readProjectFile(join(directory, file)) ?? '', {
     merge: true,
     uniqueKeys: false,
@@ -55,11 +72,18 @@ export function composeServices(
   } catch {
     return null; // an alias without an anchor
   }
-  if (document.errors.length > 0) return null;
-  const text = (value: unknown): string =>
-    typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
-      ? expand(String(value), variables)
-      : '';
+  return document.errors.length > 0 ? null : fieldsOf(fieldsOf(content)['services']);
+}
+
+/** Null if the file is no valid YAML. */
+export function composeServices(
+  directory: string,
+  file: string,
+  variables: Variables,
+): readonly ComposeService[] | null {
+  const services = servicesIn(directory, file);
+  if (services === null) return null;
+  const text = (value: unknown): string => textOf(value, variables);
   /** `[source, target]` of each entry of `ports` or `volumes`. */
   const pairs = (list: unknown): readonly (readonly string[])[] =>
     (Array.isArray(list) ? list : []).map((entry: unknown) => {
@@ -71,15 +95,11 @@ export function composeServices(
             .slice(-2)
         : [text(published), text(target)];
     });
-  return Object.entries(fieldsOf(fieldsOf(content)['services'])).flatMap(([name, service]) => {
-    const { image, build, environment, ports, volumes } = fieldsOf(service);
+  return Object.entries(services).flatMap(([name, service]) => {
+    const { image, build, ports, volumes } = fieldsOf(service);
     const base = build === undefined ? /([^/:@]+)(?:[:@][^/]*)?$/.exec(text(image))?.[1] : '';
     if (base === undefined) return [];
     const role = IMAGES.find(([pattern]) => pattern.test(base))?.[1] ?? null;
-    const assignments = Array.isArray(environment)
-      ? environment.map((entry) => /^([^=]*)=?(.*)$/s.exec(text(entry))?.slice(1) ?? [])
-      : Object.entries(fieldsOf(environment)).map(([key, value]) => [key, text(value)]);
-    const own = Object.fromEntries(assignments.map(([key = '', value = '']) => [key, value]));
     const published = pairs(ports).filter(
       ([, target]) => role !== null && PORTS[role].includes(Number(target)),
     );
@@ -95,13 +115,27 @@ export function composeServices(
         file,
         name,
         image: base,
-        environment: own,
+        environment: environmentOf(service, variables),
         role,
         ports: published.map(([port]) => Number(port)),
         initialSql,
       },
     ];
   });
+}
+
+function environmentOf(service: unknown, variables: Variables): Variables {
+  const { environment } = fieldsOf(service);
+  const assignments = Array.isArray(environment)
+    ? environment.map((entry) => /^([^=]*)=?(.*)$/s.exec(textOf(entry, variables))?.slice(1) ?? [])
+    : Object.entries(fieldsOf(environment)).map(([key, value]) => [key, textOf(value, variables)]);
+  return Object.fromEntries(assignments.map(([key = '', value = '']) => [key, value]));
+}
+
+function textOf(value: unknown, variables: Variables): string {
+  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
+    ? expand(String(value), variables)
+    : '';
 }
 
 function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {

@@ -125,6 +125,19 @@ it('takes the addresses that the env file lacks from the Compose file', () => {
   expect(guessService(project({ start: 'tsx src/main.ts' }, ['pg'], files)).env).toEqual({ DB_HOST: 'db' });
 });
 
+it('adds the variables of the Compose file for development to those of the main one', () => {
+  const files = {
+    '.env.example': 'DB_USER=ann',
+    'compose.yml': `${COMPOSE}  api: { build: ., environment: [DB_HOST=postgres, DB_NAME=main] }`,
+    'compose.dev.yml': 'services: { api: { environment: { DB_NAME: shop } } }',
+    'compose.prod.yml': 'services: { api: { environment: { DB_PASSWORD: secret } } }',
+  };
+  expect(guessService(project({ start: 'tsx src/main.ts' }, ['pg'], files)).env).toEqual({
+    DB_HOST: 'db',
+    DB_NAME: 'shop',
+  });
+});
+
 it('finds the service and its migration in the shell script that starts it', () => {
   const files = {
     'migrate.js': '',

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { CommandError, messageOf } from '../../command-error.ts';
-import { composeFiles, composeServices } from '../../project/compose-file.ts';
+import { composeFiles, developmentServices } from '../../project/compose-file.ts';
 import { readEnvFile } from '../../project/env-file.ts';
 import type { Variables } from '../../project/env-file.ts';
 import { PORTS, serverVariable } from '../../project/server-variables.ts';
@@ -41,7 +41,7 @@ export function guessService(directory: string): Guess {
     ...envFiles.map((file) => readEnvFile(join(directory, file))),
   ) as Variables;
   const [composeFile] = composeFiles(directory);
-  const compose = composeFile === undefined ? [] : composeServices(directory, composeFile, inFiles);
+  const compose = composeFile === undefined ? [] : developmentServices(directory, composeFile, inFiles);
   // An env file that is written for Compose often leaves the addresses of the servers to it.
   const ofContainer = Object.fromEntries(
     Object.entries(compose?.find(({ image }) => image === '')?.environment ?? {}).filter(
