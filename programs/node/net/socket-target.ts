@@ -19,6 +19,7 @@ import {
 } from '../internal/argument-errors.ts';
 import { lookup as usualLookup } from '../dns/dns.ts';
 import { asReplaced } from '../internal/replaced-functions.ts';
+import { afterTurn } from '../timers/timers.ts';
 
 const MAX_PORTS = 65_536;
 const OWN_ADDRESS = /^(?:127\.|0\.0\.0\.0$|::1?$|localhost$)/;
@@ -92,8 +93,8 @@ function expectLookup({ host, lookup, family, hints }: Target): void {
 type Found = (failure: Error | null, addresses: readonly string[]) => void;
 
 /**
- * Resolves the addresses that a socket connects to, and emits `lookup`. Calls `found` in the next tick, or when the
- * program's own `lookup` has responded.
+ * Resolves the addresses that a socket connects to, and emits `lookup`. Calls `found` in the next tick, in the next
+ * event loop iteration if the lookup fails, or when the program's own `lookup` has responded.
  */
 export function findTarget(socket: EventEmitter, target: Target, found: Found): void {
   const own = program();
@@ -113,8 +114,13 @@ export function findTarget(socket: EventEmitter, target: Target, found: Found): 
   process.nextTick(() => {
     const failure = dnsFailure(own.kernel, host) ?? (peer === null ? hostNotFound(host, port) : null);
     const address = peer === null || failure !== null ? undefined : addressOf(own.kernel, peer);
-    socket.emit('lookup', failure, address, address === undefined ? undefined : 4, host);
-    found(failure, address === undefined ? [] : [address]);
+    const answer = (): void => {
+      socket.emit('lookup', failure, address, address === undefined ? undefined : 4, host);
+      found(failure, address === undefined ? [] : [address]);
+    };
+    // `getaddrinfo` runs in the thread pool, so clients may add their `error` listener in a promise callback.
+    if (failure === null) answer();
+    else afterTurn('GETADDRINFOREQWRAP', answer);
   });
 }
 

@@ -87,6 +87,21 @@ it('names do not resolve during a DNS outage, and addresses need not', async () 
   expect(logs).toEqual(['EAI_AGAIN 0', 'connect 0', 'connect 0']);
 });
 
+it('a lookup fails only after promises have run, which may add the error listener', async () => {
+  const client = programWith(`
+    import { connect } from 'node:net';
+    export async function open(host) {
+      const socket = await new Promise((done) => process.nextTick(() => done(connect(80, host))));
+      return new Promise((done) => socket.on('error', ({ code }) => done(code)));
+    }`);
+  await simulate(1, async (world) => {
+    await world.start('client', client);
+    expect(await world.call('client', 'open', 'nowhere')).toBe('ENOTFOUND');
+    await world.inject({ kind: 'isolate', node: 'client', only: 'dns', for: 1_000_000 });
+    expect(await world.call('client', 'open', 'test')).toBe('EAI_AGAIN');
+  });
+});
+
 it('a reset ends one connection', async () => {
   const logs = await logsAfter(async (world) => {
     await opened(world, {});
