@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND, defineSystem } from '../../sim/index.ts';
-import type { TimedFault } from '../../sim/index.ts';
+import type { Fault, TimedFault } from '../../sim/index.ts';
 import { httpClient } from '../runtime/program.ts';
 import type { ProgramOptions } from '../runtime/program.ts';
 import { observedRun, programWith } from '../testing/observed-run.ts';
@@ -53,6 +53,52 @@ describe('a service that has run', () => {
   ] as const)('violates nothing with %s', async (_, text, options) => {
     const run = await observedRun(service(text, options), { faults: KILL, span });
     expect(run).toMatchObject({ violation: null, virtualMicros: 6 * SECOND });
+  });
+});
+
+describe('an uncaught error before a server listens', () => {
+  const CONNECT = `await (await import('node:events')).once((await import('node:net')).connect(80, 'store'), 'connect');`;
+  const WAIT = 'await new Promise((done) => setTimeout(done, 10));';
+  const outage = (at: number, fault: Fault = { kind: 'crash', node: 'store', signal: 'SIGKILL' }) => ({
+    at,
+    fault,
+  });
+  const runOf = (text: string, faults: readonly TimedFault[], url = 'http://app/') => {
+    const nodes = { store: programWith(LISTEN), app: programWith(`${WAIT} ${text}`), ann: httpClient() };
+    const system = defineSystem({ nodes, requests: { ann: [{ url }] }, properties: [noServerErrors()] });
+    return observedRun(system, { faults, span });
+  };
+
+  it.each([
+    ['its first start', [outage(0)], 'http://app/'],
+    [
+      'a DNS outage',
+      [outage(0, { kind: 'isolate', node: 'app', only: 'dns', for: SECOND / 2 })],
+      'http://app/',
+    ],
+    ['a restart, although no request names it', [...KILL, outage(3.5 * SECOND)], 'http://store/'],
+  ])('is a failed start, and no crash, in %s', async (_, faults, url) => {
+    const { violation, findings } = await runOf(`${CONNECT} ${LISTEN}`, faults, url);
+    expect(violation).toBeNull();
+    expect(findings?.find(({ kind }) => kind === 'program-ended')?.text).toMatch(/ECONNREFUSED|EAI_AGAIN/);
+  });
+
+  it.each([
+    ['without a fault', `${CONNECT} throw new Error('wrong');`, [], 'http://app/'],
+    ['without a connection', `throw new Error('wrong');`, [outage(0)], 'http://app/'],
+    ['in a program that is no server', CONNECT, [outage(0)], 'http://store/'],
+    ['once it listens', `${LISTEN} ${CONNECT}`, [outage(0)], 'http://app/'],
+  ])('violates no-crash %s', async (_, text, faults, url) => {
+    expect((await runOf(text, faults, url)).violation?.property).toBe('no-crash');
+  });
+
+  it('violates programs-restart if every later start has it', async () => {
+    const once = `const fs = await import('node:fs'); fs.writeFileSync('lock', '', { flag: 'wx' });`;
+    const { violation } = await runOf(`${CONNECT} ${once} ${LISTEN}`, KILL);
+    expect(violation).toMatchObject({
+      property: 'programs-restart',
+      seen: expect.stringContaining('EEXIST') as string,
+    });
   });
 });
 

@@ -3,6 +3,7 @@ import type { ProgramRecord, Version } from '../../sim/index.ts';
 import { ExitError, running } from './current.ts';
 import type { Ending } from '../os/processes/child-processes.ts';
 import type { Files } from '../os/disk/files.ts';
+import { isFailedStart } from './failed-start.ts';
 import type { Kernel } from './kernel.ts';
 import { log } from '../node/process/console.ts';
 import type { SimulatedProcess } from '../node/process/process.ts';
@@ -111,8 +112,9 @@ export class Termination {
   private crash(process: SimulatedProcess, error: unknown, code = 1): void {
     this.lastError = inShort(error);
     // With an explicit restart delay, a crash is expected and does not fail the run.
+    const isExpected = this.restart === undefined ? isFailedStart(this.kernel) : this.restart !== false;
     if (this.ended !== null) this.thrown = { error };
-    else if (typeof this.restart === 'string') log('error', format('Uncaught', error));
+    else if (isExpected) log('error', format('Uncaught', error));
     else this.failure ??= { error };
     this.exit(process, code);
   }

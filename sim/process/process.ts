@@ -238,6 +238,10 @@ export interface HostOutbox<T extends ProcessTypes> extends NamedOutbox<T> {
    * writes down here what it runs and when the change is over.
    */
   readonly version?: NodeVersion | null;
+  /** The requests that the system states, whichever of them the plan has. */
+  readonly statedRequests?: readonly unknown[];
+  /** Whether any fault has struck in this run. */
+  followsFault?(): boolean;
   /** Whether the time of faults is over. */
   isRecovering?(): boolean;
   /** Has the first timer of another node on its machine fire at once. */

@@ -92,6 +92,7 @@ function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
     systemFor: ({ plan }) => ({
       ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...kindsAwaited(plan)])]),
       ...(deployment.length > 0 && { deployment }),
+      requests: asked,
       sources: () => sourcesOf(definition),
       ...(definition.atMost !== undefined && { faultModel: faultModelOf(definition) }),
     }),

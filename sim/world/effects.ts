@@ -117,6 +117,8 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
   node: NodeIndex = 0;
   /** What one node finds at another; null: nothing is known of that. */
   peers: ((node: NodeIndex, other: NodeIndex) => PeerCondition<T>) | null = null;
+  statedRequests: readonly unknown[] = [];
+  followsFault = (): boolean => false;
   isRecovering = (): boolean => false;
   isDnsDown = (): boolean => false;
   /** The faults that are armed at any node. */

@@ -71,6 +71,8 @@ export interface System<T extends ProcessTypes> {
   readonly nodes: readonly NodeSpec<T>[];
   /** Node names in the order of a rolling upgrade, one list per step. Unlisted nodes upgrade in any order. */
   readonly deployment?: readonly (readonly string[])[];
+  /** The requests from which plans are drawn, if known. Programs use them to tell which nodes are servers. */
+  readonly requests?: readonly unknown[];
   /** Kinds of message, request and response. Each kind has its own random streams on every link. */
   readonly messageKinds: readonly string[];
   /** Index in {@link messageKinds} of a payload's kind. */

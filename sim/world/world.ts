@@ -91,6 +91,8 @@ export class World<T extends ProcessTypes> {
     const lists = new EffectListPool<T>();
     const outbox = new RecordingOutbox<T>(lists.take(), names, recorder !== null);
     outbox.peers = (node, other) => peerOf(world, network, node, other);
+    outbox.statedRequests = spec.system.requests ?? [];
+    outbox.followsFault = () => world.counts.faults.size > 0;
     outbox.isRecovering = () => world.now >= spec.span.chaos;
     outbox.armedAt = (node) => world.machine(node).armed;
     outbox.isDnsDown = () => network.link(outbox.node, outbox.node).cut;

@@ -31,6 +31,8 @@ export class Host {
   readonly all: ReadonlyMap<NodeIndex, Host>;
   /** The latest start of each node's program since the last boot. */
   readonly programs = new Map<NodeIndex, RunningProgram>();
+  /** The nodes whose programs have listened on a port in any start. */
+  readonly servers = new Set<NodeIndex>();
   /** The listeners for file operations (`fs.watch`). */
   readonly watchers = new Set<Watcher>();
   /** The power loss count at the last boot. */

@@ -179,6 +179,7 @@ export class Ports implements Link {
     if (isShared) this.shared.add(chosen);
     this.listeners.set(chosen, accept);
     this.history.hasListened = true;
+    this.kernel.host.servers.add(this.kernel.self);
     return chosen;
   }
 
