@@ -31,6 +31,7 @@ export class Conversation {
     waits: boolean;
   } | null = null;
   private transaction: number | null = null;
+  private error: string | null = null;
   private readonly nextTransaction: () => number;
 
   constructor(nextTransaction: () => number) {
@@ -44,6 +45,13 @@ export class Conversation {
 
   get isInTransaction(): boolean {
     return this.transaction !== null;
+  }
+
+  /** Returns and clears the message of the error with which the server has responded; null for none. */
+  takeError(): string | null {
+    const { error } = this;
+    this.error = null;
+    return error;
   }
 
   /** `passed`: the bytes to forward to the server. `user`: the user that they log in. `encrypted`: the start of a TLS handshake. */
@@ -79,6 +87,7 @@ export class Conversation {
       return data;
     }
     this.asked = null;
+    if (response.kind === 'error') this.error = response.message;
     if (asked.prepares && response.kind !== 'error') {
       this.prepared.set(packets[0]?.body.readUInt32LE(1) ?? 0, asked.text);
       return data;

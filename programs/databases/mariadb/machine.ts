@@ -144,6 +144,8 @@ export class MariaMachine {
     if (isOver) this.clients.delete(client);
     // Answers on a connection stay in order.
     client.answersAt = Math.max(kernel.now + kernel.random.int(...SERVICE_MICROS), client.answersAt + 1);
+    const error = conversation.takeError();
+    if (error !== null) this.sessions.rejects(client.session, error);
     if (statement === null)
       this.sessions.responds(client.session, conversation.isInTransaction, client.answersAt);
     kernel.after(client.answersAt - kernel.now, () => {

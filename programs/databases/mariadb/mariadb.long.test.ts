@@ -4,11 +4,12 @@ import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { SECOND, defineSystem } from '../../../sim/index.ts';
+import { SECOND, always, defineSystem } from '../../../sim/index.ts';
 import { program } from '../../runtime/program.ts';
 import { runSystem } from '../../runtime/run-system.ts';
 import type { ScriptWorld } from '../../script/script-world.ts';
 import { simulate } from '../../script/simulate.ts';
+import { observedRun } from '../../testing/observed-run.ts';
 import { mariadb } from './mariadb.ts';
 import { clientFolder, installClients } from '../shared/testing/install-clients.ts';
 
@@ -58,6 +59,19 @@ it('ends a deadlock', async () => {
   expect(await result('deadlock')).toEqual([
     ['done', 1],
     ['ER_LOCK_DEADLOCK', 0],
+  ]);
+});
+
+it('names the error that keeps repeating, also if the client ignores it', async () => {
+  const system = defineSystem({
+    nodes: { db, client },
+    properties: [always('there are few responses', ({ responses }) => responses.length < 3)],
+  });
+  const body = { call: 'ask', with: ['select * from missing'] };
+  const requests = [1, 2, 3].map((second) => ({ at: second * SECOND, node: 'client', body }));
+  const { violation } = await observedRun(system, { faults: [], requests });
+  expect(violation?.clues).toEqual([
+    { label: 'repeats', lines: ["3 × db: Table 'bank.missing' doesn't exist, in select * from missing"] },
   ]);
 });
 

@@ -111,7 +111,7 @@ export class RedisMachine {
           if (client === null || (session.statement === '' && !this.sessions.logsIn(session))) return;
           for (const command of client.conversation.ask(data)) {
             refuseCommand(this.program.name, command);
-            if (!this.sessions.receives(session, command.slice(0, 2).join(' '))) return;
+            if (!this.sessions.receives(session, statementOf(command))) return;
             await this.users.admit(command);
           }
           client.connection.send(data);
@@ -198,6 +198,8 @@ export class RedisMachine {
     if (bytes.length === 0 && !isOver) return;
     for (const done of conversation.answer(bytes)) {
       files.disk.tell(() => tracedCommand(done, this.commands));
+      if (done.answer instanceof Failure)
+        this.sessions.rejects(client.session, done.answer.message, statementOf(done.command));
       if (done.answer === 'OK') this.keepAliveSeconds = keepAliveSetBy(done.command) ?? this.keepAliveSeconds;
     }
     if (isOver) this.clients.delete(client);
@@ -233,4 +235,9 @@ function keepAliveSetBy(command: readonly string[]): number | null {
   if (command[0]?.toLowerCase() !== 'config') return null;
   const at = command.findIndex((word) => word.toLowerCase() === 'tcp-keepalive');
   return at < 0 ? null : Number(command[at + 1]);
+}
+
+/** A command as reports name it: with its first argument, which is mostly the key. */
+function statementOf(command: readonly string[]): string {
+  return command.slice(0, 2).join(' ');
 }

@@ -1,7 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
+import { SECOND, always, defineSystem } from '../../../sim/index.ts';
 import { program } from '../../runtime/program.ts';
 import { simulate } from '../../script/simulate.ts';
+import { observedRun, programWith } from '../../testing/observed-run.ts';
 import { redis } from './redis.ts';
 
 const CLIENT = fileURLToPath(new URL('testing/redis-client.ts', import.meta.url));
@@ -61,6 +63,42 @@ it('gives up a transaction when another client has changed what it watches', asy
       [null, '2'],
     ],
   });
+});
+
+it('names the error that keeps repeating, also if the client ignores it', async () => {
+  const client = programWith(`const socket = (await import('node:net')).connect(6379, 'cache').resume();
+    setInterval(() => socket.write('*2\\r\\n$4\\r\\nINCR\\r\\n$1\\r\\nn\\r\\n*2\\r\\n$4\\r\\nLLEN\\r\\n$1\\r\\nn\\r\\n'), 1000);`);
+  const system = defineSystem({
+    nodes: { cache: redis(), client },
+    properties: [always('it is early', ({ now }) => now < 4 * SECOND)],
+  });
+  const { violation } = await observedRun(system, { faults: [] });
+  expect(violation?.clues).toEqual([
+    { label: 'repeats', lines: [expect.stringMatching(/^3 × cache: WRONGTYPE .*, in LLEN n$/)] },
+  ]);
+});
+
+it('loses the response to a statement in a reset, or only its end', async () => {
+  const client = programWith(`import { connect } from 'node:net';
+    export const ask = () => new Promise((done) => {
+      let text = '';
+      const socket = connect(6379, 'cache').on('data', (data) => (text += data)).on('error', () => done(text));
+      socket.write('*1\\r\\n$4\\r\\nPING\\r\\n'.repeat(3));
+    });`);
+  const received: string[] = [];
+  await simulate(7, async (world) => {
+    await world.start('cache', redis());
+    await world.start('client', client);
+    const when = { on: 'send', n: 1, phase: 'statement' } as const;
+    while (received.length < 12) {
+      await world.inject({ kind: 'isolate', node: 'cache', only: 'connection', when });
+      received.push(String(await world.call('client', 'ask')));
+    }
+  });
+  const allButOneByte = '+PONG\r\n'.repeat(3).slice(0, -1);
+  expect(received.filter((text) => !allButOneByte.startsWith(text))).toEqual([]);
+  expect(received).toContain('');
+  expect(received).toContainEqual(expect.stringContaining('+PONG\r\n'));
 });
 
 /** The last number of 30 that the server has after a loss of power, or after its process was killed. */

@@ -13,6 +13,9 @@ const SESSION_STATE =
 /** Distinct errors that are counted. */
 const MAX_ERRORS = 100;
 
+/** The delay of a reset that truncates a response: longer than any server takes for a statement that does not wait. */
+const TRUNCATION_MICROS = 5000;
+
 /** What is known of the session of one client. Times are those of the server's clock. */
 export interface ClientSession {
   /** The TCP socket, also if the session is encrypted. */
@@ -24,6 +27,10 @@ export interface ClientSession {
   /** The last statement that has arrived, and when it did or was answered. */
   statement: string;
   since: Micros;
+  /** The error with which the server has rejected that statement; null for none. */
+  error: string | null;
+  /** The number of the event in which the server has last responded. */
+  respondedIn: number;
   activity: 'idle' | 'working' | 'waits for a lock';
   isInTransaction: boolean;
   hasSessionState: boolean;
@@ -62,6 +69,7 @@ export class ClientSessions {
     const session: ClientSession = {
       ...{ socket, terminate, client: nodeOf(kernel, socket.remoteAddress ?? '') ?? kernel.self },
       ...{ clientPort: socket.remotePort ?? 0, statement: '', since: kernel.now },
+      ...{ error: null, respondedIn: kernel.event },
       ...{ activity: 'idle', isInTransaction: false, hasSessionState: false },
     };
     this.all.add(session);
@@ -77,6 +85,7 @@ export class ClientSessions {
   /** A statement has arrived. Returns false if a fault has terminated the session: it must not be executed then. */
   receives(session: ClientSession, statement: string): boolean {
     session.statement = statement;
+    session.error = null;
     session.since = this.program.kernel.now;
     session.activity = 'working';
     session.hasSessionState ||= SESSION_STATE.test(statement);
@@ -88,6 +97,7 @@ export class ClientSessions {
   responds(session: ClientSession, isInTransaction: boolean, leavesAt: Micros): void {
     const { kernel } = this.program;
     session.since = kernel.now;
+    session.respondedIn = kernel.event;
     session.activity = 'idle';
     session.isInTransaction = isInTransaction;
     const ended = isInTransaction ? this.reach(session, 'transaction') : null;
@@ -95,8 +105,9 @@ export class ClientSessions {
     kernel.after(leavesAt - kernel.now + 1, ended === 'session' ? session.terminate : () => reset(session));
   }
 
-  /** The server has rejected the statement of a session. */
-  rejects({ statement }: ClientSession, message: string): void {
+  /** The server has rejected a statement of a session: the last one, unless the client sends several at once. */
+  rejects(session: ClientSession, message: string, statement = session.statement): void {
+    if (statement === session.statement) session.error = message;
     const times = (this.errors.get(message)?.times ?? 0) + 1;
     if (times > 1 || this.errors.size < MAX_ERRORS)
       this.errors.set(message, { message, statement, times, lastAt: this.program.kernel.now });
@@ -109,10 +120,22 @@ export class ClientSessions {
 
   private survives(session: ClientSession, phase: SessionPhase): boolean {
     const ended = this.reach(session, phase);
-    // After this step, in which the server executes the statement, and before its response leaves.
-    if (ended === 'connection') this.program.kernel.after(1, () => reset(session));
+    if (ended === 'connection') this.loseResponse(session);
     if (ended === 'session') session.terminate();
     return ended !== 'session';
+  }
+
+  /** Resets the connection after this step, in which the server executes the statement: before its response, or within it. */
+  private loseResponse(session: ClientSession): void {
+    const { kernel } = this.program;
+    const connection = kernel.random.chance(0.5)
+      ? kernel.ports.established.find(
+          ({ side, peer, sender }) =>
+            side === 'server' && peer === session.client && sender === session.clientPort,
+        )
+      : undefined;
+    connection?.truncate();
+    kernel.after(connection === undefined ? 1 : TRUNCATION_MICROS, () => reset(session));
   }
 
   private reach({ client }: ClientSession, phase: SessionPhase): 'connection' | 'session' | null {

@@ -111,6 +111,8 @@ export class Connection implements Transport, Path {
   private hasDrained = false;
   private keepAliveSettings: KeepAliveSettings | null = null;
   private prober: KeepAlive | null = null;
+  /** What is still sent before a reset: a part of the next write, or nothing. Null: everything. */
+  private remaining: 'part' | 'nothing' | null = null;
   /** Whether this end has written since it last received data. */
   awaitsResponse = false;
 
@@ -198,9 +200,20 @@ export class Connection implements Transport, Path {
   write(data: Bytes): boolean {
     this.prober?.writes();
     this.awaitsResponse = true;
-    const hasRoom = this.sending.write(data);
+    const hasRoom = this.sending.write(this.remaining === null ? data : this.truncated(data));
     this.transmit();
     return hasRoom;
+  }
+
+  /** For a reset that follows: the end of the next write is lost, and so is all after it. */
+  truncate(): void {
+    this.remaining ??= 'part';
+  }
+
+  private truncated(data: Bytes): Bytes {
+    const length = this.remaining === 'part' && data.length > 0 ? this.random(data.length - 1) : 0;
+    this.remaining = 'nothing';
+    return typeof data === 'string' ? data.slice(0, length) : data.subarray(0, length);
   }
 
   /** Half-closes: sends a FIN after the written data. */

@@ -57,6 +57,7 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
           message: 'A transaction is neither committed nor rolled back.',
           expected: `no open transaction after ${quiet.words} without faults and requests`,
           seen: `a session of ${view.name(open.session.client)} is ${formatIdle(open)}`,
+          evidence: [open.session.respondedIn],
         });
       };
 
@@ -84,6 +85,7 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
               message: 'A connection is never released to its pool.',
               expected: `all released after ${quiet.words} without faults and requests`,
               seen: `the ${name} pool of ${view.name(node)} has ${what}`,
+              ...(isLeak && { evidence: [first.session.respondedIn] }),
               remedy: 'Release the connection on every path, also if BEGIN or ROLLBACK fails.',
             });
           }
