@@ -8,6 +8,7 @@ import { short } from '../runtime/labels/short-text.ts';
 import type { EndNote } from '../runtime/termination.ts';
 import { LogTail, linesOf } from './log-tail.ts';
 import { runningPrograms } from './running-nodes.ts';
+import { Silences } from './silences.ts';
 import { waitsIn } from './waits.ts';
 
 /** An error repeats if it has occurred so often, and within this time before the violation. */
@@ -27,13 +28,17 @@ interface Repeated {
   readonly lastAt: Micros;
 }
 
-/** Adds to a violation what programs wait for, the error that keeps repeating, and the last log lines before an exit. */
+/**
+ * Adds to a violation what programs wait for, the database that they no longer use, the error that keeps repeating, and the
+ * last log lines before an exit.
+ */
 export const programClues: Watch<ProcessTypes> = (view) => {
   const tail = new LogTail();
+  const silences = new Silences(view);
   const logged = new Map<string, Repeated>();
   let lastExit: { readonly node: NodeIndex; readonly at: Micros } | null = null;
   return {
-    parts: [tail],
+    parts: [tail, silences],
     onNote(node, observed) {
       const note = observed as LogNote | EndNote | null;
       if (note?.kind === 'end' && note.signal === null && note.exitCode !== 0)
@@ -53,6 +58,7 @@ export const programClues: Watch<ProcessTypes> = (view) => {
       const lastLines = exit === null ? [] : tail.beforeExit(exit);
       const clues: Clue[] = [
         { label: 'waits for', lines: kind === 'eventually' ? waitsIn(view) : [] },
+        { label: 'silent', lines: kind === 'eventually' ? silences.lines() : [] },
         {
           label: 'repeats',
           lines: [

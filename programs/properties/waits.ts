@@ -56,9 +56,12 @@ function halfOpenSockets(view: View): readonly string[] {
     });
     const socket = dead.find(({ awaitsResponse }) => awaitsResponse) ?? dead[0];
     if (socket === undefined) return [];
-    const use = socket.awaitsResponse ? 'awaits a response' : 'listens';
+    const use = socket.awaitsResponse ? 'awaits a response' : 'waits for data';
+    const { length } = dead.filter(
+      ({ peer, awaitsResponse }) => peer === socket.peer && awaitsResponse === socket.awaitsResponse,
+    );
     return [
-      `a half-open socket: ${name} ${use} on a connection that ${view.name(socket.peer)}:${socket.port} no longer has; only a timeout or TCP keep-alive would end it`,
+      `a half-open socket: ${name} ${use} on ${counted(length, 'connection')} that ${view.name(socket.peer)}:${socket.port} no longer has; only a timeout or TCP keep-alive would end it`,
     ];
   });
 }

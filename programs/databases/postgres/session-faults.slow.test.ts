@@ -66,6 +66,13 @@ describe('noLeaks', () => {
     });
   });
 
+  it('names the error after which a connection is not released', async () => {
+    const requests = [call(2, 'divide', 0), call(3, 'divide', 0)];
+    const { violation } = await observedRun(usual, { faults: [], requests, span });
+    expect(violation?.seen).toMatch(/idle for .* after select 1 \/ 0, which failed: division by zero$/);
+    expect(violation?.evidence).toHaveLength(1);
+  });
+
   it('finds a transaction that never ends, and names what waits for it', async () => {
     const requests = [call(2, 'add', 'no commit'), call(3, 'add'), call(4, 'add')];
     const { violation } = await observedRun(usual, { faults: [], requests, span });
@@ -97,6 +104,40 @@ it('names what unanswered requests wait for, also if no property is violated', a
   expect(findings?.find(({ kind }) => kind === 'unanswered')?.text).toMatch(
     /^1 of 2 requests .*; waiting for a lock in db: app is blocked in update counter/,
   );
+});
+
+describe('a hang', () => {
+  const requests = [2, 4, 4, 4, 42].map((second) => ({
+    at: second * SECOND,
+    node: 'ann',
+    body: { url: 'http://app/' },
+  }));
+  const system = defineSystem({
+    nodes: { db: postgres(), app: program('./testing/limited-server.mjs'), ann: httpClient() },
+    properties: [answersInTheEnd()],
+  });
+  const cluesOf = async (fault: Fault, second: number): Promise<unknown> =>
+    (await observedRun(system, { faults: [{ at: second * SECOND, fault }], requests, span })).violation
+      ?.clues;
+
+  it('says that a program no longer uses its database, and which attempts to connect have failed', async () => {
+    expect(await cluesOf({ kind: 'crash', node: 'db', signal: 'SIGKILL' }, 3.5)).toEqual([
+      {
+        label: 'silent',
+        lines: [
+          'app receives requests, but has sent nothing to db for 58 s',
+          'it has 0 connections to db; before that, 3 attempts to connect failed, the last with ECONNREFUSED',
+        ],
+      },
+    ]);
+  });
+
+  it('counts the half-open sockets', async () => {
+    expect(await cluesOf({ kind: 'crash', node: 'db', for: SECOND }, 4.5)).toContainEqual({
+      label: 'waits for',
+      lines: [expect.stringMatching(/^a half-open socket: app awaits a response on 3 connections that db/)],
+    });
+  });
 });
 
 describe('a client that loses power in a transaction', () => {

@@ -19,6 +19,13 @@ export async function add(mistake) {
   }
 }
 
+/** Releases the connection only if the statement succeeds. */
+export async function divide(by) {
+  const client = await pool.connect();
+  await client.query(`select 1 / ${by}`);
+  client.release();
+}
+
 export async function read() {
   return (await pool.query('select n from counter')).rows[0].n;
 }

@@ -1,0 +1,88 @@
+import { counted, durationOfMicros } from '../../sim/format/text/number-format.ts';
+import { SECOND } from '../../sim/index.ts';
+import type { Micros, NodeIndex, ProcessTypes, WorldView } from '../../sim/index.ts';
+import { sessionsOf } from '../databases/shared/client-sessions.ts';
+import type { UnreachedNote } from '../os/tcp/failures.ts';
+import { isSegment } from '../os/tcp/segment.ts';
+import { programOf } from '../runtime/program-states.ts';
+import type { RunningProgram } from '../runtime/running-program.ts';
+import type { StartNote } from '../runtime/termination.ts';
+import { poolsOf } from './pools.ts';
+import { runningPrograms } from './running-nodes.ts';
+
+/** A program is silent towards a database after this time, if it has received a request within it. */
+const SILENCE = 30 * SECOND;
+
+interface Traffic {
+  /** When data has last arrived for one of its servers. */
+  requestedAt: Micros;
+  /** By server, when data or a connection request has last arrived there. Counted from its first request on. */
+  readonly contactedAt: Map<NodeIndex, Micros>;
+}
+
+/**
+ * Finds programs that receive requests, and no longer use a database that they have used for earlier ones. The requests then
+ * wait inside the program, as for a pool that {@link poolsOf} does not know.
+ */
+export class Silences {
+  private readonly view: WorldView<ProcessTypes>;
+  private readonly traffic = new Map<NodeIndex, Traffic>();
+  /** By node, the failed attempts to connect since its program has started, and the code of the last. */
+  private readonly failures = new Map<NodeIndex, { readonly times: number; readonly reason: string }>();
+
+  constructor(view: WorldView<ProcessTypes>) {
+    this.view = view;
+  }
+
+  onStart(node: NodeIndex): void {
+    this.failures.delete(node);
+  }
+
+  onNote(node: NodeIndex, observed: unknown): void {
+    const note = observed as StartNote | UnreachedNote | null;
+    if (note?.kind === 'start') this.onStart(node);
+    if (note?.kind === 'unreached')
+      this.failures.set(node, { times: (this.failures.get(node)?.times ?? 0) + 1, reason: note.reason });
+  }
+
+  onDeliver(from: NodeIndex, to: NodeIndex, payload: unknown): void {
+    if (!isSegment(payload)) return;
+    const isRequest = payload.kind === 'data' && payload.to === 'server';
+    if (!isRequest && payload.kind !== 'syn') return;
+    const { now } = this.view;
+    this.traffic.get(from)?.contactedAt.set(to, now);
+    if (!isRequest) return;
+    const traffic = this.traffic.get(to);
+    if (traffic === undefined) this.traffic.set(to, { requestedAt: now, contactedAt: new Map() });
+    else traffic.requestedAt = now;
+  }
+
+  /** Leaves out programs whose callers wait for a known pool: that says more. */
+  lines(): readonly string[] {
+    const { view } = this;
+    return runningPrograms(view).flatMap((program) => {
+      const traffic = this.traffic.get(program.kernel.self);
+      if (traffic === undefined || view.now - traffic.requestedAt >= SILENCE) return [];
+      if (poolsOf(program).some(({ waiting }) => waiting > 0)) return [];
+      return [...traffic.contactedAt]
+        .filter(
+          ([peer, at]) => view.now - at >= SILENCE && sessionsOf(programOf(view.state(peer))) !== undefined,
+        )
+        .flatMap(([peer, at]) => this.format(program, peer, view.now - at));
+    });
+  }
+
+  private format({ name, kernel }: RunningProgram, database: NodeIndex, silence: Micros): readonly string[] {
+    const server = this.view.name(database);
+    const open = kernel.ports.established.filter(({ side, peer }) => side === 'client' && peer === database);
+    const failures = this.failures.get(kernel.self);
+    const failed =
+      failures === undefined
+        ? ''
+        : `; before that, ${counted(failures.times, 'attempt')} to connect failed, the last with ${failures.reason}`;
+    return [
+      `${name} receives requests, but has sent nothing to ${server} for ${durationOfMicros(silence)}`,
+      `it has ${counted(open.length, 'connection')} to ${server}${failed}`,
+    ];
+  }
+}
