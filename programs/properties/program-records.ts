@@ -5,12 +5,15 @@ import type { EndNote, StartNote } from '../runtime/termination.ts';
 import { LogTail } from './log-tail.ts';
 
 type Changeable<T> = { -readonly [K in keyof T]: T[K] };
+type LastError = NonNullable<ProgramRecord['lastError']>;
 
 /** Keeps account of how often each program starts and ends, and why: one that never gets anywhere violates nothing. */
 export function programRecords(): RunObserver<ProcessTypes> {
   const records = new Map<NodeIndex, Changeable<ProgramRecord>>();
   /** The last error that a program has logged since its start: many end themselves after it. */
   const logged = new Map<NodeIndex, string>();
+  /** By name, how often a program has exited with an uncaught error, and the last of them. */
+  const uncaught = new Map<string, { readonly times: number; readonly error: LastError }>();
   const tail = new LogTail();
   return {
     watches: [
@@ -32,8 +35,13 @@ export function programRecords(): RunObserver<ProcessTypes> {
             if (note?.kind !== 'end' || record === undefined || note.signal !== null) return;
             record.ends += 1;
             const text = logged.get(node);
-            if (note.error !== null) record.lastError = note.error;
-            else if (note.exitCode !== 0)
+            if (note.error !== null) {
+              record.lastError = note.error;
+              uncaught.set(record.node, {
+                times: (uncaught.get(record.node)?.times ?? 0) + 1,
+                error: note.error,
+              });
+            } else if (note.exitCode !== 0)
               record.lastError = errorIn(readableLine(text ?? `exit code ${note.exitCode}`));
           },
         };
@@ -47,13 +55,15 @@ export function programRecords(): RunObserver<ProcessTypes> {
       const silent = violation?.property === 'no-crash' ? [] : programs;
       const findings = silent.flatMap(({ node, ends, lastError }) => {
         if (lastError === null) return [];
-        const { message, place } = lastError;
-        const times = ends === 1 ? 'exited' : `exited ${ends} times, last`;
+        const { times = 0, error = lastError } = uncaught.get(node) ?? {};
+        const { message, place } = error;
         return [
           {
             kind: 'program-ended',
             subjects: [node],
-            text: `${node} ${times} with: ${message}${place === null ? '' : ` (${place})`}`,
+            text: `${node} ${formatExits(ends, times)}: ${message}${place === null ? '' : ` (${place})`}`,
+            // A campaign then names a run with an uncaught error, if there is one.
+            ...(times > 0 && { times }),
           },
         ];
       });
@@ -65,8 +75,16 @@ export function programRecords(): RunObserver<ProcessTypes> {
   };
 }
 
+/** Uncaught errors matter more than exits that the program has chosen. */
+function formatExits(ends: number, uncaught: number): string {
+  if (uncaught === 0) return ends === 1 ? 'exited with' : `exited ${ends} times, last with`;
+  return uncaught === 1
+    ? 'exited with an uncaught error'
+    : `exited ${uncaught} times with an uncaught error, last`;
+}
+
 /** The first line of what was logged, and the first place in a source file that it names. */
-function errorIn(text: string): NonNullable<ProgramRecord['lastError']> {
+function errorIn(text: string): LastError {
   const [message = ''] = text.split('\n', 1);
   const [, place = null] = /\n\s+at (?:.*\()?([^()\s]+:\d+:\d+)\)?/.exec(text) ?? [];
   return { message, place };

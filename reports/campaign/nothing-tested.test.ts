@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { AttemptCounter } from '../../sim/index.ts';
 import type { AttemptKind, Attempts } from '../../sim/index.ts';
 import { EvidenceTally, evidenceOf } from './evidence.ts';
-import { nothingTested } from './nothing-tested.ts';
+import { NOTHING_TESTED, notToldBefore, nothingTested } from './nothing-tested.ts';
 
 function attempts(kind: AttemptKind, succeeded: number, failed: number): Attempts {
   const counter = new AttemptCounter(kind);
@@ -14,6 +14,20 @@ function attempts(kind: AttemptKind, succeeded: number, failed: number): Attempt
 const program = (starts: number, ends: number) => {
   return { node: 'app', starts, ends, lastError: { message: 'Error: no', place: null } };
 };
+
+it('names the exit of a program before its effects, which could push it out of a summary', () => {
+  const remarks = ['server-error', 'unanswered', 'program-ended', NOTHING_TESTED].map((kind) => ({
+    kind,
+    text: '',
+  }));
+  const evidence = evidenceOf({ attempts: [attempts('requests', 1, 0)] });
+  expect(notToldBefore(remarks, evidence).map(({ kind }) => kind)).toEqual([
+    NOTHING_TESTED,
+    'program-ended',
+    'server-error',
+    'unanswered',
+  ]);
+});
 
 describe('runs have tested nothing', () => {
   it('if all requests, or all connections, have failed', () => {

@@ -44,13 +44,13 @@ export function canBeBadLuck({ attempts, programs }: Evidence): boolean {
   return first !== undefined && first.tried < FEW;
 }
 
-/** The remarks of runs without those that say what `nothingTested` says of them already; first, that some have tested nothing. */
+/** The remarks of runs without those that say what `nothingTested` says of them already; first, that some have tested nothing, then exits. */
 export function notToldBefore<R extends Pick<Finding, 'kind' | 'text'>>(
   remarks: readonly R[],
   evidence: Evidence,
 ): readonly R[] {
-  const isFirst = ({ kind }: R): number => (kind === NOTHING_TESTED ? 0 : 1);
-  if (nothingTested(evidence).length === 0) return remarks.toSorted((a, b) => isFirst(a) - isFirst(b));
+  const rank = ({ kind }: R): number => (kind === NOTHING_TESTED ? 0 : kind === 'program-ended' ? 1 : 2);
+  if (nothingTested(evidence).length === 0) return remarks.toSorted((a, b) => rank(a) - rank(b));
   const told = evidence.programs.filter(neverRuns).map(({ node }) => `${node} `);
   return remarks.filter(
     ({ kind, text }) =>

@@ -130,7 +130,7 @@ describe('what is reported of a program', () => {
     const { record, remark } = await outcomeOf('ends.mjs', text, { restart });
     expect(record).toMatchObject({ node: 'app', starts: 4, ends: 4, lastError: { place: 'ends.mjs:2:7' } });
     expect(remark).toMatch(
-      /^app exited 4 times, last with: Error \[ERR_MODULE_NOT_FOUND\]: Cannot find package 'missing'/,
+      /^app exited 4 times with an uncaught error, last: Error \[ERR_MODULE_NOT_FOUND\]: Cannot find package 'missing'/,
     );
   });
 
