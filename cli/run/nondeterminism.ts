@@ -9,7 +9,10 @@ export function isSameRun(first: RunResult, second: RunResult): boolean {
 
 /** That the same run came out in two ways. `what` is the run, such as `seed 4 of ring`. */
 export function differenceOf(what: string, first: RunResult, second: RunResult): string {
-  const summarized = ({ verdict, events, hash }: RunResult): string =>
-    `${verdict} after ${events} events, hash ${hash}`;
+  const summarized = ({ verdict, events, hash, violation }: RunResult): string => {
+    // A violation that does not recur leaves no report.
+    const what = violation === null ? '' : ` (${violation.property}: ${violation.message.split('\n', 1)[0]})`;
+    return `${verdict}${what} after ${events} events, hash ${hash}`;
+  };
   return `${what} gave a different result when it was run again: first ${summarized(first)}; then ${summarized(second)}`;
 }

@@ -113,7 +113,7 @@ const once = {
   writeFileSync(file, readFileSync(file, 'utf8').replace('[holds]', '[holds, once]'));
   expect(await run('--system', 'my.ts', '--seeds', '1..9', '--jobs', '1')).toBe(3);
   expect(sandbox.stderr).toMatch(
-    /^error: seed \d of my gave a different result .*: first violated .*; then passed/,
+    /^error: seed \d of my gave a different result .*: first violated \(once: again\) .*; then passed/,
   );
   expect(sandbox.stderr).toContain('a property or a process keeps data in a module-level variable');
 });
