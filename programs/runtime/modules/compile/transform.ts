@@ -25,11 +25,17 @@ export const EFFORTS = ['quick', 'parse', 'lower'] as const;
 /** How thoroughly a file is transformed. */
 export type Effort = (typeof EFFORTS)[number];
 
-const USE_STRICT =
-  /^(?:\s|\/\/.*|\/\*(?:[^*]|\*(?!\/))*\*\/){0,400}(['"])use strict\1(?!\s*[-+*%.,?([`=<>&|^])/;
+const SPACE_OR_COMMENT = /\s+|\/\/.*|\/\*[^]*?\*\//y;
+const USE_STRICT = /^(['"])use strict\1(?!\s*[-+*%.,?([`=<>&|^])/;
 const IMPORT_OR_EVAL = /\bimport\s*(?:\(|\/\*)|\beval\b/;
 
-const isSloppy = (code: string): boolean => !USE_STRICT.test(code.slice(0, 8192));
+/** Skips the comments one by one: a single pattern would backtrack into them, in exponential time. */
+function isSloppy(code: string): boolean {
+  let start = 0;
+  SPACE_OR_COMMENT.lastIndex = 0;
+  while (SPACE_OR_COMMENT.test(code)) start = SPACE_OR_COMMENT.lastIndex;
+  return !USE_STRICT.test(code.slice(start));
+}
 
 /** False if `SyntaxRewriter` would change nothing that matters. */
 function needsRewriting(code: string): boolean {
