@@ -81,8 +81,7 @@ function undoOf(volume: Volume, change: Change): () => void {
       if (found?.kind !== 'folder') return undefined;
       const [node, { modified }] = [found.entries.get(name), found];
       return (): void => {
-        if (node === undefined) found.entries.delete(name);
-        else found.entries.set(name, node);
+        volume.setEntry(found, name, node);
         found.modified = modified;
       };
     });

@@ -24,6 +24,7 @@ export interface FileNode extends Attributes {
 /** A folder, with inode numbers by name. */
 export interface FolderNode extends Attributes {
   readonly kind: 'folder';
+  /** Changed only by `Volume.setEntry`, which keeps the link counts. */
   readonly entries: Map<string, number>;
 }
 
@@ -69,6 +70,8 @@ export class Volume {
   readonly nodes = new Map<number, Node>();
   /** The paths of project files already copied to the volume: one that is missing has been removed by a program. */
   readonly sought = new Set<string>();
+  /** How many directory entries name each inode. */
+  private readonly linkCounts = new Map<number, number>();
   private created = ROOT;
 
   constructor(now: number) {
@@ -151,6 +154,7 @@ export class Volume {
     for (const id of this.reachable()) {
       const node = this.nodes.get(id);
       if (node === undefined) continue;
+      if (node.kind === 'folder') for (const entry of node.entries.values()) copy.countLinks(entry, 1);
       copy.nodes.set(
         id,
         node.kind === 'file'
@@ -168,10 +172,23 @@ export class Volume {
     const folder = this.folder(id);
     if (folder !== undefined)
       return 2 + [...folder.entries.values()].filter((entry) => this.folder(entry) !== undefined).length;
-    let names = 0;
-    for (const node of this.nodes.values())
-      if (node.kind === 'folder') for (const entry of node.entries.values()) if (entry === id) names += 1;
-    return names;
+    return this.linkCounts.get(id) ?? 0;
+  }
+
+  /** Makes a name in a folder refer to an inode, or with undefined to none. */
+  setEntry({ entries }: FolderNode, name: string, node: number | undefined): void {
+    const replaced = entries.get(name);
+    if (replaced !== undefined) this.countLinks(replaced, -1);
+    if (node === undefined) {
+      entries.delete(name);
+    } else {
+      entries.set(name, node);
+      this.countLinks(node, 1);
+    }
+  }
+
+  private countLinks(id: number, added: number): void {
+    this.linkCounts.set(id, (this.linkCounts.get(id) ?? 0) + added);
   }
 
   private reachable(): ReadonlySet<number> {
@@ -187,13 +204,15 @@ export class Volume {
   private enter({ folder, name }: Entry, node: number, now: number): void {
     const found = this.folder(folder);
     if (found === undefined) return;
-    found.entries.set(name, node);
+    this.setEntry(found, name, node);
     found.modified = now;
   }
 
   private leave({ folder, name }: Entry, now: number): void {
     const found = this.folder(folder);
-    if (found?.entries.delete(name) === true) found.modified = now;
+    if (found?.entries.has(name) !== true) return;
+    this.setEntry(found, name, undefined);
+    found.modified = now;
   }
 
   private file(id: number): FileNode | undefined {
