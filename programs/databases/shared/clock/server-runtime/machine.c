@@ -5,6 +5,7 @@
 #include <sys/mman.h>
 #include <sys/random.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/statvfs.h>
 
 /* One processor. */
@@ -52,6 +53,21 @@ int statvfs64(const char *path, struct statvfs64 *out) { return statvfs(path, (s
 
 int fsync(int file) { return (void)file, 0; }
 int fdatasync(int file) { return (void)file, 0; }
+
+/* The kernel dates files by the real clock, and MariaDB reports these times for its tables. All are the start of the run. */
+
+#define START_OF_RUN 1767268800
+
+static int withFixedTimes(long result, struct stat64 *out) {
+  if (result == 0) out->st_atim = out->st_mtim = out->st_ctim = (struct timespec){START_OF_RUN, 0};
+  return (int)result;
+}
+
+int stat64(const char *path, struct stat64 *out) { return withFixedTimes(CALL(SYS_newfstatat, AT_FDCWD, path, out, 0), out); }
+int fstat64(int file, struct stat64 *out) { return withFixedTimes(CALL(SYS_fstat, file, out), out); }
+/* Their names in a server that was built for glibc before 2.33. */
+int __xstat64(int version, const char *path, struct stat64 *out) { return (void)version, stat64(path, out); }
+int __fxstat64(int version, int file, struct stat64 *out) { return (void)version, fstat64(file, out); }
 
 /* A server with a host name runs in its data folder, whose real path differs in each run. */
 char *getcwd(char *path, size_t size) {
