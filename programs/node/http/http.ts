@@ -46,12 +46,13 @@ const DATE = '\r\nDate: ';
 class ServerResponse extends http.ServerResponse {
   _storeHeader(firstLine: string, head: Head): void {
     if (this.statusCode < 500 && this.req?.socket?.destroyed) program().lateResponseAt = program().kernel.now;
-    const isDated = this.sendDate && !hasDate(head);
+    // This throws once the program has exited, so it comes before Node stores the real date.
+    const date = this.sendDate && !hasDate(head) ? dateHeader() : null;
     Reflect.apply(storeHeader, this, [firstLine, head]);
-    if (!isDated) return;
+    if (date === null) return;
     const text = Reflect.get(this, '_header') as string;
     const from = text.lastIndexOf(DATE) + DATE.length;
-    const dated = text.slice(0, from) + dateHeader() + text.slice(text.indexOf('\r\n', from));
+    const dated = text.slice(0, from) + date + text.slice(text.indexOf('\r\n', from));
     Reflect.set(this, '_header', dated);
   }
 }
