@@ -14,7 +14,10 @@ interface Output {
 }
 
 const PROPERTY_KEEPS_DATA =
-  'The programs did the same in two more runs, so a property keeps data in a module-level variable between runs. Keep the history of a monitor in local variables of its monitor function.';
+  'The programs did the same in two more runs. Usually a property keeps data in a module-level variable between runs: keep the history of a monitor in local variables of its monitor function.';
+
+const FIRST_RUN_DISTURBED =
+  'If the seed now gives one result each time, only the first run differed. Check whether a database server was killed, as when memory runs out; otherwise report it as a bug of Lockstep.';
 
 const SERVER_READS_MACHINE =
   'A database server can report real measurements, such as durations and memory, and an extension can have a random source of its own. Keep such statements out of the test.';
@@ -28,7 +31,7 @@ export async function causesOfDifference(spec: () => RunSpec<ProcessTypes>): Pro
   // A violation ends one of the runs early.
   const at = first.findIndex((output, n) => n < second.length && !isDeepStrictEqual(output, second[n]));
   const [one, other] = [first[at], second[at]];
-  if (one === undefined || other === undefined) return [PROPERTY_KEEPS_DATA];
+  if (one === undefined || other === undefined) return [PROPERTY_KEEPS_DATA, FIRST_RUN_DISTURBED];
   const request = requestBefore(one, first.slice(0, at));
   if (request === undefined)
     return [

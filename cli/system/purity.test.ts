@@ -131,7 +131,8 @@ export default defineSystem({ nodes: { a: program('./idle.js') }, faults: [], pr
   writeFileSync(join(sandbox.directory, 'my.ts'), code);
   expect(await run('--system', 'my.ts', '--seeds', '1..9', '--jobs', '1')).toBe(3);
   expect(sandbox.stderr).toContain('gave a different result');
-  expect(sandbox.stderr).toContain('so a property keeps data in a module-level variable');
+  expect(sandbox.stderr).toContain('Usually a property keeps data in a module-level variable');
+  expect(sandbox.stderr).toContain('only the first run differed');
 });
 
 it('says why a property cannot change a state', async () => {

@@ -128,7 +128,9 @@ describe('a gate over a system', () => {
       faults: [],
       properties: [goesOn],
     });
-    expect(await said(system, { runs: 3 })).toContain('so a property keeps data in a module-level variable');
+    expect(await said(system, { runs: 3 })).toContain(
+      'Usually a property keeps data in a module-level variable',
+    );
   });
 
   it('does not pass if no request reaches its node', async () => {
