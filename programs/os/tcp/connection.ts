@@ -198,6 +198,8 @@ export class Connection implements Transport, Path {
 
   /** Sends bytes. Returns whether there is room for more; otherwise `drained` is called later. */
   write(data: Bytes): boolean {
+    // Promise callbacks that were pending at a program's exit still run.
+    if (this.isClosed) return true;
     this.prober?.writes();
     this.awaitsResponse = true;
     const hasRoom = this.sending.write(this.remaining === null ? data : this.truncated(data));
