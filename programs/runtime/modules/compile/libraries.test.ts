@@ -1,12 +1,12 @@
-import { expect, it, vi } from 'vitest';
+import { Module } from 'node:module';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { library } from './libraries.ts';
 
-vi.mock('node:module', () => ({
-  createRequire: () => () => {
-    throw new Error('Cannot find native binding. npm has a bug related to optional dependencies');
-  },
-}));
-
 it('says that a missing binary is one of Lockstep, and why it may not have been installed', () => {
+  // Test files share their modules, so `vi.mock` would come too late.
+  const spy = vi.spyOn(Module.prototype, 'require').mockImplementationOnce(() => {
+    throw new Error('Cannot find native binding. npm has a bug related to optional dependencies');
+  });
+  onTestFinished(() => spy.mockRestore());
   expect(() => library('oxc-transform')).toThrow(/Lockstep's dependency oxc-transform .* node-version/);
 });
