@@ -303,15 +303,20 @@ export class DatabaseMachine {
   }
 
   private async takeNews(session: Session, backend: Backend): Promise<void> {
-    const machine = this.data.server?.machine;
-    machine?.clear(backend.pid, 'called');
-    while (!backend.isClosed && machine?.process(backend.pid).isIdle === false) await backend.changed(1);
+    this.data.server?.machine.clear(backend.pid, 'called');
+    await this.idle(backend);
     // What it has said comes before the answer to this.
     if (!backend.isClosed) backend.send([{ kind: 'S', body: Buffer.alloc(0) }]);
     await backend.ready();
     if (backend.isClosed) return;
     const news = backend.take().filter(({ kind }) => kind !== 'Z');
     if (news.length > 0) this.responder.send(session, news);
+  }
+
+  /** Resolves when the session's process waits, or has ended. */
+  private async idle(backend: Backend): Promise<void> {
+    const machine = this.data.server?.machine;
+    while (!backend.isClosed && machine?.process(backend.pid).isIdle === false) await backend.changed(1);
   }
 
   /** Timeouts of the server, and its sleep, follow the clock of the machine. */
@@ -335,11 +340,11 @@ export class DatabaseMachine {
   /** A session finds out what time it is. */
   private async wake({ session, backend }: SessionProcess): Promise<void> {
     const machine = this.data.server?.machine;
+    // If it were still on its way from a response to its wait, it would count the signal as handled.
+    if (session.waitsSince === null) await this.idle(backend);
     machine?.clear(backend.pid, 'alarm');
     machine?.signal(backend.pid, 'SIGALRM', 'SIGCONT');
-    while (!backend.isClosed && machine?.process(backend.pid).isIdle === false) await backend.changed(1);
-    // It has called itself. To ask it for news would begin its time as an idle session again.
-    machine?.clear(backend.pid, 'called');
+    await this.idle(backend);
     if (session.waitsSince !== null || backend.isClosed) await this.answer(session);
   }
 

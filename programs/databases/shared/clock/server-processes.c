@@ -136,7 +136,8 @@ int kill(pid_t process, int signal) {
   if (signal == SIGUSR1 && !has_clients && &my_wait_event_info) cancelled = machine->processes[at].wakes ? at : 0;
   int isEnd = signal == SIGINT || signal == SIGTERM;
   if (signal != 0) machine->processes[at].signals += 1;
-  if (signal != 0 && machine->processes[at].called < 2) machine->processes[at].called = isEnd ? 2 : 1;
+  /* A signal handler wakes its own process with another signal, at a time that depends on the real scheduler. */
+  if (signal != 0 && at != self && machine->processes[at].called < 2) machine->processes[at].called = isEnd ? 2 : 1;
   return (int)syscall(SYS_kill, process < 0 ? -real : real, signal);
 }
 
@@ -178,13 +179,16 @@ int epoll_wait(int set, struct epoll_event *events, int most, int timeout) {
   /* Virtual time stands still during recovery, so this sleep takes real time. */
   if (!has_clients && timeout == RETRY_MS && &my_wait_event_info && *my_wait_event_info >> 24 == WAIT_TIMEOUT)
     return (int)syscall(SYS_epoll_pwait, set, events, most, timeout, NULL, 8);
-  if (machine && timeout != 0) {
-    machine->processes[self].heard = machine->processes[self].signals;
-    machine->processes[self].event = &my_wait_event_info ? *my_wait_event_info : 0;
-    machine->processes[self].wakes = timeout > 0 ? machine->now + (int64_t)timeout * 1000 : -1;
-  }
-  int found = (int)syscall(SYS_epoll_pwait, set, events, most, machine && timeout != 0 ? -1 : timeout, NULL, 8);
-  if (machine) machine->processes[self].wakes = 0;
+  if (!machine || timeout == 0) return (int)syscall(SYS_epoll_pwait, set, events, most, timeout, NULL, 8);
+  /* A process whose event is already there must not appear idle, not even until the system call returns. */
+  int64_t signals = machine->processes[self].signals;
+  int found = (int)syscall(SYS_epoll_pwait, set, events, most, 0, NULL, 8);
+  if (found != 0) return found;
+  machine->processes[self].heard = signals;
+  machine->processes[self].event = &my_wait_event_info ? *my_wait_event_info : 0;
+  machine->processes[self].wakes = timeout > 0 ? machine->now + (int64_t)timeout * 1000 : -1;
+  found = (int)syscall(SYS_epoll_pwait, set, events, most, -1, NULL, 8);
+  machine->processes[self].wakes = 0;
   return found;
 }
 

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { signal } from '../shared/real-process.ts';
+import { notificationsIn } from './statements.ts';
+import { Template } from './template.ts';
+
+it('marks a listener as called once, however late the real scheduler runs it', async () => {
+  const template = await Template.of(
+    { schema: [], migrate: null, watched: { state: null, invariants: {} } },
+    '',
+  );
+  const server = await template.start('shop', 'shop');
+  try {
+    const { machine } = server;
+    const [listener, sender] = [await server.session('shop'), await server.session('shop')];
+    await listener.ask('listen jobs');
+    while (!machine.process(listener.pid).isIdle) await listener.changed(1);
+    const { real } = machine.process(listener.pid);
+    signal(real, 'SIGSTOP');
+    await sender.ask("notify jobs, 'new'");
+    expect(machine.process(listener.pid).wasCalled).toBe(true);
+
+    machine.clear(listener.pid, 'called');
+    signal(real, 'SIGCONT');
+    while (listener.heard.length === 0) await listener.changed(50);
+    expect(notificationsIn(listener.take())).toEqual(["the notification on jobs: 'new'"]);
+    expect(machine.process(listener.pid).wasCalled).toBe(false);
+  } finally {
+    server.end();
+  }
+});
