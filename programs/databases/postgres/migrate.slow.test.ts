@@ -53,6 +53,18 @@ it('has the same result each time, and a digest that follows the statements', as
   expect(await migrated('other').load()).not.toBe(await db.load());
 });
 
+it('gets the same UUIDs from the server in one pipelined session as in many sessions', async () => {
+  const items = (mode: string): Promise<Record<string, string>[]> =>
+    rowsOf(
+      postgres({ migrate: { command: `node pool-migration.mjs ${mode}`, cwd: './testing' } }),
+      'select id, note from items order by n',
+    );
+  const rows = await items('pipeline');
+  expect(await items('reconnect')).toEqual(rows);
+  expect(new Set(rows.map(({ id }) => id)).size).toBe(21);
+  expect(rows.at(-1)?.['note']).toBe('copied');
+});
+
 it('draws the ids of uuid-ossp from the seed', async () => {
   const statement =
     'select uuid_generate_v4() v4, uuid_generate_v1() v1, uuid_generate_v1mc() mc from generate_series(1, 2)';

@@ -1,7 +1,9 @@
+import { createHash } from 'node:crypto';
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import type { MigrationTarget } from '../shared/migration/run-migration.ts';
-import { MessageReader, bytesOf, startMessage } from './messages.ts';
+import { startMessage } from './messages.ts';
+import { relay } from './migration-relay.ts';
 import { onStartup } from './startup.ts';
 import { OWN } from './server.ts';
 import type { Server } from './server.ts';
@@ -20,6 +22,8 @@ export class PostgresTarget implements MigrationTarget {
   private readonly database: string;
   private readonly used = new Set<string>();
   private readonly sessions = new Set<Promise<unknown>>();
+  /** How often statements were sent, by their digest. */
+  private readonly executions = new Map<string, number>();
   /** The server's control session takes one statement at a time. */
   private logins: Promise<unknown> = Promise.resolve();
 
@@ -82,12 +86,15 @@ export class PostgresTarget implements MigrationTarget {
     this.sessions.add(closed);
     void closed.then(() => this.sessions.delete(closed));
     backend.write(startMessage({ ...settings, user, database }));
-    backend.pipe(client);
-    const reader = new MessageReader();
-    client.on('data', (data) => {
-      for (const message of reader.take(data)) if (message.kind !== 'X') onRequest(bytesOf(message));
-      backend.write(data);
-    });
+    relay(client, backend, { onRequest, onStatements: (pid, statements) => this.seed(pid, statements) });
     client.on('close', () => backend.destroy()).resume();
+  }
+
+  /** Random values follow from the statement, not from its session: real time decides which connection a pool uses. */
+  private seed(pid: number, statements: readonly string[]): void {
+    const digest = createHash('sha256').update(JSON.stringify(statements)).digest('base64');
+    const count = (this.executions.get(digest) ?? 0) + 1;
+    this.executions.set(digest, count);
+    this.server.machine.seed(pid, createHash('sha256').update(`${digest} ${count}`).digest());
   }
 }

@@ -205,7 +205,8 @@ export class Template {
     const migrated =
       migrate === null ? '' : await runMigration(migrate, new PostgresTarget(server, supervisor.folder));
     await new WatchedState(watched).check(server);
-    const database = await server.session(server.database);
+    // The sample of ANALYZE follows from the session's number, which would depend on how often a migration has connected.
+    const database = await server.machine.aside(() => server.session(server.database));
     for (const statement of ['analyze', 'vacuum freeze']) await database.ask(statement);
     database.close();
     await server.shutDown();

@@ -5,6 +5,9 @@ import { signal } from './real-process.ts';
 const PROCESSES = 4096;
 const HEAD_BYTES = 32;
 const PROCESS_BYTES = 64;
+/** As in `clock/machine-clock.c`. */
+const SEEDS = HEAD_BYTES + PROCESSES * PROCESS_BYTES;
+const SEED_BYTES = 8;
 /** Where the head has the random numbers, whether the disk is full, and the number of the process that began last. */
 const RANDOM = 8;
 const FULL = 16;
@@ -65,7 +68,7 @@ export class MachineFile {
     // The server may run as another user. Nobody else can open the folder.
     this.file = openSync(path, 'w+');
     fchmodSync(this.file, 0o666);
-    ftruncateSync(this.file, HEAD_BYTES + PROCESSES * PROCESS_BYTES);
+    ftruncateSync(this.file, SEEDS + PROCESSES * SEED_BYTES);
   }
 
   /** Sets the clock, a number from which the next random numbers follow, and whether the disk is full. */
@@ -74,6 +77,11 @@ export class MachineFile {
     this.head.writeBigUInt64LE(BigInt(random), RANDOM);
     this.head.writeBigInt64LE(isFull ? 1n : 0n, FULL);
     writeSync(this.file, this.head, 0, LAST, 0);
+  }
+
+  /** The next random numbers of this process follow from the first eight of these bytes, and no longer from its number. */
+  seed(pid: number, bytes: Uint8Array): void {
+    writeSync(this.file, bytes, 0, SEED_BYTES, SEEDS + pid * SEED_BYTES);
   }
 
   /** Begins a process of which the others notice nothing: theirs have the same numbers as without it. */

@@ -13,10 +13,14 @@
 /* The digest of this file: a test compares it. */
 __attribute__((used)) static const char source[] = SOURCE;
 
+#define PROCESSES 4096
+
 /* machine-file.ts writes the same. */
 static volatile struct {
   int64_t now; /* microseconds since 1970 */
   uint64_t random;
+  int64_t others[2 + 8 * PROCESSES]; /* see server-processes.c */
+  uint64_t seeds[PROCESSES]; /* by process number; 0: none */
 } *machine;
 
 __attribute__((constructor)) static void begin(void) {
@@ -52,14 +56,16 @@ time_t time(time_t *out) {
   return now.tv_sec;
 }
 
-/* SplitMix64. Each process has numbers of its own, which follow from those of the machine: processes work at the same time. */
+/* SplitMix64. Processes work at the same time, so each has its own sequence: from its seed, or else from the machine's and its number. */
 static uint64_t next(void) {
   static uint64_t begun, last;
   static pid_t self;
-  if (begun != machine->random || self != getpid()) {
-    begun = machine->random;
-    self = getpid();
-    last = begun ^ (uint64_t)self << 48;
+  pid_t pid = getpid();
+  uint64_t seed = pid < PROCESSES ? machine->seeds[pid] : 0;
+  if (seed == 0) seed = machine->random ^ (uint64_t)pid << 48;
+  if (begun != seed || self != pid) {
+    begun = last = seed;
+    self = pid;
   }
   uint64_t mixed = (last += 0x9e3779b97f4a7c15u);
   mixed = (mixed ^ (mixed >> 30)) * 0xbf58476d1ce4e5b9u;

@@ -1,0 +1,53 @@
+import type { Socket } from 'node:net';
+import { MessageReader, bytesOf } from './messages.ts';
+import type { Message } from './messages.ts';
+import { statementsIn } from './statements.ts';
+
+/** Messages of the extended protocol that a Sync or a Flush follows. */
+const PARTS = new Set(['P', 'B', 'D', 'E', 'C']);
+/** Query, Sync and FunctionCall: the server responds with ReadyForQuery. */
+const ENDING = new Set(['Q', 'S', 'F']);
+/** ReadyForQuery and CopyInResponse: the server waits for the client. */
+const WAITING = new Set(['Z', 'G']);
+
+interface Observer {
+  /** A message has arrived from the client. */
+  onRequest(bytes: Buffer): void;
+  /** The process `pid` is idle, and executes these statements next. */
+  onStatements(pid: number, statements: readonly string[]): void;
+}
+
+/** Connects a client to a session that has received its startup message. Pipelined requests are passed on one at a time. */
+export function relay(client: Socket, backend: Socket, observer: Observer): void {
+  const [requests, responses] = [new MessageReader(), new MessageReader()];
+  const prepared = new Map<string, string>();
+  const queue: Message[] = [];
+  let pid = 0;
+  let isBusy = true;
+  const forward = (): void => {
+    while (!isBusy) {
+      const end = queue.findIndex(({ kind }) => !PARTS.has(kind));
+      if (end < 0) return;
+      const messages = queue.splice(0, end + 1);
+      const statements = statementsIn(messages, prepared);
+      if (statements.length > 0) observer.onStatements(pid, statements);
+      isBusy = messages.some(({ kind }) => ENDING.has(kind));
+      backend.write(Buffer.concat(messages.map(bytesOf)));
+    }
+  };
+  backend.pipe(client);
+  backend.on('data', (data: Buffer) => {
+    for (const { kind, body } of responses.take(data)) {
+      if (kind === 'K') pid = body.readInt32BE(0);
+      if (WAITING.has(kind)) isBusy = false;
+    }
+    forward();
+  });
+  client.on('data', (data: Buffer) => {
+    for (const message of requests.take(data)) {
+      if (message.kind !== 'X') observer.onRequest(bytesOf(message));
+      queue.push(message);
+    }
+    forward();
+  });
+}
