@@ -3,7 +3,7 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { SECOND, always, defineSystem } from '../../../sim/index.ts';
 import { program } from '../../runtime/program.ts';
 import { runSystem } from '../../runtime/run-system.ts';
@@ -188,6 +188,20 @@ it('gives the same run for a seed, with deadlocks and crashes', { timeout: 600_0
     const [first, second] = [await runSystem(system, seed), await runSystem(system, seed)];
     expect([first.violation, second.hash]).toEqual([null, first.hash]);
   }
+});
+
+it.each([
+  ['concurrent', 1],
+  ['sequential', 0],
+])('warns of a migration whose rows depend on real time (%s statements)', async (mode, count) => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  cpSync(join(import.meta.dirname, 'testing/two-sessions-migration.mjs'), join(FOLDER, 'two-sessions.mjs'));
+  const migrate = { command: `node two-sessions.mjs ${mode}`, cwd: FOLDER };
+  await simulate(1, (world) => world.start('db', mariadb({ database: 'bank', migrate })));
+  expect(warn.mock.calls.filter(([text]) => /several connections at once/.test(String(text)))).toHaveLength(
+    count,
+  );
 });
 
 it('runs a migration command against the temporary database, with the same result each time', async () => {

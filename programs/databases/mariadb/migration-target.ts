@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MigrationTarget } from '../shared/migration/run-migration.ts';
+import { RunningStatements } from '../shared/migration/running-statements.ts';
 import { admit } from './accounts.ts';
 import type { AdminSession } from './admin-session.ts';
 import { COMMAND, PORT, encoded, packetsIn, query, withDatabase, withoutPassword } from './protocol.ts';
@@ -14,9 +15,13 @@ const OBJECTS = `
   select 1 from information_schema.tables where table_schema not in ('mysql', 'information_schema', 'performance_schema')
   union all select 1 from information_schema.routines limit 1`;
 
+const isStatement = ({ sequence, body }: Packet): boolean =>
+  sequence === 0 && (body[0] === COMMAND.query || body[0] === COMMAND.execute);
+
 /** The template's server as a migration reaches it: every database name in a login leads to the database of the node. */
 export class MariadbTarget implements MigrationTarget {
   readonly folder: string;
+  readonly statements = new RunningStatements();
   private readonly server: ServerProcess;
   private readonly admin: AdminSession;
   private readonly database: string;
@@ -68,9 +73,11 @@ export class MariadbTarget implements MigrationTarget {
     client.on('data', (data) => {
       const { packets, rest } = packetsIn(Buffer.concat([unread, data]));
       unread = rest;
+      if (stage !== 'greeted' && packets.some(isStatement)) this.statements.start(client);
       this.enqueue(async () => {
         const connection = this.clients.get(client);
         if (connection !== undefined) for (const packet of packets) await send(connection, packet);
+        this.statements.end(client);
       });
     });
     client.on('close', () => this.enqueue(() => this.hangUp(client)));

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import type { ProgramProcess } from '../../runtime/load-programs.ts';
 import { program } from '../../runtime/program.ts';
 import { simulate } from '../../script/simulate.ts';
@@ -63,6 +63,19 @@ it('gets the same UUIDs from the server in one pipelined session as in many sess
   expect(await items('reconnect')).toEqual(rows);
   expect(new Set(rows.map(({ id }) => id)).size).toBe(21);
   expect(rows.at(-1)?.['note']).toBe('copied');
+});
+
+it.each([
+  ['concurrent', 1],
+  ['sequential', 0],
+])('warns of a migration whose rows depend on real time (%s statements)', async (mode, count) => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  const migrate = { command: `node two-sessions-migration.mjs ${mode}`, cwd: './testing' };
+  await rowsOf(postgres({ migrate }), 'select 1');
+  expect(warn.mock.calls.filter(([text]) => /several connections at once/.test(String(text)))).toHaveLength(
+    count,
+  );
 });
 
 it('draws the ids of uuid-ossp from the seed', async () => {

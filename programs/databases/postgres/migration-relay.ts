@@ -15,6 +15,8 @@ interface Observer {
   onRequest(bytes: Buffer): void;
   /** The process `pid` is idle, and executes these statements next. */
   onStatements(pid: number, statements: readonly string[]): void;
+  /** The server waits for the client, or the session has ended. */
+  onIdle(): void;
 }
 
 /** Connects a client to a session that has received its startup message. Pipelined requests are passed on one at a time. */
@@ -39,10 +41,13 @@ export function relay(client: Socket, backend: Socket, observer: Observer): void
   backend.on('data', (data: Buffer) => {
     for (const { kind, body } of responses.take(data)) {
       if (kind === 'K') pid = body.readInt32BE(0);
-      if (WAITING.has(kind)) isBusy = false;
+      if (!WAITING.has(kind)) continue;
+      isBusy = false;
+      observer.onIdle();
     }
     forward();
   });
+  backend.on('close', () => observer.onIdle());
   client.on('data', (data: Buffer) => {
     for (const message of requests.take(data)) {
       if (message.kind !== 'X') observer.onRequest(bytesOf(message));

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import type { MigrationTarget } from '../shared/migration/run-migration.ts';
+import { RunningStatements } from '../shared/migration/running-statements.ts';
 import { startMessage } from './messages.ts';
 import { relay } from './migration-relay.ts';
 import { onStartup } from './startup.ts';
@@ -17,6 +18,7 @@ const HAS_OBJECTS = ['pg_class', 'pg_extension', 'pg_namespace', 'pg_proc', 'pg_
 /** The template's server as a migration reaches it: every user exists, and every database name leads to the first database. */
 export class PostgresTarget implements MigrationTarget {
   readonly folder: string;
+  readonly statements = new RunningStatements();
   private readonly server: Server;
   /** The name of the first database before and after the migration. */
   private readonly database: string;
@@ -86,7 +88,14 @@ export class PostgresTarget implements MigrationTarget {
     this.sessions.add(closed);
     void closed.then(() => this.sessions.delete(closed));
     backend.write(startMessage({ ...settings, user, database }));
-    relay(client, backend, { onRequest, onStatements: (pid, statements) => this.seed(pid, statements) });
+    relay(client, backend, {
+      onRequest,
+      onStatements: (pid, statements) => {
+        this.statements.start(client);
+        this.seed(pid, statements);
+      },
+      onIdle: () => this.statements.end(client),
+    });
     client.on('close', () => backend.destroy()).resume();
   }
 

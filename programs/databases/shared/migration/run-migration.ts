@@ -7,6 +7,7 @@ import { ancestorsOf } from '../../../runtime/modules/project-layout.ts';
 import { ProgramError } from '../../../runtime/program-error.ts';
 import { openGateway } from './gateway.ts';
 import type { Migration } from './migration.ts';
+import type { RunningStatements } from './running-statements.ts';
 import { Sandbox } from './sandbox.ts';
 import type { Launch, Outcome } from './sandbox.ts';
 import { scriptLaunch } from './script.ts';
@@ -15,6 +16,7 @@ import { scriptLaunch } from './script.ts';
 export interface MigrationTarget {
   /** A temporary folder that is removed with the server. */
   readonly folder: string;
+  readonly statements: RunningStatements;
   /** The usual environment variables for a server on this port of 127.0.0.1. */
   variables(port: number): Readonly<Record<string, string>>;
   /** Connects a client to the server. `onRequest`: to be called with each request, before the server receives it. */
@@ -24,6 +26,10 @@ export interface MigrationTarget {
 }
 
 const TIMEOUT_MS = 600_000;
+
+const CONCURRENT =
+  'ran statements on several connections at once, so its rows can differ in the next process, and a run may not replay. ' +
+  "Give it a pool of one connection and env: { UV_THREADPOOL_SIZE: '1' }, or dump its result once and use 'schema'";
 
 /** Variables of Lockstep's own process that would send a command elsewhere, or make it wait for a password or TLS. */
 const CONNECTION_VARIABLES = /^(?:PG(?:HOSTADDR|SERVICE|SSLMODE|REQUIRESSL|CHANNELBINDING)|MYSQL_UNIX_PORT)$/;
@@ -65,6 +71,7 @@ export async function runMigration(migration: Migration, target: MigrationTarget
       if (migration.kind === 'command' || requests.length === 0) throw new ProgramError(message, position);
       process.emitWarning(message);
     }
+    if (target.statements.wereConcurrent) process.emitWarning(`${name} ${CONCURRENT}`);
     if (migration.kind === 'script') return '';
     // Sorted, since the connections of a pool send in any order.
     return createHash('sha256').update(requests.sort().join()).digest('hex').slice(0, 16);
