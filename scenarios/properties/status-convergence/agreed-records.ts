@@ -32,6 +32,8 @@ export class AgreedRecords {
   private readonly sentAgain: number[] = [];
   /** True time by which a majority has: what the leader writes until then is committed behind that. */
   private majoritySentAgain = 0;
+  /** By node: true time at which a leader last listed it as offline after a raised timeout. */
+  private readonly timedOutAt: number[] = [];
   /** The first violation alone is told. */
   private failed = false;
 
@@ -82,6 +84,17 @@ export class AgreedRecords {
     if (!handing) this.report.wakeAt(this.view.now + this.bound);
   }
 
+  /**
+   * A lists B as offline, after a timeout that delays beyond the profile have raised. That can use up the bound, and a leader
+   * cannot propose the record earlier, so the bound starts again. One commit round alone is too short: an entry that overtakes
+   * the one before it is rejected and sent again.
+   */
+  timedOutLate(a: number, b: number): void {
+    if (a !== this.truth.leader.node) return;
+    this.timedOutAt[b] = this.view.now;
+    this.report.wakeAt(this.view.now + this.bound);
+  }
+
   /** Some bounds may be over. */
   wake(): void {
     if (!this.promised) return;
@@ -112,7 +125,8 @@ export class AgreedRecords {
     if (truth?.online === undefined || truth.reference !== leader.node || ofLeader?.online === undefined) {
       return Infinity;
     }
-    return Math.max(truth.since, ofLeader.since, leader.since, this.writesSince[leader.node] ?? 0);
+    const viewSince = Math.max(ofLeader.since, this.timedOutAt[b] ?? 0);
+    return Math.max(truth.since, viewSince, leader.since, this.writesSince[leader.node] ?? 0);
   }
 
   /**

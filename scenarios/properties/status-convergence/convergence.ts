@@ -139,6 +139,7 @@ export class Convergence {
       if ((this.agreedAt[at] ?? -1) >= 0) return;
       this.account(at);
       this.agreedAt[at] = this.view.now;
+      if (!truth.online && this.isSlow(a, b)) this.records.timedOutLate(a, b);
       const isChecked = this.promised && this.isExcused[at] !== true;
       this.isExcused[at] = false;
       const turned = this.before[at] !== undefined && this.before[at] !== truth.online;

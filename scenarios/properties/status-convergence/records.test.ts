@@ -85,6 +85,35 @@ describe('record-converges', () => {
     expect(bench.violated).toEqual(['record-converges']);
   });
 
+  describe('where a controller times out', () => {
+    /** Controller 0 is cut off, and the leader notices it that much later. `delay`: the leader's average for it. */
+    const noticed = (after: number, delay: number): ControllerBench => {
+      const bench = everywhere(led(), true, true, true).peer(2, 0, { delay });
+      bench.world.setLinks(0, { cut: true });
+      bench.conditions().sees(0, 1, false).sees(0, 2, false).status(0, { told: null }).reign(2, after);
+      const view: LeaderView = { term: 1, online: [false, true, true] };
+      return bench
+        .sees(2, 0, false)
+        .status(2, { view })
+        .status(1, { told: { from: 2, view } });
+    };
+
+    it.each([
+      ['just before', bound - MS],
+      ['after', bound + SECOND],
+    ])('starts the bound again if a raised timeout expires %s its end', (_, after) => {
+      const bench = noticed(after, 2 * SECOND).reign(2, bound - 1);
+      expect(bench.violated).toEqual([]);
+      expect(bench.pass(1).violated).toEqual(['record-converges']);
+    });
+
+    it('keeps the bound if the average delay is within the profile', () => {
+      const bench = noticed(2400 * MS, 200 * MS).reign(2, bound - 2400 * MS - 1);
+      expect(bench.violated).toEqual([]);
+      expect(bench.pass(1).violated).toEqual(['record-converges']);
+    });
+  });
+
   describe('where Raft beats slowly', () => {
     const interval = 2 * SECOND;
     const timeout = 6 * SECOND;

@@ -42,7 +42,7 @@ const STATUS_CONVERGENCE: readonly PropertyInfo[] = [
   {
     id: 'record-converges',
     sentence:
-      "Within 3 s and one commit round, while nothing changes, the agreed record of each controller equals the leader's view on every member that can exchange messages with the leader. After earlier message loss, the bound also includes the time until Raft resends and the commit rounds that this takes.",
+      "Within 3 s and one commit round, while nothing changes, the agreed record of each controller equals the leader's view on every member that can exchange messages with the leader. After earlier message loss, the bound also includes the time until Raft resends and the commit rounds that this takes. If delays beyond the profile have raised the leader's timeout, the bound starts when that expires.",
     requirements: ['S1.1', 'S1.4'],
     kind: 'eventually',
   },
