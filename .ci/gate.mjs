@@ -72,6 +72,10 @@ function tasksOf(jobs, install) {
  * @param {boolean} install
  */
 async function run(jobs, install) {
+  if (!install && !existsSync('node_modules')) {
+    process.stderr.write(`nothing is installed yet; run .ci/run ${[INSTALL.name, ...args].join(' ')}\n`);
+    process.exit(2);
+  }
   const tasks = tasksOf(jobs, install);
   const reports = tasks.flatMap(({ report }) => report ?? []);
   for (const report of reports) rmSync(report, { force: true });

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createSmallRepository } from '../lint/testing/small-repository.ts';
@@ -66,6 +66,15 @@ describe('the gate', () => {
     const { status, stdout } = await repository.run('.ci/run', 'types', 'lint', 'format');
     expect(stdout).toMatch(/\n3 passed, 0 failed\n$/);
     expect(status).toBe(0);
+  });
+
+  test('names the command to run if nothing is installed', async () => {
+    const installed = join(repository.path, 'node_modules');
+    renameSync(installed, `${installed}-away`);
+    const { status, stdout, stderr } = await repository.run('.ci/run', 'types', 'lint');
+    renameSync(`${installed}-away`, installed);
+    expect(stderr).toBe('nothing is installed yet; run .ci/run install types lint\n');
+    expect([status, stdout]).toEqual([2, '']);
   });
 
   test.each(VIOLATIONS)('refuses %s', async (_, file, code, step, says) => {
