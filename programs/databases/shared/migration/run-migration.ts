@@ -29,7 +29,7 @@ const TIMEOUT_MS = 600_000;
 
 const CONCURRENT =
   'ran statements on several connections at once, so its rows can differ in the next process, and a run may not replay. ' +
-  "Give it a pool of one connection and env: { UV_THREADPOOL_SIZE: '1' }, or dump its result once and use 'schema'";
+  "Give it a pool of one connection and run it as { command, env: { UV_THREADPOOL_SIZE: '1' } }, or dump its result once and use 'schema'";
 
 /** Variables of Lockstep's own process that would send a command elsewhere, or make it wait for a password or TLS. */
 const CONNECTION_VARIABLES = /^(?:PG(?:HOSTADDR|SERVICE|SSLMODE|REQUIRESSL|CHANNELBINDING)|MYSQL_UNIX_PORT)$/;
