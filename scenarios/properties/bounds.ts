@@ -90,6 +90,19 @@ export function timeoutsLeaveTime(context: ClusterContext): boolean {
 }
 
 /**
+ * Whether the lease is long enough for the network's loss: above {@link WORKING_LOSS}, it must leave time for the response to
+ * a second heartbeat. Otherwise a leader without a spare voter steps down at each lost message, often before it has served a client.
+ */
+export function leaseAllowsForLoss(context: ClusterContext): boolean {
+  const { heartbeatInterval, leaderLeaseTimeout } = context.options;
+  const { network, disk } = context.profile;
+  return (
+    network.loss <= WORKING_LOSS ||
+    leaderLeaseTimeout >= 2 * heartbeatInterval + longestRoundTrip(context) + 4 * disk.latency[1]
+  );
+}
+
+/**
  * Whether a leader in contact with a majority can be expected never to step down: nothing is lost, saves are prompt,
  * and two heartbeats, their answers and saves fit into a lease with room to spare.
  */

@@ -214,6 +214,21 @@ describe('nothing is said of a cluster', () => {
     expect(verdict(ask(cluster(generated), timedOut))).toEqual(FAILS);
   });
 
+  it('whose lease, drawn by a swarm, ends with one lost heartbeat on a network that loses many', () => {
+    const { network, disk, clocks } = context.profile;
+    const { heartbeatInterval } = context.options;
+    const twoHeartbeats = 2 * heartbeatInterval + 2 * network.latency[1] + 4 * disk.latency[1];
+    const verdictOf = (leaderLeaseTimeout: number, loss: number, drawn = true): unknown => {
+      const options = { ...context.options, leaderLeaseTimeout };
+      const profile = { network: { ...network, loss }, disk, clocks };
+      return verdict(ask(cluster({ options, profile, ...(drawn ? { drawnTimeouts: true } : {}) }), timedOut));
+    };
+    expect(verdictOf(twoHeartbeats - 1, 0.06)).toEqual(SILENT);
+    expect(verdictOf(twoHeartbeats, 0.06)).toEqual(FAILS);
+    expect(verdictOf(twoHeartbeats - 1, 0.05)).toEqual(FAILS);
+    expect(verdictOf(twoHeartbeats - 1, 0.06, false)).toEqual(FAILS);
+  });
+
   it('that was not founded, or has lost the disks of its majority', () => {
     const blank = new Bench(serving(context), MEMBERS, 1);
     expect(verdict(ask(clientOf(blank), timedOut))).toEqual(SILENT);

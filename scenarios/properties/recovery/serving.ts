@@ -5,7 +5,7 @@ import type { ClientOutcome } from '../../raft-cluster/client-state.ts';
 import { asClient, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { memberNodes } from '../../facts/members.ts';
-import { SLOW_SAVE, leaderReturnsWithin, timeoutsLeaveTime } from '../bounds.ts';
+import { SLOW_SAVE, leaderReturnsWithin, leaseAllowsForLoss, timeoutsLeaveTime } from '../bounds.ts';
 import { isHeld } from '../balancer-of.ts';
 import type {
   ClusterFamily,
@@ -93,7 +93,8 @@ class Serving implements ClusterMonitor {
     const arrives = 1 - context.profile.network.loss;
     // A request, an entry, and their answers: each of them may be lost.
     this.bound = Math.ceil(withoutLosses / (arrives * arrives * arrives * arrives));
-    const hopeless = context.drawnTimeouts === true && !timeoutsLeaveTime(context);
+    const hopeless =
+      context.drawnTimeouts === true && !(timeoutsLeaveTime(context) && leaseAllowsForLoss(context));
     this.judged = context.clientAttempt !== undefined && !hopeless;
     // Plain checks may well send all clients to followers, as the remarks on the run say.
     this.share =
