@@ -44,10 +44,13 @@ export class DuplicateTracker {
     return { message: 'A message was delivered too often.', expected, seen: `${followed.seen} deliveries` };
   }
 
-  /** Whether there were absurdly many or few duplicates so far: beyond six standard deviations and a few. */
+  /**
+   * Whether there were implausibly many or few duplicates so far. By Bernstein's inequality, a correct run ever exceeds this bound
+   * with a probability of about e^-18. Six standard deviations alone are too few for small counts, which have a longer tail.
+   */
   judge(): Mismatch | null {
-    const off = this.doubled - this.expected;
-    if (off * off <= 36 * this.variance + 50) return null;
+    const off = Math.abs(this.doubled - this.expected);
+    if (off * off <= 36 * this.variance + 12 * off) return null;
     const expected = `about ${Math.round(this.expected)} of ${this.followed} messages twice`;
     return { message: 'The duplication rate is implausible.', expected, seen: `${this.doubled}` };
   }
