@@ -45,8 +45,8 @@ export class DuplicateTracker {
   }
 
   /**
-   * Whether there were implausibly many or few duplicates so far. By Bernstein's inequality, a correct run ever exceeds this bound
-   * with a probability of about e^-18. Six standard deviations alone are too few for small counts, which have a longer tail.
+   * Whether there were implausibly many or few duplicates so far. By Bernstein's inequality, one check of a correct run fails
+   * with a probability of at most 2 × exp(-18). Six standard deviations are too few for small counts, which have a longer tail.
    */
   judge(): Mismatch | null {
     const off = Math.abs(this.doubled - this.expected);
