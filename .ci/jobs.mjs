@@ -110,7 +110,7 @@ export const LONG = [
       return campaigns('fresh-scenarios', others, firstFreshSeed(), { seeds: 100, stressSeeds: 20 }, 700);
     },
   },
-  ...[1, 2, 3, 4].map(knownBugs),
+  ...[1, 2, 3, 4, 5, 6, 7, 8].map(knownBugs),
   {
     name: 'versions',
     covers: `each example finds its bug, with the same hash with Node ${NODE_VERSIONS.join(', ')}`,
@@ -360,15 +360,15 @@ function fresh(name, scenario, count, offset) {
 }
 
 /**
- * @param {number} quarter from 1
+ * @param {number} eighth from 1
  * @returns {Job}
  */
-function knownBugs(quarter) {
-  const parts = [`${2 * quarter - 1}/8`, `${2 * quarter}/8`];
+function knownBugs(eighth) {
+  const parts = [`${2 * eighth - 1}/16`, `${2 * eighth}/16`];
   return {
-    name: `known-bugs-${quarter}`,
-    covers: 'a quarter of the known bugs, each found within 200 seeds',
-    tasks: () => parts.map((shard) => task(`known bugs ${shard}`, `node .ci/mutants.mjs ${shard}`, 600)),
+    name: `known-bugs-${eighth}`,
+    covers: 'an eighth of the known bugs, each found within 200 seeds',
+    tasks: () => parts.map((shard) => task(`known bugs ${shard}`, `node .ci/mutants.mjs ${shard}`, 800)),
   };
 }
 

@@ -46,6 +46,12 @@ test.each([
   expect([seeds.length, new Set(seeds).size]).toEqual([count, count]);
 });
 
+test('the long jobs run every shard of the known bugs once', () => {
+  const shards = commandsOf('LONG').flatMap((command) => /mutants\.mjs (\S+)/.exec(command)?.[1] ?? []);
+  expect(shards).not.toEqual([]);
+  expect(shards).toEqual(shards.map((_, at) => `${at + 1}/${shards.length}`));
+});
+
 test('campaigns in one process have the hashes that they have alone, and one that does not pass fails the task', () => {
   const alone = [
     'cli/launch.mjs',
