@@ -44,7 +44,7 @@ jobs:
       - run: npm install --global npm@11
 
       - name: Install micromamba
-        if: matrix.job == 'libraries-servers'
+        if: matrix.job != 'gate'
         run: |
           "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/mamba" --override-channels -c conda-forge micromamba
           echo "$RUNNER_TEMP/mamba/bin" >>"$GITHUB_PATH"
