@@ -25,10 +25,7 @@ export function defaultScenario(
   const read = (nameOrPath: string): CommonScenario => scenarioNamed(nameOrPath, form, catalogue, root);
   const instead = (other: CommonScenario, reason: string): ChosenScenario => ({
     scenario: { ...other, name },
-    notes: [
-      `note: ${reason}.`,
-      `      The nodes, network and faults are those of the scenario ${other.name} instead.`,
-    ],
+    notes: [`note: ${reason}.`, `      The scenario ${other.name} runs instead, under the name ${name}.`],
   });
   if (mutant !== undefined && mutant.scenario !== name) {
     const own = read(mutant.scenario);

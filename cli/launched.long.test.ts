@@ -146,7 +146,7 @@ describe('the launched command', () => {
     rmSync(join(directory, 'reports'), { recursive: true });
     const many = await launched([...argv, '--jobs', '2']);
     expect(alone.stderr).toMatch(
-      /^note: append-without-skip is a known bug of another scenario.*\n.*swarm instead\.\n$/,
+      /^note: append-without-skip is a known bug of another scenario.*\n.*swarm runs instead, under the name chaos\.\n$/,
     );
     expect([many.code, many.stderr]).toEqual([1, alone.stderr]);
     expect(alone.code).toBe(1);
