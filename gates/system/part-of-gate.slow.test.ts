@@ -130,7 +130,7 @@ describe('the parts of a gate', () => {
   it('name the test in their commands where only it has the system', async () => {
     const problem = await said(counting(0), { seed: 5, runs: 3 }, 2, 3);
     const test = "npx vitest run examples/lock.test.ts -t 'a gate in parts'";
-    expect(problem).toContain(`after fix  LOCKSTEP_GATE_SEED=7 LOCKSTEP_GATE_RUNS=3 ${test}\n`);
+    expect(problem).toContain(`retest     LOCKSTEP_GATE_SEED=7 LOCKSTEP_GATE_RUNS=3 ${test}\n`);
     expect(problem).toMatch(/^ {2}replay {5}LOCKSTEP_REPLAY=\S+\/shrunk\/trace\.jsonl npx vitest run /m);
   });
 

@@ -65,7 +65,7 @@ describe('a campaign adds up', () => {
     });
     const shown = campaignSummary(summary, [], plainPaint).join('\n');
     expect(shown).toMatch(
-      /attention {2}a run tested nothing: .*\(2\s+runs, e\.g\. seed 6\)\n +something else/,
+      /warnings {3}a run tested nothing: .*\(2\s+runs, e\.g\. seed 6\)\n +something else/,
     );
   });
 

@@ -53,7 +53,7 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
   const room = vacuous.length > 0 ? Infinity : MAX_LINES - head.length - before.length - after.length;
   const findings = account?.summary ?? mostUsefulFirst(notToldBefore(report.findings ?? [], evidence));
   const found = summaryFacts(
-    [['attention', isRoutine === true ? [] : findingLines(findings, room)]],
+    [['warnings', isRoutine === true ? [] : findingLines(findings, room)]],
     paint.dim,
   );
   return [...head, ...before, ...found, ...after];

@@ -63,7 +63,7 @@ export const balancerShape = record(
     optional(
       'shutdownSessions',
       truth,
-      "HAProxy's `on-marked-down shutdown-sessions`: connections to a server are closed when it is marked down. Without it, in `tcp` mode, a client stays connected to an old leader, which refuses its requests, until an operation times out; the report says so under `attention`. Default false.",
+      "HAProxy's `on-marked-down shutdown-sessions`: connections to a server are closed when it is marked down. Without it, in `tcp` mode, a client stays connected to an old leader, which refuses its requests, until an operation times out; the report says so under `warnings`. Default false.",
     ),
   ],
 );

@@ -140,7 +140,7 @@ export interface SystemTemplate<S extends Settings = Settings> {
   isServed?(this: void, answer: unknown): boolean;
   /** Service-level objectives: a run that misses one fails. A scenario file can override them. Default: none. */
   readonly objectives?: StatedObjectives;
-  /** Creates an observer whose findings reports list under `attention`, whatever the verdict. */
+  /** Creates an observer whose findings reports list under `warnings`, whatever the verdict. */
   findings?(view: WorldView<ProcessTypes>, settings: SettingValues<S>): RunFinder;
   /** Folder of the system's scenario files, relative to its module. */
   readonly scenarios?: string;
