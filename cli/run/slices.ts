@@ -1,4 +1,4 @@
-import { Settling } from '../../programs/runtime/settle.ts';
+import { RunDriver } from '../../programs/runtime/settle.ts';
 import type { UnsettledRun } from '../../programs/runtime/settle.ts';
 import type { Micros, Sliced } from '../../sim/index.ts';
 
@@ -34,7 +34,7 @@ export async function inSlices(
   yieldNow: YieldNow,
   shareOf?: (reach: RunPosition) => number,
 ): Promise<void> {
-  const settling = new Settling(world);
+  const settling = new RunDriver(world);
   const { hasPrograms = false } = world;
   try {
     for (;;) {

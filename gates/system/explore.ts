@@ -1,6 +1,6 @@
 import { CommandError } from '../../cli/command-error.ts';
 import { EXIT } from '../../cli/exit-code.ts';
-import { independently } from '../../programs/os/locale/neutral-locale.ts';
+import { withNeutralLocale } from '../../programs/os/locale/neutral-locale.ts';
 import type { DefinedSystem, SearchBounds } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
 import { readOverrides } from '../environment-overrides.ts';
@@ -50,7 +50,7 @@ export async function explore(system: DefinedSystem, options: ExploreOptions = {
   const called = new Counterexample([], explore);
   const location = thisTest();
   try {
-    const outcome = await independently(() => searched(system, options, location));
+    const outcome = await withNeutralLocale(() => searched(system, options, location));
     if (typeof outcome !== 'string') return outcome;
     throw called.saying(outcome.split('\n'));
   } catch (error) {

@@ -1,6 +1,6 @@
 import { CommandError } from '../../cli/command-error.ts';
 import { differenceOf, isSameRun } from '../../cli/run/nondeterminism.ts';
-import { independently } from '../../programs/os/locale/neutral-locale.ts';
+import { withNeutralLocale } from '../../programs/os/locale/neutral-locale.ts';
 import { EvidenceTally, counted, neverRuns, nothingTested } from '../../reports/index.ts';
 import { isDefinedSystem } from '../../sim/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
@@ -62,7 +62,7 @@ export async function complaintAbout(
   ]
 ): Promise<string | null> {
   try {
-    return await independently(() => complaintAboutRuns(...gate));
+    return await withNeutralLocale(() => complaintAboutRuns(...gate));
   } catch (error) {
     // What the command says of a system that is wrong needs no stack.
     if (error instanceof CommandError && error.position !== null)

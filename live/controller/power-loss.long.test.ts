@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Image } from '../../programs/os/disk/journal.ts';
+import type { DiskImage } from '../../programs/os/disk/journal.ts';
 import { afterPowerLoss } from '../../programs/os/disk/power-loss.ts';
 import type { Volume } from '../../programs/os/disk/volume.ts';
 import { loadPrograms } from '../../programs/runtime/load-programs.ts';
 import { program } from '../../programs/runtime/program.ts';
-import { Settling } from '../../programs/runtime/settle.ts';
+import { RunDriver } from '../../programs/runtime/settle.ts';
 import { SECOND, always, createWorld, defineSystem, streams } from '../../sim/index.ts';
 import type { TimedFault } from '../../sim/index.ts';
 import { readState } from '../storage/state-format.ts';
@@ -16,7 +16,7 @@ const FORMAT = { path: 'controller.state', owner: 'ctrl1', changes: durableChang
 
 /** A program that saves images, after one of the events. */
 interface Moment {
-  readonly disk: Image;
+  readonly disk: DiskImage;
   /** How often it has been started. */
   readonly starts: number;
   /** The last index that it found when it was started; 0 for none. */
@@ -42,12 +42,12 @@ async function momentsOf(
   await loadPrograms(system);
   const input = system.generate(seed, 5 * SECOND);
   const world = createWorld(system.build({ ...input, plan: { ...input.plan, faults } }));
-  const settling = new Settling(world);
+  const settling = new RunDriver(world);
   const moments: Moment[] = [];
   while (world.unsettled || world.step()) {
     if (world.unsettled) await settling.advance(0);
     const indexes = (world.view.state(0) ?? {}) as Partial<Pick<Moment, 'found' | 'acknowledged'>>;
-    const disk = world.view.durable(0) as Image | undefined;
+    const disk = world.view.durable(0) as DiskImage | undefined;
     if (disk === undefined) continue;
     moments.push({ disk, starts: world.view.starts(0), found: 0, acknowledged: 0, ...indexes });
   }

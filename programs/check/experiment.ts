@@ -63,7 +63,7 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
     };
     let skipped: string | null;
     try {
-      await lab.ready();
+      await lab.waitUntilReady();
       await lab.read();
       ({ skipped } = await runProbe(lab, probe, listener));
     } catch (error) {
@@ -72,7 +72,7 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
     }
     const [finding] = found;
     const node = lab.scheduler.program.kernel.self;
-    proofs.set(made, finding ?? null);
+    proofs.set(experimentSystem, finding ?? null);
     lab.report?.exercise(APPLIES.id);
     if (skipped !== null) {
       lab.report?.violate(APPLIES.id, { node, message: skipped, expected: APPLIES.sentence, seen: skipped });
@@ -80,7 +80,7 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
     }
     lab.report?.exercise(checked.id);
     if (finding === undefined) return;
-    const [expected, seen] = [inOneLine(finding.expected), inOneLine(finding.seen)];
+    const [expected, seen] = [formatOutcomes(finding.expected), formatOutcomes(finding.seen)];
     const evidence = finding.calls.map(({ event }) => event);
     lab.report?.violate(checked.id, {
       node,
@@ -92,14 +92,14 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
     });
   };
   const options = { instances: probe.instances ?? 1, ...(startsAt !== undefined && { startsAt }) };
-  const made: DefinedSystem = {
+  const experimentSystem: DefinedSystem = {
     ...labSystem(system, options, { run, properties: [checked, APPLIES] }),
     definedAt: new Error('defined here').stack ?? '',
   };
-  return made;
+  return experimentSystem;
 }
 
-function inOneLine(outcomes: readonly ComparedOutcome[]): string {
+function formatOutcomes(outcomes: readonly ComparedOutcome[]): string {
   return outcomes
     .map(({ label, responses, state }) => `${label} ${responses}${state === '' ? '' : `: ${state}`}`)
     .join('; ');

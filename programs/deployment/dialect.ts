@@ -6,17 +6,17 @@ export interface Dialect {
   /** Begins a session on a new connection. Its first reply is that to the login. */
   session(user: string, database: string, write: (bytes: Buffer) => void): Session;
   /** The first queries of a session. The last one returns the names of the files that have been carried out. */
-  opening(database: string, idleMs: number): readonly string[];
+  setupQueries(database: string, idleMs: number): readonly string[];
   /**
    * The queries that carry out a file and record its `name`, a text in quotes. The server ends a transaction that is idle for
    * `idleMs`: the locks of a migration whose machine has lost power would stay for hours.
    */
-  migrating(name: string, sql: string, idleMs: number): readonly string[];
+  migrationQueries(name: string, sql: string, idleMs: number): readonly string[];
 }
 
 /** A session that asks one query at a time. */
 export interface Session {
-  ask(query: string): void;
+  sendQuery(query: string): void;
   /** Takes bytes of the server; null: its reply is not whole yet. */
   take(data: Buffer): Reply | null;
 }

@@ -1,6 +1,13 @@
-import { CAN, answerIn, login, packetsIn, query, rowsOf } from '../databases/mariadb/protocol.ts';
+import {
+  CAPABILITY,
+  parseResponse,
+  encodeLogin,
+  parsePackets,
+  encodeQuery,
+  rowsOf,
+} from '../databases/mariadb/protocol.ts';
 import { statementsIn } from '../databases/mariadb/statements-in.ts';
-import { identifier } from '../databases/mariadb/template.ts';
+import { quoteIdentifier } from '../databases/mariadb/template.ts';
 import type { Dialect } from './dialect.ts';
 
 /** The files that have been carried out, as migration tools keep them. */
@@ -10,33 +17,33 @@ const TABLE = 'lockstep_migrations';
 export const mariadbDialect: Dialect = {
   port: 3306,
   user: 'root',
-  opening: (database, idleMs) => [
-    `use ${identifier(database)}`,
+  setupQueries: (database, idleMs) => [
+    `use ${quoteIdentifier(database)}`,
     `set autocommit = 0, idle_transaction_timeout = ${Math.ceil(idleMs / 1000)}`,
     `create table if not exists ${TABLE} (name varchar(500) primary key)`,
     `select name from ${TABLE}`,
   ],
-  migrating: (name, sql) => [
+  migrationQueries: (name, sql) => [
     ...statementsIn(sql).map(({ text }) => text),
     `insert into ${TABLE} values (${name})`,
     'commit',
   ],
   session(user, _database, write) {
-    let said: Buffer = Buffer.alloc(0);
+    let buffered: Buffer = Buffer.alloc(0);
     let isGreeted = false;
     return {
-      ask: (statement) => write(query(statement)),
+      sendQuery: (statement) => write(encodeQuery(statement)),
       take(data) {
-        said = Buffer.concat([said, data]);
-        const { packets, rest } = packetsIn(said);
-        const response = answerIn(packets);
+        buffered = Buffer.concat([buffered, data]);
+        const { packets, rest } = parsePackets(buffered);
+        const response = parseResponse(packets);
         if (!isGreeted && packets.length > 0 && response?.kind !== 'error') {
-          [isGreeted, said] = [true, rest];
-          write(login(user, CAN.namedMethod));
+          [isGreeted, buffered] = [true, rest];
+          write(encodeLogin(user, CAPABILITY.namedMethod));
           return null;
         }
         if (response === null) return null;
-        said = rest;
+        buffered = rest;
         if (response.kind === 'error') return response;
         const rows = response.kind === 'rows' ? rowsOf(response) : [];
         return { kind: 'done', column: rows.map((row) => String(Object.values(row)[0])) };

@@ -24,12 +24,12 @@ export const migrationSucceeds: PropertyFamily<ProcessTypes> = {
         if (note?.kind === 'log' && note.level === 'error') logged.set(node, note.text);
         if (note?.kind !== 'end' || note.signal !== null) return;
         report.exercise(ID);
-        const said = note.error?.message ?? logged.get(node) ?? `exit code ${note.exitCode}`;
+        const errorText = note.error?.message ?? logged.get(node) ?? `exit code ${note.exitCode}`;
         logged.delete(node);
         if (note.exitCode === 0 || view.now < view.recoveryFrom) return;
         failures.set(node, (failures.get(node) ?? 0) + 1);
         if (failures.get(node) !== ATTEMPTS) return;
-        const [error = ''] = readableLine(said).split('\n', 1);
+        const [error = ''] = readableLine(errorText).split('\n', 1);
         const message = `${view.name(node)} fails repeatedly: ${error}`;
         report.violate(ID, { node, message, expected: SENTENCE, seen: message });
       },

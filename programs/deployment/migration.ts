@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path';
-import { codeOf, withNext } from '../runtime/modules/code.ts';
+import { loadProgramCode, withNext } from '../runtime/modules/code.ts';
 import type { Code } from '../runtime/modules/code.ts';
 import { program as current } from '../runtime/current.ts';
 import { schemaFiles } from '../databases/shared/schema/schema-files.ts';
@@ -9,7 +9,7 @@ import { processOf } from '../runtime/program-process.ts';
 import { expectKnown, folderInStack, pathOf } from '../runtime/program.ts';
 import type { ProgramOptions } from '../runtime/program.ts';
 import { migrationSucceeds } from './migration-succeeds.ts';
-import { databaseAt, sqlMigrator } from './sql-migrator.ts';
+import { parseDatabaseUrl, sqlMigrator } from './sql-migrator.ts';
 
 /** Options of {@link migration}. An SQL migration needs only `DATABASE_URL` in `env`. */
 export type MigrationOptions = Pick<ProgramOptions, 'args' | 'env' | 'envFile' | 'files'>;
@@ -28,15 +28,15 @@ export function migration(path: string, options: MigrationOptions = {}): Program
   expectKnown('migration', options, ['args', 'env', 'envFile', 'files']);
   const calledHere = new Error('called here');
   const { args = [], env = {}, envFile = [], files = {} } = options;
-  const database = /\.[cm]?[jt]s$/.test(path) ? null : databaseAt(env['DATABASE_URL']);
+  const database = /\.[cm]?[jt]s$/.test(path) ? null : parseDatabaseUrl(env['DATABASE_URL']);
   const file = `/${basename(path)}`;
   const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
     const real = pathOf(path, folderOf(calledHere));
     const code =
       database === null
-        ? codeOf(real, { namedIn: dirname(real) })
+        ? loadProgramCode(real, { namedIn: dirname(real) })
         : sqlMigrator(await newFiles(real, earlier), database);
-    return withNext(IDLE, { code: once(code), isMigration: true });
+    return withNext(IDLE, { code: runUntilSuccess(code), isMigration: true });
   };
   const invocation = { file, args, env, envFiles: [envFile].flat().reverse(), files, restart: '1s' } as const;
   const process = processOf(load, invocation, null);
@@ -62,7 +62,7 @@ const IDLE: Code = {
 };
 
 /** The code, which is not started any more after it has succeeded. */
-function once(code: Code): Code {
+function runUntilSuccess(code: Code): Code {
   return {
     ...code,
     start() {

@@ -1,5 +1,5 @@
-import { MessageReader, bytesOf, startMessage } from '../databases/postgres/messages.ts';
-import { fieldOf } from '../databases/postgres/statements.ts';
+import { MessageReader, encodeMessage, encodeStartupMessage } from '../databases/postgres/messages.ts';
+import { errorField } from '../databases/postgres/statements.ts';
 import type { Dialect } from './dialect.ts';
 
 /** The files that have been carried out, as migration tools keep them. */
@@ -9,8 +9,10 @@ const TABLE = 'public.lockstep_migrations';
 export const postgresDialect: Dialect = {
   port: 5432,
   user: 'postgres',
-  opening: () => [`create table if not exists ${TABLE} (name text primary key); select name from ${TABLE}`],
-  migrating: (name, sql, idleMs) => [
+  setupQueries: () => [
+    `create table if not exists ${TABLE} (name text primary key); select name from ${TABLE}`,
+  ],
+  migrationQueries: (name, sql, idleMs) => [
     `begin; set local idle_in_transaction_session_timeout = ${idleMs}; insert into ${TABLE} values (${name})`,
     sql,
     'commit',
@@ -18,12 +20,12 @@ export const postgresDialect: Dialect = {
   session(user, database, write) {
     const reader = new MessageReader();
     const column: string[] = [];
-    write(startMessage({ user, database }));
+    write(encodeStartupMessage({ user, database }));
     return {
-      ask: (query) => write(bytesOf({ kind: 'Q', body: Buffer.from(`${query}\0`) })),
+      sendQuery: (query) => write(encodeMessage({ kind: 'Q', body: Buffer.from(`${query}\0`) })),
       take(data) {
         for (const { kind, body } of reader.take(data)) {
-          if (kind === 'E') return { kind: 'error', message: fieldOf(body, 'M') };
+          if (kind === 'E') return { kind: 'error', message: errorField(body, 'M') };
           // A row has the number of its columns and the length of the first before its text.
           if (kind === 'D') column.push(body.toString('utf8', 6));
           if (kind === 'Z') return { kind: 'done', column: column.splice(0) };

@@ -31,7 +31,7 @@ const DIALECTS: Readonly<Record<string, Dialect>> = {
 const TIMEOUT_MS = 5000;
 
 /** @throws {TypeError} if the URL names no database */
-export function databaseAt(url = ''): Database {
+export function parseDatabaseUrl(url = ''): Database {
   const dialect = URL.canParse(url) ? DIALECTS[new URL(url).protocol] : undefined;
   if (dialect === undefined)
     throw new TypeError(
@@ -64,7 +64,7 @@ export function sqlMigrator(files: readonly SchemaFile[], database: Database): C
       const server = node < 0 ? undefined : kernel.out.peer?.(node).process;
       const inSchema = server !== undefined && isProgram(server) ? (server.schemaFiles?.() ?? []) : [];
       program.hasLoaded = true;
-      attempt(program, database, () =>
+      attemptMigration(program, database, () =>
         queries(
           files.filter(({ file }) => !inSchema.includes(file)),
           program.name,
@@ -86,17 +86,18 @@ function* queries(
 ): Queries {
   if (files.length === 0) return;
   let done: readonly string[] = [];
-  for (const query of dialect.opening(database, TIMEOUT_MS)) done = yield query;
+  for (const query of dialect.setupQueries(database, TIMEOUT_MS)) done = yield query;
   for (const { file, up } of files) {
     const name = `${node} ${basename(dirname(file))}/${basename(file)}`;
     if (done.includes(name)) continue;
-    for (const query of dialect.migrating(`'${name.replaceAll("'", "''")}'`, up, TIMEOUT_MS)) yield query;
+    for (const query of dialect.migrationQueries(`'${name.replaceAll("'", "''")}'`, up, TIMEOUT_MS))
+      yield query;
   }
 }
 
-function attempt(program: RunningProgram, database: Database, begin: () => Queries): void {
+function attemptMigration(program: RunningProgram, database: Database, begin: () => Queries): void {
   const { dialect, host, port, user, name } = database;
-  const asked = begin();
+  const pendingQueries = begin();
   const socket = connect({ host, port, timeout: TIMEOUT_MS });
   const end = (error: string | null): void => {
     socket.removeAllListeners('close').destroy();
@@ -108,13 +109,13 @@ function attempt(program: RunningProgram, database: Database, begin: () => Queri
     const reply = session.take(data);
     if (reply === null) return;
     if (reply.kind === 'error') return end(reply.message);
-    const query = asked.next(reply.column);
+    const query = pendingQueries.next(reply.column);
     if (query.done === true) end(null);
-    else session.ask(query.value);
+    else session.sendQuery(query.value);
   });
   socket.on('timeout', () => {
     socket.removeAllListeners('close').destroy();
-    attempt(program, database, begin);
+    attemptMigration(program, database, begin);
   });
   socket.on('error', ({ message }) => end(message));
   socket.on('close', () => end('the database has closed the connection'));

@@ -11,8 +11,8 @@ import { addonFinder } from '../runtime/addons/load-addon.ts';
 import { ADDON_FINDERS } from '../runtime/addons/known-addons.ts';
 import { nodeSqlite } from '../databases/sqlite/node-sqlite.ts';
 import { unsupportedModule } from './unsupported/modules.ts';
-import { refusing } from './unsupported/unsupported.ts';
-import { coded, invalidType, invalidValue } from './internal/argument-errors.ts';
+import { unsupportedFunction } from './unsupported/unsupported.ts';
+import { withCode, invalidType, invalidValue } from './internal/argument-errors.ts';
 import { asyncHooks } from './diagnostics/async-hooks.ts';
 import { assertions } from './assert/assert.ts';
 import { assertModule } from './assert/node-assert.ts';
@@ -34,7 +34,7 @@ import { netModule } from './net/net.ts';
 import { os } from './process/os.ts';
 import { simulatedPath, simulatedUrl } from './fs/path.ts';
 import { perfHooks } from './diagnostics/perf-hooks.ts';
-import { replaceable } from './internal/replaced-functions.ts';
+import { registerPatchable } from './internal/replaced-functions.ts';
 import { ThreadStream } from './children/thread-stream.ts';
 import * as timers from './timers/timers.ts';
 import { simulatedTls } from './tls/tls.ts';
@@ -61,12 +61,12 @@ const MODULES: Readonly<Record<string, (require: Require) => unknown>> = {
   'assert/strict': (require) => (require('assert') as { strict: object }).strict,
   async_hooks: asyncHooks,
   buffer: () => buffer,
-  child_process: () => ownCopy(childProcess),
+  child_process: () => shallowCopy(childProcess),
   cluster: clusterModule,
   console: () => program().console,
   constants: () => process.getBuiltinModule('node:constants'),
-  crypto: () => ownCopy(simulatedCrypto),
-  dgram: () => ownCopy(dgram),
+  crypto: () => shallowCopy(simulatedCrypto),
+  dgram: () => shallowCopy(dgram),
   diagnostics_channel: diagnosticsChannel,
   dns: dnsModule,
   domain: domainModule,
@@ -80,7 +80,7 @@ const MODULES: Readonly<Record<string, (require: Require) => unknown>> = {
   module: (require) => moduleOf(require),
   'lockstep/assert': () => assertions,
   net: netModule,
-  os: () => ownCopy(os),
+  os: () => shallowCopy(os),
   path: () => simulatedPath,
   'path/posix': () => simulatedPath.posix,
   'path/win32': () => simulatedPath.win32,
@@ -102,34 +102,34 @@ const MODULES: Readonly<Record<string, (require: Require) => unknown>> = {
   string_decoder: () => decoder,
   sys: utilModule,
   'thread-stream': () => ThreadStream,
-  timers: () => ownCopy(timersModule),
+  timers: () => shallowCopy(timersModule),
   'timers/promises': () => timers.promises,
-  tls: () => replaceable('tls', ownCopy(simulatedTls)),
-  tty: () => ownCopy(tty),
+  tls: () => registerPatchable('tls', shallowCopy(simulatedTls)),
+  tty: () => shallowCopy(tty),
   url: () => simulatedUrl,
   util: utilModule,
   'util/types': () => process.getBuiltinModule('node:util/types'),
   v8: () => v8,
-  vm: () => ownCopy(vm),
+  vm: () => shallowCopy(vm),
   worker_threads: workerThreads,
   ...Object.fromEntries(ADDON_FINDERS.map((name) => [name, () => addonFinder(name)])),
   zlib: zlibModule,
 };
 
 /** Node's legacy internal modules, which old packages require. */
-const INSIDE: Readonly<Record<string, (require: Require) => object>> = {
+const INTERNAL_MODULES: Readonly<Record<string, (require: Require) => object>> = {
   _http_agent: (require) => require('http') as object,
   _http_client: (require) => require('http') as object,
-  _http_common: () => insideOf('_http_common'),
-  _http_incoming: () => insideOf('_http_incoming'),
-  _http_outgoing: () => insideOf('_http_outgoing'),
-  _http_server: (require) => ({ ...insideOf('_http_server'), ...(require('http') as object) }),
+  _http_common: () => internalModule('_http_common'),
+  _http_incoming: () => internalModule('_http_incoming'),
+  _http_outgoing: () => internalModule('_http_outgoing'),
+  _http_server: (require) => ({ ...internalModule('_http_server'), ...(require('http') as object) }),
   _stream_duplex: () => stream.Duplex,
   _stream_passthrough: () => stream.PassThrough,
   _stream_readable: () => stream.Readable,
   _stream_transform: () => stream.Transform,
   _stream_writable: () => stream.Writable,
-  _tls_common: (require) => ({ ...insideOf('_tls_common'), ...(require('tls') as object) }),
+  _tls_common: (require) => ({ ...internalModule('_tls_common'), ...(require('tls') as object) }),
   _tls_wrap: (require) => require('tls') as object,
 };
 
@@ -137,18 +137,18 @@ const INSIDE: Readonly<Record<string, (require: Require) => object>> = {
 const LOADED_WITH_EFFECTS = ['domain', 'punycode', 'sqlite'];
 
 /** Node's own module of this name, if it has one. */
-function ownModule(name: string): unknown {
+function realModule(name: string): unknown {
   return name in MODULES && !LOADED_WITH_EFFECTS.includes(name)
     ? process.getBuiltinModule(`node:${name}`)
     : undefined;
 }
 
-function insideOf(name: string): object {
+function internalModule(name: string): object {
   return process.getBuiltinModule(name) ?? {};
 }
 
 /** A shallow copy of a module, which the program may modify without affecting others. */
-function ownCopy(module: object): object {
+function shallowCopy(module: object): object {
   return Object.defineProperties({}, Object.getOwnPropertyDescriptors(module));
 }
 
@@ -170,19 +170,19 @@ export function isProvided(specifier: string): boolean {
 
 /** `require`, for the modules of Node and those that {@link isProvided} names. */
 export function requireFor(): Require {
-  const made = new Map<string, unknown>();
+  const cache = new Map<string, unknown>();
   const require = (name: string): unknown => {
     const bare = name.replace(/^node:/, '');
-    if (made.has(bare)) return made.get(bare);
-    const make = MODULES[bare] ?? INSIDE[bare];
+    if (cache.has(bare)) return cache.get(bare);
+    const make = MODULES[bare] ?? INTERNAL_MODULES[bare];
     const module =
       make === undefined
         ? unsupportedModule(bare)
-        : withDetailsOf(ownModule(bare), withDeprecations(bare, make(require)));
+        : withDetailsOf(realModule(bare), withDeprecations(bare, make(require)));
     if (module === null)
-      throw coded(new Error(`No such built-in module: ${name}`), 'ERR_UNKNOWN_BUILTIN_MODULE');
+      throw withCode(new Error(`No such built-in module: ${name}`), 'ERR_UNKNOWN_BUILTIN_MODULE');
     if (make !== undefined) watchModule(module as object, SHARED.test(bare));
-    made.set(bare, module);
+    cache.set(bare, module);
     return module;
   };
   return require;
@@ -202,7 +202,7 @@ export function simulatedModules(): readonly string[] {
   return Object.keys(MODULES).filter((name) => !others.includes(name));
 }
 
-const HOOKS = 'TypeScript needs no hooks here. Transform other files beforehand.';
+const HOOKS_HINT = 'TypeScript needs no hooks here. Transform other files beforehand.';
 
 const WRAPPER = ['(function (exports, require, module, __filename, __dirname) { ', '\n});'];
 
@@ -224,8 +224,9 @@ function moduleOf(require: Require): object {
     SourceMap: real.SourceMap,
     builtinModules,
     createRequire(from: unknown): unknown {
-      const isPlace = from instanceof URL || (typeof from === 'string' && /^(?:\/|file:)/.test(from));
-      if (!isPlace)
+      const isAbsoluteLocation =
+        from instanceof URL || (typeof from === 'string' && /^(?:\/|file:)/.test(from));
+      if (!isAbsoluteLocation)
         throw invalidValue(
           'filename',
           from,
@@ -235,8 +236,8 @@ function moduleOf(require: Require): object {
     },
     findSourceMap: () => undefined,
     isBuiltin,
-    register: refusing('module.register', HOOKS),
-    registerHooks: refusing('module.registerHooks', HOOKS),
+    register: unsupportedFunction('module.register', HOOKS_HINT),
+    registerHooks: unsupportedFunction('module.registerHooks', HOOKS_HINT),
     syncBuiltinESMExports() {},
     wrap: (text: string) => WRAPPER.join(text),
     wrapper: WRAPPER,

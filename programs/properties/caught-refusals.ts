@@ -1,5 +1,5 @@
 import type { Finding, ProcessTypes, RunObserver } from '../../sim/index.ts';
-import { AS_NODE } from '../node/children/missing-commands.ts';
+import { NODE_ONLY_HINT } from '../node/children/missing-commands.ts';
 import type { CommandNote } from '../node/children/missing-commands.ts';
 import type { AddonNote } from '../runtime/addons/load-addon.ts';
 
@@ -16,7 +16,7 @@ export function caughtRefusals(): RunObserver<ProcessTypes> {
           const [text, remedy] =
             note.kind === 'addon-refused'
               ? [`${name} was refused the native addon ${note.addon}`, note.hint]
-              : [`${name} did not find the command ${note.command}`, AS_NODE];
+              : [`${name} did not find the command ${note.command}`, NODE_ONLY_HINT];
           findings.set(text, { kind: note.kind, subjects: [name], text, remedy });
         },
       }),

@@ -4,7 +4,7 @@ import type { Clue, Micros, NodeIndex, ProcessTypes, Watch, WorldView } from '..
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import { shortStatements } from '../databases/shared/short-statement.ts';
 import type { LogNote } from '../node/process/console.ts';
-import { short } from '../runtime/labels/short-text.ts';
+import { shorten } from '../runtime/labels/short-text.ts';
 import type { EndNote } from '../runtime/termination.ts';
 import { LogTail, linesOf } from './log-tail.ts';
 import { runningPrograms } from './running-nodes.ts';
@@ -13,15 +13,15 @@ import { waitsIn } from './waits.ts';
 
 /** An error repeats if it has occurred so often, and within this time before the violation. */
 const MIN_REPEATS = 3;
-const RECENT = 30 * SECOND;
+const RECENT_WINDOW = 30 * SECOND;
 
 /** Distinct errors that are counted; the oldest is forgotten first. */
 const MAX_ERRORS = 100;
 
 /** What is compared of a logged error. */
-const PREFIX = 200;
+const COMPARED_PREFIX_LENGTH = 200;
 
-interface Repeated {
+interface RepeatedError {
   readonly node: NodeIndex;
   readonly text: string;
   readonly times: number;
@@ -35,7 +35,7 @@ interface Repeated {
 export const programClues: Watch<ProcessTypes> = (view) => {
   const tail = new LogTail();
   const silences = new Silences(view);
-  const logged = new Map<string, Repeated>();
+  const logged = new Map<string, RepeatedError>();
   let lastExit: { readonly node: NodeIndex; readonly at: Micros } | null = null;
   return {
     parts: [tail, silences],
@@ -44,7 +44,7 @@ export const programClues: Watch<ProcessTypes> = (view) => {
       if (note?.kind === 'end' && note.signal === null && note.exitCode !== 0)
         lastExit = { node, at: view.now };
       if (note?.kind !== 'log' || (note.level !== 'error' && note.level !== 'warn')) return;
-      const key = `${node} ${note.text.slice(0, PREFIX).replace(/[\da-f-]*\d[\da-f-]*/g, '')}`;
+      const key = `${node} ${note.text.slice(0, COMPARED_PREFIX_LENGTH).replace(/[\da-f-]*\d[\da-f-]*/g, '')}`;
       const times = (logged.get(key)?.times ?? 0) + 1;
       logged.delete(key);
       logged.set(key, { node, text: note.text, times, lastAt: view.now });
@@ -52,7 +52,7 @@ export const programClues: Watch<ProcessTypes> = (view) => {
     },
     clues({ kind }, culprit) {
       const exit =
-        lastExit !== null && (lastExit.node === culprit || view.now - lastExit.at < RECENT)
+        lastExit !== null && (lastExit.node === culprit || view.now - lastExit.at < RECENT_WINDOW)
           ? lastExit.node
           : null;
       const lastLines = exit === null ? [] : tail.beforeExit(exit);
@@ -73,17 +73,17 @@ export const programClues: Watch<ProcessTypes> = (view) => {
   };
 };
 
-function mostFrequent<E extends Pick<Repeated, 'times' | 'lastAt'>>(
+function mostFrequent<E extends Pick<RepeatedError, 'times' | 'lastAt'>>(
   errors: readonly E[],
   now: Micros,
 ): readonly E[] {
   return errors
-    .filter(({ times, lastAt }) => times >= MIN_REPEATS && now - lastAt < RECENT)
+    .filter(({ times, lastAt }) => times >= MIN_REPEATS && now - lastAt < RECENT_WINDOW)
     .sort((a, b) => b.times - a.times)
     .slice(0, 1);
 }
 
-function repeatedLogs(view: WorldView<ProcessTypes>, logged: readonly Repeated[]): readonly string[] {
+function repeatedLogs(view: WorldView<ProcessTypes>, logged: readonly RepeatedError[]): readonly string[] {
   return mostFrequent(logged, view.now).map(
     ({ node, text, times }) => `${count(times)} × ${view.name(node)} logs: ${linesOf(text)[0] ?? ''}`,
   );
@@ -94,7 +94,7 @@ function rejections(view: WorldView<ProcessTypes>): readonly string[] {
   return runningPrograms(view).flatMap((program) =>
     mostFrequent([...(sessionsOf(program)?.errors.values() ?? [])], view.localClock(program.kernel.self)).map(
       ({ message, statement, times }) =>
-        `${count(times)} × ${program.name}: ${short(message)}, in ${shortStatements([statement])}`,
+        `${count(times)} × ${program.name}: ${shorten(message)}, in ${shortStatements([statement])}`,
     ),
   );
 }

@@ -5,7 +5,7 @@ import { assertionNote } from './notes.ts';
 const LINEARIZABLE = 'linearizable';
 
 /** Most operations that a report shows of those that no order explains: the ones that were answered last. */
-const FEW = 3;
+const MAX_REPORTED_OPERATIONS = 3;
 
 /**
  * Declares that the operations recorded with `operation` from `lockstep/assert` are linearizable with respect to
@@ -42,7 +42,7 @@ export function linearizable<State, Input, Output>(
             answeredAt === undefined ? [] : [{ invokedAt, answeredAt }],
           )
           .sort((a, b) => a.answeredAt - b.answeredAt)
-          .slice(-FEW)
+          .slice(-MAX_REPORTED_OPERATIONS)
           .flatMap(({ invokedAt, answeredAt }) => [events[invokedAt] ?? 0, events[answeredAt] ?? 0]);
       const take = (node: NodeIndex, id: number): number | undefined => {
         const key = `${node}/${id}`;

@@ -1,10 +1,10 @@
 import type { NodeIndex } from '../../sim/index.ts';
 import type { LogNote } from '../node/process/console.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
-import { short } from '../runtime/labels/short-text.ts';
+import { shorten } from '../runtime/labels/short-text.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
 
-const LINES = 4;
+const MAX_LINES = 4;
 
 /** Keeps what each program has logged last before it exited with an error. */
 export class LogTail {
@@ -22,13 +22,13 @@ export class LogTail {
       this.atExit.set(node, this.recent.get(node) ?? []);
     if (note?.kind !== 'log') return;
     const texts = this.recent.get(node) ?? [];
-    if (texts.push(note.text) > LINES) texts.shift();
+    if (texts.push(note.text) > MAX_LINES) texts.shift();
     this.recent.set(node, texts);
   }
 
   /** The last lines before the node's last failed exit, without stack frames. */
   beforeExit(node: NodeIndex): readonly string[] {
-    return (this.atExit.get(node) ?? []).flatMap((text) => linesOf(text).slice(0, 2)).slice(-LINES);
+    return (this.atExit.get(node) ?? []).flatMap((text) => linesOf(text).slice(0, 2)).slice(-MAX_LINES);
   }
 }
 
@@ -37,5 +37,5 @@ export function linesOf(text: string): readonly string[] {
   return readableLine(text)
     .split('\n')
     .filter((line) => /\w/.test(line) && !/^\s+at /.test(line))
-    .map((line) => short(line.trim()));
+    .map((line) => shorten(line.trim()));
 }

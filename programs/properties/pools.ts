@@ -63,7 +63,7 @@ const KINDS: readonly PoolKind[] = [
 /** The default ports of PostgreSQL and MariaDB. */
 const DATABASE_PORTS: ReadonlySet<unknown> = new Set([5432, 3306]);
 
-const known = new WeakMap<
+const poolsByProgram = new WeakMap<
   RunningProgram,
   { readonly kinds: Set<object>; readonly pools: Map<Fields, PoolKind> }
 >();
@@ -71,8 +71,8 @@ const known = new WeakMap<
 /** A program opens a connection. If that is to a database, its pools make themselves known from now on. */
 export function watchPools(program: RunningProgram, port: number | string): void {
   if (!DATABASE_PORTS.has(port) || program.loader === null) return;
-  const found = known.get(program) ?? { kinds: new Set(), pools: new Map<Fields, PoolKind>() };
-  known.set(program, found);
+  const found = poolsByProgram.get(program) ?? { kinds: new Set(), pools: new Map<Fields, PoolKind>() };
+  poolsByProgram.set(program, found);
   const modules = program.loader.Module._cache;
   for (const path of Object.keys(modules)) {
     const kind = /pool/i.test(path) ? KINDS.find(({ file }) => file.test(path)) : undefined;
@@ -83,9 +83,9 @@ export function watchPools(program: RunningProgram, port: number | string): void
     if (prototype === undefined || typeof method !== 'function' || found.kinds.has(prototype)) continue;
     found.kinds.add(prototype);
     const value = new Proxy(method, {
-      apply(target, pool: Fields, given: unknown[]): unknown {
+      apply(target, pool: Fields, args: unknown[]): unknown {
         found.pools.set(pool, kind);
-        return Reflect.apply(target, pool, given);
+        return Reflect.apply(target, pool, args);
       },
     });
     Object.defineProperty(prototype, kind.method, { value, writable: true, configurable: true });
@@ -94,7 +94,7 @@ export function watchPools(program: RunningProgram, port: number | string): void
 
 /** The known pools of a program. Reading them runs none of its code that has an effect. */
 export function poolsOf(program: RunningProgram): readonly PoolUsage[] {
-  return Array.from(known.get(program)?.pools ?? [], ([pool, kind]) => ({
+  return Array.from(poolsByProgram.get(program)?.pools ?? [], ([pool, kind]) => ({
     name: kind.name,
     ...kind.usage(pool),
   }));

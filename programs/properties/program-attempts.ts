@@ -2,13 +2,13 @@ import { AttemptCounter } from '../../sim/index.ts';
 import type { ProcessTypes, RunObserver } from '../../sim/index.ts';
 import { isFetch, formatTarget } from '../runtime/requests/requests.ts';
 import type { CallRequest, HttpResponse } from '../runtime/requests/requests.ts';
-import { short } from '../runtime/labels/short-text.ts';
+import { shorten } from '../runtime/labels/short-text.ts';
 import { isSegment } from '../os/tcp/segment.ts';
 import type { UnreachedNote } from '../os/tcp/failures.ts';
 import { responseKind } from './responses.ts';
 
 /** From here on, a status says that the server has not done what it was asked for. */
-const FIRST_REFUSAL = 400;
+const MIN_ERROR_STATUS = 400;
 
 /**
  * Counts which requests of the plan succeed, and whether programs reach each other at all: many programs go on after an error, and
@@ -32,23 +32,26 @@ export function programAttempts(): RunObserver<ProcessTypes> {
         onRespond(node, id, response, origin) {
           if (origin >= 0) return;
           const key = `${node} ${id}`;
-          const asked = open.get(key);
+          const sentRequest = open.get(key);
           open.delete(key);
-          const alike = requests.of(formatTarget(asked) ?? 'others');
+          const targetCounter = requests.of(formatTarget(sentRequest) ?? 'others');
           const { status, body, error, method = '', url = '' } = response as HttpResponse;
           if (status !== undefined) connections.succeed();
-          if (status !== undefined && (status === 401 || status < FIRST_REFUSAL))
-            (status === 401 ? refused : accepted).add(credentialsOf(node, asked));
-          if (error === undefined && (status ?? 0) < FIRST_REFUSAL) {
+          if (status !== undefined && (status === 401 || status < MIN_ERROR_STATUS))
+            (status === 401 ? refused : accepted).add(credentialsOf(node, sentRequest));
+          if (error === undefined && (status ?? 0) < MIN_ERROR_STATUS) {
             requests.succeed();
-            alike.succeed();
+            targetCounter.succeed();
             return;
           }
-          const call = isFetch(asked) ? undefined : (asked as CallRequest | undefined)?.call;
+          const call = isFetch(sentRequest) ? undefined : (sentRequest as CallRequest | undefined)?.call;
           const kind = responseKind(response);
           const first = error?.split('\n', 1)[0] ?? `${method} ${url}`;
           requests.fail(call === undefined ? kind : `${call}: ${kind}`, first);
-          alike.fail(kind, short(error ?? (typeof body === 'string' ? body : JSON.stringify(body ?? ''))));
+          targetCounter.fail(
+            kind,
+            shorten(error ?? (typeof body === 'string' ? body : JSON.stringify(body ?? ''))),
+          );
           if (call === undefined) return;
           const before = rejected.get(call) ?? { first, times: 0 };
           rejected.set(call, { ...before, times: before.times + 1 });
@@ -68,8 +71,8 @@ export function programAttempts(): RunObserver<ProcessTypes> {
       requests.hasAuthenticated = [...accepted].some((each) => each !== '' && !refused.has(each));
       const attempts = [requests.attempts, connections.attempts].filter((each) => each !== null);
       const findings = [...rejected].map(([call, { first, times }]) => {
-        const often = times === 1 ? '' : ` ${times} times, first`;
-        const text = `the call ${call} was rejected${often} with: ${first}`;
+        const timesText = times === 1 ? '' : ` ${times} times, first`;
+        const text = `the call ${call} was rejected${timesText} with: ${first}`;
         return { kind: 'call-rejected', subjects: [], text };
       });
       return {

@@ -4,12 +4,12 @@ import type { LogNote } from '../node/process/console.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
 import { LogTail } from './log-tail.ts';
 
-type Changeable<T> = { -readonly [K in keyof T]: T[K] };
+type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 type LastError = NonNullable<ProgramRecord['lastError']>;
 
 /** Keeps account of how often each program starts and ends, and why: one that never gets anywhere violates nothing. */
 export function programRecords(): RunObserver<ProcessTypes> {
-  const records = new Map<NodeIndex, Changeable<ProgramRecord>>();
+  const records = new Map<NodeIndex, Mutable<ProgramRecord>>();
   /** The last error that a program has logged since its start: many end themselves after it. */
   const logged = new Map<NodeIndex, string>();
   /** By name, how often a program has exited with an uncaught error, and the last of them. */
@@ -18,7 +18,7 @@ export function programRecords(): RunObserver<ProcessTypes> {
   return {
     watches: [
       (view) => {
-        const started = (node: NodeIndex): void => {
+        const recordStart = (node: NodeIndex): void => {
           const record = records.get(node) ?? { node: view.name(node), starts: 0, ends: 0, lastError: null };
           record.starts += 1;
           records.set(node, record);
@@ -26,10 +26,10 @@ export function programRecords(): RunObserver<ProcessTypes> {
         };
         return {
           parts: [tail],
-          onStart: started,
+          onStart: recordStart,
           onNote(node, observed) {
             const note = observed as LogNote | EndNote | StartNote | null;
-            if (note?.kind === 'start') started(node);
+            if (note?.kind === 'start') recordStart(node);
             if (note?.kind === 'log' && note.level === 'error') logged.set(node, note.text);
             const record = records.get(node);
             if (note?.kind !== 'end' || record === undefined || note.signal !== null) return;
@@ -42,7 +42,7 @@ export function programRecords(): RunObserver<ProcessTypes> {
                 error: note.error,
               });
             } else if (note.exitCode !== 0)
-              record.lastError = errorIn(readableLine(text ?? `exit code ${note.exitCode}`));
+              record.lastError = parseLoggedError(readableLine(text ?? `exit code ${note.exitCode}`));
           },
         };
       },
@@ -84,7 +84,7 @@ function formatExits(ends: number, uncaught: number): string {
 }
 
 /** The first line of what was logged, and the first place in a source file that it names. */
-function errorIn(text: string): LastError {
+function parseLoggedError(text: string): LastError {
   const [message = ''] = text.split('\n', 1);
   const [, place = null] = /\n\s+at (?:.*\()?([^()\s]+:\d+:\d+)\)?/.exec(text) ?? [];
   return { message, place };

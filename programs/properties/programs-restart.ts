@@ -23,8 +23,8 @@ export const PROGRAMS_RESTART = 'programs-restart';
 const MIN_UPTIME = SECOND;
 
 /** Consecutive failed starts after which a program is suspected; and one that depends on nothing is given up. */
-const SUSPECT = 3;
-const HOPELESS = 5;
+const SUSPECT_AFTER_FAILURES = 3;
+const GIVE_UP_AFTER_FAILURES = 5;
 
 /** How long a first start may keep failing, as while another node migrates the database. */
 const MAX_FIRST_START = 30 * SECOND;
@@ -33,7 +33,7 @@ const MAX_FIRST_START = 30 * SECOND;
 const MAX_RESTART = 60 * SECOND;
 
 /** The starts of one node's program. */
-interface Starts {
+interface StartHistory {
   /** The latest one; null if it has ended. */
   current: RunningProgram | null;
   /** Milestones that any start has reached. */
@@ -43,10 +43,10 @@ interface Starts {
   /** Whether it has exited cleanly: then it is a job, and no service. */
   isJob: boolean;
   /** The failed starts since the last one that has run; null if there is none. */
-  failing: Failing | null;
+  failing: FailedStarts | null;
 }
 
-interface Failing {
+interface FailedStarts {
   readonly since: Micros;
   readonly followsFault: boolean;
   readonly restarts: boolean;
@@ -75,7 +75,7 @@ export const programsRestart: PropertyFamily<ProcessTypes> = {
 class RestartMonitor implements Monitor<ProcessTypes> {
   private readonly view: WorldView<ProcessTypes>;
   private readonly report: Reporter;
-  private readonly nodes = new Map<NodeIndex, Starts>();
+  private readonly nodes = new Map<NodeIndex, StartHistory>();
   private hasFault = false;
   /** Whether a disk was destroyed: then a program is right to refuse to start. */
   private needsOperator = false;
@@ -88,17 +88,17 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   }
 
   onStep(node: NodeIndex, before: unknown): void {
-    if (before === undefined) this.started(node);
+    if (before === undefined) this.recordStart(node);
   }
 
   onStop(node: NodeIndex): void {
-    this.ended(node, null);
+    this.recordEnd(node, null);
   }
 
   onNote(node: NodeIndex, observed: unknown): void {
     const note = observed as EndNote | StartNote | null;
-    if (note?.kind === 'start') this.started(node);
-    else if (note?.kind === 'end') this.ended(node, note.signal === null ? note : null);
+    if (note?.kind === 'start') this.recordStart(node);
+    else if (note?.kind === 'end') this.recordEnd(node, note.signal === null ? note : null);
     else this.hasFault ||= isServiceFault(observed);
   }
 
@@ -120,15 +120,17 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   }
 
   overtime(end: Micros): Micros {
-    const deadlines = this.stuck().map(([, failing]) => (failing.count > 1 ? this.deadlineOf(failing) : end));
+    const deadlines = this.stuckNodes().map(([, failing]) =>
+      failing.count > 1 ? this.deadlineOf(failing) : end,
+    );
     return Math.min(end + 5 * SECOND, Math.max(end, ...deadlines));
   }
 
   onEnd(): void {
-    this.giveUp(({ count, restarts }) => !restarts || count >= SUSPECT);
-    for (const [node, failing] of this.stuck()) {
+    this.giveUp(({ count, restarts }) => !restarts || count >= SUSPECT_AFTER_FAILURES);
+    for (const [node, failing] of this.stuckNodes()) {
       const { count, since, last, event } = failing;
-      if (count < SUSPECT || this.view.now < this.deadlineOf(failing)) continue;
+      if (count < SUSPECT_AFTER_FAILURES || this.view.now < this.deadlineOf(failing)) continue;
       this.report.violate(PROGRAMS_RESTART, {
         node,
         message: 'A program can never start again.',
@@ -139,7 +141,7 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     }
   }
 
-  private started(node: NodeIndex): void {
+  private recordStart(node: NodeIndex): void {
     const current = programOf(this.view.state(node));
     // Lockstep's own servers and clients load no modules.
     if (current === undefined || current.loader === null) return;
@@ -155,12 +157,12 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   }
 
   /** `exit`: null if a signal or a power loss has ended it. */
-  private ended(node: NodeIndex, exit: EndNote | null): void {
+  private recordEnd(node: NodeIndex, exit: EndNote | null): void {
     const starts = this.nodes.get(node);
     const program = starts?.current ?? null;
     if (starts === undefined || program === null) return;
     const { hasListened, hasConnected } = program.kernel.ports.activity;
-    const hasRun = this.runs(starts, this.view.localClock(node)) || exit?.exitCode === 0;
+    const hasRun = this.hasStartedUp(starts, this.view.localClock(node)) || exit?.exitCode === 0;
     starts.current = null;
     starts.hasListened ||= hasListened;
     starts.hasLoaded ||= program.hasLoaded;
@@ -177,11 +179,12 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     failing.last = exit;
     failing.dependsOnOthers ||= hasConnected || program.kernel.sharesFiles;
     if (failing.count === 1) this.report.wakeAt(now + MAX_FIRST_START);
-    if (!this.hasFault) this.giveUp(({ count, dependsOnOthers }) => count >= HOPELESS && !dependsOnOthers);
+    if (!this.hasFault)
+      this.giveUp(({ count, dependsOnOthers }) => count >= GIVE_UP_AFTER_FAILURES && !dependsOnOthers);
   }
 
   /** Whether the latest start has come as far as earlier ones, and has lasted or got work. `now`: by the node's clock. */
-  private runs(starts: Starts, now: Micros): boolean {
+  private hasStartedUp(starts: StartHistory, now: Micros): boolean {
     const { current } = starts;
     if (current === null) return false;
     const { hasListened, hasAccepted } = current.kernel.ports.activity;
@@ -194,28 +197,28 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   }
 
   /** The nodes whose starts have failed, and whose latest start does not run yet. */
-  private failingNodes(): readonly (readonly [NodeIndex, Failing, Starts])[] {
+  private failingNodes(): readonly (readonly [NodeIndex, FailedStarts, StartHistory])[] {
     return [...this.nodes].flatMap(([node, starts]) =>
-      starts.failing === null || starts.isJob || this.runs(starts, this.view.localClock(node))
+      starts.failing === null || starts.isJob || this.hasStartedUp(starts, this.view.localClock(node))
         ? []
         : [[node, starts.failing, starts] as const],
     );
   }
 
   /** Those of them that have run, or would have without a fault. */
-  private stuck(): readonly (readonly [NodeIndex, Failing, Starts])[] {
+  private stuckNodes(): readonly (readonly [NodeIndex, FailedStarts, StartHistory])[] {
     if (this.needsOperator) return [];
     return this.failingNodes().filter(
       ([, { restarts, followsFault }, { hasRun }]) => restarts && (hasRun || followsFault),
     );
   }
 
-  private deadlineOf({ since }: Failing): Micros {
+  private deadlineOf({ since }: FailedStarts): Micros {
     return Math.max(this.view.recoveryFrom, since) + MAX_RESTART;
   }
 
   /** Ends the run if nothing was served, and a program has never started. */
-  private giveUp(isHopeless: (failing: Failing) => boolean): void {
+  private giveUp(isHopeless: (failing: FailedStarts) => boolean): void {
     if (this.hasServed) return;
     for (const [node, failing, { hasRun }] of this.failingNodes()) {
       const isWanted = failing.restarts || this.hasRequests;

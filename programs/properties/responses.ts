@@ -1,7 +1,7 @@
 import { propertyIdOf } from '../../sim/index.ts';
 import type { ProcessTypes, PropertyFamily } from '../../sim/index.ts';
 import { ANSWERS_WITH, NOT_MADE } from '../../sim/format/text/measure-name.ts';
-import { HAS_ENDED } from '../runtime/current.ts';
+import { PROGRAM_ENDED_MESSAGE } from '../runtime/current.ts';
 import { NO_RESPONSE, fieldOf, fieldsNeededBy } from '../runtime/requests/earlier-responses.ts';
 import { isFetch } from '../runtime/requests/requests.ts';
 import type { HttpRequest } from '../runtime/requests/requests.ts';
@@ -9,7 +9,7 @@ import type { HttpRequest } from '../runtime/requests/requests.ts';
 const REQUESTS_ANSWERED = 'requests-answered';
 
 /** What is checked of a plan with these requests. */
-export function responsesTo(requests: readonly unknown[]): readonly PropertyFamily<ProcessTypes>[] {
+export function responseProperties(requests: readonly unknown[]): readonly PropertyFamily<ProcessTypes>[] {
   const fields = new Set(requests.filter(isFetch).flatMap(fieldsNeededBy));
   return [requestsAnswered, ...[...fields].map(fieldAnswered)];
 }
@@ -22,17 +22,17 @@ function fieldAnswered(field: string): PropertyFamily<ProcessTypes> {
     name: id,
     properties: [{ id, sentence, requirements: [], kind: 'sometimes' }],
     monitor(view, report) {
-      const asked = new Map<string, unknown>();
+      const requestBodies = new Map<string, unknown>();
       return {
         onRequest(node, request, body, origin) {
-          if (origin < 0) asked.set(`${node} ${request}`, body);
+          if (origin < 0) requestBodies.set(`${node} ${request}`, body);
         },
         onRespond(node, request, response, origin) {
           if (origin >= 0 || typeof response !== 'object' || response === null || !('body' in response))
             return;
-          const planned = asked.get(`${node} ${request}`);
+          const planned = requestBodies.get(`${node} ${request}`);
           if (!isFetch(planned)) return;
-          const known = knownFrom(planned, response.body);
+          const known = fieldsFromResponse(planned, response.body);
           if ((fieldOf(known, field) ?? fieldOf({ [view.name(node)]: known }, field)) !== undefined)
             report.exercise(id);
         },
@@ -42,7 +42,7 @@ function fieldAnswered(field: string): PropertyFamily<ProcessTypes> {
 }
 
 /** What later requests can take from an answer. */
-function knownFrom({ as: name }: Pick<HttpRequest, 'as'>, body: unknown): unknown {
+function fieldsFromResponse({ as: name }: Pick<HttpRequest, 'as'>, body: unknown): unknown {
   return name === undefined ? body : { ...(typeof body === 'object' && body), [name]: body };
 }
 
@@ -68,13 +68,15 @@ const requestsAnswered: PropertyFamily<ProcessTypes> = {
 };
 
 /** From here on, a status says that the server has failed. */
-const FIRST_FAILURE = 500;
+const MIN_SERVER_ERROR_STATUS = 500;
 
 /** Whether the answer is one, though it may be that something cannot be had. Null: the request was never made. */
 export function isServed(response: unknown): boolean | null {
   if (responseKind(response) === NOT_MADE) return null;
   if (typeof response !== 'object' || response === null) return true;
-  return !('error' in response) && !('status' in response && Number(response.status) >= FIRST_FAILURE);
+  return (
+    !('error' in response) && !('status' in response && Number(response.status) >= MIN_SERVER_ERROR_STATUS)
+  );
 }
 
 /** What the summary of a run calls it: the status of a response over HTTP, or the code of an error. */
@@ -84,7 +86,7 @@ export function responseKind(response: unknown): string {
     const error = String(response.error);
     if (error.startsWith(NO_RESPONSE)) return NOT_MADE;
     if (error.startsWith('no answer within')) return 'no answer';
-    if (error === HAS_ENDED) return 'an ended client';
+    if (error === PROGRAM_ENDED_MESSAGE) return 'an ended client';
     if (error === 'other side closed') return 'a closed connection';
     return /\bE[A-Z]{3,}\b/.exec(error)?.[0] ?? 'an error';
   }

@@ -3,7 +3,7 @@ import type { Micros, NodeIndex, ProcessTypes, WorldView } from '../../sim/index
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import type { ClientSession } from '../databases/shared/client-sessions.ts';
 import { shortStatements } from '../databases/shared/short-statement.ts';
-import { short } from '../runtime/labels/short-text.ts';
+import { shorten } from '../runtime/labels/short-text.ts';
 import { programOf } from '../runtime/program-states.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 
@@ -38,6 +38,6 @@ export function openSessions(view: WorldView<ProcessTypes>): readonly OpenSessio
 
 /** `idle for 31 s after update items set …` */
 export function formatIdle({ session, age }: OpenSession): string {
-  const failure = session.error === null ? '' : `, which failed: ${short(session.error)}`;
+  const failure = session.error === null ? '' : `, which failed: ${shorten(session.error)}`;
   return `idle for ${durationOfMicros(age)} after ${shortStatements([session.statement])}${failure}`;
 }

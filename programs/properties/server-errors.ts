@@ -3,10 +3,10 @@ import { readableLine } from '../runtime/labels/log-lines.ts';
 import type { LogNote } from '../node/process/console.ts';
 import { hintFor } from '../runtime/hints.ts';
 import type { HttpResponse } from '../runtime/requests/requests.ts';
-import { short } from '../runtime/labels/short-text.ts';
+import { shorten } from '../runtime/labels/short-text.ts';
 
 /** Status codes from here on say that a server has failed, and not the one who asked. */
-const FIRST_SERVER_ERROR = 500;
+const MIN_SERVER_ERROR_STATUS = 500;
 
 /** Finds out which requests of the plan a server has failed to answer: no property forbids it, and an operator would look at it. */
 export function serverErrors(): RunObserver<ProcessTypes> {
@@ -25,7 +25,7 @@ export function serverErrors(): RunObserver<ProcessTypes> {
         onRespond(node, _id, response, origin) {
           if (origin >= 0 || typeof response !== 'object' || response === null) return;
           const { status = 0, method = '', url = '' } = response as HttpResponse;
-          if (status < FIRST_SERVER_ERROR) return;
+          if (status < MIN_SERVER_ERROR_STATUS) return;
           first ??= `${method} ${url} returned status ${status}`;
           times += 1;
           const server = /^\w+:\/\/([^/:]+)/.exec(url)?.[1] ?? view.name(node);
@@ -35,8 +35,9 @@ export function serverErrors(): RunObserver<ProcessTypes> {
     ],
     findings() {
       if (first === null) return {};
-      const often = times === 1 ? first : `${first}; ${times} such responses in this run`;
-      const text = reason === undefined ? often : `${often}; it had logged: ${errorsIn(reason)}`;
+      const summary = times === 1 ? first : `${first}; ${times} such responses in this run`;
+      const text =
+        reason === undefined ? summary : `${summary}; it had logged: ${summarizeLoggedError(reason)}`;
       const hint = reason === undefined ? undefined : hintFor(reason);
       return {
         findings: [{ kind: 'server-error', subjects: [], text, ...(hint !== undefined && { remedy: hint }) }],
@@ -46,7 +47,7 @@ export function serverErrors(): RunObserver<ProcessTypes> {
 }
 
 /** The first line of what was logged, and the error that caused it, without the places. */
-function errorsIn(text: string): string {
+function summarizeLoggedError(text: string): string {
   const lines = readableLine(text)
     .split('\n')
     .filter((line) => !/^\s+at /.test(line));
@@ -55,5 +56,5 @@ function errorsIn(text: string): string {
   const cause = others
     .map((line) => /^\s*\[cause\]: (.*)$/.exec(line)?.[1])
     .find((each) => each !== undefined);
-  return cause === undefined ? short(first) : `${short(first)}, caused by ${short(cause)}`;
+  return cause === undefined ? shorten(first) : `${shorten(first)}, caused by ${shorten(cause)}`;
 }

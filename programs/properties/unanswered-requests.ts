@@ -10,7 +10,7 @@ import { waitsIn } from './waits.ts';
  * those after the last. A service that a fault has broken for good violates nothing, and is tested no more.
  */
 export function unansweredRequests(): RunObserver<ProcessTypes> {
-  let asked = 0;
+  let requestCount = 0;
   /** By what was asked for, how often there was no answer. */
   const unanswered = new Map<string, number>();
   /** What the programs waited for, when one of these requests first showed a cause. */
@@ -19,13 +19,13 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
     watches: [
       (view) => {
         const open = new Map<string, { readonly body: unknown; readonly at: Micros }>();
-        let hasStruck = false;
+        let hasFault = false;
         return {
           onFault(_fault, ended) {
-            if (!ended) hasStruck = true;
+            if (!ended) hasFault = true;
           },
           onNote(_node, note) {
-            if (isServiceFault(note)) hasStruck = true;
+            if (isServiceFault(note)) hasFault = true;
           },
           onRequest(node, id, body, origin, sentAt) {
             if (origin < 0 && isFetch(body)) open.set(`${node} ${id}`, { body, at: sentAt });
@@ -36,8 +36,8 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
             if (request === undefined) return;
             open.delete(key);
             const kind = responseKind(response);
-            if (kind === NOT_MADE || (hasStruck && request.at < view.recoveryFrom)) return;
-            asked += 1;
+            if (kind === NOT_MADE || (hasFault && request.at < view.recoveryFrom)) return;
+            requestCount += 1;
             if (typeof response === 'object' && response !== null && 'status' in response) return;
             cause ??= waitsIn(view)[0];
             const what = formatTarget(request.body) ?? '';
@@ -50,7 +50,7 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
       const [most] = [...unanswered].sort(([, a], [, b]) => b - a);
       if (most === undefined) return {};
       const times = [...unanswered.values()].reduce((sum, each) => sum + each, 0);
-      const of = `${times} of ${asked} request${asked === 1 ? '' : 's'}`;
+      const of = `${times} of ${requestCount} request${requestCount === 1 ? '' : 's'}`;
       const waiting = cause === undefined ? '' : `; waiting for ${cause}`;
       const text = `${of} got no response while no fault was active, most often ${most[0]}${waiting}`;
       return { findings: [{ kind: 'unanswered', subjects: [], text, times }] };

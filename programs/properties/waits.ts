@@ -10,11 +10,11 @@ type View = WorldView<ProcessTypes>;
 
 /** What the programs of a run wait for at present, causes before their effects. */
 export function waitsIn(view: View): readonly string[] {
-  return [...locks(view), ...halfOpenSockets(view), ...emptyPools(view)];
+  return [...lockWaits(view), ...halfOpenSockets(view), ...emptyPools(view)];
 }
 
 /** The longest wait for a lock, and the session that has kept locks for longest without waiting itself. */
-function locks(view: View): readonly string[] {
+function lockWaits(view: View): readonly string[] {
   const sessions = openSessions(view).toSorted((a, b) => b.age - a.age);
   const waiter = sessions.find(({ session }) => session.activity === 'waits for a lock');
   if (waiter === undefined) return [];

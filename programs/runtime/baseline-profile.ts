@@ -29,11 +29,11 @@ export async function baselineProfileOf(system: DefinedSystem): Promise<ProgramH
   } catch {
     // A program's failure is reported by the runs that follow.
   }
-  return habitsIn(spec, world.view, senders);
+  return profileOfRun(spec, world.view, senders);
 }
 
 /** The profile of the programs in a finished run. `senders`: the nodes that sent anything. */
-export function habitsIn(
+export function profileOfRun(
   spec: RunSpec<ProcessTypes>,
   view: WorldView<ProcessTypes>,
   senders: ReadonlySet<number>,
@@ -45,16 +45,16 @@ export function habitsIn(
   for (const [node, { name, process }] of spec.system.nodes.entries()) {
     const state = view.state(node);
     if (state === undefined || !isProgram(process)) continue;
-    const habits = process.habits(state);
-    for (const delay of habits.delays) delays.add(delay);
-    if (habits.syncsFiles) syncing.push(name);
-    if (habits.changesFiles === true) changing.push(name);
-    if (habits.functions !== undefined) functions.set(name, habits.functions);
+    const profile = process.habits(state);
+    for (const delay of profile.delays) delays.add(delay);
+    if (profile.syncsFiles) syncing.push(name);
+    if (profile.changesFiles === true) changing.push(name);
+    if (profile.functions !== undefined) functions.set(name, profile.functions);
   }
   const silent = spec.system.nodes.filter((_, node) => !senders.has(node)).map(({ name }) => name);
-  const usual = [...delays].filter((ms) => ms >= DELAYS_MS.least && ms <= DELAYS_MS.most);
+  const timeouts = [...delays].filter((ms) => ms >= DELAYS_MS.least && ms <= DELAYS_MS.most);
   return {
-    delays: usual.sort((a, b) => a - b).map((ms) => ms * MILLISECOND),
+    delays: timeouts.sort((a, b) => a - b).map((ms) => ms * MILLISECOND),
     syncing,
     changing,
     silent,

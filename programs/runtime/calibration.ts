@@ -13,16 +13,16 @@ import type {
 } from '../../sim/index.ts';
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import { PROGRAMS_RESTART } from '../properties/programs-restart.ts';
-import { operations } from '../properties/ready-made/operations.ts';
+import { trackOperations } from '../properties/ready-made/operations.ts';
 import { isServed, responseKind } from '../properties/responses.ts';
-import { habitsIn } from './baseline-profile.ts';
+import { profileOfRun } from './baseline-profile.ts';
 import { programOf } from './program-states.ts';
 import { formatTarget, isFetch } from './requests/requests.ts';
 import { runToEnd } from './settle.ts';
 
-/** Max startup time of a service, and (`MAX_STRAGGLING`) the max wait for its other targets once one has responded. */
+/** Max startup time of a service, and (`MAX_STRAGGLER_WAIT`) the max wait for its other targets once one has responded. */
 const MAX_STARTUP = 120 * SECOND;
-const MAX_STRAGGLING = 15 * SECOND;
+const MAX_STRAGGLER_WAIT = 15 * SECOND;
 
 /** Served requests from which the service time is taken, and the longest wait for them. */
 const SAMPLES = 12;
@@ -30,7 +30,7 @@ const MAX_SAMPLING = 10 * SECOND;
 
 /** Start-up takes longer with some seeds. */
 const MARGIN = 1.25;
-const GRAIN = 100 * MILLISECOND;
+const GRANULARITY = 100 * MILLISECOND;
 
 /** The service time where no request was served. */
 const DEFAULT_SERVICE_TIME = 10 * MILLISECOND;
@@ -65,11 +65,11 @@ export async function calibrate(system: DefinedSystem, baseline: ProgramHabits):
     phases.set(name, [...(sessionsOf(programOf(view.state(node)))?.phases ?? [])]);
   const { readyAt, serviceTime } = probe;
   return {
-    start: readyAt < GRAIN ? 0 : Math.ceil((readyAt * MARGIN) / GRAIN) * GRAIN,
+    start: readyAt < GRANULARITY ? 0 : Math.ceil((readyAt * MARGIN) / GRANULARITY) * GRANULARITY,
     serviceTime,
     starts: world.result().neverStarted === undefined,
     phases,
-    habits: merged(baseline, habitsIn(spec, view, probe.senders)),
+    habits: mergeProfiles(baseline, profileOfRun(spec, view, probe.senders)),
   };
 }
 
@@ -103,7 +103,7 @@ function probesOf(targets: ReadonlyMap<string, readonly TimedRequest[]>): readon
       const request = requests[round % requests.length];
       if (request !== undefined) probes.push({ ...request, at });
     }
-    at += at < 5 * SECOND ? GRAIN : 5 * GRAIN;
+    at += at < 5 * SECOND ? GRANULARITY : 5 * GRANULARITY;
   }
   return probes;
 }
@@ -134,7 +134,7 @@ class Probe {
         const name = view.name(node);
         if (programOf(state)?.hasLoaded === true && !this.refused.has(name)) mark(this.ready, name);
       },
-      ...operations(view, (operation) => () => {
+      ...trackOperations(view, (operation) => () => {
         const { node, request, answer, askedAt } = operation;
         const target = targetOf(view.name(node), request);
         if (isServed(answer) === true) {
@@ -162,7 +162,7 @@ class Probe {
   isDone(now: Micros): boolean {
     if (this.targets.length === 0) return false;
     if (this.ready.size < this.targets.length)
-      return now > Math.min(...this.ready.values(), ...this.failing.values()) + MAX_STRAGGLING;
+      return now > Math.min(...this.ready.values(), ...this.failing.values()) + MAX_STRAGGLER_WAIT;
     const { readyAt } = this;
     return (
       now > readyAt + MAX_SAMPLING ||
@@ -187,7 +187,7 @@ class Probe {
 }
 
 /** The union of two profiles. */
-function merged(a: ProgramHabits, b: ProgramHabits): ProgramHabits {
+function mergeProfiles(a: ProgramHabits, b: ProgramHabits): ProgramHabits {
   const union = <V>(one: readonly V[] = [], other: readonly V[] = []): V[] => [
     ...new Set([...one, ...other]),
   ];

@@ -1,16 +1,16 @@
 import { switchBuiltins } from './isolation/builtin-changes.ts';
-import { showConstructors } from './patches/constructor-property.ts';
+import { switchConstructors } from './patches/constructor-property.ts';
 import { installStackTraces } from './patches/stack-traces.ts';
 import type { RunningProgram } from './running-program.ts';
 import { beat } from './watchdog/heartbeat.ts';
 
 /** The error message for a call to a program that has exited. */
-export const HAS_ENDED = 'the program has ended';
+export const PROGRAM_ENDED_MESSAGE = 'the program has ended';
 
 /** Thrown into the code of a program that has exited, to unwind it: nothing that it still does has any effect. */
 export class ExitError extends Error {
   constructor() {
-    super(HAS_ENDED);
+    super(PROGRAM_ENDED_MESSAGE);
     this.name = 'ExitError';
   }
 }
@@ -33,7 +33,7 @@ export function isRunning(): boolean {
 }
 
 /** The program of the current step, even if it has exited; null for none. */
-export function running(): RunningProgram | null {
+export function currentProgramOrNull(): RunningProgram | null {
   return current;
 }
 
@@ -47,7 +47,7 @@ export function setProgram(next: RunningProgram | null): void {
   current = next;
   beat(next !== null);
   installStackTraces(next);
-  showConstructors(next !== null);
+  switchConstructors(next !== null);
   switchBuiltins(next);
 }
 
@@ -66,7 +66,7 @@ export function outsideProgram<R>(action: () => R): R {
 let started: RunningProgram[] = [];
 
 /** Registers a started program, so that its real resources are released after the run. */
-export function hasStarted(program: RunningProgram): void {
+export function registerStarted(program: RunningProgram): void {
   started.push(program);
 }
 
@@ -78,7 +78,7 @@ export function takeStarted(): readonly RunningProgram[] {
 }
 
 /** Passes an uncaught exception or unhandled rejection to the current program. Returns false if there is none. */
-export function uncaught(error: unknown, promise: unknown): boolean {
+export function dispatchUncaught(error: unknown, promise: unknown): boolean {
   if (error instanceof ExitError) return true;
   current?.fail(error, promise);
   return current !== null;

@@ -4,8 +4,8 @@
  * `error` listener.
  */
 export function hintFor(error: unknown): string | undefined {
-  const unheard = remedyForUnheard(error);
-  if (unheard !== undefined) return unheard;
+  const listenerHint = hintForUnhandledErrorEvent(error);
+  if (listenerHint !== undefined) return listenerHint;
   const text = error instanceof Error ? `${error.message}\n${textOf(error.cause)}` : textOf(error);
   const [, path] = /ENOENT: no such file or directory, \w+ '([^']+)'/.exec(text) ?? [];
   if (path !== undefined) {
@@ -23,15 +23,17 @@ function textOf(cause: unknown): string {
 }
 
 /** The symbol that Node sets on an unhandled `error` event, for a function that describes its emitter. */
-const EMITTED = 'kEnhanceStackBeforeInspector';
+const ENHANCE_STACK_SYMBOL = 'kEnhanceStackBeforeInspector';
 
-function remedyForUnheard(error: unknown): string | undefined {
+function hintForUnhandledErrorEvent(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
-  const key = Object.getOwnPropertySymbols(error).find(({ description }) => description === EMITTED);
-  const tell: unknown = key && Reflect.get(error, key);
-  if (typeof tell !== 'function') return undefined;
+  const key = Object.getOwnPropertySymbols(error).find(
+    ({ description }) => description === ENHANCE_STACK_SYMBOL,
+  );
+  const enhanceStack: unknown = key && Reflect.get(error, key);
+  if (typeof enhanceStack !== 'function') return undefined;
   const [, name = 'EventEmitter'] =
-    /^Emitted 'error' event on (\S+?)\d* instance/m.exec(String(tell.call(error))) ?? [];
+    /^Emitted 'error' event on (\S+?)\d* instance/m.exec(String(enhanceStack.call(error))) ?? [];
   // A pg pool listens for errors on idle connections, but not on checked-out ones.
   const listeners = /node_modules\/pg(-pool)?\//.test(error.stack ?? '')
     ? "pool.on('error', …) for idle connections, and pool.on('connect', (client) => client.on('error', …)) for those in use"

@@ -92,11 +92,11 @@ export class Kernel {
   }
 
   /** Creates the kernel of a child process or thread on the same machine. */
-  companion(incarnation: number): Kernel {
-    const made = new Kernel(this.host, this.self, incarnation, this.now, this.out);
-    made.sharesFiles = this.sharesFiles;
-    made.ports.join(this.ports);
-    return made;
+  createChildKernel(incarnation: number): Kernel {
+    const childKernel = new Kernel(this.host, this.self, incarnation, this.now, this.out);
+    childKernel.sharesFiles = this.sharesFiles;
+    childKernel.ports.join(this.ports);
+    return childKernel;
   }
 
   /** The name of its node. */
@@ -157,7 +157,7 @@ export class Kernel {
   }
 
   /** A random number in `[0, 1)`. */
-  fraction(): number {
+  randomFraction(): number {
     return this.random.int(0, 2 ** 53 - 1) / 2 ** 53;
   }
 
@@ -279,7 +279,7 @@ export class Kernel {
   }
 
   /** Records that the shared wake-up timer fired for another program. */
-  hasWoken(): void {
+  markWoken(): void {
     this.wakeAt = null;
   }
 

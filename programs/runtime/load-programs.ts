@@ -56,7 +56,7 @@ export async function loadCode(
 ): Promise<string> {
   // Its thread starts while the code loads.
   if (system.programs !== undefined) setWatchdog(false);
-  const present = earlier === undefined ? [] : notDeployed(system);
+  const present = earlier === undefined ? [] : undeployedPrograms(system);
   const digests = (system.programs ?? [])
     .filter(isProgram)
     .map((process) => process.load(folderOf, present.includes(process) ? undefined : earlier));
@@ -64,7 +64,7 @@ export async function loadCode(
 }
 
 /** The user's programs that a system with steps of a deployment leaves out of them, such as the clients of the test. */
-function notDeployed(system: DefinedSystem): readonly Process<ProcessTypes>[] {
+function undeployedPrograms(system: DefinedSystem): readonly Process<ProcessTypes>[] {
   const { nodes, deployment } = system.build(system.generate(0), true).system;
   if (deployment === undefined) return [];
   const deployed = nodes.filter(({ name }) => deployment.flat().includes(name)).map(({ process }) => process);
@@ -94,9 +94,9 @@ export async function loadPrograms(
 /** The digest covers the modules that this one run loads. It is the same run in every process, whatever seeds follow. */
 async function observe(system: DefinedSystem): Promise<string> {
   if (system.learn !== undefined) {
-    const habits = await baselineProfileOf(system);
-    system.learn(habits);
-    system.service?.calibrate(await calibrate(system, habits));
+    const profile = await baselineProfileOf(system);
+    system.learn(profile);
+    system.service?.calibrate(await calibrate(system, profile));
   }
   return loadCode(system);
 }

@@ -2,20 +2,20 @@ import { posix } from 'node:path';
 import { HiddenState, UnseenState } from '../../sim/index.ts';
 import type { NodeVersion } from '../../sim/index.ts';
 import type { Code } from './modules/code.ts';
-import { hasStarted, setProgram } from './current.ts';
+import { registerStarted, setProgram } from './current.ts';
 import type { Disk } from '../os/disk/disk.ts';
 import { Files } from '../os/disk/files.ts';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
 import { Kernel } from './kernel.ts';
 import type { EarlierRelease, FolderOf, ProgramProcess } from './load-programs.ts';
 import { hostFor } from '../os/machines/host.ts';
-import { mounted } from '../os/machines/mounts.ts';
+import { resolveMounts } from '../os/machines/mounts.ts';
 import type { Mounts } from '../os/machines/mounts.ts';
 import type { Invocation } from '../node/process/process.ts';
-import { responsesTo, isServed } from '../properties/responses.ts';
+import { responseProperties, isServed } from '../properties/responses.ts';
 import { CONNECTION_FAULTS, SIGNALS } from './signals.ts';
 import { assertionsHold } from '../properties/assertions.ts';
-import { functionsIn } from './requests/requests.ts';
+import { exportedFunctionNames } from './requests/requests.ts';
 import { RunningProgram } from './running-program.ts';
 import { digestOfSegment } from '../os/tcp/digest.ts';
 import type { Segment } from '../os/tcp/segment.ts';
@@ -87,15 +87,15 @@ export function processOf(
   };
 
   /** The version that the node runs. */
-  const runBy = ({ out }: Kernel): Code => {
+  const runningCode = ({ out }: Kernel): Code => {
     if (code === null) throw new Error(`${invocation.file} is not loaded`);
     return (out.version?.running === 'next' ? code.next?.code : undefined) ?? code;
   };
 
-  const launched = (kernel: Kernel, disk: Disk): RunningProgram => {
-    const own = runBy(kernel);
+  const launch = (kernel: Kernel, disk: Disk): RunningProgram => {
+    const own = runningCode(kernel);
     disk.project = own.project ?? null;
-    const files = new Files(disk, mounted(mounts, kernel, statedAt));
+    const files = new Files(disk, resolveMounts(mounts, kernel, statedAt));
     files.directory = own.directory ?? '/';
     kernel.sharesFiles = machine !== undefined || files.mounts.size > 0;
     const program = new RunningProgram(kernel, files, {
@@ -108,7 +108,7 @@ export function processOf(
       file: own.file ?? invocation.file,
       pid: kernel.host.nextPid(kernel.self),
     });
-    hasStarted(program);
+    registerStarted(program);
     begin(program, () => {
       program.exports = own.start();
     });
@@ -130,7 +130,7 @@ export function processOf(
     properties: () => (code?.hasAssertions === false ? [] : [assertionsHold]),
     isServed,
     runsAfter,
-    requestProperties: responsesTo,
+    requestProperties: responseProperties,
     defaultProperties,
     async load(folderOf, earlier) {
       code ??= await load(folderOf, earlier);
@@ -141,14 +141,14 @@ export function processOf(
       const { timerLists, files, kernel, hasLoaded, exports, termination } = runningOf(state);
       // A module that awaits at its top level has declared its exports, but has not given them values yet.
       const declared = termination.exitCode === null && { functions: Object.keys(Object(exports) as object) };
-      for (const each of [code, code?.next?.code]) each?.project?.leaveOut(files.written);
+      for (const each of [code, code?.next?.code]) each?.project?.hide(files.written);
       return {
         delays: [...timerLists.delays],
         syncsFiles: kernel.hasSynced,
         changesFiles: kernel.hasChanged,
         port: kernel.ports.first,
 
-        ...(hasLoaded ? { functions: functionsIn(exports) } : declared),
+        ...(hasLoaded ? { functions: exportedFunctionNames(exports) } : declared),
       };
     },
     hasLoaded(state) {
@@ -161,9 +161,9 @@ export function processOf(
         kernel,
         found,
         Object.keys(mounts),
-        initialFiles(runBy(kernel), invocation.files),
+        initialFiles(runningCode(kernel), invocation.files),
       );
-      return stateFor(launched(kernel, disk), seen === null ? new HiddenState() : {});
+      return stateFor(launch(kernel, disk), seen === null ? new HiddenState() : {});
     },
     step(state, input, now, out) {
       const program = runningOf(state);
@@ -171,9 +171,9 @@ export function processOf(
       kernel.begin(now, out);
       for (const each of childProcesses.all) each.program.kernel.begin(now, out);
       const active = childProcesses.programFor(program, input);
-      if (active !== program) kernel.hasWoken();
+      if (active !== program) kernel.markWoken();
       files.disk.begin(active.kernel);
-      files.disk.project = runBy(kernel).project ?? null;
+      files.disk.project = runningCode(kernel).project ?? null;
       const handled = active.kernel.admit(input);
       program.takesPart = handled !== null;
       const { version = null } = out;
@@ -196,8 +196,8 @@ export function processOf(
         next.hasChanged = kernel.hasChanged;
         files.disk.begin(next);
         files.disk.handOver(kernel, next);
-        next.note(started(version));
-        programsByState.set(state as object, launched(next, files.disk));
+        next.note(switchToInstalledVersion(version));
+        programsByState.set(state as object, launch(next, files.disk));
       }
       return state;
     },
@@ -209,9 +209,9 @@ export function processOf(
         program.childProcesses.settle(exitCode !== null || hasFinished);
         checkHeap(program);
         program.settle();
-        if (seen === null && isAsAtStart(program)) return state;
+        if (seen === null && hasInitialState(program)) return state;
         // Computing the state may read the program's files, database or clock.
-        return program.kernel.losesPower ? state : observed(program, () => stateOf(program, state));
+        return program.kernel.losesPower ? state : runAsObserver(program, () => stateOf(program, state));
       } finally {
         setProgram(null);
       }
@@ -227,7 +227,7 @@ function initialFiles({ directory = '/' }: Code, files: InitialFiles): InitialFi
 }
 
 /** Whether a program without exposed state is still running, so that its state is unchanged. */
-function isAsAtStart({ termination, seen }: RunningProgram): boolean {
+function hasInitialState({ termination, seen }: RunningProgram): boolean {
   return termination.exitCode === null && !termination.hasFinished && seen === '{}';
 }
 
@@ -240,7 +240,7 @@ function isOutdated(version: NodeVersion | null): boolean {
 }
 
 /** Switches to the installed version, and returns the note for the restart. */
-function started(version: NodeVersion | null): StartNote {
+function switchToInstalledVersion(version: NodeVersion | null): StartNote {
   if (version === null) return { kind: 'start' };
   version.running = version.installed;
   version.isChanging &&= version.isMigration;
@@ -248,13 +248,13 @@ function started(version: NodeVersion | null): StartNote {
 }
 
 /** Runs program code to compute its state for properties: this takes no time and is not traced. */
-function observed<R>(program: RunningProgram, look: () => R): R {
+function runAsObserver<R>(program: RunningProgram, compute: () => R): R {
   const { kernel, files } = program;
   setProgram(program);
   files.disk.begin(kernel);
   kernel.isObserved = true;
   try {
-    return look();
+    return compute();
   } finally {
     kernel.isObserved = false;
   }

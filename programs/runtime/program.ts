@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import type { Code } from './modules/code.ts';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
 import type { EarlierRelease, FolderOf, ProgramProcess } from './load-programs.ts';
-import { checkedMounts } from '../os/machines/mounts.ts';
+import { validateMounts } from '../os/machines/mounts.ts';
 import { processOf } from './program-process.ts';
 import { programCode } from './start/program-code.ts';
 import { restartDelay } from './restart.ts';
@@ -12,7 +12,7 @@ import type { RunningProgram } from './running-program.ts';
 import { programsRestart } from '../properties/programs-restart.ts';
 import { program as current } from './current.ts';
 import { expectKnown } from './expect-known.ts';
-import { checkedSession, httpSessionOf } from './requests/http-session.ts';
+import { validateSessionOptions, httpSessionOf } from './requests/http-session.ts';
 import type { HttpRequest } from './requests/requests.ts';
 
 /** Options of {@link program}. */
@@ -117,7 +117,7 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     throw new TypeError("program: machine must be a name, such as 'host'");
   const placement = {
     ...(machine !== undefined && { machine }),
-    mounts: checkedMounts(mounts),
+    mounts: validateMounts(mounts),
     statedAt: calledHere,
   };
   const seen = ({ exports, hasLoaded }: RunningProgram): unknown => {
@@ -176,7 +176,7 @@ export interface HttpClientOptions extends Pick<ProgramOptions, 'env' | 'files'>
 export function httpClient(options: HttpClientOptions = {}): ProgramProcess {
   expectKnown('httpClient', options, ['env', 'files', 'cookies', 'login', 'headers']);
   const { env = {}, files = {} } = options;
-  const sessionOptions = checkedSession(options);
+  const sessionOptions = validateSessionOptions(options);
   const start = (): object => {
     const own = current();
     own.httpSession = httpSessionOf(own.kernel, sessionOptions);

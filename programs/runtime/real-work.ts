@@ -2,27 +2,27 @@
  * Number of real operations, such as a database's, that the current step waits for. Virtual time stands still
  * meanwhile.
  */
-let going = 0;
+let pendingCount = 0;
 let resume: (() => void) | null = null;
 
 /** Whether a step waits for the real machine. */
-export function isWaitedFor(): boolean {
-  return going > 0;
+export function hasPendingRealWork(): boolean {
+  return pendingCount > 0;
 }
 
 /** Calls back once, when all real work has completed. */
-export function whenDone(call: () => void): void {
-  resume = call;
+export function onRealWorkDone(callback: () => void): void {
+  resume = callback;
 }
 
 /** Runs real work; the current step ends only after it, however long that takes. */
-export async function waitedFor<T>(work: () => Promise<T>): Promise<T> {
-  going += 1;
+export async function runRealWork<T>(work: () => Promise<T>): Promise<T> {
+  pendingCount += 1;
   try {
-    return await awake(work);
+    return await keepEventLoopAlive(work);
   } finally {
-    going -= 1;
-    if (going === 0 && resume !== null) {
+    pendingCount -= 1;
+    if (pendingCount === 0 && resume !== null) {
       setImmediate(resume);
       resume = null;
     }
@@ -30,7 +30,7 @@ export async function waitedFor<T>(work: () => Promise<T>): Promise<T> {
 }
 
 /** Keeps Node's event loop alive during the work. */
-export async function awake<T>(work: () => Promise<T>): Promise<T> {
+export async function keepEventLoopAlive<T>(work: () => Promise<T>): Promise<T> {
   const timer = setInterval(() => {}, 60_000);
   try {
     return await work();

@@ -1,17 +1,17 @@
 import type { Micros } from '../../sim/index.ts';
-import { microsOf } from './duration.ts';
+import { parseDurationMicros } from './duration.ts';
 import type { Duration } from './duration.ts';
 
 /** The delay before a program restarts after it exits; false for never, undefined for the default. */
 export type Restart = Duration | false | undefined;
 
-const USUAL_MICROS = 1_000_000;
+const DEFAULT_DELAY_MICROS = 1_000_000;
 
 /** The restart delay in microseconds; null for no restart. */
 export function restartDelay(restart: Restart): Micros | null {
-  if (restart === undefined) return USUAL_MICROS;
+  if (restart === undefined) return DEFAULT_DELAY_MICROS;
   if (restart === false) return null;
-  const micros = microsOf(restart);
+  const micros = parseDurationMicros(restart);
   if (micros !== null) return micros;
   throw new TypeError(`restart: '${restart}' is not a restart delay, such as '1s'`);
 }

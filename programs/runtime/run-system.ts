@@ -1,7 +1,7 @@
 import { createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, RunResult } from '../../sim/index.ts';
 import { loadPrograms } from './load-programs.ts';
-import { independently } from '../os/locale/neutral-locale.ts';
+import { withNeutralLocale } from '../os/locale/neutral-locale.ts';
 import { runToEnd } from './settle.ts';
 
 /**
@@ -12,7 +12,7 @@ import { runToEnd } from './settle.ts';
  * ```
  */
 export function runSystem(system: DefinedSystem, seed: number | string): Promise<RunResult> {
-  return independently(async () => {
+  return withNeutralLocale(async () => {
     await loadPrograms(system);
     const world = createWorld(system.build(system.generate(seed), true));
     await runToEnd(world);

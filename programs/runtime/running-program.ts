@@ -6,7 +6,7 @@ import { earlierResponsesOf } from './requests/earlier-responses.ts';
 import type { Admin } from './admin.ts';
 import type { Kernel } from './kernel.ts';
 import { Agents } from '../node/http/agents.ts';
-import { consoleOn } from '../node/process/console.ts';
+import { createConsole } from '../node/process/console.ts';
 import type { Entry } from '../node/timers/date.ts';
 import type { PerformanceObserver } from '../node/diagnostics/performance-entries.ts';
 import { processOf } from '../node/process/process.ts';
@@ -20,8 +20,8 @@ import type { Thread } from '../node/children/worker-threads.ts';
 import type { SourceLocations } from './modules/source-locations.ts';
 import { ProgramLocale } from '../os/locale/locale.ts';
 import type { Locale } from '../os/locale/locale.ts';
-import { answered } from './requests/requests.ts';
-import type { Answered } from './requests/requests.ts';
+import { executeRequest } from './requests/requests.ts';
+import type { CompletedRequest } from './requests/requests.ts';
 import { isSignal } from './signals.ts';
 import type { TimerOwner } from './timer-queue.ts';
 import type { StackSettings } from './patches/stack-traces.ts';
@@ -71,7 +71,7 @@ export class RunningProgram {
   /** Its last state for properties, as JSON. */
   seen = '{}';
   /** The last completed request of the plan. */
-  lastAnswer: Answered | null = null;
+  lastAnswer: CompletedRequest | null = null;
   /** Null unless it is a database or a mock. */
   admin: Admin | null = null;
   /** The cookies and the login of an `httpClient()`. */
@@ -125,7 +125,7 @@ export class RunningProgram {
 
   /** `console`. Clients have none. */
   get console(): object {
-    return (this.ownConsole ??= consoleOn(this.process.stdout, this.process.stderr));
+    return (this.ownConsole ??= createConsole(this.process.stdout, this.process.stderr));
   }
 
   /** Programs print sockets, which refer to this object. */
@@ -167,7 +167,7 @@ export class RunningProgram {
   /** Executes a request of the plan, which may take several steps, and responds with its outcome. */
   answer(id: number, request: unknown): void {
     this.wasCalled ||= this.hasLoaded && !this.isGone;
-    void answered(request, earlierResponsesOf(this.kernel.nodes, this.name)).then((done) => {
+    void executeRequest(request, earlierResponsesOf(this.kernel.nodes, this.name)).then((done) => {
       if (done.request !== null) this.lastAnswer = done;
       this.kernel.respond(id, done.answer);
     });
@@ -175,9 +175,9 @@ export class RunningProgram {
 
   /** Handles an uncaught exception or unhandled rejection. */
   fail(error: unknown, promise: unknown = null): void {
-    const isTold = promise === null && this.told?.error === error;
+    const isAlreadyHandled = promise === null && this.told?.error === error;
     this.told = null;
-    if (!isTold) this.termination.fail(this.process, error, promise);
+    if (!isAlreadyHandled) this.termination.fail(this.process, error, promise);
   }
 
   /**
@@ -217,9 +217,9 @@ export class RunningProgram {
     this.files.disk.settle();
     this.endIfDone();
     this.kernel.settle();
-    if (this.termination.rest()) this.agents = new Agents(this.kernel);
+    if (this.termination.clearExitCodeIfFinished()) this.agents = new Agents(this.kernel);
     const failure = this.termination.takeFailure();
-    if (failure !== null) throw this.places?.located(failure.error, this.addonHint) ?? failure.error;
+    if (failure !== null) throw this.places?.withLocation(failure.error, this.addonHint) ?? failure.error;
   }
 
   /** As in Node, a program exits when its event loop is empty. One whose functions the plan can call stays alive. */

@@ -1,10 +1,10 @@
 import type { RunningProgram } from './running-program.ts';
 import { restoreBuiltins } from './isolation/builtin-changes.ts';
-import { running, takeStarted, uncaught } from './current.ts';
+import { currentProgramOrNull, takeStarted, dispatchUncaught } from './current.ts';
 import { useVirtualReadlineClock } from './patches/readline-clock.ts';
 import { keepTicksFast } from './patches/fast-ticks.ts';
-import { isWaitedFor, whenDone } from './real-work.ts';
-import { setWarnings } from './patches/warnings.ts';
+import { hasPendingRealWork, onRealWorkDone } from './real-work.ts';
+import { redirectWarnings } from './patches/warnings.ts';
 import { setStreamDefaults } from './patches/stream-defaults.ts';
 import { setWatchdog } from './watchdog/watchdog.ts';
 
@@ -17,17 +17,17 @@ export interface UnsettledRun {
   step(): boolean;
   /** Whether a program's step is still in progress. */
   readonly unsettled: boolean;
-  /** Whether any node runs a program: then all steps are made by {@link Settling}. Absent: only those that follow one. */
+  /** Whether any node runs a program: then all steps are made by {@link RunDriver}. Absent: only those that follow one. */
   readonly hasPrograms?: boolean;
   /** Ends the step in progress. */
   settle(): void;
 }
 
 /** Immediates scheduled per batch: the work between two event loop iterations takes longer than a step. */
-const TURNS = 64;
+const IMMEDIATES_PER_BATCH = 64;
 
 /** Drives a run with programs: lets each step's promises and ticks settle before the next event. */
-export class Settling {
+export class RunDriver {
   private readonly run: UnsettledRun;
   private errors: CaughtErrors | null = null;
   private restore: readonly (() => void)[] = [];
@@ -46,10 +46,10 @@ export class Settling {
     setWatchdog(true);
     const errors = (this.errors ??= catchErrors());
     if (this.restore.length === 0)
-      this.restore = [setStreamDefaults(), useVirtualReadlineClock(), setWarnings()];
+      this.restore = [setStreamDefaults(), useVirtualReadlineClock(), redirectWarnings()];
     const { run } = this;
     return new Promise((resolve, reject) => {
-      let left = events;
+      let remaining = events;
       let turns: NodeJS.Immediate[] = [];
       const end = (finish: () => void): void => {
         for (const each of turns) clearImmediate(each);
@@ -60,38 +60,38 @@ export class Settling {
       const turn = (): void => {
         // An uncaught error interrupts the step's remaining ticks: they run before the next immediate.
         if (errors.takeAny()) return;
-        if (isWaitedFor()) {
+        if (hasPendingRealWork()) {
           for (const each of turns) clearImmediate(each);
-          whenDone(ask);
+          onRealWorkDone(scheduleTurns);
           return;
         }
-        guarded(() => {
+        runGuarded(() => {
           if (run.unsettled) run.settle();
           // The watchdog may discard the stack of a step, which Node's list of immediates would not survive.
-          process.nextTick(guarded, steps);
+          process.nextTick(runGuarded, runSteps);
         });
       };
-      const steps = (): void => {
+      const runSteps = (): void => {
         this.programs.push(...takeStarted());
-        for (; left > 0 && !run.unsettled; left -= 1) {
+        for (; remaining > 0 && !run.unsettled; remaining -= 1) {
           if (run.step()) continue;
           end(() => resolve(false));
           return;
         }
         if (!run.unsettled) end(() => resolve(true));
       };
-      const guarded = (action: () => void): void => {
+      const runGuarded = (action: () => void): void => {
         try {
           action();
         } catch (error) {
           end(() => reject(error instanceof Error ? error : new Error(String(error))));
         }
       };
-      const ask = (): void => {
-        turns = Array.from({ length: TURNS }, () => setImmediate(turn));
-        turns.push(setImmediate(ask));
+      const scheduleTurns = (): void => {
+        turns = Array.from({ length: IMMEDIATES_PER_BATCH }, () => setImmediate(turn));
+        turns.push(setImmediate(scheduleTurns));
       };
-      ask();
+      scheduleTurns();
     });
   }
 
@@ -108,12 +108,12 @@ export class Settling {
 
 /** Drives a run to its end. */
 export async function runToEnd(run: UnsettledRun): Promise<void> {
-  const settling = new Settling(run);
+  const driver = new RunDriver(run);
   try {
     while (!run.unsettled && run.hasPrograms !== true) if (!run.step()) return;
-    while (await settling.advance(Infinity));
+    while (await driver.advance(Infinity));
   } finally {
-    settling.end();
+    driver.end();
   }
 }
 
@@ -137,7 +137,7 @@ function catchErrors(): CaughtErrors {
     process.removeAllListeners(event);
     const listener = (error: unknown, origin: unknown): void => {
       isNew = true;
-      if (!uncaught(error, event === 'unhandledRejection' ? origin : null)) throw error;
+      if (!dispatchUncaught(error, event === 'unhandledRejection' ? origin : null)) throw error;
     };
     process.on(event, listener);
     return () => {
@@ -145,9 +145,9 @@ function catchErrors(): CaughtErrors {
       for (const each of before) process.on(event as 'uncaughtException', each);
     };
   });
-  const handled = (promise: Promise<unknown>): void =>
-    void running()?.process.emit('rejectionHandled', promise);
-  process.on('rejectionHandled', handled);
+  const onRejectionHandled = (promise: Promise<unknown>): void =>
+    void currentProgramOrNull()?.process.emit('rejectionHandled', promise);
+  process.on('rejectionHandled', onRejectionHandled);
   return {
     takeAny() {
       const was = isNew;
@@ -156,7 +156,7 @@ function catchErrors(): CaughtErrors {
     },
     end() {
       for (const each of restore) each();
-      process.removeListener('rejectionHandled', handled);
+      process.removeListener('rejectionHandled', onRejectionHandled);
     },
   };
 }

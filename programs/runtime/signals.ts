@@ -10,10 +10,10 @@ export type Signal = (typeof SIGNALS)[number];
 export const SIGNAL_NUMBERS: Readonly<Record<string, number>> = constants.signals;
 
 /** Signals that do not terminate a program, even without a listener. */
-export const HARMLESS = ['SIGCHLD', 'SIGCONT', 'SIGPIPE', 'SIGURG', 'SIGUSR1', 'SIGWINCH'];
+export const NON_TERMINATING_SIGNALS = ['SIGCHLD', 'SIGCONT', 'SIGPIPE', 'SIGURG', 'SIGUSR1', 'SIGWINCH'];
 
 /** Signals that suspend a program until SIGCONT. */
-export const STOPPING = ['SIGSTOP', 'SIGTSTP', 'SIGTTIN', 'SIGTTOU'];
+export const STOP_SIGNALS = ['SIGSTOP', 'SIGTSTP', 'SIGTTIN', 'SIGTTOU'];
 
 /** Whether a timer stands for a signal. */
 export function isSignal(timer: string | undefined): timer is Signal {
@@ -21,8 +21,10 @@ export function isSignal(timer: string | undefined): timer is Signal {
 }
 
 /** The name of a signal that is given by name or number; undefined if there is none. */
-export function signalNamed(given: unknown): string | undefined {
-  return Object.keys(SIGNAL_NUMBERS).find((name) => name === given || SIGNAL_NUMBERS[name] === given);
+export function toSignalName(nameOrNumber: unknown): string | undefined {
+  return Object.keys(SIGNAL_NUMBERS).find(
+    (name) => name === nameOrNumber || SIGNAL_NUMBERS[name] === nameOrNumber,
+  );
 }
 
 /** The faults that end one connection. Like signals, they arrive as timers of the process. */

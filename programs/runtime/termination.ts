@@ -1,6 +1,6 @@
 import { format } from 'node:util';
 import type { ProgramRecord, Version } from '../../sim/index.ts';
-import { ExitError, running } from './current.ts';
+import { ExitError, currentProgramOrNull } from './current.ts';
 import type { Ending } from '../os/processes/child-processes.ts';
 import type { Files } from '../os/disk/files.ts';
 import { isFailedStart } from './failed-start.ts';
@@ -9,7 +9,7 @@ import { log } from '../node/process/console.ts';
 import type { SimulatedProcess } from '../node/process/process.ts';
 import { restartDelay } from './restart.ts';
 import type { Restart } from './restart.ts';
-import { HARMLESS, SIGNAL_NUMBERS, isSignal } from './signals.ts';
+import { NON_TERMINATING_SIGNALS, SIGNAL_NUMBERS, isSignal } from './signals.ts';
 
 /** A trace note: a program has exited. */
 export interface EndNote {
@@ -30,16 +30,18 @@ export interface StartNote {
 
 /** Whether a program can take requests after this note; undefined for other notes. */
 export function runsAfter(note: unknown): boolean | undefined {
-  const told = note as EndNote | StartNote | null;
-  if (told?.kind === 'start') return true;
+  const lifecycleNote = note as EndNote | StartNote | null;
+  if (lifecycleNote?.kind === 'start') return true;
   // After a normal exit, the machine still sends the plan's requests.
-  return told?.kind === 'end' && (told.signal !== null || told.exitCode !== 0) ? false : undefined;
+  return lifecycleNote?.kind === 'end' && (lifecycleNote.signal !== null || lifecycleNote.exitCode !== 0)
+    ? false
+    : undefined;
 }
 
 /** Node's exit code for an unsettled top-level `await`. */
-const NEVER_LOADED = 13;
+const EXIT_UNSETTLED_TOP_LEVEL_AWAIT = 13;
 /** Node's exit code for an exception in an `uncaughtException` handler. */
-const HANDLER_FAILED = 7;
+const EXIT_HANDLER_FAILED = 7;
 
 /** Grace period between SIGTERM and SIGKILL in an upgrade or downgrade, as with `docker stop`. */
 const GRACE_MICROS = 10_000_000;
@@ -69,7 +71,7 @@ export class Termination {
   private lastError: EndNote['error'] = null;
   private failure: { readonly error: unknown } | null = null;
   /** Whether `beforeExit` has been emitted. */
-  private isTold = false;
+  private hasEmittedBeforeExit = false;
 
   /** Notifies the parent of a child's exit; null for a program that the machine started. */
   private readonly ended: ((ending: Ending) => void) | null;
@@ -93,24 +95,25 @@ export class Termination {
     const origin = promise === null ? 'uncaughtException' : 'unhandledRejection';
     try {
       if (promise !== null && process.emit(origin, error, promise)) return;
-      const told = promise === null || error instanceof Error ? error : rejectedWith(error);
-      process.emit('uncaughtExceptionMonitor', told, origin);
-      if (this.takes?.(told) === true) return;
+      const uncaughtError =
+        promise === null || error instanceof Error ? error : unhandledRejectionError(error);
+      process.emit('uncaughtExceptionMonitor', uncaughtError, origin);
+      if (this.takes?.(uncaughtError) === true) return;
       if (this.capture !== null) {
-        this.capture(told);
+        this.capture(uncaughtError);
         return;
       }
-      if (process.emit('uncaughtException', told, origin)) return;
+      if (process.emit('uncaughtException', uncaughtError, origin)) return;
     } catch (thrown) {
       // The handler has exited the program, or has thrown.
-      if (!(thrown instanceof ExitError)) this.crash(process, thrown, HANDLER_FAILED);
+      if (!(thrown instanceof ExitError)) this.crash(process, thrown, EXIT_HANDLER_FAILED);
       return;
     }
     this.crash(process, error);
   }
 
   private crash(process: SimulatedProcess, error: unknown, code = 1): void {
-    this.lastError = inShort(error);
+    this.lastError = summarizeError(error);
     // With an explicit restart delay, a crash is expected and does not fail the run.
     const isExpected = this.restart === undefined ? isFailedStart(this.kernel) : this.restart !== false;
     if (this.ended !== null) this.thrown = { error };
@@ -124,28 +127,28 @@ export class Termination {
    * module has finished evaluating.
    */
   finish(process: SimulatedProcess, hasLoaded: boolean): void {
-    if (!this.isTold && process.listenerCount('beforeExit') > 0) {
-      this.isTold = true;
+    if (!this.hasEmittedBeforeExit && process.listenerCount('beforeExit') > 0) {
+      this.hasEmittedBeforeExit = true;
       process.emit('beforeExit', process.exitCode ?? 0);
       // The handlers' work may complete within this step.
       if (this.kernel.isAwaited) this.resume();
       return;
     }
-    const usual = hasLoaded ? 0 : NEVER_LOADED;
-    this.exit(process, undefined, (code) => this.end(code), usual);
+    const defaultCode = hasLoaded ? 0 : EXIT_UNSETTLED_TOP_LEVEL_AWAIT;
+    this.exit(process, undefined, (code) => this.end(code), defaultCode);
     this.hasFinished = this.exitCode === 0 && this.ended === null;
   }
 
   /** Called when there is work again, so that `beforeExit` can be emitted once more. */
   resume(): void {
-    this.isTold = false;
+    this.hasEmittedBeforeExit = false;
   }
 
   /**
    * After the step in which the program finished normally, clears its exit code so that its machine can execute
    * requests. Returns whether it did.
    */
-  rest(): boolean {
+  clearExitCodeIfFinished(): boolean {
     if (!this.hasFinished || this.exitCode === null) return false;
     this.exitCode = null;
     return true;
@@ -158,7 +161,7 @@ export class Termination {
     // A machine restarts a program that it has signalled, however that program exits.
     if (this.ended === null && isSignal(signal)) this.signalled = signal;
     if (signal !== 'SIGKILL' && process.emit(signal, signal, number)) return;
-    if (HARMLESS.includes(signal)) return;
+    if (NON_TERMINATING_SIGNALS.includes(signal)) return;
     this.signalled = signal;
     this.end(128 + number);
   }
@@ -180,7 +183,7 @@ export class Termination {
   }
 
   /** Fails the run, even if the program catches the error. */
-  refuse(error: Error): void {
+  failRun(error: Error): void {
     this.failure = { error };
     this.exitCode ??= 1;
   }
@@ -190,7 +193,7 @@ export class Termination {
     process: SimulatedProcess,
     code: number | undefined,
     end = (last: number): void => this.end(last),
-    usual = 0,
+    defaultCode = 0,
   ): void {
     if (this.exitCode !== null) return;
     process.exitCode = code ?? process.exitCode;
@@ -203,7 +206,7 @@ export class Termination {
         if (!(error instanceof ExitError)) this.crash(process, error);
       }
     }
-    end(Number(process.exitCode ?? usual));
+    end(Number(process.exitCode ?? defaultCode));
   }
 
   /** Returns and clears the error that ended the program; null for none. */
@@ -246,17 +249,17 @@ export class Termination {
 }
 
 /** The error that handlers get for a rejection with a non-error reason. */
-function rejectedWith(reason: unknown): Error {
-  const told =
+function unhandledRejectionError(reason: unknown): Error {
+  const reasonText =
     typeof reason === 'object' && reason !== null ? `#<${reason.constructor.name}>` : String(reason);
   const message =
     'This error originated either by throwing inside of an async function without a catch block, or by rejecting a promise which ' +
-    `was not handled with .catch(). The promise rejected with the reason "${told}".`;
+    `was not handled with .catch(). The promise rejected with the reason "${reasonText}".`;
   return Object.assign(new Error(message), { code: 'ERR_UNHANDLED_REJECTION' });
 }
 
-function inShort(error: unknown): EndNote['error'] {
+function summarizeError(error: unknown): EndNote['error'] {
   const [message = ''] = String(error).split('\n', 1);
-  const place = error instanceof Error ? running()?.places?.firstOwn(error) : null;
+  const place = error instanceof Error ? currentProgramOrNull()?.places?.firstOwnLocation(error) : null;
   return { message, place: place ?? null };
 }

@@ -9,9 +9,9 @@ export interface TimerOwner {
 }
 
 /** The owner of a pending system call with a callback. */
-export const CALL: TimerOwner = { hasRef: () => true };
+export const CALLBACK_CALL_OWNER: TimerOwner = { hasRef: () => true };
 /** The owner of a pending system call with a promise. */
-export const PROMISED_CALL: TimerOwner = { hasRef: () => true, resource: 'FSReqPromise' };
+export const PROMISE_CALL_OWNER: TimerOwner = { hasRef: () => true, resource: 'FSReqPromise' };
 
 /** A callback that is due at some time. */
 export interface Timer {
@@ -40,11 +40,11 @@ export class TimerQueue {
     let at = heap.length;
     heap.push(timer);
     while (at > 0) {
-      const above = (at - 1) >> 1;
-      const parent = heap[above];
+      const parentIndex = (at - 1) >> 1;
+      const parent = heap[parentIndex];
       if (parent === undefined || !isBefore(timer, parent)) break;
       heap[at] = parent;
-      at = above;
+      at = parentIndex;
     }
     heap[at] = timer;
     return timer;
@@ -52,7 +52,7 @@ export class TimerQueue {
 
   /** The owners of the timers that keep the program alive. */
   get owners(): readonly TimerOwner[] {
-    return this.heap.flatMap((timer) => (isAwaited(timer) && timer.owner !== null ? [timer.owner] : []));
+    return this.heap.flatMap((timer) => (keepsAlive(timer) && timer.owner !== null ? [timer.owner] : []));
   }
 
   /** Whether the program has any timer, such as one that does not keep it running. */
@@ -62,12 +62,12 @@ export class TimerQueue {
 
   /** Whether the cached timer still keeps the program alive. */
   get hasKnown(): boolean {
-    return this.awaited !== undefined && isAwaited(this.awaited);
+    return this.awaited !== undefined && keepsAlive(this.awaited);
   }
 
   /** Whether a timer keeps the program running. */
   get areAwaited(): boolean {
-    if (!this.hasKnown) this.awaited = this.heap.find(isAwaited);
+    if (!this.hasKnown) this.awaited = this.heap.find(keepsAlive);
     return this.awaited !== undefined;
   }
 
@@ -101,23 +101,23 @@ export class TimerQueue {
     if (last === undefined || heap.length === 0) return;
     let at = 0;
     for (;;) {
-      let below = 2 * at + 1;
-      let child = heap[below];
+      let childIndex = 2 * at + 1;
+      let child = heap[childIndex];
       if (child === undefined) break;
-      const right = heap[below + 1];
+      const right = heap[childIndex + 1];
       if (right !== undefined && isBefore(right, child)) {
         child = right;
-        below += 1;
+        childIndex += 1;
       }
       if (isBefore(last, child)) break;
       heap[at] = child;
-      at = below;
+      at = childIndex;
     }
     heap[at] = last;
   }
 }
 
-function isAwaited({ owner, callback }: Timer): boolean {
+function keepsAlive({ owner, callback }: Timer): boolean {
   return callback !== null && owner?.hasRef() === true;
 }
 

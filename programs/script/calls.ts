@@ -35,8 +35,8 @@ export class Calls implements Monitor<ProcessTypes> {
     this.end((call) => call.node === node, { error: 'the node went down before it had answered' });
   }
 
-  private end(isMeant: (call: Call) => boolean, outcome: Outcome): void {
-    const ended = this.open.filter(isMeant);
+  private end(matches: (call: Call) => boolean, outcome: Outcome): void {
+    const ended = this.open.filter(matches);
     if (ended.length === 0) return;
     this.open = this.open.filter((call) => !ended.includes(call));
     for (const { done } of ended) done(outcome);

@@ -24,11 +24,11 @@ const UNFINISHED =
 
 /** The error that tells of a failure: with the seed, the last events, and the file that has all of them, which is written. */
 export function errorOf(failure: Failure, { seed, result, trace, words, calledAt }: FailedRun): Error {
-  const place = placeOf(calledAt);
+  const place = callSiteOf(calledAt);
   const name = place.replace(/^.*\//, '').replace(/(\.[cm]?[jt]sx?)?:(\d+)$/, '-$2');
   const file = join('reports', 'out', 'simulate', `${name}-seed-${seed}`, 'trace.jsonl');
   trace.write(file, { name, place, seed, result });
-  const story = [
+  const details = [
     `seed ${seed}, after ${duration(result.virtualMicros / 1000)} of virtual time. The last events:`,
     ...lastEvents(trace.events, words),
     `All events: ${file}`,
@@ -37,26 +37,30 @@ export function errorOf(failure: Failure, { seed, result, trace, words, calledAt
   if (violation !== null) {
     const { property, node, message, remedy } = violation;
     const hint = remedy === undefined ? '' : `\nHint: ${remedy}`;
-    return failedAt(calledAt, `${node ?? 'the system'} violates ${property}: ${message}${hint}`, story);
+    return errorAtCallSite(
+      calledAt,
+      `${node ?? 'the system'} violates ${property}: ${message}${hint}`,
+      details,
+    );
   }
-  if (failure === 'unfinished') return failedAt(calledAt, UNFINISHED, story);
+  if (failure === 'unfinished') return errorAtCallSite(calledAt, UNFINISHED, details);
   return failure.error instanceof Error
-    ? extended(failure.error, story)
-    : failedAt(calledAt, String(failure.error), story);
+    ? appendToMessage(failure.error, details)
+    : errorAtCallSite(calledAt, String(failure.error), details);
 }
 
 /** An error at the place where the run was asked for. */
-function failedAt(calledAt: Error, message: string, story: string): Error {
+function errorAtCallSite(calledAt: Error, message: string, details: string): Error {
   const [, ...frames] = (calledAt.stack ?? '').split('\n');
   calledAt.message = message;
   calledAt.stack = [`Error: ${message}`, ...frames].join('\n');
-  return extended(calledAt, story);
+  return appendToMessage(calledAt, details);
 }
 
 /** The error as it was thrown, for test runners show what they know of it. Its message tells of the run, too. */
-function extended(error: Error, story: string): Error {
+function appendToMessage(error: Error, details: string): Error {
   const { message, stack = '' } = error;
-  const whole = `${message}\n\n${story}`;
+  const whole = `${message}\n\n${details}`;
   const change = (value: string): PropertyDescriptor => ({ value, writable: true, configurable: true });
   // Those of the web's kind have a message that cannot be assigned.
   return Object.defineProperties(error, {
@@ -66,7 +70,7 @@ function extended(error: Error, story: string): Error {
 }
 
 /** The line that asked for the run, as seen from here: `tests/lock.test.ts:12`. */
-function placeOf({ stack = '' }: Error): string {
+function callSiteOf({ stack = '' }: Error): string {
   const [, caller = ''] = stack.split('\n');
   const [, path = 'script', line = '0'] = /((?:file:\/\/)?\/[^()]+):(\d+):\d+\)?$/.exec(caller) ?? [];
   const file = path.startsWith('file:') ? fileURLToPath(path) : path;

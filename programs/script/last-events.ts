@@ -15,12 +15,12 @@ export function lastEvents(events: readonly TraceEvent[], words: SystemWords): r
   const chosen: TraceEvent[] = [];
   for (let at = events.length - 1; at >= 0 && chosen.length < MAX_LINES; at -= 1) {
     const event = events[at];
-    if (event !== undefined && matters(event, vocabulary)) chosen.push(event);
+    if (event !== undefined && isRelevant(event, vocabulary)) chosen.push(event);
   }
   return chainLines(chainSteps(chosen.reverse(), vocabulary), plainPaint, MAX_LINES);
 }
 
-function matters(event: TraceEvent, { isRoutine = () => false }: Vocabulary): boolean {
+function isRelevant(event: TraceEvent, { isRoutine = () => false }: Vocabulary): boolean {
   const effects = effectsOf(event);
   if (effects.some((effect) => isNote(effect) || 'down' in effect)) return true;
   switch (event.e) {

@@ -4,7 +4,7 @@ import { TRACE_SCHEMA, TraceWriter } from '../../sim/index.ts';
 import type { RunResult, TraceEvent, TraceSink } from '../../sim/index.ts';
 
 /** So many events are kept, the latest ones: what a run is about does not take more. */
-const EVENTS_KEPT = 100_000;
+const MAX_EVENTS = 100_000;
 
 /** A run that a script has made. */
 interface ScriptedRun {
@@ -20,7 +20,7 @@ export class RecordedEvents implements TraceSink {
 
   event(record: TraceEvent): boolean {
     this.events.push(record);
-    if (this.events.length >= 2 * EVENTS_KEPT) this.events = this.events.slice(-EVENTS_KEPT);
+    if (this.events.length >= 2 * MAX_EVENTS) this.events = this.events.slice(-MAX_EVENTS);
     return true;
   }
 

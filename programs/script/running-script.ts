@@ -1,7 +1,7 @@
 import { HiddenState, MILLISECOND, UnseenState } from '../../sim/index.ts';
 import type { Fault, Micros, Version, VersionState } from '../../sim/index.ts';
 import { isStepOf, program } from '../runtime/current.ts';
-import { microsOf } from '../runtime/duration.ts';
+import { parseDurationMicros } from '../runtime/duration.ts';
 import type { Duration } from '../runtime/duration.ts';
 import type { ProgramProcess } from '../runtime/load-programs.ts';
 import { fetch, timeoutSignal } from '../node/http/fetch.ts';
@@ -12,7 +12,7 @@ import type { FetchOptions, Group, HttpAnswer, ScriptWorld } from './script-worl
 
 /** How often a condition is looked at that a script waits for. */
 const POLL_MICROS = 10 * MILLISECOND;
-const USUAL_TIMEOUT = '30s';
+const DEFAULT_TIMEOUT = '30s';
 
 /** {@link ScriptWorld}, for a script that runs as a program on a node of its own. */
 export class RunningScript implements ScriptWorld {
@@ -53,7 +53,7 @@ export class RunningScript implements ScriptWorld {
 
   async fetch(url: string, options: FetchOptions = {}): Promise<HttpAnswer> {
     this.checkStep('world.fetch');
-    const { timeout = USUAL_TIMEOUT, ...request } = options;
+    const { timeout = DEFAULT_TIMEOUT, ...request } = options;
     // A connection of its own, so that none that a fault has broken gets in the way of the next request.
     const headers = { ...request.headers, connection: 'close' };
     return fetch(url, { ...request, headers, signal: timeoutSignal(microsFrom(timeout) / MILLISECOND) });
@@ -75,7 +75,7 @@ export class RunningScript implements ScriptWorld {
     await this.wait(typeof time === 'number' ? time * MILLISECOND : microsFrom(time));
   }
 
-  async until(condition: () => unknown, timeout: Duration = USUAL_TIMEOUT): Promise<void> {
+  async until(condition: () => unknown, timeout: Duration = DEFAULT_TIMEOUT): Promise<void> {
     this.checkStep('world.until');
     const end = this.now + microsFrom(timeout);
     for (;;) {
@@ -177,7 +177,7 @@ export class RunningScript implements ScriptWorld {
 }
 
 function microsFrom(duration: Duration): Micros {
-  const micros = microsOf(duration);
+  const micros = parseDurationMicros(duration);
   if (micros === null) throw new TypeError(`'${duration}' is not a duration such as '500ms' or '3s'`);
   return micros;
 }

@@ -32,7 +32,10 @@ export interface ScriptRunOptions {
   readonly trace: TraceSink;
 }
 
-const runsOn = always('the machine of the script runs on', (world) => world.state(SCRIPT) !== undefined);
+const scriptMachineIsUp = always(
+  'the machine of the script runs on',
+  (world) => world.state(SCRIPT) !== undefined,
+);
 
 /** A run in which a script is a program on a node of its own, so that all that it does happens on the virtual clock. */
 export class ScriptRun implements UnsettledRun {
@@ -62,7 +65,7 @@ export class ScriptRun implements UnsettledRun {
     );
     this.system = defineSystem({
       nodes: { [SCRIPT]: { process, group: 'service' } },
-      properties: [runsOn, databaseInvariants, ...properties],
+      properties: [scriptMachineIsUp, databaseInvariants, ...properties],
       faults: [],
       chaos: limit,
       recovery: 0,
@@ -100,7 +103,7 @@ export class ScriptRun implements UnsettledRun {
     for (const { name, done } of waiting) {
       const process = this.programs.get(name);
       if (process === undefined) continue;
-      const failure = await process.load().then(() => null, described);
+      const failure = await process.load().then(() => null, toLoadError);
       if (failure === null)
         this.world.additions.node({
           name,
@@ -149,10 +152,10 @@ export class ScriptRun implements UnsettledRun {
 }
 
 /** The mistake in a program that cannot be loaded, with its place. */
-function described(error: unknown): Error {
+function toLoadError(error: unknown): Error {
   if (!(error instanceof ProgramError)) return error instanceof Error ? error : new Error(String(error));
   if (error.position === null) return error;
   const { file, line, column } = error.position;
-  const place = [file, line, column].filter((part) => part !== undefined).join(':');
-  return new Error(`${place}: ${error.message}`, { cause: error });
+  const location = [file, line, column].filter((part) => part !== undefined).join(':');
+  return new Error(`${location}: ${error.message}`, { cause: error });
 }

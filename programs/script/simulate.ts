@@ -1,9 +1,9 @@
 import type { ProcessTypes, PropertyFamily, RunResult } from '../../sim/index.ts';
 import { isRunning } from '../runtime/current.ts';
-import { microsOf } from '../runtime/duration.ts';
+import { parseDurationMicros } from '../runtime/duration.ts';
 import type { Duration } from '../runtime/duration.ts';
-import { independently } from '../os/locale/neutral-locale.ts';
-import { Settling } from '../runtime/settle.ts';
+import { withNeutralLocale } from '../os/locale/neutral-locale.ts';
+import { RunDriver } from '../runtime/settle.ts';
 import { errorOf } from './failure.ts';
 import type { Failure } from './failure.ts';
 import { RecordedEvents } from './recorded-events.ts';
@@ -43,18 +43,18 @@ export function simulate(
   const calledAt = new Error('called here');
   Error.captureStackTrace(calledAt, simulate);
   if (isRunning()) return Promise.reject(new Error('a script cannot simulate another one'));
-  const result = last.then(() => independently(() => executed(seed, script, options, calledAt)));
+  const result = last.then(() => withNeutralLocale(() => runScript(seed, script, options, calledAt)));
   last = result.catch(() => {});
   return result;
 }
 
-async function executed(
+async function runScript(
   seed: number | string,
   script: (world: ScriptWorld) => Promise<unknown>,
   { properties = [], timeout = '10min' }: SimulateOptions,
   calledAt: Error,
 ): Promise<RunResult> {
-  const limit = microsOf(timeout);
+  const limit = parseDurationMicros(timeout);
   if (limit === null) throw new TypeError(`timeout: '${timeout}' is not a duration such as '10min'`);
   const trace = new RecordedEvents();
   const outcome: { failure: Failure | null } = { failure: 'unfinished' };
@@ -70,13 +70,13 @@ async function executed(
     run.isOver = true;
   };
   const run = new ScriptRun(() => void execute(), { seed, limit, properties, trace });
-  const settling = new Settling(run);
+  const driver = new RunDriver(run);
   try {
     await run.load();
-    do await settling.advance(Infinity);
+    do await driver.advance(Infinity);
     while (await run.load());
   } finally {
-    settling.end();
+    driver.end();
   }
   const result = run.result();
   const { failure } = outcome;

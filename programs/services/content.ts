@@ -1,16 +1,16 @@
 import type { ServiceAnswer } from './routes.ts';
 
 /** An answer as it is sent. */
-export interface SentResponse {
+export interface SerializedResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly bytes: Uint8Array;
 }
 
 /** Later changes of the state no longer change it. */
-export function asSent({ status = 200, headers = {}, body }: ServiceAnswer): SentResponse {
+export function serializeResponse({ status = 200, headers = {}, body }: ServiceAnswer): SerializedResponse {
   const own = Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
-  const sent = (type: string, bytes: Buffer): SentResponse => ({
+  const sent = (type: string, bytes: Buffer): SerializedResponse => ({
     status,
     headers: { 'content-type': type, ...own },
     bytes,
@@ -22,9 +22,9 @@ export function asSent({ status = 200, headers = {}, body }: ServiceAnswer): Sen
 }
 
 /** What a request says: JSON, a form, or else a text. What is no JSON although its type says so is a text, too. */
-export function contentOf(bytes: Uint8Array, type = ''): unknown {
+export function parseBody(bytes: Uint8Array, type = ''): unknown {
   const text = Buffer.from(bytes).toString();
-  if (type.startsWith('application/x-www-form-urlencoded')) return formOf(text);
+  if (type.startsWith('application/x-www-form-urlencoded')) return parseForm(text);
   if (!/[/+]json\b/.test(type)) return text;
   try {
     return JSON.parse(text) as unknown;
@@ -34,7 +34,7 @@ export function contentOf(bytes: Uint8Array, type = ''): unknown {
 }
 
 /** `metadata[order]=7` is a field within a field, and `items[0]=a` or `items[]=a` an item of a list. */
-export function formOf(text: string): object {
+export function parseForm(text: string): object {
   const form = {};
   for (const [name, value] of new URLSearchParams(text)) {
     const path = name.replaceAll(']', '').split('[');

@@ -20,8 +20,8 @@ export class Hosts {
   private readonly names: RegExp[] = [];
 
   /** `hosts`: names such as `api.example.com`, `*.example.com` or `minio:9000`. @throws {TypeError} if one is none */
-  constructor(hosts: readonly string[], usualPorts: readonly number[] = [80, 443]) {
-    this.ports = new Set(usualPorts);
+  constructor(hosts: readonly string[], defaultPorts: readonly number[] = [80, 443]) {
+    this.ports = new Set(defaultPorts);
     for (const host of hosts) {
       const [, name, port] = /^([\w*-]+(?:\.[\w*-]+)*)(?::(\d{1,5}))?$/.exec(host) ?? [];
       if (name === undefined || Number(port ?? 1) < 1 || Number(port) > 65_535)

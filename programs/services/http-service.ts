@@ -1,7 +1,7 @@
 import { streams } from '../../sim/index.ts';
 import type { Code } from '../runtime/modules/code.ts';
 import { program as current } from '../runtime/current.ts';
-import { microsOf } from '../runtime/duration.ts';
+import { parseDurationMicros } from '../runtime/duration.ts';
 import type { Duration } from '../runtime/duration.ts';
 import type { FolderOf, ProgramProcess } from '../runtime/load-programs.ts';
 import { processOf } from '../runtime/program-process.ts';
@@ -11,7 +11,7 @@ import { Hosts } from './hosts.ts';
 import type { Hosted } from './hosts.ts';
 import { SERVICE_FAULTS, expectServiceFault } from './service-faults.ts';
 import type { ServiceFault } from './service-faults.ts';
-import { describedBy } from './openapi/operations.ts';
+import { loadOpenApi } from './openapi/operations.ts';
 import type { OpenApiState } from './openapi/operations.ts';
 import { Router } from './routes.ts';
 import type { Routes, ServiceAnswer } from './routes.ts';
@@ -126,14 +126,14 @@ export function serviceNode<State extends object>(
   };
   /** Adds what the file says. Returns its digest. */
   const describe = (file: string): string => {
-    const described = describedBy(file);
+    const described = loadOpenApi(file);
     if (host === undefined) hosts = new Hosts(described.hosts);
     definition = {
       ...definition,
       state: { calls: [], ...definition.state },
       router: new Router(routes, described.routes as Routes<object>),
       ...(idempotencyKey === undefined && { keyHeader: described.keyHeader }),
-      refusal: options.refusal ?? ((refusal) => described.refusal(refusal.status) ?? plainRefusal(refusal)),
+      refusal: options.refusal ?? ((refusal) => described.refusal(refusal.status) ?? defaultRefusal(refusal)),
     };
     return described.digest;
   };
@@ -188,7 +188,7 @@ function definitionOf<State extends object>(options: HttpServiceOptions<State>):
     keyHeader: () => (idempotencyKey === false ? null : idempotencyKey.toLowerCase()),
     webhooks: webhooks ?? null,
     webhookHeaders: options.webhookHeaders ?? (() => ({})),
-    refusal: options.refusal ?? plainRefusal,
+    refusal: options.refusal ?? defaultRefusal,
   };
 }
 
@@ -196,12 +196,12 @@ function quotaOf({
   requests,
   per,
 }: NonNullable<CommonServiceOptions['quota']>): ServiceDefinition<never>['quota'] {
-  const micros = microsOf(per);
+  const micros = parseDurationMicros(per);
   if (micros === null || !Number.isInteger(requests) || requests < 1)
     throw new TypeError("quota is written as { requests: 100, per: '1s' }");
   return { requests, per: micros };
 }
 
-function plainRefusal({ message }: Refusal): ServiceAnswer {
+function defaultRefusal({ message }: Refusal): ServiceAnswer {
   return { body: { error: { message } } };
 }

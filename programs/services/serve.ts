@@ -3,11 +3,11 @@ import { program } from '../runtime/current.ts';
 import { Server } from '../node/http/http.ts';
 import { Server as Listener } from '../node/net/net.ts';
 import type { Socket } from '../node/net/socket.ts';
-import { whenItSpeaks } from '../node/tls/provided-server.ts';
-import type { Arrived, Outcome } from './service.ts';
+import { acceptPlainOrTls } from '../node/tls/provided-server.ts';
+import type { ReceivedRequest, Outcome } from './service.ts';
 
 /** Speaks HTTP on these ports of the program's machine, with TLS for the clients that begin with it. */
-export function serve(ports: Iterable<number>, handle: (request: Arrived) => Outcome): void {
+export function serve(ports: Iterable<number>, handle: (request: ReceivedRequest) => Outcome): void {
   const { kernel } = program();
   /** The connections below those that are encrypted. */
   const connections = new WeakMap<object, Socket>();
@@ -36,7 +36,7 @@ export function serve(ports: Iterable<number>, handle: (request: Arrived) => Out
   // No keep-alive timeout: only an injected fault loses a response.
   server.keepAliveTimeout = 0;
   const accept = (socket: Socket): void => {
-    whenItSpeaks(socket, (end) => {
+    acceptPlainOrTls(socket, (end) => {
       connections.set(end, socket);
       server.emit('connection', end);
     });

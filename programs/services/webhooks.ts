@@ -4,7 +4,7 @@ import type { Micros } from '../../sim/index.ts';
 import type { SentWebhook } from '../runtime/admin.ts';
 import { program } from '../runtime/current.ts';
 import { fetch } from '../node/http/fetch.ts';
-import { short } from '../runtime/labels/short-text.ts';
+import { shorten } from '../runtime/labels/short-text.ts';
 import { WEBHOOK_FAULTS, isRecovering, trace } from './service-faults.ts';
 import type { ServiceFaults } from './service-faults.ts';
 
@@ -14,7 +14,7 @@ export type WebhookHeaders = (body: string, now: number) => Readonly<Record<stri
 /** So long the receiver has for its answer. */
 const TIMEOUT = 5 * SECOND;
 /** The pause after a failed attempt doubles from a second up to this. */
-const MAX_PAUSE = 4 * SECOND;
+const MAX_BACKOFF = 4 * SECOND;
 /** So long a webhook waits for a later one that is to overtake it. */
 const MAX_HELD = 10 * SECOND;
 
@@ -43,8 +43,8 @@ export class Webhooks {
   private readonly headers: WebhookHeaders;
   private readonly open: Delivery[] = [];
   /** Those that this start of the service has taken up. */
-  private readonly begun = new Set<Delivery>();
-  private made = 0;
+  private readonly inProgress = new Set<Delivery>();
+  private lastSerial = 0;
 
   constructor(faults: ServiceFaults, headers: WebhookHeaders) {
     this.faults = faults;
@@ -64,12 +64,12 @@ export class Webhooks {
       return;
     }
     const fault = faults.next(WEBHOOK_FAULTS);
-    this.made += 1;
+    this.lastSerial += 1;
     const delivery: Delivery = {
       url,
       body,
-      name: `the webhook ${nameOf(event) || short(body)}`,
-      serial: this.made,
+      name: `the webhook ${nameOf(event) || shorten(body)}`,
+      serial: this.lastSerial,
       wait: 0,
       reason: 'late',
       failures: 0,
@@ -90,14 +90,14 @@ export class Webhooks {
 
   /** The service has started again. */
   resume(): void {
-    this.begun.clear();
+    this.inProgress.clear();
     this.proceed();
   }
 
   private proceed(): void {
     for (const delivery of this.open) {
-      if (!this.begun.has(delivery)) {
-        this.begun.add(delivery);
+      if (!this.inProgress.has(delivery)) {
+        this.inProgress.add(delivery);
         void this.deliver(delivery);
       }
       if (this.isInOrder && delivery.reason !== 'overtaken') return;
@@ -107,10 +107,10 @@ export class Webhooks {
   private async deliver(delivery: Delivery): Promise<void> {
     const { random } = this.faults;
     for (;;) {
-      await waitOf(delivery);
+      await waitBeforeAttempt(delivery);
       const failure = await this.attempt(delivery);
       if (failure !== null) {
-        delivery.wait = Math.min(MAX_PAUSE, SECOND * 2 ** delivery.failures);
+        delivery.wait = Math.min(MAX_BACKOFF, SECOND * 2 ** delivery.failures);
         delivery.reason = 'failed';
         delivery.failures += 1;
         trace(`will retry ${delivery.name}: ${failure}`);
@@ -122,7 +122,7 @@ export class Webhooks {
       } else break;
     }
     this.open.splice(this.open.indexOf(delivery), 1);
-    this.begun.delete(delivery);
+    this.inProgress.delete(delivery);
     for (const other of this.open)
       if (other.reason === 'overtaken' && other.serial < delivery.serial) other.resume?.();
     this.proceed();
@@ -158,7 +158,7 @@ export class Webhooks {
 }
 
 /** Waits a second at a time, to see whether the faults of the run are over. */
-async function waitOf(delivery: Delivery): Promise<void> {
+async function waitBeforeAttempt(delivery: Delivery): Promise<void> {
   const { kernel } = program();
   while (delivery.wait > 0 && (delivery.reason === 'failed' || !isRecovering())) {
     const part = delivery.reason === 'failed' ? delivery.wait : Math.min(delivery.wait, SECOND);

@@ -1,7 +1,7 @@
 import type { Subject } from '../../../programs/check/probes/probe.ts';
 import { userOf } from '../../../programs/check/plan/variants.ts';
 import type { FindingKind } from '../../../programs/check/verdict/finding.ts';
-import { shortContent } from '../../../programs/runtime/labels/short-text.ts';
+import { shortenContent } from '../../../programs/runtime/labels/short-text.ts';
 import { columns, count, counted, duration, replayCommand } from '../../../reports/index.ts';
 import type { Paint } from '../../../reports/index.ts';
 import { OUT_OF_TIME, verdictOf } from './check-report.ts';
@@ -82,7 +82,7 @@ function requestText({ request: { method, path, body } }: Subject): string {
   const isBinary = /[\u0000-\u0008]/.test(body);
   const content = isBinary
     ? `(${counted(body.length, 'byte')})`
-    : shortContent(query?.replace(/\\n/g, ' ').replace(/\\"/g, '"') ?? text);
+    : shortenContent(query?.replace(/\\n/g, ' ').replace(/\\"/g, '"') ?? text);
   return `${method} ${path.length > MAX_PATH_LENGTH ? `${path.slice(0, MAX_PATH_LENGTH)}…` : path} ${content}`.trim();
 }
 

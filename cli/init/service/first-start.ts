@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { isProgram } from '../../../programs/runtime/load-programs.ts';
-import { independently } from '../../../programs/os/locale/neutral-locale.ts';
+import { withNeutralLocale } from '../../../programs/os/locale/neutral-locale.ts';
 import { runToEnd } from '../../../programs/runtime/settle.ts';
 import type { EndNote } from '../../../programs/runtime/termination.ts';
 import { Logs } from '../../../programs/script/logs.ts';
@@ -18,7 +18,7 @@ export type FirstStart =
 
 /** Runs a loaded system without faults and requests, and looks at its first program. */
 export function startOnce(system: DefinedSystem): Promise<FirstStart> {
-  return independently(async () => {
+  return withNeutralLocale(async () => {
     const { plan, ...input } = system.generate('start', START_MICROS);
     const span = { chaos: START_MICROS, recovery: 0 };
     const spec = system.build({ ...input, span, plan: { ...plan, faults: [], requests: [] } }, true);

@@ -18,15 +18,15 @@ export function withLogins(steps: readonly Step[]): readonly Step[] {
   const firstSetBy = new Map<string, Step>();
   return steps.map((step) => {
     const login = cookiesOf(step.request)
-      .map((cookie) => firstSetBy.get(unescaped(cookie)))
+      .map((cookie) => firstSetBy.get(percentDecode(cookie)))
       .findLast((each) => each?.changed.length === 0);
-    for (const cookie of (step.cookies ?? []).map(unescaped))
+    for (const cookie of (step.cookies ?? []).map(percentDecode))
       if (!firstSetBy.has(cookie)) firstSetBy.set(cookie, step);
     return login === undefined ? step : { ...step, request: { ...step.request, login: login.request } };
   });
 }
 
 /** Test clients may decode a cookie, and escape other characters when they send it. */
-function unescaped(cookie: string): string {
+function percentDecode(cookie: string): string {
   return cookie.replace(/%([\da-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
 }

@@ -77,7 +77,7 @@ export class Actor {
     return this.calls.findLast(({ result, fault }) => result === null && fault === null);
   }
 
-  move(now: Micros): void {
+  recordActivity(now: Micros): void {
     this.longestSilence = Math.max(this.longestSilence, now - this.movedAt);
     this.movedAt = now;
   }

@@ -1,6 +1,6 @@
 import { promiseHooks } from 'node:v8';
 import type { Segment } from '../../os/tcp/segment.ts';
-import { running } from '../../runtime/current.ts';
+import { currentProgramOrNull } from '../../runtime/current.ts';
 import type { SourceLocations } from '../../runtime/modules/source-locations.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Actor } from './actor.ts';
@@ -38,7 +38,8 @@ export class Causes {
 
   sent(segment: Segment): void {
     this.locate();
-    if (this.current !== null) this.ofSegments.set(segment, { ...this.current, sender: running() });
+    if (this.current !== null)
+      this.ofSegments.set(segment, { ...this.current, sender: currentProgramOrNull() });
   }
 
   received(segment: Segment): void {
@@ -54,8 +55,8 @@ export class Causes {
   /** Notes the lines of the user's code that are running, or that await what is running. */
   locate(): void {
     if (this.stopLocating === null || this.current === null) return;
-    const places = running()?.places ?? null;
-    const stack = places === null ? [] : ownLines(places);
+    const sourceLocations = currentProgramOrNull()?.places ?? null;
+    const stack = sourceLocations === null ? [] : ownLines(sourceLocations);
     if (stack.length > 0) this.current = { ...this.current, stack };
   }
 }
@@ -63,7 +64,7 @@ export class Causes {
 /** Begins a stack trace. It is no frame of the program, so it stays only if the stack has none. */
 const UNMAPPED = 'Error\n    at unmapped';
 
-function ownLines(places: SourceLocations): readonly string[] {
+function ownLines(sourceLocations: SourceLocations): readonly string[] {
   const format = Reflect.get(Error, 'prepareStackTrace');
   const limit = Error.stackTraceLimit;
   Error.stackTraceLimit = MAX_FRAMES;
@@ -77,7 +78,7 @@ function ownLines(places: SourceLocations): readonly string[] {
       );
   try {
     const error = new Error('called here');
-    places.restore(error);
+    sourceLocations.restore(error);
     const { stack = UNMAPPED } = error;
     return stack.startsWith(UNMAPPED)
       ? []

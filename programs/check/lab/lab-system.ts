@@ -13,7 +13,7 @@ import type {
   SystemInput,
   WorldProfile,
 } from '../../../sim/index.ts';
-import { program as currentProgram, running } from '../../runtime/current.ts';
+import { program as currentProgram, currentProgramOrNull } from '../../runtime/current.ts';
 import { processOf } from '../../runtime/program-process.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { taps } from '../../runtime/tap.ts';
@@ -24,7 +24,7 @@ import { SECOND_INSTANCE } from './services.ts';
 export const CHECK_NODE = 'check';
 
 /** The script decides the order of events, so the network adds no disorder. */
-const CALM: WorldProfile = {
+const FAULT_FREE_PROFILE: WorldProfile = {
   network: { latency: [200, 200], loss: 0, duplicate: 0, order: 'fifo' },
   disk: { latency: [100, 100] },
   clocks: { driftPpm: 0 },
@@ -86,7 +86,7 @@ export function labSystem(base: DefinedSystem, options: LabOptions, script: LabS
   const { settings } = base.generate(1);
   const generate = (seed: number | string): SystemInput => ({
     seed,
-    profile: CALM,
+    profile: FAULT_FREE_PROFILE,
     plan: { faults: [], requests: [] },
     span: SPAN,
     ...(settings !== undefined && { settings }),
@@ -98,7 +98,7 @@ export function labSystem(base: DefinedSystem, options: LabOptions, script: LabS
       lab.begin(program);
       script.run(lab).then(
         () => (lab.isOver = true),
-        (error: Error) => program.termination.refuse(new ImpureProcessError('call', error.message, error)),
+        (error: Error) => program.termination.failRun(new ImpureProcessError('call', error.message, error)),
       );
     };
     const watched = nodes.map((node) =>
@@ -112,7 +112,7 @@ export function labSystem(base: DefinedSystem, options: LabOptions, script: LabS
       monitor(view, report) {
         lab.view = view;
         lab.report = report;
-        return { onNote: (node, note) => lab.services.noted(node, note) };
+        return { onNote: (node, note) => lab.services.onNote(node, note) };
       },
     };
     return { ...input, system: { ...system, nodes: watched, deployment: [] }, families: [observer] };
@@ -152,14 +152,14 @@ function inLab(
       enter(out);
       return lab.isOver ? state : process.step(state, input, now + offset, out);
     },
-    goesOn: (state) => running() !== null && process.goesOn(state),
+    goesOn: (state) => currentProgramOrNull() !== null && process.goesOn(state),
     settled(state) {
-      const kernel = running()?.kernel;
+      const kernel = currentProgramOrNull()?.kernel;
       const program = kernel?.host.programs.get(kernel.self);
       if (program === undefined) return state;
-      lab.stepped(program, isUsers);
+      lab.afterStep(program, isUsers);
       const error = isUsers ? program.termination.takeFailure()?.error : undefined;
-      if (error instanceof ImpureProcessError) program.termination.refuse(error);
+      if (error instanceof ImpureProcessError) program.termination.failRun(error);
       return process.settled(state);
     },
   };

@@ -41,7 +41,7 @@ export class Lab {
     this.stores = new Stores((node) => this.programs.get(node));
     this.traffic = new Traffic({
       now: () => this.now,
-      changed: () => this.ownScheduler?.changed(),
+      changed: () => this.ownScheduler?.notify(),
       sqliteOpened: (connection, path) => this.stores.addSqlite(connection, path),
     });
   }
@@ -62,7 +62,7 @@ export class Lab {
   }
 
   /** A step of a program is over. `isService`: it runs the user's code. */
-  stepped(program: RunningProgram, isService: boolean): void {
+  afterStep(program: RunningProgram, isService: boolean): void {
     const { admin, kernel } = program;
     if (this.programs.get(kernel.self) === program || (admin === null && !isService)) return;
     this.programs.set(kernel.self, program);
@@ -84,7 +84,7 @@ export class Lab {
    *
    * @throws {LabError} if it does not start
    */
-  async ready(): Promise<void> {
+  async waitUntilReady(): Promise<void> {
     const { scheduler, traffic } = this;
     this.sessions.clear();
     for (let attempt = 0; attempt === 0 || this.services.isDown; attempt += 1) {
@@ -99,14 +99,14 @@ export class Lab {
 
   async restart(): Promise<void> {
     await this.services.killAll(this.scheduler);
-    await this.ready();
+    await this.waitUntilReady();
   }
 
   /**
    * Runs a request that is known to succeed in a state. If it fails, the service may remember other data, such as settings that it has
    * read at its start: it is restarted on this state, and the request runs again.
    */
-  async despiteCaches<T>(
+  async retryAfterRestart<T>(
     state: Snapshot,
     attempt: () => Promise<T>,
     isAsExpected: (result: T) => boolean,
@@ -122,7 +122,7 @@ export class Lab {
 
   /** @throws {LabError} if the data cannot be read */
   read(): Promise<Snapshot> {
-    return this.despiteLocks('read', () => this.stores.read(this.scheduler));
+    return this.retryWhileLocked('read', () => this.stores.read(this.scheduler));
   }
 
   /**
@@ -131,10 +131,10 @@ export class Lab {
    * @throws {LabError} if it does not fit the system's tables
    */
   restore(snapshot: Snapshot): Promise<Snapshot> {
-    return this.despiteLocks('restored', () => this.stores.restore(this.scheduler, snapshot));
+    return this.retryWhileLocked('restored', () => this.stores.restore(this.scheduler, snapshot));
   }
 
-  private async despiteLocks(done: string, work: () => Promise<Snapshot>): Promise<Snapshot> {
+  private async retryWhileLocked(done: string, work: () => Promise<Snapshot>): Promise<Snapshot> {
     for (let attempt = 0; ; attempt += 1) {
       try {
         return await work();

@@ -1,11 +1,11 @@
 import type { Micros } from '../../../sim/index.ts';
-import { running } from '../../runtime/current.ts';
+import { currentProgramOrNull } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 
 /** Runs an action in a step of another program, at the same virtual time. It also runs if that program has exited. */
 export function inStepOf(program: RunningProgram, action: () => void): void {
   const { kernel } = program;
-  const from = running()?.kernel ?? kernel;
+  const from = currentProgramOrNull()?.kernel ?? kernel;
   kernel.timers.add(kernel.now, action, null, from.event);
   if (from.self !== kernel.self) from.out.wake?.(kernel.self);
 }
@@ -31,8 +31,8 @@ export class Scheduler {
     });
   }
 
-  /** Waits for a condition, which is tested at each {@link changed}. Returns whether it was met before the timeout. */
-  async until(isMet: () => boolean, timeout: Micros): Promise<boolean> {
+  /** Waits for a condition, which is tested at each {@link notify}. Returns whether it was met before the timeout. */
+  async waitUntil(isMet: () => boolean, timeout: Micros): Promise<boolean> {
     if (isMet()) return true;
     await new Promise<void>((resume) => {
       const timer = this.program.kernel.after(timeout, resume);
@@ -49,7 +49,7 @@ export class Scheduler {
   }
 
   /** Can be called in a step of any program. */
-  changed(): void {
+  notify(): void {
     const { waiting } = this;
     if (waiting?.isMet() !== true) return;
     this.waiting = null;
@@ -57,7 +57,7 @@ export class Scheduler {
   }
 
   /** Does some work in a step of another program, and continues with its result. */
-  on<T>(program: RunningProgram, work: () => T | Promise<T>): Promise<T> {
+  runOn<T>(program: RunningProgram, work: () => T | Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       const run = async (): Promise<T> => work();
       inStepOf(program, () => {

@@ -3,7 +3,7 @@ import type { NodeIndex } from '../../../sim/index.ts';
 import type { LogNote } from '../../node/process/console.ts';
 import { nodeOf } from '../../os/tcp/addresses.ts';
 import { readableLine } from '../../runtime/labels/log-lines.ts';
-import { short } from '../../runtime/labels/short-text.ts';
+import { shorten } from '../../runtime/labels/short-text.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { EndNote } from '../../runtime/termination.ts';
 import type { Endpoint } from './http-client.ts';
@@ -30,21 +30,21 @@ export class Services {
   private readonly listening = new Set<NodeIndex>();
   private readonly lines: string[] = [];
 
-  noted(node: NodeIndex, note: unknown): void {
+  onNote(node: NodeIndex, note: unknown): void {
     const program = this.programs.get(node);
-    const told = note as LogNote | EndNote | null;
+    const typedNote = note as LogNote | EndNote | null;
     if (program === undefined) return;
-    if (told?.kind === 'log') {
-      this.lines.push(`${program.name}: ${readableLine(told.text)}`);
+    if (typedNote?.kind === 'log') {
+      this.lines.push(`${program.name}: ${readableLine(typedNote.text)}`);
       if (this.lines.length > KEPT_LINES) this.lines.shift();
     }
-    if (told?.kind !== 'end' || told.signal !== null || told.exitCode === 0) return;
-    const { error, exitCode } = told;
-    const place = (error?.place ?? null) === null ? '' : ` at ${error?.place}`;
+    if (typedNote?.kind !== 'end' || typedNote.signal !== null || typedNote.exitCode === 0) return;
+    const { error, exitCode } = typedNote;
+    const location = (error?.place ?? null) === null ? '' : ` at ${error?.place}`;
     const logged = this.lines.at(-1)?.slice(program.name.length + 2);
-    const lastWords = logged === undefined ? '' : `, after logging "${short(logged)}"`;
+    const lastLogSuffix = logged === undefined ? '' : `, after logging "${shorten(logged)}"`;
     this.crashes.push(
-      error === null ? `exit code ${exitCode}${lastWords}` : `${short(error.message)}${place}`,
+      error === null ? `exit code ${exitCode}${lastLogSuffix}` : `${shorten(error.message)}${location}`,
     );
   }
 
@@ -74,7 +74,7 @@ export class Services {
 
   async killAll(scheduler: Scheduler): Promise<void> {
     for (const program of [...this.programs.values()])
-      if (!program.isGone) await scheduler.on(program, () => kill(program));
+      if (!program.isGone) await scheduler.runOn(program, () => kill(program));
   }
 
   /**
@@ -96,7 +96,7 @@ export class Services {
       }
       if (exited.length > 0) restarts += 1;
       for (const program of exited)
-        await scheduler.on(program, () => {
+        await scheduler.runOn(program, () => {
           program.termination.startsAgain = true;
         });
       await scheduler.sleep(restarts > 1 ? SECOND : POLL);

@@ -29,9 +29,9 @@ export class Sessions {
       const endpoint = this.services.endpoint(scheduler, login.host);
       const close = sendRequest(scheduler.program.kernel, endpoint, login, (response) => {
         this.responses.set(key, response);
-        scheduler.changed();
+        scheduler.notify();
       });
-      await scheduler.until(() => this.responses.has(key), LOGIN_TIMEOUT);
+      await scheduler.waitUntil(() => this.responses.has(key), LOGIN_TIMEOUT);
       close();
     }
     return this.responses.size > known;

@@ -3,7 +3,7 @@ import type { Connection as SqliteConnection } from '../../databases/sqlite/conn
 import type { Transport } from '../../os/tcp/connection.ts';
 import type { Segment } from '../../os/tcp/segment.ts';
 import type { Admin } from '../../runtime/admin.ts';
-import { ExitError, program, running } from '../../runtime/current.ts';
+import { ExitError, program, currentProgramOrNull } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Tap } from '../../runtime/tap.ts';
 import { MariadbProtocol } from '../protocols/mariadb.ts';
@@ -70,7 +70,7 @@ export class Traffic implements Tap {
       causes: this.causes,
       begin: (cause, operation) => this.begin(cause, operation, kind),
       end: ({ actor, sender }, call) => {
-        actor.move(this.owner.now());
+        actor.recordActivity(this.owner.now());
         if (call.fault === 'kill-after' && sender !== null) inStepOf(sender, () => kill(sender));
       },
       held: (actor) => {
@@ -132,7 +132,7 @@ export class Traffic implements Tap {
       by: actor.name,
       server,
       stack,
-      event: running()?.kernel.event ?? 0,
+      event: currentProgramOrNull()?.kernel.event ?? 0,
       result: null,
       isError: false,
       isInTransaction: false,
@@ -141,7 +141,7 @@ export class Traffic implements Tap {
     };
     actor.calls.push(call);
     this.calls.push(call);
-    actor.move(this.owner.now());
+    actor.recordActivity(this.owner.now());
     if (isNamed(name, actor.pauseAfter)) actor.isPaused = true;
     return call;
   }

@@ -65,7 +65,7 @@ export class Trial {
     title: string,
     requests: readonly StepRequest[],
   ): Promise<Trial> {
-    if (lab.services.isDown) await lab.ready();
+    if (lab.services.isDown) await lab.waitUntilReady();
     let base = await lab.restore(state);
     if (await lab.sessions.open(lab.scheduler, requests)) base = await lab.restore(state);
     lab.note(`restores the data, and tries ${title}`);
@@ -86,9 +86,9 @@ export class Trial {
     const close = sendRequest(scheduler.program.kernel, endpoint, sessions.apply(request), (response) => {
       actor.status ??= statusOf(response.status, response.body);
       actor.body = response.body;
-      actor.move(this.lab.now);
+      actor.recordActivity(this.lab.now);
       receive?.(response);
-      scheduler.changed();
+      scheduler.notify();
     });
     traffic.causes.current = null;
     this.actors.set(actor, close);
@@ -115,7 +115,7 @@ export class Trial {
             ? 'blocked in the service'
             : 'finished';
       const { status } = actor;
-      await lab.scheduler.until(() => actor.isHeld || actor.status !== status, left);
+      await lab.scheduler.waitUntil(() => actor.isHeld || actor.status !== status, left);
     }
   }
 
@@ -127,7 +127,7 @@ export class Trial {
       actor.pauseAfter = null;
       if (actor.isPaused) lab.traffic.resume(actor);
     }
-    await lab.scheduler.until(() => actors.every(({ status }) => status !== null), HANG_TIMEOUT);
+    await lab.scheduler.waitUntil(() => actors.every(({ status }) => status !== null), HANG_TIMEOUT);
     for (const actor of actors.filter(({ status }) => status === null)) {
       actor.status = NO_RESPONSE;
       this.actors.get(actor)?.();
@@ -153,7 +153,7 @@ export class Trial {
     if (isStuck) await lab.services.killAll(lab.scheduler);
     if (isStuck || wasKilled || crash !== null || lab.services.isDown) {
       this.wasRestarted = true;
-      await lab.ready();
+      await lab.waitUntilReady();
     }
     this.state = await lab.read();
     return {

@@ -1,7 +1,7 @@
 import { MILLISECOND, createWorld } from '../../../sim/index.ts';
 import type { DefinedSystem, Micros, ProcessTypes, World } from '../../../sim/index.ts';
 import { loadCode } from '../../runtime/load-programs.ts';
-import { Settling } from '../../runtime/settle.ts';
+import { RunDriver } from '../../runtime/settle.ts';
 import type { UnsettledRun } from '../../runtime/settle.ts';
 import { LabError } from './lab-error.ts';
 import { labSystem } from './lab-system.ts';
@@ -22,7 +22,7 @@ const RUNS = {
 /** A world that stays alive between tasks, so that the service starts only once. It stands still while it has none. */
 export class WarmWorld implements UnsettledRun {
   private world: World<ProcessTypes> | null = null;
-  private readonly settling = new Settling(this);
+  private readonly settling = new RunDriver(this);
   private task: ((lab: Lab) => Promise<void>) | null = null;
 
   static async create(base: DefinedSystem, options: LabOptions): Promise<WarmWorld> {

@@ -5,7 +5,7 @@ import type { Probe, Subject } from '../probes/probe.ts';
 import type { Survey } from '../probes/survey.ts';
 import { isLogTable } from '../verdict/names.ts';
 import { PARAMETER, Routes, segmentsOf } from './routes.ts';
-import { asUserOf, retargeted, userOf } from './variants.ts';
+import { asUserOf, retarget, userOf } from './variants.ts';
 
 /** A step with its route, and its position among all steps. */
 export interface Example extends Step, Subject {
@@ -187,15 +187,15 @@ function pairingsOf(one: RequestKind, other: RequestKind): readonly Pairing[] {
     .sort((x, y) => x.distance - y.distance);
   return closest.slice(0, one === other ? 2 : 1).flatMap(({ pair }): Pairing[] => {
     const [earlier, later] = pair[0].index < pair[1].index ? pair : [pair[1], pair[0]];
-    const aimed = (target: Example, subject: Example): Pairing[] => {
-      const variant = retargeted(subject, target);
+    const retargetPairing = (target: Example, subject: Example): Pairing[] => {
+      const variant = retarget(subject, target);
       return variant === null ? [] : [{ state: target, subjects: [target, variant] }];
     };
     const asRecorded: Pairing[] = [
       { state: earlier, subjects: [earlier, later] },
       { state: later, subjects: [later, earlier] },
     ];
-    return [...aimed(earlier, later), ...aimed(later, earlier), ...asRecorded];
+    return [...retargetPairing(earlier, later), ...retargetPairing(later, earlier), ...asRecorded];
   });
 }
 

@@ -23,7 +23,7 @@ export class Routes {
   of({ request, before }: Pick<Step, 'request' | 'before'>): string {
     const tables = Object.values(before).flatMap((each) => Object.values(each));
     const segments = segmentsOf(request.path).map((segment, at, all) => {
-      const value = decoded(segment);
+      const value = decodeSegment(segment);
       const isKey =
         at > 1 &&
         !PREFIX.test(value) &&
@@ -49,7 +49,7 @@ function operationOf({ body }: Step['request']): string {
   return field === undefined ? '' : ` ${field}`;
 }
 
-function decoded(segment: string): string {
+function decodeSegment(segment: string): string {
   try {
     return decodeURIComponent(segment);
   } catch {

@@ -26,7 +26,7 @@ export function asUserOf(request: StepRequest, other: StepRequest): StepRequest 
  * Each test has its own rows, so the requests of two tests never meet. This aims a request at the resources of another, as the same
  * user. Returns null if the other one's path lacks a resource that it needs.
  */
-export function retargeted(subject: Subject, target: Subject): Subject | null {
+export function retarget(subject: Subject, target: Subject): Subject | null {
   const values = new Map(parametersOf(target).map(({ name, value }) => [name, value]));
   const segments = segmentsOf(subject.request.path);
   let { body } = subject.request;

@@ -21,9 +21,9 @@ export function footprintOf(calls: readonly Call[], changes: Outcome['changes'])
 
 /** What one of the two writes, and the other reads or writes. */
 export function conflicts(one: Footprint, other: Footprint): readonly string[] {
-  const written = (a: Footprint, b: Footprint): string[] =>
+  const writesUsedBy = (a: Footprint, b: Footprint): string[] =>
     a.writes.filter((name) => b.reads.includes(name) || b.writes.includes(name));
-  return [...new Set([...written(one, other), ...written(other, one)])];
+  return [...new Set([...writesUsedBy(one, other), ...writesUsedBy(other, one)])];
 }
 
 /** Whether a call makes a change lasting. */

@@ -6,7 +6,7 @@ import type { Call, CallFault } from '../lab/actor.ts';
 import { judgeInterruption, judgeRepetition } from '../verdict/judge-interruption.ts';
 import type { Interrupted } from '../verdict/judge-interruption.ts';
 import { isCommit } from './footprint.ts';
-import { failsAlone, isErratic } from './probe.ts';
+import { skipAsFailingAlone, skipAsErratic } from './probe.ts';
 import type { ProbeEnd, ProbeRun } from './probe.ts';
 
 /** One more than the usual size of a connection pool: a leak then shows. */
@@ -14,7 +14,7 @@ const LEAK_TIMES = 11;
 /** A finding is confirmed with this much time for the service to reconnect, or to complete the work in the background. */
 const RECOVERY_TIME = 10 * SECOND;
 
-interface Planned {
+interface PlannedFault {
   readonly fault: CallFault;
   readonly times: number;
   /** Whether its connection is checked out for a transaction. */
@@ -26,11 +26,12 @@ interface Planned {
 /** Breaks the connection at each call of a request, or kills the service after each commit, and then retries the request. */
 export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
   const subject = run.subject('A');
-  const alone = await run.alone('A');
-  if (!isSuccess(alone.statuses.A)) return failsAlone(subject, alone.statuses.A);
-  const once = await run.confirmed(alone, ['A']);
-  const twice = once === null ? null : await run.confirmed(await run.sequence('A', 'B'), ['A', 'B'], true);
-  if (once === null || twice === null) return isErratic(subject);
+  const alone = await run.sendAlone('A');
+  if (!isSuccess(alone.statuses.A)) return skipAsFailingAlone(subject, alone.statuses.A);
+  const once = await run.repeatUntilStable(alone, ['A']);
+  const twice =
+    once === null ? null : await run.repeatUntilStable(await run.sequence('A', 'B'), ['A', 'B'], true);
+  if (once === null || twice === null) return skipAsErratic(subject);
   const undisturbed = { once, twice };
   const repeated =
     run.probe.kind === 'break' && run.probe.part !== 'rest' && isIdempotent(subject.request)
@@ -44,9 +45,11 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
     // A restart is slow, and a service that crashes when a transaction loses its connection does so at each of its statements.
     if (run.hasCrashed && planned.isInTransaction && run.probe.first === undefined) continue;
     const seen = await interrupt(run, planned);
-    const doubts = judgeInterruption(run, seen, undisturbed).filter((doubt) => !run.isKnown(doubt));
-    if (doubts.length === 0) continue;
-    if (seen.outcome.wasRestarted && !knowsStart && doubts.some(({ kind }) => kind === 'half-done')) {
+    const candidates = judgeInterruption(run, seen, undisturbed).filter(
+      (candidate) => !run.isKnown(candidate),
+    );
+    if (candidates.length === 0) continue;
+    if (seen.outcome.wasRestarted && !knowsStart && candidates.some(({ kind }) => kind === 'half-done')) {
       knowsStart = true;
       run.ignored.push(...(await tablesWrittenAtStart(run)));
     }
@@ -60,11 +63,11 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
   return { skipped: null, hasRest };
 }
 
-function faultsOf({ probe }: ProbeRun, calls: readonly Call[]): readonly Planned[] {
+function faultsOf({ probe }: ProbeRun, calls: readonly Call[]): readonly PlannedFault[] {
   const firstOpen = calls.findIndex(({ isInTransaction }) => isInTransaction);
-  const all = calls.flatMap((call, at): Planned[] => {
+  const all = calls.flatMap((call, at): PlannedFault[] => {
     const isInTransaction = call.isInTransaction || calls[at - 1]?.isInTransaction === true;
-    const plan = (kind: CallFault['kind'], times = 1): Planned => ({
+    const plan = (kind: CallFault['kind'], times = 1): PlannedFault => ({
       fault: { kind, at: { shape: call.shape, occurrence: call.occurrence } },
       times,
       isInTransaction: isInTransaction && kind !== 'kill-after',
@@ -85,7 +88,7 @@ function faultsOf({ probe }: ProbeRun, calls: readonly Call[]): readonly Planned
   });
   all.sort((a, b) => Number(b.isPromising) - Number(a.isPromising));
   const { first } = probe;
-  const isFirst = ({ fault, times }: Planned): boolean =>
+  const isFirst = ({ fault, times }: PlannedFault): boolean =>
     first !== undefined &&
     'fault' in first &&
     first.fault.kind === fault.kind &&
@@ -94,7 +97,11 @@ function faultsOf({ probe }: ProbeRun, calls: readonly Call[]): readonly Planned
   return [...all.filter(isFirst), ...all.filter((each) => !isFirst(each))];
 }
 
-async function interrupt(run: ProbeRun, { fault, times }: Planned, aftermath?: Micros): Promise<Interrupted> {
+async function interrupt(
+  run: ProbeRun,
+  { fault, times }: PlannedFault,
+  aftermath?: Micros,
+): Promise<Interrupted> {
   const title = `${run.subject('A').route} with ${fault.kind === 'kill-after' ? 'a kill' : 'a broken connection'}`;
   // What earlier faults have leaked must not count here.
   if (times > 1 && aftermath !== undefined) await run.lab.restart();

@@ -10,7 +10,7 @@ import { effectsOf } from '../verdict/effects.ts';
 import type { Effects } from '../verdict/effects.ts';
 import type { CheckFinding, Trigger } from '../verdict/finding.ts';
 import { GeneratedValues } from '../verdict/generated-values.ts';
-import { significant } from '../verdict/harm.ts';
+import { filterSignificant } from '../verdict/harm.ts';
 
 /** A request under test. */
 export interface Subject {
@@ -126,10 +126,10 @@ export class ProbeRun {
   }
 
   /** Sends one request on its own. `A` was recorded in this state; `B` may well fail in it, unless a finding says otherwise. */
-  alone(name: ActorName): Promise<Outcome> {
+  sendAlone(name: ActorName): Promise<Outcome> {
     const isExpected = ({ statuses }: Outcome): boolean =>
       isSuccess(statuses[name]) || (name === 'B' && this.probe.first === undefined);
-    return this.lab.despiteCaches(this.probe.state, () => this.sequence(name), isExpected);
+    return this.lab.retryAfterRestart(this.probe.state, () => this.sequence(name), isExpected);
   }
 
   /** Runs an experiment again. `isLast`: its calls may be shown. */
@@ -148,13 +148,17 @@ export class ProbeRun {
    * Repeats requests in sequence until two runs in a row agree, since a periodic job may have disturbed one. Returns the last, or null if
    * they never do, or the first request now fails.
    */
-  async confirmed(first: Outcome, names: readonly ActorName[], isShown = false): Promise<Outcome | null> {
+  async repeatUntilStable(
+    first: Outcome,
+    names: readonly ActorName[],
+    isShown = false,
+  ): Promise<Outcome | null> {
     let last = first;
     for (let repeats = 0; repeats < MAX_REPEATS; repeats += 1) {
       const next = await this.repeat(() => this.sequence(...names), isShown);
       if (!isSuccess(next.statuses[names[0] ?? 'A'])) return null;
       this.learn(last, next);
-      if (significant(differencesOf(this.effects(next), this.effects(last))).length === 0) return next;
+      if (filterSignificant(differencesOf(this.effects(next), this.effects(last))).length === 0) return next;
       last = next;
     }
     return null;
@@ -188,14 +192,14 @@ export class ProbeRun {
 }
 
 /** Why a probe does not apply if its requests have no repeatable result. */
-export function isErratic({ route }: Subject): ProbeEnd {
+export function skipAsErratic({ route }: Subject): ProbeEnd {
   return {
     skipped: `${route} has another result when it is repeated on the same data: the service may keep state in its memory`,
   };
 }
 
 /** Why a probe does not apply if a request fails without any interference. */
-export function failsAlone({ route }: Subject, status: number | undefined): ProbeEnd {
+export function skipAsFailingAlone({ route }: Subject, status: number | undefined): ProbeEnd {
   return {
     skipped: `${route} fails on its own (${formatStatus(status ?? 0)})`,
   };

@@ -7,7 +7,7 @@ import { judgeRace } from '../verdict/judge-race.ts';
 import type { SerialOutcomes } from '../verdict/judge-race.ts';
 import { conflicts, footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
-import { failsAlone, isErratic } from './probe.ts';
+import { skipAsFailingAlone, skipAsErratic } from './probe.ts';
 import type { ProbeEnd, ProbeRun } from './probe.ts';
 
 /** Once two requests have a major race, further interleavings mostly show the same, and the search has better things to try. */
@@ -18,14 +18,14 @@ const otherThan = (name: ActorName): ActorName => (name === 'A' ? 'B' : 'A');
 /** Runs two requests in each interleaving with one pause that can matter, and compares the outcomes with the serial orders. */
 export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   const isSelf = run.probe.subjects[1] === undefined;
-  const A = await run.alone('A');
-  if (!isSuccess(A.statuses.A)) return failsAlone(run.subject('A'), A.statuses.A);
-  const B = isSelf ? mirrored(A) : await run.alone('B');
-  if (!isSuccess(B.statuses.B)) return failsAlone(run.subject('B'), B.statuses.B);
+  const A = await run.sendAlone('A');
+  if (!isSuccess(A.statuses.A)) return skipAsFailingAlone(run.subject('A'), A.statuses.A);
+  const B = isSelf ? swapActors(A) : await run.sendAlone('B');
+  if (!isSuccess(B.statuses.B)) return skipAsFailingAlone(run.subject('B'), B.statuses.B);
   const AB = await run.sequence('A', 'B');
-  let serial: SerialOutcomes = { A, B, AB, BA: isSelf ? mirrored(AB) : await run.sequence('B', 'A') };
+  let serial: SerialOutcomes = { A, B, AB, BA: isSelf ? swapActors(AB) : await run.sequence('B', 'A') };
 
-  if (!isSuccess(AB.statuses.A) || !isSuccess(serial.BA.statuses.B)) return isErratic(run.subject('A'));
+  if (!isSuccess(AB.statuses.A) || !isSuccess(serial.BA.statuses.B)) return skipAsErratic(run.subject('A'));
 
   let hasLearnt = false;
   let needsTwoInstances = false;
@@ -38,18 +38,18 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
     if (!hasLearnt && judgeRace(run, outcome, serial, schedule) !== null) {
       hasLearnt = true;
       for (const order of isSelf ? (['AB'] as const) : (['AB', 'BA'] as const)) {
-        const again = await run.confirmed(serial[order], order === 'AB' ? ['A', 'B'] : ['B', 'A']);
-        if (again === null) return isErratic(run.subject('A'));
-        serial = { ...serial, [order]: again, ...(isSelf && { BA: mirrored(again) }) };
+        const again = await run.repeatUntilStable(serial[order], order === 'AB' ? ['A', 'B'] : ['B', 'A']);
+        if (again === null) return skipAsErratic(run.subject('A'));
+        serial = { ...serial, [order]: again, ...(isSelf && { BA: swapActors(again) }) };
       }
     }
-    const doubt = judgeRace(run, outcome, serial, schedule);
-    if (doubt !== null && doubt.harm > 0 && run.isKnown(doubt) && run.probe.first === undefined)
+    const candidate = judgeRace(run, outcome, serial, schedule);
+    if (candidate !== null && candidate.harm > 0 && run.isKnown(candidate) && run.probe.first === undefined)
       left = Math.min(left, SCHEDULES_AFTER_FINDING);
-    if (doubt === null || run.isKnown(doubt)) continue;
+    if (candidate === null || run.isKnown(candidate)) continue;
     // A request that was refused in both orders has values that are not learnt yet.
     for (const name of (['A', 'B'] as const).filter((each) => !isSuccess(outcome.statuses[otherThan(each)])))
-      serial = { ...serial, [name]: (await run.confirmed(serial[name], [name])) ?? serial[name] };
+      serial = { ...serial, [name]: (await run.repeatUntilStable(serial[name], [name])) ?? serial[name] };
     const again = await run.repeat(() => interleave(run, schedule), true);
     run.learn(outcome, again);
     const finding = judgeRace(run, again, serial, schedule);
@@ -126,7 +126,7 @@ async function interleave(
 }
 
 /** The outcome with the names of the requests swapped. */
-function mirrored(outcome: Outcome): Outcome {
+function swapActors(outcome: Outcome): Outcome {
   const { A, B } = outcome.statuses;
   return {
     ...outcome,

@@ -38,14 +38,14 @@ export function survey(
   ignore: readonly string[],
 ): Promise<Survey> {
   // A 404 is more likely a missing prefix, and a 401 another secret.
-  return lab.despiteCaches(
+  return lab.retryAfterRestart(
     step.before,
-    () => replayed(lab, step, ignore),
+    () => replay(lab, step, ignore),
     ({ status }) => [step.status, 401, 404].includes(status),
   );
 }
 
-async function replayed(
+async function replay(
   lab: Lab,
   { request, before }: Pick<Step, 'request' | 'before'>,
   ignore: readonly string[],

@@ -1,5 +1,5 @@
-import { formatResult, unquoted } from '../../databases/mariadb/format-packets.ts';
-import { COMMAND, answerIn, encoded, packetsIn } from '../../databases/mariadb/protocol.ts';
+import { formatResult, unquoteIdentifiers } from '../../databases/mariadb/format-packets.ts';
+import { COMMAND, parseResponse, encodePacket, parsePackets } from '../../databases/mariadb/protocol.ts';
 import type { Packet } from '../../databases/mariadb/protocol.ts';
 import { opaque } from './protocol.ts';
 import type { Protocol, Reply, Unit } from './protocol.ts';
@@ -13,13 +13,13 @@ export class MariadbProtocol implements Protocol {
   private isEncrypted = false;
   private unread: Buffer = Buffer.alloc(0);
   private readonly prepared = new Map<number, string>();
-  private asked: { readonly text: string; readonly prepares: boolean } | null = null;
+  private pendingCommand: { readonly text: string; readonly prepares: boolean } | null = null;
   private isInTransaction = false;
 
   split(data: Buffer): readonly Unit[] {
     if (this.isEncrypted) return [opaque(data)];
     const bytes = Buffer.concat([this.unread, data]);
-    const { packets, rest } = packetsIn(bytes);
+    const { packets, rest } = parsePackets(bytes);
     this.isEncrypted = packets[0]?.sequence === 1 && packets[0].body.length === TLS_REQUEST_BYTES;
     if (this.isEncrypted) return [opaque(bytes)];
     this.unread = rest;
@@ -27,17 +27,17 @@ export class MariadbProtocol implements Protocol {
   }
 
   replies(data: Buffer): readonly Reply[] {
-    const { asked } = this;
+    const { pendingCommand: asked } = this;
     if (asked === null) return [];
-    this.asked = null;
-    const { packets } = packetsIn(data);
+    this.pendingCommand = null;
+    const { packets } = parsePackets(data);
     const first = packets[0]?.body;
     if (asked.prepares) {
       if (first !== undefined && first[0] !== ERROR && first.length > 4)
         this.prepared.set(first.readUInt32LE(1), asked.text);
       return [];
     }
-    const response = answerIn(packets);
+    const response = parseResponse(packets);
     if (response !== null && response.kind !== 'error') this.isInTransaction = response.isInTransaction;
     const result = response === null ? '' : formatResult(response, asked.text);
     return [{ result, isError: response?.kind === 'error', isInTransaction: this.isInTransaction }];
@@ -46,12 +46,14 @@ export class MariadbProtocol implements Protocol {
   private unitOf(packet: Packet): Unit {
     const { sequence, body } = packet;
     const [kind] = body;
-    const bytes = encoded(packet);
+    const bytes = encodePacket(packet);
     const id = kind === COMMAND.execute && body.length > 4 ? body.readUInt32LE(1) : -1;
     const hasText = kind === COMMAND.query || kind === COMMAND.prepare;
-    const text = hasText ? unquoted(body.toString('utf8', 1)) : this.prepared.get(id);
+    const text = hasText ? unquoteIdentifiers(body.toString('utf8', 1)) : this.prepared.get(id);
     if (sequence !== 0 || text === undefined) return opaque(bytes);
-    this.asked = { text, prepares: kind === COMMAND.prepare };
-    return this.asked.prepares ? opaque(bytes) : { bytes, operation: sqlOperation(text), hasReply: true };
+    this.pendingCommand = { text, prepares: kind === COMMAND.prepare };
+    return this.pendingCommand.prepares
+      ? opaque(bytes)
+      : { bytes, operation: sqlOperation(text), hasReply: true };
   }
 }

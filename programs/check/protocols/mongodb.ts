@@ -4,7 +4,7 @@ import {
   formatCommand,
   formatResponse,
 } from '../../databases/mongodb/commands.ts';
-import { MessageReader, expectsResponse, messageOf } from '../../databases/mongodb/protocol.ts';
+import { MessageReader, expectsResponse, parseMessage } from '../../databases/mongodb/protocol.ts';
 import type { Document } from '../../databases/mongodb/protocol.ts';
 import { opaque } from './protocol.ts';
 import type { Operation, Protocol, Reply, Unit } from './protocol.ts';
@@ -19,7 +19,7 @@ export class MongodbProtocol implements Protocol {
 
   split(data: Buffer): readonly Unit[] {
     return this.requests.frames(data).map((bytes) => {
-      const command = messageOf(bytes)?.body;
+      const command = parseMessage(bytes)?.body;
       if (command === undefined) return opaque(bytes);
       this.command = command;
       return { bytes, operation: operationOf(command), hasReply: expectsResponse(bytes) };

@@ -1,15 +1,15 @@
-import { MessageReader, openingOf } from '../../databases/postgres/messages.ts';
+import { MessageReader, parseStartupPacket } from '../../databases/postgres/messages.ts';
 import type { Message } from '../../databases/postgres/messages.ts';
 import { resultsIn, statementsIn } from '../../databases/postgres/statements.ts';
 import { opaque } from './protocol.ts';
 import type { Protocol, Reply, Unit } from './protocol.ts';
 import { sqlOperation } from './sql.ts';
 
-const HEAD_BYTES = 5;
+const HEADER_BYTES = 5;
 /** Messages of the extended protocol that the server does not act on before a Sync or a Flush. */
 const BUFFERED = new Set(['P', 'B', 'D', 'E', 'C']);
 /** Messages after which the server sends ReadyForQuery. */
-const ANSWERED = new Set(['Q', 'S', 'F']);
+const SYNC_MESSAGES = new Set(['Q', 'S', 'F']);
 
 /** The protocol of PostgreSQL. */
 export class PostgresProtocol implements Protocol {
@@ -20,13 +20,13 @@ export class PostgresProtocol implements Protocol {
   private readonly prepared = new Map<string, string>();
   private readonly fromClient = new MessageReader();
   private readonly fromServer = new MessageReader();
-  private readonly heard: Message[] = [];
+  private readonly responses: Message[] = [];
 
   split(data: Buffer): readonly Unit[] {
     if (this.phase === 'opaque') return [opaque(data)];
     this.unsent = Buffer.concat([this.unsent, data]);
     if (this.phase === 'session') return this.units(data);
-    const found = openingOf(this.unsent);
+    const found = parseStartupPacket(this.unsent);
     if (found === null) return [];
     if (found.opening.kind !== 'start') {
       this.phase = 'opaque';
@@ -40,12 +40,12 @@ export class PostgresProtocol implements Protocol {
   replies(data: Buffer): readonly Reply[] {
     if (this.phase !== 'session') return [];
     return this.fromServer.take(data).flatMap((message) => {
-      this.heard.push(message);
+      this.responses.push(message);
       if (message.kind !== 'Z') return [];
-      const heard = this.heard.splice(0);
-      const isError = heard.some(({ kind }) => kind === 'E');
+      const responses = this.responses.splice(0);
+      const isError = responses.some(({ kind }) => kind === 'E');
       return [
-        { result: resultsIn(heard).join('; '), isError, isInTransaction: String(message.body) !== 'I' },
+        { result: resultsIn(responses).join('; '), isError, isInTransaction: String(message.body) !== 'I' },
       ];
     });
   }
@@ -55,9 +55,9 @@ export class PostgresProtocol implements Protocol {
       this.batch.push(message);
       if (BUFFERED.has(message.kind)) return [];
       const batch = this.batch.splice(0);
-      const bytes = this.take(batch.reduce((sum, { body }) => sum + HEAD_BYTES + body.length, 0));
+      const bytes = this.take(batch.reduce((sum, { body }) => sum + HEADER_BYTES + body.length, 0));
       const operation = sqlOperation(statementsIn(batch, this.prepared).join('; '));
-      return [{ bytes, operation, hasReply: ANSWERED.has(message.kind) }];
+      return [{ bytes, operation, hasReply: SYNC_MESSAGES.has(message.kind) }];
     });
   }
 

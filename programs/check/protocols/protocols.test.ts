@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { login, query } from '../../databases/mariadb/protocol.ts';
-import { bytesOf, startMessage } from '../../databases/postgres/messages.ts';
-import { commandBytes } from '../../databases/redis/protocol.ts';
+import { encodeLogin, encodeQuery } from '../../databases/mariadb/protocol.ts';
+import { encodeMessage, encodeStartupMessage } from '../../databases/postgres/messages.ts';
+import { encodeCommand } from '../../databases/redis/protocol.ts';
 import { MariadbProtocol } from './mariadb.ts';
 import { HttpProtocol, SmtpProtocol } from './mocks.ts';
 import { PostgresProtocol } from './postgres.ts';
@@ -10,14 +10,15 @@ import type { Protocol } from './protocol.ts';
 import { RedisProtocol } from './redis.ts';
 import { sqlOperation } from './sql.ts';
 
-const message = (kind: string, body: string): Buffer => bytesOf({ kind, body: Buffer.from(body, 'latin1') });
+const message = (kind: string, body: string): Buffer =>
+  encodeMessage({ kind, body: Buffer.from(body, 'latin1') });
 
 const CONVERSATIONS: readonly (readonly [string, () => Protocol, readonly Buffer[], readonly string[]])[] = [
   [
     'PostgreSQL',
     () => new PostgresProtocol(),
     [
-      startMessage({ user: 'app' }),
+      encodeStartupMessage({ user: 'app' }),
       message('Q', "set time zone 'UTC'\0"),
       message('P', '\0delete from a where id = $1\0\0\0'),
       message('B', '\0\0\0\0\0\x01\0\0\0\x017\0\0'),
@@ -29,13 +30,13 @@ const CONVERSATIONS: readonly (readonly [string, () => Protocol, readonly Buffer
   [
     'MariaDB',
     () => new MariadbProtocol(),
-    [login('app', 0), query('select 1'), query('delete from `a`')],
+    [encodeLogin('app', 0), encodeQuery('select 1'), encodeQuery('delete from `a`')],
     ['delete from a'],
   ],
   [
     'Redis',
     () => new RedisProtocol('cache'),
-    [['PING'], ['get', 'a'], ['MULTI'], ['INCR', 'a'], ['EXEC']].map(commandBytes),
+    [['PING'], ['get', 'a'], ['MULTI'], ['INCR', 'a'], ['EXEC']].map(encodeCommand),
     ['GET a', 'MULTI; INCR a; EXEC'],
   ],
   [

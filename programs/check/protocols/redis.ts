@@ -1,12 +1,12 @@
 import { formatValue } from '../../databases/redis/command-action.ts';
-import { Failure, ValueReader, valueAt } from '../../databases/redis/protocol.ts';
+import { ErrorReply, ValueReader, parseValue } from '../../databases/redis/protocol.ts';
 import { opaque } from './protocol.ts';
 import type { Operation, Protocol, Reply, Unit } from './protocol.ts';
 
 const ASTERISK = 0x2a;
 const HOUSEKEEPING =
   /^(?:auth|client|command|config|hello|info|ping|quit|script|select|p?(?:un)?subscribe)$/i;
-const READING =
+const READ_COMMANDS =
   /^(?:m?get|getrange|exists|p?ttl|type|keys|[hsz]?scan|strlen|watch|unwatch|h(?:m?get|getall|exists|keys|vals|len)|l(?:range|len|index)|s(?:members|m?ismember|card)|z(?:(?:rev)?range\w*|m?score|card|count|(?:rev)?rank))$/i;
 
 /** The protocol of Redis. A transaction is one operation. */
@@ -28,13 +28,13 @@ export class RedisProtocol implements Protocol {
     while (this.unread.length > 0) {
       // TLS, or inline commands.
       this.isOpaque ||= this.unread[0] !== ASTERISK;
-      const found = this.isOpaque ? { value: null, end: this.unread.length } : valueAt(this.unread, 0);
+      const found = this.isOpaque ? { value: null, end: this.unread.length } : parseValue(this.unread, 0);
       if (found === null || found.end <= 0) break;
       const bytes = this.unread.subarray(0, found.end);
       this.unread = this.unread.subarray(found.end);
-      const words = Array.isArray(found.value) ? found.value.map(String) : null;
+      const args = Array.isArray(found.value) ? found.value.map(String) : null;
       units.push(
-        words === null ? opaque(bytes) : { bytes, operation: this.operationOf(words), hasReply: true },
+        args === null ? opaque(bytes) : { bytes, operation: this.operationOf(args), hasReply: true },
       );
     }
     return units;
@@ -47,7 +47,7 @@ export class RedisProtocol implements Protocol {
       .filter(({ isPushed }) => !isPushed)
       .map(({ value }) => ({
         result: formatValue(value),
-        isError: value instanceof Failure,
+        isError: value instanceof ErrorReply,
         isInTransaction: false,
       }));
   }
@@ -65,6 +65,6 @@ export class RedisProtocol implements Protocol {
       this.queued = null;
     }
     if (HOUSEKEEPING.test(verb)) return null;
-    return { text, shape: verb, reads: [this.node], writes: READING.test(verb) ? [] : [this.node] };
+    return { text, shape: verb, reads: [this.node], writes: READ_COMMANDS.test(verb) ? [] : [this.node] };
   }
 }

@@ -1,4 +1,4 @@
-import { identifier } from '../../databases/mariadb/template.ts';
+import { quoteIdentifier } from '../../databases/mariadb/template.ts';
 import { refillStatements } from '../../databases/shared/contents/refill.ts';
 import type { SqlAdmin } from '../../runtime/admin.ts';
 import type { Tables } from '../flow/step.ts';
@@ -37,7 +37,7 @@ export class MariadbStore implements Store {
     if (existing.length !== this.tables.size) await this.readCatalog();
     const names = [...this.tables.keys()];
     const checksums =
-      names.length === 0 ? [] : await admin.query(`checksum table ${names.map(identifier).join(', ')}`);
+      names.length === 0 ? [] : await admin.query(`checksum table ${names.map(quoteIdentifier).join(', ')}`);
     for (const [at, table] of names.entries()) {
       const checksum = checksums[at]?.['Checksum'];
       if (this.known.get(table)?.checksum !== checksum)
@@ -55,16 +55,16 @@ export class MariadbStore implements Store {
     // MariaDB cannot disable triggers.
     const triggers = [];
     for (const name of this.triggers)
-      triggers.push((await this.admin.query(`show create trigger ${identifier(name)}`))[0]);
+      triggers.push((await this.admin.query(`show create trigger ${quoteIdentifier(name)}`))[0]);
     const run = async (statements: readonly string[]): Promise<void> => {
       for (const statement of statements) await this.admin.query(statement);
     };
     await run(['set session transaction read write', `set sql_mode = 'no_auto_value_on_zero'`]);
     try {
-      await run(this.triggers.map((name) => `drop trigger ${identifier(name)}`));
+      await run(this.triggers.map((name) => `drop trigger ${quoteIdentifier(name)}`));
       await run(refillStatements(contents, tables));
       await run(
-        serial.map(([table]) => `alter table ${identifier(table)} auto_increment = ${FIRST_SERIAL_ID}`),
+        serial.map(([table]) => `alter table ${quoteIdentifier(table)} auto_increment = ${FIRST_SERIAL_ID}`),
       );
       this.hasRaisedIds = true;
     } finally {
@@ -95,9 +95,11 @@ export class MariadbStore implements Store {
   private async rowsOf(table: string): Promise<string> {
     const columns = this.tables.get(table) ?? [];
     const selected = columns.map(({ name, isBinary }, at) =>
-      isBinary ? `hex(concat(${identifier(name)})) as c${at}` : `cast(${identifier(name)} as char) as c${at}`,
+      isBinary
+        ? `hex(concat(${quoteIdentifier(name)})) as c${at}`
+        : `cast(${quoteIdentifier(name)} as char) as c${at}`,
     );
-    const rows = await this.admin.query(`select ${selected.join(', ')} from ${identifier(table)}`);
+    const rows = await this.admin.query(`select ${selected.join(', ')} from ${quoteIdentifier(table)}`);
     return JSON.stringify(
       rows.map((row) =>
         Object.fromEntries(

@@ -1,4 +1,4 @@
-import { identifier, literal } from '../../databases/postgres/server.ts';
+import { quoteIdentifier, quoteLiteral } from '../../databases/postgres/server.ts';
 import { refillStatements } from '../../databases/shared/contents/refill.ts';
 import type { SqlAdmin } from '../../runtime/admin.ts';
 import type { Tables } from '../flow/step.ts';
@@ -45,7 +45,7 @@ export class PostgresStore implements Store {
     const changed = tables.filter(({ name, version }) => this.known.get(name)?.version !== version);
     const selects = changed.map(
       ({ name, columns }) =>
-        `(select coalesce(json_agg(lockstep_row), '[]')::text from (select ${columns.map(identifier).join(', ')} from only ${name}) lockstep_row)`,
+        `(select coalesce(json_agg(lockstep_row), '[]')::text from (select ${columns.map(quoteIdentifier).join(', ')} from only ${name}) lockstep_row)`,
     );
     const texts =
       changed.length === 0 ? [] : await this.json<string[]>(`select to_json(array[${selects.join(', ')}])`);
@@ -72,7 +72,7 @@ export class PostgresStore implements Store {
     const catalog = await this.json<Catalog>(CATALOG);
     const versions = catalog.tables.map(
       ({ name }) =>
-        `(select ${literal(name)}::regclass::oid || ' ' || count(*) || ' ' || coalesce(sum(xmin::text::bigint), 0) from only ${name})`,
+        `(select ${quoteLiteral(name)}::regclass::oid || ' ' || count(*) || ' ' || coalesce(sum(xmin::text::bigint), 0) from only ${name})`,
     );
     await this.admin.query(
       `deallocate all; prepare versions as select to_json(array[${[CATALOG_VERSION, ...versions].join(', ')}])`,

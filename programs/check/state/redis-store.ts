@@ -91,7 +91,7 @@ export class RedisStore implements Store {
     const rows = (JSON.parse(text) as (RedisRow & { readonly value: unknown })[]).map(
       ({ value, expiresAt }) => ({
         key,
-        value: parsed(value),
+        value: parseIfJson(value),
         expires: expiresAt !== null,
       }),
     );
@@ -100,7 +100,7 @@ export class RedisStore implements Store {
 }
 
 /** JSON in a value is compared field by field, since only some fields may be generated. */
-function parsed(value: unknown): unknown {
+function parseIfJson(value: unknown): unknown {
   if (typeof value !== 'string' || !/^[[{]/.test(value)) return value;
   try {
     return JSON.parse(value);

@@ -1,5 +1,5 @@
 import { Connection } from '../../databases/sqlite/connection.ts';
-import type { Reading } from '../../databases/sqlite/values.ts';
+import type { ValueConverters } from '../../databases/sqlite/values.ts';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Tables } from '../flow/step.ts';
@@ -8,12 +8,12 @@ import type { Row, Store } from './store.ts';
 const READ_WRITE = 2;
 const ENABLE_TRIGGER = 1003;
 const TABLES = `select name from pragma_table_list where schema = 'main' and type = 'table' and name not like 'sqlite\\_%' escape '\\' order by name`;
-const PLAIN: Reading = {
+const PLAIN: ValueConverters = {
   integer: (value) => (Number.isSafeInteger(Number(value)) ? Number(value) : value),
   blob: (bytes) => bytes,
 };
 
-const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`;
+const quoteIdentifier = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 
 /** The tables of a program's SQLite database. Large integers are `{ integer }`, and blobs are `{ hex }`. */
 export class SqliteStore implements Store {
@@ -28,21 +28,21 @@ export class SqliteStore implements Store {
   }
 
   /** The running program has opened the database. */
-  opened(connection: Connection): void {
+  onOpen(connection: Connection): void {
     if (this.ownConnection === null) this.own = { connection, program: program() };
   }
 
   read(): Tables {
-    return this.using((connection) => {
+    return this.withConnection((connection) => {
       const names = select(connection, TABLES).map((row) => String(row['name']));
       return Object.fromEntries(
         names.map((name) => {
-          const columns = select(connection, `pragma table_info(${quoted(name)})`).map((row) =>
-            quoted(String(row['name'])),
+          const columns = select(connection, `pragma table_info(${quoteIdentifier(name)})`).map((row) =>
+            quoteIdentifier(String(row['name'])),
           );
           return [
             name,
-            JSON.stringify(select(connection, `select ${columns.join(', ')} from ${quoted(name)}`)),
+            JSON.stringify(select(connection, `select ${columns.join(', ')} from ${quoteIdentifier(name)}`)),
           ];
         }),
       );
@@ -51,7 +51,7 @@ export class SqliteStore implements Store {
 
   write(target: Tables, tables: readonly string[]): void {
     if (tables.length === 0) return;
-    this.using((connection) => {
+    this.withConnection((connection) => {
       const [{ foreign_keys: checksKeys = 0 } = {}] = select(connection, 'pragma foreign_keys');
       connection.configure(ENABLE_TRIGGER, false);
       connection.execute('pragma foreign_keys = 0; begin');
@@ -74,7 +74,7 @@ export class SqliteStore implements Store {
     return this.own?.program === program() && this.own.connection.isOpen ? this.own.connection : null;
   }
 
-  private using<T>(work: (connection: Connection) => T): T {
+  private withConnection<T>(work: (connection: Connection) => T): T {
     const own = this.ownConnection;
     if (own?.isAutocommit === false) throw new Error('the service has a transaction open');
     const connection = own ?? new Connection(this.path, READ_WRITE, ({ message }) => new Error(message));
@@ -109,11 +109,11 @@ function asJson(value: unknown): unknown {
 }
 
 function refill(connection: Connection, table: string, rows: readonly Row[]): void {
-  connection.execute(`delete from ${quoted(table)}`);
+  connection.execute(`delete from ${quoteIdentifier(table)}`);
   for (const row of rows) {
-    const [columns, values] = [Object.keys(row).map(quoted), Object.values(row)];
+    const [columns, values] = [Object.keys(row).map(quoteIdentifier), Object.values(row)];
     connection.execute(
-      `insert into ${quoted(table)} (${columns.join(', ')}) values (${columns.map(() => '?').join(', ')})`,
+      `insert into ${quoteIdentifier(table)} (${columns.join(', ')}) values (${columns.map(() => '?').join(', ')})`,
       (statement) => values.forEach((value, at) => statement.bind(at + 1, fromJson(value))),
     );
   }

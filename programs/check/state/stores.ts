@@ -53,7 +53,7 @@ export class Stores {
     const { name, kernel } = currentProgram();
     const key = `${name} ${path}`;
     const store = this.entries.get(key)?.store ?? new SqliteStore(path);
-    if (store instanceof SqliteStore) store.opened(connection);
+    if (store instanceof SqliteStore) store.onOpen(connection);
     this.entries.set(key, { store, node: kernel.self });
   }
 
@@ -62,7 +62,7 @@ export class Stores {
     for (const [key, { store, node }] of [...this.entries]) {
       const program = this.programOf(node);
       if (program === undefined) continue;
-      this.latest[key] = await scheduler.on(program, () => store.read());
+      this.latest[key] = await scheduler.runOn(program, () => store.read());
       this.initial[key] ??= this.latest[key];
     }
     return { ...this.latest };
@@ -88,7 +88,7 @@ export class Stores {
           now[table] !== target[table] &&
           (source?.[table] !== target[table] || readBack?.[table] !== now[table]),
       );
-      await scheduler.on(program, () => store.write(target, tables));
+      await scheduler.runOn(program, () => store.write(target, tables));
       from[key] = target;
     }
     this.restored = { from, as: await this.read(scheduler) };

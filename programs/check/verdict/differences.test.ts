@@ -4,7 +4,7 @@ import type { TableChange } from '../state/stores.ts';
 import { describeAll, differencesOf } from './differences.ts';
 import { effectsOf } from './effects.ts';
 import { GeneratedValues } from './generated-values.ts';
-import { significant } from './harm.ts';
+import { filterSignificant } from './harm.ts';
 
 const change = (table: string, removed: Row[], added: Row[]): TableChange[] => [
   { table, kind: 'sql', removed, added },
@@ -18,7 +18,7 @@ function compared(
   ignored: string[] = [],
 ): string[] {
   const [one, other] = [effectsOf(expected, generated, ignored), effectsOf(seen, generated, ignored)];
-  const differences = significant(differencesOf(other, one));
+  const differences = filterSignificant(differencesOf(other, one));
   return differences.length === 0 ? [] : [describeAll(differences, one), describeAll(differences, other)];
 }
 

@@ -46,7 +46,8 @@ export function differencesOf(seen: Effects, expected: Effects): readonly Differ
       return [];
     }
     if (effect.kind === 'delete') {
-      const row = data === 'redis' ? `key ${shown(effect.row)}` : `row ${shown(effect.row)} of ${table}`;
+      const row =
+        data === 'redis' ? `key ${formatValue(effect.row)}` : `row ${formatValue(effect.row)} of ${table}`;
       const describe = (effects: Effects): string => `${row} ${effects.has(key) ? 'is deleted' : 'exists'}`;
       return [
         { kind: seen.has(key) ? 'deleted' : 'not deleted', table, data, expires, columns: [], describe },
@@ -60,22 +61,29 @@ export function differencesOf(seen: Effects, expected: Effects): readonly Differ
         other.column === effect.column &&
         other.row !== effect.row,
     );
-    const column = `${table}.${effect.column}${hasSiblings ? ` of ${shown(effect.row)}` : ''}`;
-    const subject = data === 'redis' ? `key ${shown(effect.row)}` : column;
+    const column = `${table}.${effect.column}${hasSiblings ? ` of ${formatValue(effect.row)}` : ''}`;
+    const subject = data === 'redis' ? `key ${formatValue(effect.row)}` : column;
     const describe = (effects: Effects): string => {
       const now = effects.get(key);
       const isGone = effects.has(key.slice(0, -effect.column.length - 1));
-      return `${subject} is ${isGone ? 'deleted' : now?.kind === 'update' ? shown(now.value) : shown(effect.old)}`;
+      return `${subject} is ${isGone ? 'deleted' : now?.kind === 'update' ? formatValue(now.value) : formatValue(effect.old)}`;
     };
     return [{ kind: 'value', table, data, expires, columns: [effect.column], describe }];
   });
-  const all = [...found, ...[...withInserts.values()].map((insert) => ofInserts(insert, seen, expected))];
+  const all = [
+    ...found,
+    ...[...withInserts.values()].map((insert) => insertDifference(insert, seen, expected)),
+  ];
   const rank = ({ data, kind }: Difference): number =>
     (data === 'mock' ? 0 : data === 'sql' ? 10 : 20) + ORDER.indexOf(kind);
   return all.sort((a, b) => rank(a) - rank(b) || (a.table < b.table ? -1 : Number(a.table > b.table)));
 }
 
-function ofInserts({ table, data, expires, fields }: Insert, seen: Effects, expected: Effects): Difference {
+function insertDifference(
+  { table, data, expires, fields }: Insert,
+  seen: Effects,
+  expected: Effects,
+): Difference {
   const rowsIn = (effects: Effects): Insert['fields'][] =>
     [...effects.values()].flatMap((each) =>
       each.kind === 'insert' && each.table === table
@@ -84,7 +92,7 @@ function ofInserts({ table, data, expires, fields }: Insert, seen: Effects, expe
     );
   const surplus = rowsIn(seen).length - rowsIn(expected).length;
   if (surplus !== 0) {
-    const describe = (effects: Effects): string => newRows(rowsIn(effects).length, table, data);
+    const describe = (effects: Effects): string => formatNewRows(rowsIn(effects).length, table, data);
     return { kind: surplus > 0 ? 'extra rows' : 'missing rows', table, data, expires, columns: [], describe };
   }
   const valuesIn = (effects: Effects, column: string): string[] =>
@@ -97,8 +105,8 @@ function ofInserts({ table, data, expires, fields }: Insert, seen: Effects, expe
   const [column] = columns;
   const describe = (effects: Effects): string =>
     column === undefined
-      ? `${newRows(rowsIn(effects).length, table, data)}${effects === seen ? ', with mixed values' : ''}`
-      : `${data === 'redis' && column === 'value' ? `key ${shown(fields['key'] ?? '')}` : `new ${table}.${column}`} is ${valuesIn(effects, column).map(shown).join(' and ') || 'absent'}`;
+      ? `${formatNewRows(rowsIn(effects).length, table, data)}${effects === seen ? ', with mixed values' : ''}`
+      : `${data === 'redis' && column === 'value' ? `key ${formatValue(fields['key'] ?? '')}` : `new ${table}.${column}`} is ${valuesIn(effects, column).map(formatValue).join(' and ') || 'absent'}`;
   // The same values in other rows, as with positions that follow the order of arrival.
   const without = (effects: Effects, omitted: string): string =>
     String(
@@ -121,14 +129,14 @@ function ofInserts({ table, data, expires, fields }: Insert, seen: Effects, expe
   };
 }
 
-function newRows(count: number, table: string, data: DataKind): string {
+function formatNewRows(count: number, table: string, data: DataKind): string {
   const noun = { sql: 'new row', redis: 'new key', mock: 'new item', mail: 'mail' }[data];
   const counted = count === 0 ? `no ${noun}` : count === 1 ? `1 ${noun}` : `${count} ${noun}s`;
   return data === 'mail' ? counted : `${counted} in ${table}`;
 }
 
 /** A value, given as JSON. */
-function shown(json: string): string {
+function formatValue(json: string): string {
   if (json === JSON.stringify(TIME)) return 'set';
   if (json === JSON.stringify(GENERATED)) return 'a new value';
   const text = json.replace(/^"(-?\d+(?:\.\d+)?)"$/, '$1').replace(/^"(.*)"$/s, "'$1'");

@@ -34,7 +34,7 @@ export function effectsOf(
   const effects = new Map<string, Effect>();
   const changes = all
     .filter(({ table }) => !isIgnored(ignored, table))
-    .map((change) => ({ ...change, ...paired(change) }));
+    .map((change) => ({ ...change, ...pairUpdates(change) }));
   // SQLite reuses ids, so repetition does not show that they are generated.
   const newIds = new Set(
     changes.flatMap(({ inserted }) => inserted.map((row) => row['id']).filter(Number.isInteger)),
@@ -42,7 +42,7 @@ export function effectsOf(
   for (const { table, kind: data, updated, inserted, deleted } of changes) {
     const columnsOf = (row: Row): string[] =>
       Object.keys(row).filter((column) => !isIgnored(ignored, table, column));
-    const masked = (row: Row, column: string): string =>
+    const maskColumn = (row: Row, column: string): string =>
       JSON.stringify(
         /(?:^id|_id|Id)$/.test(column) && newIds.has(row[column])
           ? GENERATED
@@ -60,7 +60,7 @@ export function effectsOf(
           row: keyOf(before),
           column,
           old,
-          value: masked(after, column),
+          value: maskColumn(after, column),
         } as const;
         if (old !== now) effects.set(`${table} ${JSON.stringify(before)} ${column}`, effect);
       }
@@ -68,7 +68,7 @@ export function effectsOf(
     for (const row of deleted)
       effects.set(`${table} ${JSON.stringify(row)}`, { ...about(row), kind: 'delete', row: keyOf(row) });
     for (const row of inserted) {
-      const fields = Object.fromEntries(columnsOf(row).map((column) => [column, masked(row, column)]));
+      const fields = Object.fromEntries(columnsOf(row).map((column) => [column, maskColumn(row, column)]));
       const key = `${table} + ${JSON.stringify(fields)}`;
       const known = effects.get(key);
       effects.set(key, {
@@ -104,20 +104,20 @@ function keyOf(row: Row): string {
 }
 
 /** Takes a removed and an added row with the same key for an update. */
-function paired({ removed, added }: TableChange): {
+function pairUpdates({ removed, added }: TableChange): {
   readonly updated: readonly (readonly [Row, Row])[];
   readonly inserted: readonly Row[];
   readonly deleted: readonly Row[];
 } {
   const inserted = [...added];
   const updated: [Row, Row][] = [];
-  const shared = (one: Row, other: Row): number =>
+  const countEqualColumns = (one: Row, other: Row): number =>
     Object.keys(one).filter((column) => JSON.stringify(one[column]) === JSON.stringify(other[column])).length;
   const deleted = removed.filter((before) => {
     const key = keyOf(before);
     const [after] = inserted
       .filter((row) => keyOf(row) === key)
-      .sort((a, b) => shared(before, b) - shared(before, a));
+      .sort((a, b) => countEqualColumns(before, b) - countEqualColumns(before, a));
     if (after === undefined) return true;
     inserted.splice(inserted.indexOf(after), 1);
     updated.push([before, after]);

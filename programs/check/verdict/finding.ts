@@ -35,7 +35,7 @@ export interface ComparedOutcome {
 }
 
 /** A call as reports show it. */
-export interface ShownCall {
+export interface ReportedCall {
   readonly by: ActorName;
   readonly text: string;
   /** `src/store.ts:41`; null if it is not known. */
@@ -56,7 +56,7 @@ export interface CheckFinding {
   readonly harm: number;
   readonly expected: readonly ComparedOutcome[];
   readonly seen: readonly ComparedOutcome[];
-  readonly calls: readonly ShownCall[];
+  readonly calls: readonly ReportedCall[];
   /** Null: the requests in sequence show it. */
   readonly trigger: Trigger | null;
 }
@@ -82,14 +82,14 @@ const MAX_SHOWN_CALLS = 10;
 const MAX_ERROR_LENGTH = 100;
 
 /** The calls that explain a finding: the wanted ones, those that are remarkable, and the ends of transactions. `others`: further calls of the same code. */
-export function shownCalls(
+export function selectReportedCalls(
   calls: readonly Call[],
   isWanted: (call: Call) => boolean,
   others: readonly Call[] = [],
-): readonly ShownCall[] {
+): readonly ReportedCall[] {
   const isRemarkable = ({ fault, wasBlocked, isError }: Call): boolean =>
     fault !== null || wasBlocked || isError;
-  const shown = calls.filter(
+  const relevant = calls.filter(
     (call) => isWanted(call) || isRemarkable(call) || /^(?:commit|rollback)\b/i.test(call.text),
   );
   // Of too many, the reads after a request's first write are left out, and then those of a table that it has read already.
@@ -107,7 +107,7 @@ export function shownCalls(
             !list.slice(0, at).some((earlier) => earlier.by === call.by && isEarlier(earlier, call)),
         );
   const fewer = without(
-    without(shown, ({ writes }) => writes.length > 0),
+    without(relevant, ({ writes }) => writes.length > 0),
     (earlier, { reads }) => earlier.reads.some((table) => reads.includes(table)),
   );
   // A line through which different statements pass is in a wrapper around the driver.

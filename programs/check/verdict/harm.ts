@@ -2,7 +2,7 @@ import type { Difference } from './differences.ts';
 import { isBookkeeping, isLogTable } from './names.ts';
 
 /** The differences that users of the service would notice: not those in logs, in bookkeeping columns, or of a cache miss. */
-export function significant(differences: readonly Difference[]): readonly Difference[] {
+export function filterSignificant(differences: readonly Difference[]): readonly Difference[] {
   return differences.filter(({ table, data, kind, columns, expires }) => {
     if (data !== 'mock' && isLogTable(table)) return false;
     if (columns.length > 0 && columns.every(isBookkeeping)) return false;
@@ -30,9 +30,9 @@ export const HARM = {
   minor: 0,
 } as const;
 
-/** The harm of significant differences. `usual`: that of differences in a database. */
-export function harmOf(differences: readonly Difference[], usual: number): number {
+/** The harm of significant differences. `defaultHarm`: that of differences in a database. */
+export function harmOf(differences: readonly Difference[], defaultHarm: number): number {
   if (differences.length === 0) return HARM.minor;
   if (differences.some(({ data }) => data === 'mock')) return HARM.thirdParty;
-  return differences.every(({ data }) => data === 'mail') ? HARM.mail : usual;
+  return differences.every(({ data }) => data === 'mail') ? HARM.mail : defaultHarm;
 }

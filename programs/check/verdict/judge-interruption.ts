@@ -5,9 +5,9 @@ import type { ProbeRun } from '../probes/probe.ts';
 import { describeAll, differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import { areSame } from './effects.ts';
-import { crashId, responsesOf, shownCalls } from './finding.ts';
+import { crashId, responsesOf, selectReportedCalls } from './finding.ts';
 import type { CheckFinding, ComparedOutcome } from './finding.ts';
-import { HARM, areLeftovers, harmOf, significant } from './harm.ts';
+import { HARM, areLeftovers, harmOf, filterSignificant } from './harm.ts';
 import { holdsOneTimeSecrets } from './names.ts';
 
 /** The outcomes of a request with a fault, and of the client's retry, which is `B`. */
@@ -61,7 +61,7 @@ export function judgeInterruption(
         { ...line(label, outcome, 'A'), ...(state !== undefined && { state }) },
         ...(showsRetry ? [line('then retried', retried, 'B')] : []),
       ],
-      calls: shownCalls(firstRound, ({ writes }) => writes.length > 0, twice.calls),
+      calls: selectReportedCalls(firstRound, ({ writes }) => writes.length > 0, twice.calls),
       trigger: { fault, ...(times > 1 && { times }) },
     };
   };
@@ -94,8 +94,8 @@ export function judgeInterruption(
   const isHealed = areSame(after, done) || (retried !== null && areSame(after, run.effects(twice)));
   const all = differencesOf(isHealed ? seen : after, done);
   // A cache that is stale after its server has failed expires.
-  const major = significant(all).filter(({ expires }) => !expires);
-  const shown = major.length > 0 ? major : all;
+  const major = filterSignificant(all).filter(({ expires }) => !expires);
+  const reported = major.length > 0 ? major : all;
   const isOnlyMail = major.every(({ data }) => data === 'mail');
   // A client of Redis sends a command again if its reply is lost, by default.
   const isResent =
@@ -112,13 +112,13 @@ export function judgeInterruption(
     : harmOf(major, retried === null ? HARM.confirmedIncomplete : HARM.halfDone);
   // What was done, and what was left undone, tell as much as the state after the retry.
   const context = [
-    ...significant(differencesOf(seen, done)).slice(0, 1),
-    ...significant(differencesOf(seen, new Map())).slice(0, 1),
-  ].filter((each, at) => at === 0 || !shown.some(({ table }) => table === each.table));
-  const told = new Map(
-    [...shown.slice(0, 1), ...context, ...shown].map((each) => [each.describe(done), each]),
+    ...filterSignificant(differencesOf(seen, done)).slice(0, 1),
+    ...filterSignificant(differencesOf(seen, new Map())).slice(0, 1),
+  ].filter((each, at) => at === 0 || !reported.some(({ table }) => table === each.table));
+  const described = new Map(
+    [...reported.slice(0, 1), ...context, ...reported].map((each) => [each.describe(done), each]),
   );
-  return [...found, finding({ id: `half-done ${route}`, kind: 'half-done', harm }, [...told.values()])];
+  return [...found, finding({ id: `half-done ${route}`, kind: 'half-done', harm }, [...described.values()])];
 }
 
 /** An idempotent request must have the same effects twice as once. Returns null if it has. */
@@ -127,8 +127,8 @@ export function judgeRepetition(run: ProbeRun, { once, twice }: Undisturbed): Ch
   if (areSame(done, again)) return null;
   const { route } = run.subject('A');
   const all = differencesOf(again, done);
-  const major = significant(all);
-  const shown = major.length > 0 ? major : all;
+  const major = filterSignificant(all);
+  const reported = major.length > 0 ? major : all;
   // A second notification of a PUT is common, and harmless.
   const isMinor =
     /^(?:PUT|DELETE) /.test(route) && areLeftovers(major) && !major.some(({ data }) => data === 'sql');
@@ -137,9 +137,9 @@ export function judgeRepetition(run: ProbeRun, { once, twice }: Undisturbed): Ch
     kind: 'repeat',
     title: route,
     harm: isMinor ? HARM.minor : harmOf(major, HARM.duplicate),
-    expected: [{ label: 'sent once', responses: responsesOf(once), state: describeAll(shown, done) }],
-    seen: [{ label: 'sent twice', responses: responsesOf(twice), state: describeAll(shown, again) }],
-    calls: shownCalls(twice.calls, ({ writes }) => writes.length > 0),
+    expected: [{ label: 'sent once', responses: responsesOf(once), state: describeAll(reported, done) }],
+    seen: [{ label: 'sent twice', responses: responsesOf(twice), state: describeAll(reported, again) }],
+    calls: selectReportedCalls(twice.calls, ({ writes }) => writes.length > 0),
     trigger: null,
   };
 }

@@ -8,9 +8,9 @@ import { describeAll, differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import { areSame } from './effects.ts';
 import type { Effects } from './effects.ts';
-import { crashId, responsesOf, shownCalls } from './finding.ts';
+import { crashId, responsesOf, selectReportedCalls } from './finding.ts';
 import type { CheckFinding, ComparedOutcome, Schedule } from './finding.ts';
-import { HARM, areLeftovers, harmOf, significant } from './harm.ts';
+import { HARM, areLeftovers, harmOf, filterSignificant } from './harm.ts';
 
 /** The outcomes of each request alone, and of both orders. */
 export type SerialOutcomes = Readonly<Record<'A' | 'B' | 'AB' | 'BA', Outcome>>;
@@ -60,7 +60,7 @@ export function judgeRace(
       title: `${a.route} and ${b.route}`,
       expected: isSymmetric ? [{ ...ab, label: 'in either order' }] : [ab, ba],
       seen: [{ ...line(label, outcome), ...(state !== undefined && { state }) }],
-      calls: shownCalls(
+      calls: selectReportedCalls(
         outcome.calls,
         (call) => call === paused || usedBy(call).some((name) => tables.includes(name)),
       ),
@@ -107,7 +107,7 @@ export function judgeRace(
   const [nearest] = allowed
     .map(({ effects, statuses: each }) => {
       const all = differencesOf(seen, effects);
-      return { all, major: significant(all), agrees: agrees(each) };
+      return { all, major: filterSignificant(all), agrees: agrees(each) };
     })
     .sort(
       (x, y) =>
@@ -126,8 +126,8 @@ export function judgeRace(
       [],
     );
   }
-  const shown = major.length > 0 ? major : all;
-  const usual = major.some(({ kind }) => kind !== 'extra rows') ? HARM.lostUpdate : HARM.duplicate;
-  const harm = refused.length > 0 && areLeftovers(major) ? HARM.minor : harmOf(major, usual);
-  return finding({ id: `race ${route} (${shown[0]?.table})`, kind: 'race', harm }, shown);
+  const reported = major.length > 0 ? major : all;
+  const defaultHarm = major.some(({ kind }) => kind !== 'extra rows') ? HARM.lostUpdate : HARM.duplicate;
+  const harm = refused.length > 0 && areLeftovers(major) ? HARM.minor : harmOf(major, defaultHarm);
+  return finding({ id: `race ${route} (${reported[0]?.table})`, kind: 'race', harm }, reported);
 }

@@ -44,7 +44,7 @@ export function haproxy(options: HaproxyOptions): ProgramProcess {
       args: ['-db', '-dS', '-f', 'haproxy.cfg'],
     });
     const nodes = new ServerNodes({
-      create: ({ name, kernel }) => launcher.server({ host: name, nodes: kernel.nodes }, files),
+      create: ({ name, kernel }) => launcher.createServer({ host: name, nodes: kernel.nodes }, files),
       async start(server, program) {
         await server.start(momentOf(program));
         return {};

@@ -19,29 +19,29 @@ const MISSING_DEFINERS = `
   ) definers
   where definer not in (select concat(user, '@', host) collate utf8mb3_bin from mysql.global_priv)`;
 
-function literal(text: string): string {
+function quoteLiteral(text: string): string {
   return `'${text.replaceAll('\\', '\\\\').replaceAll("'", "''")}'`;
 }
 
 async function createSuperuser(session: AdminSession, user: string, host: string): Promise<void> {
-  const account = `${literal(user)}@${literal(host)}`;
-  await session.expect(`create user ${account}`);
-  await session.expect(`grant all on *.* to ${account} with grant option`);
+  const account = `${quoteLiteral(user)}@${quoteLiteral(host)}`;
+  await session.execute(`create user ${account}`);
+  await session.execute(`grant all on *.* to ${account} with grant option`);
   // Before MariaDB 10.11, SUPER includes that privilege.
   if (user !== 'root' && user !== ADMIN_USER)
-    await session.ask(`revoke read_only admin on *.* from ${account}`);
+    await session.query(`revoke read_only admin on *.* from ${account}`);
 }
 
 /** Turns privileges on in a new server, and creates the accounts that always exist. */
 export async function createAccounts(session: AdminSession): Promise<void> {
-  await session.expect('flush privileges');
+  await session.execute('flush privileges');
   await createSuperuser(session, ADMIN_USER, 'localhost');
   for (const user of ['root', '']) await createSuperuser(session, user, '%');
 }
 
 /** A dump names the definers of its objects, but not their accounts. Returns whether any was missing. */
 export async function createMissingDefiners(session: AdminSession): Promise<boolean> {
-  const rows = await session.rows(MISSING_DEFINERS);
+  const rows = await session.selectRows(MISSING_DEFINERS);
   for (const { definer } of rows) {
     const [, user = '', host = ''] = /^(.*)@(.*)$/s.exec(String(definer)) ?? [];
     await createSuperuser(session, user, host);
@@ -54,18 +54,20 @@ export async function createMissingDefiners(session: AdminSession): Promise<bool
  *
  * @throws {ConfigurationError} if the user's account is limited to hosts that no simulated client has
  */
-export async function admit(session: AdminSession, user: string): Promise<void> {
-  const accounts = await session.rows(
+export async function allowLogin(session: AdminSession, user: string): Promise<void> {
+  const accounts = await session.selectRows(
     `select host, super_priv = 'Y' as is_super,
        plugin <> 'mysql_native_password' or authentication_string <> '' or ssl_type <> '' as is_guarded
-     from mysql.user where user = ${literal(user)} and is_role = 'N'`,
+     from mysql.user where user = ${quoteLiteral(user)} and is_role = 'N'`,
   );
   const matching = accounts.filter(({ Host: host }) => MATCHING_HOSTS.includes(String(host)));
   const other = matching.length === 0 ? accounts.find((account) => account['is_super'] === 0) : undefined;
   if (other !== undefined) {
-    const account = `${literal(user)}@${literal(String(other['Host']))}`;
+    const account = `${quoteLiteral(user)}@${quoteLiteral(String(other['Host']))}`;
     throw new ConfigurationError(`mariadb() does not simulate the host of the account ${account}: use '%'`);
   }
   for (const { Host: host } of matching.filter((account) => account['is_guarded'] === 1))
-    await session.write(`alter user ${literal(user)}@${literal(String(host))} identified by '' require none`);
+    await session.write(
+      `alter user ${quoteLiteral(user)}@${quoteLiteral(String(host))} identified by '' require none`,
+    );
 }

@@ -1,6 +1,14 @@
 import { ADMIN_USER } from './accounts.ts';
-import { CAN, PORT, answerIn, login, packetsIn, query, rowsOf } from './protocol.ts';
-import type { Answer } from './protocol.ts';
+import {
+  CAPABILITY,
+  PORT,
+  parseResponse,
+  encodeLogin,
+  parsePackets,
+  encodeQuery,
+  rowsOf,
+} from './protocol.ts';
+import type { ServerResponse } from './protocol.ts';
 import type { ServerProcess } from '../shared/server/server-process.ts';
 import type { Connection } from '../shared/server/server-rounds.ts';
 
@@ -18,30 +26,30 @@ export class AdminSession {
   static async open(server: ServerProcess): Promise<AdminSession> {
     let connection = await server.rounds.connect(PORT);
     while (connection.take().length === 0) {
-      await server.wait();
+      await server.advanceClock();
       if (connection.isClosed) connection = await server.rounds.connect(PORT);
     }
     const session = new AdminSession(server, connection);
-    await server.rounds.send(connection, login(ADMIN_USER, CAN.multiResults));
-    await session.awaited();
+    await server.rounds.send(connection, encodeLogin(ADMIN_USER, CAPABILITY.multiResults));
+    await session.waitForResponse();
     return session;
   }
 
   /** Carries out a statement, and lets time pass until it is done. */
-  async ask(statement: string): Promise<Answer> {
+  async query(statement: string): Promise<ServerResponse> {
     await this.send(statement);
-    return this.awaited();
+    return this.waitForResponse();
   }
 
   /** @throws {Error} if the server rejects the statement */
-  async expect(statement: string): Promise<void> {
-    const response = await this.ask(statement);
+  async execute(statement: string): Promise<void> {
+    const response = await this.query(statement);
     if (response.kind === 'error') throw new Error(`MariaDB rejects '${statement}': ${response.message}`);
   }
 
   /** @throws {Error} if the statement selects nothing */
-  async rows(statement: string): Promise<readonly Record<string, unknown>[]> {
-    const response = await this.ask(statement);
+  async selectRows(statement: string): Promise<readonly Record<string, unknown>[]> {
+    const response = await this.query(statement);
     if (response.kind === 'rows') return rowsOf(response);
     throw new Error(
       `MariaDB rejects '${statement}': ${response.kind === 'error' ? response.message : 'no rows'}`,
@@ -50,33 +58,33 @@ export class AdminSession {
 
   /** Executes a statement even if the session is read-only. */
   async write(statement: string): Promise<void> {
-    await this.expect('set @was_read_only = @@tx_read_only, tx_read_only = 0');
-    await this.expect(statement);
-    await this.expect('set tx_read_only = @was_read_only');
+    await this.execute('set @was_read_only = @@tx_read_only, tx_read_only = 0');
+    await this.execute(statement);
+    await this.execute('set tx_read_only = @was_read_only');
   }
 
   send(statement: string): Promise<void> {
-    return this.server.rounds.send(this.connection, query(statement));
+    return this.server.rounds.send(this.connection, encodeQuery(statement));
   }
 
   /** The answer to what was sent; null: the server is not done yet. @throws {Error} if it never will be */
-  answer(): Answer | null {
+  takeResponse(): ServerResponse | null {
     const { connection } = this;
-    const response = answerIn(packetsIn(Buffer.concat(connection.said)).packets);
+    const response = parseResponse(parsePackets(Buffer.concat(connection.said)).packets);
     if (response !== null) connection.take();
     else if (connection.isClosed) throw new Error("the server has closed Lockstep's own session");
     return response;
   }
 
   close(): Promise<void> {
-    return this.server.rounds.hangUp(this.connection);
+    return this.server.rounds.disconnect(this.connection);
   }
 
-  private async awaited(): Promise<Answer> {
+  private async waitForResponse(): Promise<ServerResponse> {
     for (;;) {
-      const response = this.answer();
+      const response = this.takeResponse();
       if (response !== null) return response;
-      await this.server.wait();
+      await this.server.advanceClock();
     }
   }
 }

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import type { ToldAction } from '../../../sim/index.ts';
 import { Conversation } from './conversation.ts';
-import { encoded, query } from './protocol.ts';
+import { encodePacket, encodeQuery } from './protocol.ts';
 
 it('tells a change of a table after the end of the transaction that it commits', () => {
   const conversation = new Conversation(() => 1);
   conversation.isLoggedIn = true;
   const told: ToldAction[] = [];
   const exchange = (statement: string, isInTransaction: boolean): void => {
-    conversation.fromClient(query(statement));
-    const done = encoded({ sequence: 1, body: Buffer.of(0, 0, 0, Number(isInTransaction), 0, 0, 0) });
+    conversation.fromClient(encodeQuery(statement));
+    const done = encodePacket({ sequence: 1, body: Buffer.of(0, 0, 0, Number(isInTransaction), 0, 0, 0) });
     conversation.fromServer(done, (action) => told.push(action()));
   };
   exchange('begin', true);

@@ -1,8 +1,15 @@
 import type { ToldAction } from '../../../sim/index.ts';
-import { tracedStatement, toldWait } from '../shared/statement-action.ts';
-import { CAN, COMMAND, answerIn, encoded, packetsIn, withoutPassword } from './protocol.ts';
+import { statementAction, lockWaitAction } from '../shared/statement-action.ts';
+import {
+  CAPABILITY,
+  COMMAND,
+  parseResponse,
+  encodePacket,
+  parsePackets,
+  withoutPassword,
+} from './protocol.ts';
 import type { Packet } from './protocol.ts';
-import { formatResult, unquoted } from './format-packets.ts';
+import { formatResult, unquoteIdentifiers } from './format-packets.ts';
 
 /** What a client says to have its connection encrypted has this length. */
 const TLS_REQUEST_BYTES = 32;
@@ -10,7 +17,7 @@ const [OK, OTHER_METHOD, ERROR] = [0, 0xfe, 0xff];
 const DEADLOCK = 1213;
 const SCRAMBLE_BYTES = 20;
 /** The server commits an open transaction before such a statement, which is no part of it. */
-const DEFINITION = /^\s*(?:alter|create|drop|rename|truncate)\b/i;
+const DDL_STATEMENT = /^\s*(?:alter|create|drop|rename|truncate)\b/i;
 
 /** Follows what one client and the server say to each other. Only the login is changed on its way. */
 export class Conversation {
@@ -22,9 +29,9 @@ export class Conversation {
   /** The server has not seen the request for TLS, so its numbers of the login's packets are lower by one. */
   private skipped = 0;
   private unread: Buffer = Buffer.alloc(0);
-  private answered: Buffer = Buffer.alloc(0);
+  private responseBytes: Buffer = Buffer.alloc(0);
   private readonly prepared = new Map<number, string>();
-  private asked: {
+  private pendingCommand: {
     readonly text: string;
     readonly prepares: boolean;
     readonly isPrepared: boolean;
@@ -40,7 +47,7 @@ export class Conversation {
 
   /** The statement that the server is to execute and has not answered; null if there is none. */
   get statement(): string | null {
-    return this.asked === null || this.asked.prepares ? null : this.asked.text;
+    return this.pendingCommand === null || this.pendingCommand.prepares ? null : this.pendingCommand.text;
   }
 
   get isInTransaction(): boolean {
@@ -57,9 +64,13 @@ export class Conversation {
   /** `passed`: the bytes to forward to the server. `user`: the user that they log in. `encrypted`: the start of a TLS handshake. */
   fromClient(data: Buffer): { readonly passed: Buffer; readonly user?: string; readonly encrypted?: Buffer } {
     const bytes = Buffer.concat([this.unread, data]);
-    const { packets, rest } = packetsIn(bytes);
+    const { packets, rest } = parsePackets(bytes);
     const first = packets[0]?.body;
-    if (!this.isLoggedIn && first?.length === TLS_REQUEST_BYTES && (first.readUInt32LE() & CAN.tls) !== 0) {
+    if (
+      !this.isLoggedIn &&
+      first?.length === TLS_REQUEST_BYTES &&
+      (first.readUInt32LE() & CAPABILITY.tls) !== 0
+    ) {
       this.skipped = 1;
       this.unread = Buffer.alloc(0);
       return { passed: Buffer.alloc(0), encrypted: bytes.subarray(4 + TLS_REQUEST_BYTES) };
@@ -68,43 +79,47 @@ export class Conversation {
     const passed = packets.map((packet) => (this.isLoggedIn ? this.command(packet) : this.login(packet)));
     const { user } = this;
     this.user = null;
-    return { passed: Buffer.concat(passed.map(encoded)), ...(user !== null && { user }) };
+    return { passed: Buffer.concat(passed.map(encodePacket)), ...(user !== null && { user }) };
   }
 
   /** Returns what goes on to the client. Nothing may have been said. */
-  fromServer(data: Buffer, tell: (action: () => ToldAction) => void): Buffer {
+  fromServer(data: Buffer, trace: (action: () => ToldAction) => void): Buffer {
     if (!this.isLoggedIn)
-      return Buffer.concat(packetsIn(data).packets.map((packet) => encoded(this.welcome(packet))));
-    const { asked } = this;
+      return Buffer.concat(
+        parsePackets(data).packets.map((packet) => encodePacket(this.rewriteHandshake(packet))),
+      );
+    const { pendingCommand: asked } = this;
     if (asked === null) return data;
-    this.answered = Buffer.concat([this.answered, data]);
-    const { packets } = packetsIn(this.answered);
-    const response = answerIn(packets);
+    this.responseBytes = Buffer.concat([this.responseBytes, data]);
+    const { packets } = parsePackets(this.responseBytes);
+    const response = parseResponse(packets);
     const before = this.transaction;
     if (response === null) {
-      if (!asked.waits && !/\bsleep\s*\(/i.test(asked.text)) tell(() => toldWait(before));
+      if (!asked.waits && !/\bsleep\s*\(/i.test(asked.text)) trace(() => lockWaitAction(before));
       asked.waits = true;
       return data;
     }
-    this.asked = null;
+    this.pendingCommand = null;
     if (response.kind === 'error') this.error = response.message;
     if (asked.prepares && response.kind !== 'error') {
       this.prepared.set(packets[0]?.body.readUInt32LE(1) ?? 0, asked.text);
       return data;
     }
-    const goesOn =
+    const staysInTransaction =
       response.kind === 'error' ? before !== null && response.code !== DEADLOCK : response.isInTransaction;
     const commitsFirst =
-      before !== null && response.kind !== 'error' && DEFINITION.test(asked.text) && !goesOn;
-    if (commitsFirst) tell(() => tracedStatement('commit', 'COMMIT', { transaction: before, then: 'ends' }));
-    const transaction = commitsFirst ? null : (before ?? (goesOn ? this.nextTransaction() : null));
-    this.transaction = goesOn ? transaction : null;
-    const text = unquoted(asked.text);
+      before !== null && response.kind !== 'error' && DDL_STATEMENT.test(asked.text) && !staysInTransaction;
+    if (commitsFirst) trace(() => statementAction('commit', 'COMMIT', { transaction: before, then: 'ends' }));
+    const transaction = commitsFirst
+      ? null
+      : (before ?? (staysInTransaction ? this.nextTransaction() : null));
+    this.transaction = staysInTransaction ? transaction : null;
+    const text = unquoteIdentifiers(asked.text);
     const result = formatResult(response, text);
-    tell(() =>
-      tracedStatement(text, result, {
+    trace(() =>
+      statementAction(text, result, {
         isPrepared: asked.isPrepared,
-        ...(transaction !== null && { transaction, ...(!goesOn && { then: 'ends' }) }),
+        ...(transaction !== null && { transaction, ...(!staysInTransaction && { then: 'ends' }) }),
       }),
     );
     return data;
@@ -123,8 +138,8 @@ export class Conversation {
     const hasText = kind === COMMAND.query || kind === COMMAND.prepare;
     const text = hasText ? body.toString('utf8', 1) : this.prepared.get(id ?? -1);
     if (sequence === 0 && text !== undefined) {
-      this.asked = { text, prepares: kind === COMMAND.prepare, isPrepared: !hasText, waits: false };
-      this.answered = Buffer.alloc(0);
+      this.pendingCommand = { text, prepares: kind === COMMAND.prepare, isPrepared: !hasText, waits: false };
+      this.responseBytes = Buffer.alloc(0);
     }
     return packet;
   }
@@ -135,7 +150,7 @@ export class Conversation {
     // Later packets respond to a password challenge.
     if (number > 1) return { sequence: number, body: Buffer.alloc(0) };
     const request = Buffer.from(this.request(body, false));
-    if (request.length >= 2) request.writeUInt16LE(request.readUInt16LE() & ~CAN.tls);
+    if (request.length >= 2) request.writeUInt16LE(request.readUInt16LE() & ~CAPABILITY.tls);
     return { sequence: number, body: request };
   }
 
@@ -146,12 +161,15 @@ export class Conversation {
   }
 
   /** What passwords are mixed with follows from an address in the server's memory. None is checked, so any text will do. */
-  private welcome(packet: Packet): Packet {
+  private rewriteHandshake(packet: Packet): Packet {
     const body = Buffer.from(packet.body);
     const afterName = body.indexOf(0, 1) + 1;
     if (!this.hasGreeted && body[0] === 10) {
       body.fill('s', afterName + 4, afterName + 12).fill('s', afterName + 31, afterName + 43);
-      body.writeUInt16LE((body.readUInt16LE(afterName + 13) | CAN.tls) & ~CAN.compress, afterName + 13);
+      body.writeUInt16LE(
+        (body.readUInt16LE(afterName + 13) | CAPABILITY.tls) & ~CAPABILITY.compress,
+        afterName + 13,
+      );
     } else if (body[0] === OTHER_METHOD)
       body.fill('s', afterName, Math.min(body.length, afterName + SCRAMBLE_BYTES));
     this.hasGreeted = true;

@@ -1,16 +1,16 @@
 import { shortStatements } from '../shared/short-statement.ts';
-import { COMMAND, answerIn, packetsIn, rowsOf } from './protocol.ts';
-import type { Answer } from './protocol.ts';
+import { COMMAND, parseResponse, parsePackets, rowsOf } from './protocol.ts';
+import type { ServerResponse } from './protocol.ts';
 
 /** A statement without the quotes around names. */
-export function unquoted(statement: string): string {
+export function unquoteIdentifiers(statement: string): string {
   return statement.replace(/'(?:[^'\\]|\\[^])*'|`(\w+)`/g, (all, name?: string) => name ?? all);
 }
 
 const rowCount = (count: number): string => (count === 1 ? '1 row' : `${count} rows`);
 
 /** What has come of a statement, in the words that reports have for all databases: `UPDATE 1`, `1 row: 5`. */
-export function formatResult(response: Answer, statement = ''): string {
+export function formatResult(response: ServerResponse, statement = ''): string {
   if (response.kind === 'error') return `the error ${response.code}: ${response.message}`;
   if (response.kind === 'done') {
     const verb = /^\s*([a-z]+)/i.exec(statement)?.[1]?.toUpperCase() ?? 'OK';
@@ -28,18 +28,18 @@ export function formatResult(response: Answer, statement = ''): string {
 
 /** What a client and MariaDB say to each other; null: these are other bytes. */
 export function formatPackets(bytes: Buffer): string | null {
-  const { packets, rest } = packetsIn(bytes);
+  const { packets, rest } = parsePackets(bytes);
   const [first] = packets;
   if (first === undefined || rest.length > 0 || first.sequence > 3) return null;
   const { sequence, body } = first;
   if (body.includes('mysql_native_password\0') && body[0] !== COMMAND.query)
     return sequence === 0 ? 'a handshake' : 'a login request';
   if (sequence > 0) {
-    const response = body.length === 0 ? null : answerIn(packets);
+    const response = body.length === 0 ? null : parseResponse(packets);
     return response === null ? null : formatResult(response);
   }
   const text = body.toString('utf8', 1);
-  const statement = /^\s*[a-z(/-]/i.test(text) ? shortStatements([unquoted(text)]) : null;
+  const statement = /^\s*[a-z(/-]/i.test(text) ? shortStatements([unquoteIdentifiers(text)]) : null;
   if (body[0] === COMMAND.query) return statement;
   if (body[0] === COMMAND.prepare && statement !== null) return `to prepare: ${statement}`;
   if (body[0] === COMMAND.execute && body.length >= 10 && body.readUInt32LE(6) === 1)

@@ -1,12 +1,12 @@
 import type { Socket } from '../../node/net/socket.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
-import { whenItSpeaks } from '../../node/tls/provided-server.ts';
+import { acceptPlainOrTls } from '../../node/tls/provided-server.ts';
 import { RealTasks } from '../shared/real-tasks.ts';
-import { admit } from './accounts.ts';
+import { allowLogin } from './accounts.ts';
 import { Conversation } from './conversation.ts';
 import type { AdminSession } from './admin-session.ts';
-import { COMMAND, PORT, encoded, rowsOf } from './protocol.ts';
+import { COMMAND, PORT, encodePacket, rowsOf } from './protocol.ts';
 import { clockOf, momentOf } from '../shared/server/server-process.ts';
 import type { ServerProcess } from '../shared/server/server-process.ts';
 import type { Connection } from '../shared/server/server-rounds.ts';
@@ -42,7 +42,7 @@ export interface Database {
 export class MariaMachine {
   private readonly database: Database;
   private readonly program: RunningProgram;
-  private readonly own: AdminSession;
+  private readonly adminSession: AdminSession;
   private readonly tasks: RealTasks;
   private readonly clients = new Set<Client>();
   private readonly sessions: ClientSessions;
@@ -50,10 +50,10 @@ export class MariaMachine {
   /** Whether what is watched may have changed. */
   private isStale = true;
 
-  constructor(database: Database, program: RunningProgram, own: AdminSession) {
+  constructor(database: Database, program: RunningProgram, adminSession: AdminSession) {
     this.database = database;
     this.program = program;
-    this.own = own;
+    this.adminSession = adminSession;
     this.tasks = new RealTasks(program);
     this.sessions = new ClientSessions(program);
     this.enqueue(() => database.server.rounds.run());
@@ -62,7 +62,7 @@ export class MariaMachine {
       query: (statement) =>
         this.tasks.result(async () => {
           database.server.set(momentOf(program));
-          const response = await own.ask(statement);
+          const response = await adminSession.query(statement);
           if (response.kind === 'error') throw new Error(response.message);
           return response.kind === 'rows' ? rowsOf(response) : [];
         }),
@@ -84,16 +84,16 @@ export class MariaMachine {
       const { passed, user, encrypted } = conversation.fromClient(data);
       if (encrypted !== undefined) {
         socket.off('data', receive);
-        whenItSpeaks(socket, (end) => {
+        acceptPlainOrTls(socket, (end) => {
           client.socket = end.on('data', receive);
         });
         if (encrypted.length > 0) socket.emit('data', encrypted);
       } else if (passed.length > 0) {
         const { statement, isLoggedIn } = conversation;
-        if (!isLoggedIn && !this.sessions.logsIn(session)) return;
-        if (statement !== null && !this.sessions.receives(session, statement)) return;
+        if (!isLoggedIn && !this.sessions.onLogin(session)) return;
+        if (statement !== null && !this.sessions.onStatement(session, statement)) return;
         this.enqueue(async () => {
-          if (user !== undefined) await admit(this.own, user);
+          if (user !== undefined) await allowLogin(this.adminSession, user);
           if (client.connection !== null) await rounds.send(client.connection, passed);
         });
       }
@@ -102,7 +102,7 @@ export class MariaMachine {
     socket.on('close', () => {
       this.enqueue(async () => {
         this.clients.delete(client);
-        if (client.connection !== null) await rounds.hangUp(client.connection);
+        if (client.connection !== null) await rounds.disconnect(client.connection);
         // Its locks are gone.
         this.isStale = true;
       });
@@ -117,9 +117,10 @@ export class MariaMachine {
       try {
         await work();
         for (const client of this.clients) await this.reply(client);
-        if (this.isStale) for (const note of await watched.look(this.own)) program.kernel.note(note);
+        if (this.isStale)
+          for (const note of await watched.check(this.adminSession)) program.kernel.note(note);
       } catch (error) {
-        throw server.explained(error);
+        throw server.explainError(error);
       }
       this.isStale = false;
       this.setAlarm();
@@ -132,8 +133,8 @@ export class MariaMachine {
     if (connection === null) return;
     const { kernel, files } = this.program;
     const { isLoggedIn } = conversation;
-    const bytes = conversation.fromServer(this.masked(connection.take()), (action) =>
-      files.disk.tell(action),
+    const bytes = conversation.fromServer(this.maskDataDir(connection.take()), (action) =>
+      files.disk.trace(action),
     );
     if (!isLoggedIn && conversation.isLoggedIn) await this.seed(connection);
     const isOver = connection.isClosed;
@@ -145,9 +146,9 @@ export class MariaMachine {
     // Answers on a connection stay in order.
     client.answersAt = Math.max(kernel.now + kernel.random.int(...SERVICE_MICROS), client.answersAt + 1);
     const error = conversation.takeError();
-    if (error !== null) this.sessions.rejects(client.session, error);
+    if (error !== null) this.sessions.onError(client.session, error);
     if (statement === null)
-      this.sessions.responds(client.session, conversation.isInTransaction, client.answersAt);
+      this.sessions.onResponse(client.session, conversation.isInTransaction, client.answersAt);
     kernel.after(client.answersAt - kernel.now, () => {
       if (socket.destroyed) return;
       if (bytes.length > 0) socket.write(bytes);
@@ -160,12 +161,12 @@ export class MariaMachine {
     const [one, other] = [1, 2].map(() => this.program.kernel.random.int(1, 2 ** 30 - 2));
     const statement = `set rand_seed1 = ${String(one)}, rand_seed2 = ${String(other)}`;
     const body = Buffer.concat([Buffer.of(COMMAND.query), Buffer.from(statement)]);
-    await this.database.server.rounds.send(connection, encoded({ sequence: 0, body }));
+    await this.database.server.rounds.send(connection, encodePacket({ sequence: 0, body }));
     connection.take();
   }
 
   /** Without the real folder of the server, as `@@datadir` has it. Lengths stay as they are. */
-  private masked(bytes: Buffer): Buffer {
+  private maskDataDir(bytes: Buffer): Buffer {
     const { folder } = this.database.server;
     const length = Buffer.byteLength(folder);
     for (let at = bytes.indexOf(folder); at >= 0; at = bytes.indexOf(folder, at + 1))

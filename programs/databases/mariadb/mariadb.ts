@@ -7,7 +7,7 @@ import { Server as Listener } from '../../node/net/net.ts';
 import { onLocalhost } from '../../os/tcp/local-ports.ts';
 import { processOf } from '../../runtime/program-process.ts';
 import { expectKnown, folderInStack, pathOf } from '../../runtime/program.ts';
-import { awake, waitedFor } from '../../runtime/real-work.ts';
+import { keepEventLoopAlive, runRealWork } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { invariant } from '../shared/invariants.ts';
 import { expectMigrate, resolveMigration } from '../shared/migration/migration.ts';
@@ -18,7 +18,7 @@ import { MariaMachine } from './machine.ts';
 import { PORT } from './protocol.ts';
 import { startServer } from './server.ts';
 import type { Database } from './machine.ts';
-import { Template, identifier } from './template.ts';
+import { Template, quoteIdentifier } from './template.ts';
 import { MariadbTestServer } from './test-server.ts';
 import { WatchedRows } from './watched-rows.ts';
 import type { HasTestServer } from '../shared/contents/test-server.ts';
@@ -94,7 +94,7 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
     }
     running.set(program.name, { database, disk: program.files.disk });
     const own = await startServer(database.server, momentOf(program), template.folder);
-    for (const statement of [`use ${identifier(name)}`, ...OWN_SETTINGS]) await own.expect(statement);
+    for (const statement of [`use ${quoteIdentifier(name)}`, ...OWN_SETTINGS]) await own.execute(statement);
     return new MariaMachine(database, program, own);
   };
 
@@ -110,7 +110,9 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
     const script = migration?.kind === 'script' ? migration.code : '';
     const texts = JSON.stringify(files.map(({ text }) => text)) + script;
     const digest = createHash('sha256').update(texts).digest('hex').slice(0, 16);
-    const template = await awake(() => Template.of({ database: name, schema: files, migration }, digest));
+    const template = await keepEventLoopAlive(() =>
+      Template.of({ database: name, schema: files, migration }, digest),
+    );
     loaded = template;
     return {
       digest: digest + template.migrated,
@@ -122,7 +124,7 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
           running.delete(program.name);
         };
         const recovers = dataOf(program) !== null;
-        waitedFor(() => powerOn(template, program)).then(
+        runRealWork(() => powerOn(template, program)).then(
           (machine) => {
             const { kernel } = program;
             const listen = (): void => {
@@ -132,16 +134,16 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
             if (recovers) kernel.after(kernel.random.int(...RECOVERY_MICROS), listen);
             else listen();
           },
-          (error: Error) => program.termination.refuse(error),
+          (error: Error) => program.termination.failRun(error),
         );
         return {};
       },
     };
   };
-  const seen = (program: RunningProgram): unknown =>
+  const stateOf = (program: RunningProgram): unknown =>
     state === null ? {} : running.get(program.name)?.database.watched.rows;
   const node: ProgramProcess & HasTestServer = {
-    ...processOf(load, { file: '/mariadb', args: [], env: {}, files: {} }, seen, () => undefined),
+    ...processOf(load, { file: '/mariadb', args: [], env: {}, files: {} }, stateOf, () => undefined),
     isDatabase: true,
     properties: () => [],
     ...onLocalhost('mariadb', given.localhost, PORT),

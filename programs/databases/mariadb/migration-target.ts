@@ -2,9 +2,17 @@ import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MigrationTarget } from '../shared/migration/run-migration.ts';
 import { RunningStatements } from '../shared/migration/running-statements.ts';
-import { admit } from './accounts.ts';
+import { allowLogin } from './accounts.ts';
 import type { AdminSession } from './admin-session.ts';
-import { COMMAND, PORT, encoded, packetsIn, query, withDatabase, withoutPassword } from './protocol.ts';
+import {
+  COMMAND,
+  PORT,
+  encodePacket,
+  parsePackets,
+  encodeQuery,
+  withDatabase,
+  withoutPassword,
+} from './protocol.ts';
 import type { Packet } from './protocol.ts';
 import type { Connection } from '../shared/server/server-rounds.ts';
 import type { ServerProcess } from '../shared/server/server-process.ts';
@@ -57,7 +65,10 @@ export class MariadbTarget implements MigrationTarget {
       if (stage === 'login' && sequence === 0) {
         stage = 'commands';
         // RAND() would follow from the session's address in the server's memory.
-        await rounds.send(connection, query(`set rand_seed1 = 1, rand_seed2 = ${connection.number + 2}`));
+        await rounds.send(
+          connection,
+          encodeQuery(`set rand_seed1 = 1, rand_seed2 = ${connection.number + 2}`),
+        );
         connection.take();
       }
       if (stage === 'commands' && body[0] !== COMMAND.quit) onRequest(body);
@@ -65,13 +76,13 @@ export class MariadbTarget implements MigrationTarget {
       let passed = stage === 'login' ? Buffer.alloc(0) : body;
       if (stage === 'greeted') {
         const request = withoutPassword(withDatabase(body, this.database), false);
-        await admit(this.admin, request.user);
+        await allowLogin(this.admin, request.user);
         [passed, stage] = [request.body, 'login'];
       }
-      await rounds.send(connection, encoded({ sequence, body: passed }));
+      await rounds.send(connection, encodePacket({ sequence, body: passed }));
     };
     client.on('data', (data) => {
-      const { packets, rest } = packetsIn(Buffer.concat([unread, data]));
+      const { packets, rest } = parsePackets(Buffer.concat([unread, data]));
       unread = rest;
       if (stage !== 'greeted' && packets.some(isStatement)) this.statements.start(client);
       this.enqueue(async () => {
@@ -96,7 +107,7 @@ export class MariadbTarget implements MigrationTarget {
   private async hangUp(client: Socket): Promise<void> {
     const connection = this.clients.get(client);
     this.clients.delete(client);
-    if (connection !== undefined) await this.server.rounds.hangUp(connection);
+    if (connection !== undefined) await this.server.rounds.disconnect(connection);
   }
 
   private enqueue(work: () => Promise<void>): void {
@@ -124,12 +135,12 @@ export class MariadbTarget implements MigrationTarget {
       this.isWaiting = false;
       if (this.clients.size === 0) return;
       this.enqueue(async () => {
-        if (await this.hasRows(BUSY_SESSIONS)) await this.server.wait();
+        if (await this.hasRows(BUSY_SESSIONS)) await this.server.advanceClock();
       });
     });
   }
 
   private async hasRows(statement: string): Promise<boolean> {
-    return (await this.admin.rows(statement)).length > 0;
+    return (await this.admin.selectRows(statement)).length > 0;
   }
 }

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { CAN, login, withDatabase, withoutPassword } from './protocol.ts';
+import { CAPABILITY, encodeLogin, withDatabase, withoutPassword } from './protocol.ts';
 
 it('replaces the database of a login, and nothing else', () => {
-  const head = login('', CAN.withDatabase).subarray(4, 36);
+  const head = encodeLogin('', CAPABILITY.withDatabase).subarray(4, 36);
   fc.assert(
     fc.property(fc.string(), fc.uint8Array({ maxLength: 32 }), fc.string(), (user, password, database) => {
       const request = (name: string): Buffer =>

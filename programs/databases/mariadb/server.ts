@@ -32,10 +32,10 @@ const START_MICROS = 5_000_000;
 
 /** Starts the servers at this path, and removes them. One that is not simulated has the real clock, and checks no privileges. */
 export function supervisorOf(server: string, isSimulated = true): ServerSupervisor {
-  const places = ['datadir="$PWD/$name"', 'tmpdir="$PWD/$name"', 'socket="$PWD/$name.machine.socket"'];
+  const pathOptions = ['datadir="$PWD/$name"', 'tmpdir="$PWD/$name"', 'socket="$PWD/$name.machine.socket"'];
   const user = process.getuid?.() === 0 ? ['user=root'] : [];
   const options = [
-    ...places,
+    ...pathOptions,
     ...user,
     ...SETTINGS,
     ...(isSimulated ? ['bind-address=0.0.0.0'] : ['skip-networking', 'skip-grant-tables']),
@@ -62,6 +62,6 @@ export async function startServer(
     await server.start({ now: now - START_MICROS, random }, source);
     return await AdminSession.open(server);
   } catch (error) {
-    throw server.explained(error);
+    throw server.explainError(error);
   }
 }

@@ -9,7 +9,7 @@ export interface WrittenStatement {
 const BLANK = /\s+|(?:--(?=\s|$)|#).*|\/\*(?!M?!)[^]*?\*\//y;
 const QUOTED = /'(?:[^'\\]|\\[^])*'|"(?:[^"\\]|\\[^])*"|`[^`]*`/y;
 /** Commands of the client `mariadb`, and not of the server. Its dumps begin with the second. */
-const OF_CLIENT = /delimiter[ \t]+(\S+).*|\/\*M?!999999\\-.*?\*\//iy;
+const CLIENT_COMMAND = /delimiter[ \t]+(\S+).*|\/\*M?!999999\\-.*?\*\//iy;
 
 /** The statements of a file, as the client `mariadb` finds them. */
 export function statementsIn(sql: string): readonly WrittenStatement[] {
@@ -18,7 +18,7 @@ export function statementsIn(sql: string): readonly WrittenStatement[] {
   let begin: number | null = null;
   let [line, counted] = [1, 0];
   let at = 0;
-  const found = (pattern: RegExp): RegExpExecArray | null => {
+  const consume = (pattern: RegExp): RegExpExecArray | null => {
     pattern.lastIndex = at;
     const match = pattern.exec(sql);
     at += match?.[0].length ?? 0;
@@ -31,15 +31,15 @@ export function statementsIn(sql: string): readonly WrittenStatement[] {
     [counted, begin] = [begin, null];
   };
   while (at < sql.length) {
-    const command = begin === null ? found(OF_CLIENT) : null;
+    const command = begin === null ? consume(CLIENT_COMMAND) : null;
     delimiter = command?.[1] ?? delimiter;
-    if (command !== null || found(BLANK) !== null) continue;
+    if (command !== null || consume(BLANK) !== null) continue;
     if (sql.startsWith(delimiter, at)) {
       end();
       at += delimiter.length;
     } else {
       begin ??= at;
-      if (found(QUOTED) === null) at += 1;
+      if (consume(QUOTED) === null) at += 1;
     }
   }
   end();

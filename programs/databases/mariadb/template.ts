@@ -23,7 +23,7 @@ export interface Setup {
 
 const ER_NO_SUCH_USER = 1449;
 
-type Made = Pick<Template, 'folder' | 'migrated'>;
+type TemplateData = Pick<Template, 'folder' | 'migrated'>;
 
 /** The data that a schema makes, of which each run gets a copy. */
 export class Template {
@@ -33,7 +33,7 @@ export class Template {
   private readonly supervisor: ServerSupervisor;
   private started = 0;
 
-  private constructor(supervisor: ServerSupervisor, { folder, migrated }: Made) {
+  private constructor(supervisor: ServerSupervisor, { folder, migrated }: TemplateData) {
     this.supervisor = supervisor;
     this.folder = folder;
     this.migrated = migrated;
@@ -49,7 +49,8 @@ export class Template {
     const supervisor = supervisorOf(server);
     const name = JSON.stringify(['lockstep', server, setup.database, setup.migration, digest]);
     const data =
-      (getEnvironmentData(name) as Made | undefined) ?? (await made(supervisor, systemTables, setup));
+      (getEnvironmentData(name) as TemplateData | undefined) ??
+      (await buildTemplate(supervisor, systemTables, setup));
     setEnvironmentData(name, data);
     return new Template(supervisor, data);
   }
@@ -57,21 +58,21 @@ export class Template {
   /** A server for one run, not started yet. All have names of the same length, since clients can ask for them. */
   server(): Promise<ServerProcess> {
     this.started += 1;
-    return ServerProcess.named(this.supervisor, `run${String(this.started).padStart(8, '0')}`);
+    return ServerProcess.create(this.supervisor, `run${String(this.started).padStart(8, '0')}`);
   }
 }
 
 /** A name in a statement. */
-export function identifier(name: string): string {
+export function quoteIdentifier(name: string): string {
   return `\`${name.replaceAll('`', '``')}\``;
 }
 
-async function made(
+async function buildTemplate(
   supervisor: ServerSupervisor,
   systemTables: string,
   { database, schema, migration }: Setup,
-): Promise<Made> {
-  const server = await ServerProcess.named(supervisor, 'template');
+): Promise<TemplateData> {
+  const server = await ServerProcess.create(supervisor, 'template');
   const own = await startServer(server, { now: START_OF_RUN * 1000, random: 1 });
   try {
     await load(own, 'mysql', [{ file: systemTables, up: readFileSync(systemTables, 'utf8') }]);
@@ -83,11 +84,11 @@ async function made(
     const target = new MariadbTarget(server, session, database, supervisor.folder);
     const migrated = migration === null ? '' : await runMigration(migration, target);
     await createMissingDefiners(session);
-    await session.expect('set global innodb_fast_shutdown = 0');
+    await session.execute('set global innodb_fast_shutdown = 0');
     await server.shutDown(() => session.send('shutdown'));
     return { folder: server.folder, migrated };
   } catch (error) {
-    const explained = server.explained(error);
+    const explained = server.explainError(error);
     server.end();
     throw explained;
   }
@@ -98,17 +99,17 @@ async function load(
   database: string,
   files: readonly Omit<SchemaFile, 'text'>[],
 ): Promise<void> {
-  await session.expect(`create database if not exists ${identifier(database)}`);
-  await session.expect(`use ${identifier(database)}`);
+  await session.execute(`create database if not exists ${quoteIdentifier(database)}`);
+  await session.execute(`use ${quoteIdentifier(database)}`);
   for (const { file, up } of files) {
     for (const { text, line } of statementsIn(up)) {
-      let response = await session.ask(text);
+      let response = await session.query(text);
       if (
         response.kind === 'error' &&
         response.code === ER_NO_SUCH_USER &&
         (await createMissingDefiners(session))
       )
-        response = await session.ask(text);
+        response = await session.query(text);
       if (response.kind === 'error') throw new ProgramError(response.message, { file, line });
     }
   }

@@ -6,7 +6,14 @@ import { refillStatements } from '../shared/contents/refill.ts';
 import { exchange } from '../shared/contents/test-server.ts';
 import type { HasTestServer, TestServer } from '../shared/contents/test-server.ts';
 import { mariadb } from './mariadb.ts';
-import { CAN, answerIn, encoded, login, packetsIn, query } from './protocol.ts';
+import {
+  CAPABILITY,
+  parseResponse,
+  encodePacket,
+  encodeLogin,
+  parsePackets,
+  encodeQuery,
+} from './protocol.ts';
 
 it('admits any password and database name, and reads contents that a refill restores', async () => {
   const node = mariadb({ database: 'shop' });
@@ -17,23 +24,27 @@ it('admits any password and database name, and reads contents that a refill rest
   const client = connect((gateway.address() as AddressInfo).port, '127.0.0.1');
   onTestFinished(() => (client.destroy(), gateway.close(), server.close()));
   const send = async (request: Buffer): Promise<void> =>
-    expect(await exchange(client, request, (bytes) => answerIn(packetsIn(bytes).packets))).toMatchObject({
+    expect(
+      await exchange(client, request, (bytes) => parseResponse(parsePackets(bytes).packets)),
+    ).toMatchObject({
       kind: 'done',
     });
 
   await once(client, 'data');
-  const withUser = login('ann', CAN.withDatabase).subarray(4, -1);
+  const withUser = encodeLogin('ann', CAPABILITY.withDatabase).subarray(4, -1);
   await send(
-    encoded({
+    encodePacket({
       sequence: 1,
       body: Buffer.concat([withUser, Buffer.alloc(21, 20), Buffer.from('shop_test\0')]),
     }),
   );
   await send(
-    query('create table `it``s` (id bigint, name text, bytes blob, flags bit(9), twice int as (flags * 2))'),
+    encodeQuery(
+      'create table `it``s` (id bigint, name text, bytes blob, flags bit(9), twice int as (flags * 2))',
+    ),
   );
   await send(
-    query(
+    encodeQuery(
       "insert into `it``s` (id, name, bytes, flags) values (9007199254740993, 'é''\\\\', x'00ff', 257), (2, null, null, null)",
     ),
   );
@@ -43,11 +54,11 @@ it('admits any password and database name, and reads contents that a refill rest
     { id: '2', name: null, bytes: null, flags: null },
   ]);
 
-  await send(query('begin'));
+  await send(encodeQuery('begin'));
   expect(server.isInTransaction).toBe(true);
-  await send(query('delete from `it``s` where id = 2'));
-  await send(query('commit'));
+  await send(encodeQuery('delete from `it``s` where id = 2'));
+  await send(encodeQuery('commit'));
   expect((await server.snapshot())()).not.toEqual(contents);
-  for (const statement of refillStatements(contents)) await send(query(statement));
+  for (const statement of refillStatements(contents)) await send(encodeQuery(statement));
   expect((await server.snapshot())()).toEqual(contents);
 });

@@ -7,15 +7,23 @@ import {
   backendFor,
   exchange,
   listensAt,
-  sharing,
+  shareUnchanged,
   startServer,
 } from '../shared/contents/test-server.ts';
 import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
 import type { ServerSupervisor } from '../shared/server-supervisor.ts';
 import { installedServer } from './installation.ts';
-import { answerIn, encoded, login, packetsIn, query, rowsOf, withDatabase } from './protocol.ts';
+import {
+  parseResponse,
+  encodePacket,
+  encodeLogin,
+  parsePackets,
+  encodeQuery,
+  rowsOf,
+  withDatabase,
+} from './protocol.ts';
 import { supervisorOf } from './server.ts';
-import { identifier } from './template.ts';
+import { quoteIdentifier } from './template.ts';
 
 type Row = Readonly<Record<string, unknown>>;
 
@@ -60,17 +68,17 @@ export class MariadbTestServer implements TestServer {
   accept(client: Socket): void {
     const backend = backendFor(client, this.socket, (bytes) => {
       this.isStale = true;
-      const answer = bytes.length === PLAIN_OK_BYTES ? answerIn(packetsIn(bytes).packets) : null;
-      if (answer?.kind === 'done') this.inTransaction[answer.isInTransaction ? 'add' : 'delete'](client);
+      const response = bytes.length === PLAIN_OK_BYTES ? parseResponse(parsePackets(bytes).packets) : null;
+      if (response?.kind === 'done') this.inTransaction[response.isInTransaction ? 'add' : 'delete'](client);
     });
     backend.on('close', () => this.inTransaction.delete(client));
     let unread: Buffer = Buffer.alloc(0);
     const readLogin = (data: Buffer): void => {
       unread = Buffer.concat([unread, data]);
-      const [first] = packetsIn(unread).packets;
+      const [first] = parsePackets(unread).packets;
       if (first === undefined) return;
-      backend.write(encoded({ ...first, body: withDatabase(first.body, this.database) }));
-      backend.write(unread.subarray(encoded(first).length));
+      backend.write(encodePacket({ ...first, body: withDatabase(first.body, this.database) }));
+      backend.write(unread.subarray(encodePacket(first).length));
       client.off('data', readLogin).pipe(backend);
     };
     client.on('data', readLogin);
@@ -81,7 +89,7 @@ export class MariadbTestServer implements TestServer {
       this.isStale = false;
       const session = connect(this.socket).on('error', () => {});
       try {
-        this.contents = sharing(this.contents, await this.read(session));
+        this.contents = shareUnchanged(this.contents, await this.read(session));
       } catch (error) {
         this.isStale = true;
         throw error;
@@ -98,21 +106,23 @@ export class MariadbTestServer implements TestServer {
   }
 
   private async read(session: Socket): Promise<DatabaseContents> {
-    const ask = async (request: Buffer): Promise<readonly Row[]> => {
-      const answer = await exchange(session, request, (bytes) => answerIn(packetsIn(bytes).packets));
-      if (answer.kind === 'error') throw new Error(answer.message);
-      return answer.kind === 'rows' ? rowsOf(answer) : [];
+    const send = async (request: Buffer): Promise<readonly Row[]> => {
+      const response = await exchange(session, request, (bytes) =>
+        parseResponse(parsePackets(bytes).packets),
+      );
+      if (response.kind === 'error') throw new Error(response.message);
+      return response.kind === 'rows' ? rowsOf(response) : [];
     };
     const { kind, database } = this;
-    await exchange(session, Buffer.alloc(0), (bytes) => packetsIn(bytes).packets[0] ?? null);
-    await ask(login('lockstep', 0));
+    await exchange(session, Buffer.alloc(0), (bytes) => parsePackets(bytes).packets[0] ?? null);
+    await send(encodeLogin('lockstep', 0));
     for (const statement of [
-      `use ${identifier(database)}`,
+      `use ${quoteIdentifier(database)}`,
       'set lock_wait_timeout = 1',
       'start transaction with consistent snapshot',
     ])
-      await ask(query(statement));
-    const columns = await ask(query(COLUMNS));
+      await send(encodeQuery(statement));
+    const columns = await send(encodeQuery(COLUMNS));
     const names = [...new Set(columns.map(({ tbl }) => String(tbl)))];
     const tables: (readonly [string, string])[] = [];
     for (const table of names) {
@@ -121,10 +131,12 @@ export class MariadbTestServer implements TestServer {
         .map(({ name, type }) => ({ name: String(name), isBinary: BINARY_TYPE.test(String(type)) }));
       const values = own.map(({ name, isBinary }, at) =>
         isBinary
-          ? `hex(cast(${identifier(name)} as binary)) as c${at}`
-          : `cast(${identifier(name)} as char) as c${at}`,
+          ? `hex(cast(${quoteIdentifier(name)} as binary)) as c${at}`
+          : `cast(${quoteIdentifier(name)} as char) as c${at}`,
       );
-      const rows = (await ask(query(`select ${values.join(', ')} from ${identifier(table)}`))).map((row) =>
+      const rows = (
+        await send(encodeQuery(`select ${values.join(', ')} from ${quoteIdentifier(table)}`))
+      ).map((row) =>
         Object.fromEntries(
           own.map(({ name, isBinary }, at) => {
             const value = row[`c${at}`];
@@ -139,7 +151,7 @@ export class MariadbTestServer implements TestServer {
     if (schema === undefined) {
       schema = 'set foreign_key_checks = 0;\n';
       for (const table of names)
-        schema += `${String((await ask(query(`show create table ${identifier(table)}`)))[0]?.['Create Table'])};\n`;
+        schema += `${String((await send(encodeQuery(`show create table ${quoteIdentifier(table)}`)))[0]?.['Create Table'])};\n`;
       this.schemas.set(catalog, schema);
     }
     return { kind, database, schema, tables: Object.fromEntries(tables), sequences: {} };

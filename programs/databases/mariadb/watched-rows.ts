@@ -23,7 +23,7 @@ export class WatchedRows {
    *
    * @throws {ProgramError} if the server rejects a query
    */
-  async look(session: AdminSession): Promise<readonly InvariantNote[]> {
+  async check(session: AdminSession): Promise<readonly InvariantNote[]> {
     const { state, invariants } = this.watched;
     const rows = state === null ? undefined : await select(session, state);
     if (rows !== undefined && !('cause' in rows)) this.rows = rows;
@@ -40,7 +40,7 @@ export class WatchedRows {
 
 async function select(session: AdminSession, query: string): Promise<readonly Row[] | Unavailable> {
   await session.send(query);
-  const response = session.answer();
+  const response = session.takeResponse();
   if (response?.kind === 'rows') return rowsOf(response);
   const error = response?.kind === 'error' ? response : null;
   if (error?.code === ER_NO_SUCH_TABLE) return { cause: 'missing', message: error.message };

@@ -2,7 +2,7 @@ import type { DeserializeOptions } from 'bson';
 import { MAX_TICK } from '../shared/server/server-process.ts';
 import type { ServerProcess } from '../shared/server/server-process.ts';
 import type { Connection } from '../shared/server/server-rounds.ts';
-import { MessageReader, PORT, commandBytes } from './protocol.ts';
+import { MessageReader, PORT, encodeCommand } from './protocol.ts';
 import type { Document } from './protocol.ts';
 
 /** How long Lockstep waits for a server that starts, in microseconds of the server's clock. */
@@ -30,14 +30,14 @@ export class AdminClient {
     }
     const { connection } = this;
     const deadline = server.now + timeout;
-    await rounds.send(connection, commandBytes({ ...command, $db: command['$db'] ?? 'admin' }));
+    await rounds.send(connection, encodeCommand({ ...command, $db: command['$db'] ?? 'admin' }));
     for (;;) {
       const [response] = this.reader.take(connection.take(), this.decoding);
       if (response !== undefined) return response.body;
       if (connection.isClosed || server.now + server.microsUntilDue > deadline) break;
-      await server.wait();
+      await server.advanceClock();
     }
-    await rounds.hangUp(connection);
+    await rounds.disconnect(connection);
     return null;
   }
 
@@ -49,11 +49,11 @@ export class AdminClient {
   /** Sends a command that needs the network to complete, on a connection of its own. Nobody reads the response. */
   async post(command: Document): Promise<void> {
     const { rounds } = this.server;
-    await rounds.send(await rounds.connect(PORT), commandBytes({ ...command, $db: 'admin' }));
+    await rounds.send(await rounds.connect(PORT), encodeCommand({ ...command, $db: 'admin' }));
   }
 
   /** @throws {Error} unless the command succeeds */
-  async expect(command: Document): Promise<Document> {
+  async runCommand(command: Document): Promise<Document> {
     const response = await this.request(command, TIMEOUT_MICROS);
     if (response?.['ok'] === 1) return response;
     throw new Error(
@@ -62,9 +62,13 @@ export class AdminClient {
   }
 
   /** Advances the server's clock until its `hello` satisfies a condition. */
-  async until(isReached: (hello: Document) => boolean): Promise<void> {
+  async waitUntil(isReached: (hello: Document) => boolean): Promise<void> {
     const { server } = this;
-    for (const deadline = server.now + TIMEOUT_MICROS; server.now < deadline; await server.wait(MAX_TICK)) {
+    for (
+      const deadline = server.now + TIMEOUT_MICROS;
+      server.now < deadline;
+      await server.advanceClock(MAX_TICK)
+    ) {
       const hello = server.rounds.ports.has(PORT) ? await this.request({ hello: 1 }, MAX_TICK) : null;
       if (hello !== null && isReached(hello)) return;
     }

@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { formatMongoMessage, tracedCommand } from './commands.ts';
-import { MessageReader, bson, commandBytes, messageOf } from './protocol.ts';
+import { formatMongoMessage, commandAction } from './commands.ts';
+import { MessageReader, bson, encodeCommand, parseMessage } from './protocol.ts';
 import type { Document } from './protocol.ts';
 
 function response(body: Document): Buffer {
-  const bytes = commandBytes(body);
+  const bytes = encodeCommand(body);
   bytes.writeInt32LE(1, 8);
   return bytes;
 }
 
 it.each([
-  [commandBytes({ find: 'users', filter: { id: 1 }, lsid: {} }), 'find users {"id":1}'],
+  [encodeCommand({ find: 'users', filter: { id: 1 }, lsid: {} }), 'find users {"id":1}'],
   [response({ ok: 1, cursor: { firstBatch: [{ id: 1 }, { id: 2 }] } }), '2 documents: {"id":1}'],
   [response({ ok: 1, n: 1, nModified: 0 }), 'ok for 0 documents'],
   [response({ ok: 1, writeErrors: [{ code: 11_000, errmsg: 'duplicate' }] }), 'the error 11000: duplicate'],
@@ -28,7 +28,7 @@ it('reads document sequences, in chunks of any size', () => {
     bson().serialize({}),
   ]);
   sequence.writeInt32LE(sequence.length - 1, 1);
-  const bytes = Buffer.concat([commandBytes({ insert: 'users' }), sequence]);
+  const bytes = Buffer.concat([encodeCommand({ insert: 'users' }), sequence]);
   bytes.writeInt32LE(bytes.length);
   const reader = new MessageReader();
   expect([...bytes].flatMap((byte) => reader.take(Buffer.of(byte)))).toEqual([
@@ -41,17 +41,17 @@ it('takes any damaged message', () => {
   fc.assert(
     fc.property(fc.nat(whole.length - 1), fc.nat(255), (at, byte) => {
       const bytes = Buffer.from(whole).fill(byte, at, at + 1);
-      expect(formatMongoMessage(bytes) === null).toBe(messageOf(bytes) === null);
+      expect(formatMongoMessage(bytes) === null).toBe(parseMessage(bytes) === null);
     }),
     { seed: 1, numRuns: 1000 },
   );
 });
 
 it('counts a write as a change only if it has changed a document', () => {
-  expect(tracedCommand({ update: 'items' }, { ok: 1, nModified: 1 })).toMatchObject({ changes: ['items'] });
-  expect(tracedCommand({ update: 'items' }, { ok: 1, nModified: 0 })).toMatchObject({
+  expect(commandAction({ update: 'items' }, { ok: 1, nModified: 1 })).toMatchObject({ changes: ['items'] });
+  expect(commandAction({ update: 'items' }, { ok: 1, nModified: 0 })).toMatchObject({
     reads: ['items'],
     changes: [],
   });
-  expect(tracedCommand({ hello: 1 }, { ok: 1 })).toBeNull();
+  expect(commandAction({ hello: 1 }, { ok: 1 })).toBeNull();
 });

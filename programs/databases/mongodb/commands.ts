@@ -1,6 +1,6 @@
 import type { ToldAction } from '../../../sim/index.ts';
 import type { StatementAction } from '../shared/statement-action.ts';
-import { messageOf } from './protocol.ts';
+import { parseMessage } from './protocol.ts';
 import type { Document } from './protocol.ts';
 
 const READS = new Set(['find', 'aggregate', 'count', 'distinct']);
@@ -65,13 +65,13 @@ export function formatResponse(response: Document): string {
 
 /** A message of MongoDB's protocol; null: these are other bytes. */
 export function formatMongoMessage(bytes: Buffer): string | null {
-  const message = messageOf(bytes);
+  const message = parseMessage(bytes);
   if (message === null) return null;
   return message.isResponse ? formatResponse(message.body) : formatCommand(message.body);
 }
 
 /** What a command has read and changed, for the trace; null if it concerns no data. `transaction`: the number of its own, if any. */
-export function tracedCommand(
+export function commandAction(
   command: Document,
   response: Document,
   transaction?: number,

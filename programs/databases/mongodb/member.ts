@@ -5,7 +5,7 @@ import type { Row, Unavailable } from '../shared/invariants.ts';
 import type { Protocol, Tap } from '../shared/server/network-bridge.ts';
 import { MAX_TICK, clockOf } from '../shared/server/server-process.ts';
 import type { AdminClient } from './admin-client.ts';
-import { isWrite, tracedCommand } from './commands.ts';
+import { isWrite, commandAction } from './commands.ts';
 import { MessageReader } from './protocol.ts';
 import type { Document } from './protocol.ts';
 import type { MongodbQuery } from './query.ts';
@@ -54,8 +54,8 @@ export class Member implements Protocol {
       fromServer: (data) => {
         for (const { body } of responses.take(data)) {
           this.isStale ||= isWrite(command);
-          const action = tracedCommand(command, body, this.transactionOf(command));
-          if (action !== null) this.program.files.disk.tell(() => action);
+          const action = commandAction(command, body, this.transactionOf(command));
+          if (action !== null) this.program.files.disk.trace(() => action);
         }
       },
     };

@@ -94,14 +94,14 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
         const set = { name: replicaSet, members: membersFor(program), database, users };
         const template = templates.get(set.members.join()) ?? makeTemplate(launcher, set);
         templates.set(set.members.join(), template);
-        return launcher.server({ host: program.name, nodes: program.kernel.nodes }, {}, await template);
+        return launcher.createServer({ host: program.name, nodes: program.kernel.nodes }, {}, await template);
       },
       async start(server, program, enqueue) {
         const { now, random } = momentOf(program);
         const [first, ...others] = membersFor(program);
         const admin = new AdminClient(server);
         await server.start({ now: now - START_MICROS, random });
-        await admin.until((hello) => others.length > 0 || hello['isWritablePrimary'] === true);
+        await admin.waitUntil((hello) => others.length > 0 || hello['isWritablePrimary'] === true);
         if (others.length > 0 && program.name === first && program.files.disk.isNew) {
           for (let attempt = 1; attempt <= STEP_UP.attempts; attempt += 1)
             program.kernel.after(attempt * STEP_UP.micros, () => enqueue(() => stepUp(admin)));

@@ -8,7 +8,7 @@ export type Document = Readonly<Record<string, unknown>>;
 export const PORT = 27_017;
 
 const [OP_REPLY, OP_QUERY, OP_MSG] = [1, 2004, 2013];
-const HEAD_BYTES = 16;
+const HEADER_BYTES = 16;
 const CHECKSUM_PRESENT = 1;
 const MORE_TO_COME = 2;
 const DOCUMENT_SEQUENCE = 1;
@@ -29,9 +29,9 @@ export interface Message {
 }
 
 /** A command as an `OP_MSG`. */
-export function commandBytes(command: Document): Buffer {
+export function encodeCommand(command: Document): Buffer {
   const body = bson().serialize(command);
-  const head = Buffer.alloc(HEAD_BYTES + 5);
+  const head = Buffer.alloc(HEADER_BYTES + 5);
   head.writeInt32LE(head.length + body.length);
   head.writeInt32LE(1, 4);
   head.writeInt32LE(OP_MSG, 12);
@@ -40,12 +40,12 @@ export function commandBytes(command: Document): Buffer {
 
 /** Whether the server responds to this request. It does not to an unacknowledged write. */
 export function expectsResponse(bytes: Buffer): boolean {
-  return bytes.readInt32LE(12) !== OP_MSG || (bytes.readInt32LE(HEAD_BYTES) & MORE_TO_COME) === 0;
+  return bytes.readInt32LE(12) !== OP_MSG || (bytes.readInt32LE(HEADER_BYTES) & MORE_TO_COME) === 0;
 }
 
 /** The message that consists of exactly these bytes; null if they are something else, or compressed. */
-export function messageOf(bytes: Buffer, options?: Bson.DeserializeOptions): Message | null {
-  if (bytes.length < HEAD_BYTES + 10 || bytes.readInt32LE() !== bytes.length) return null;
+export function parseMessage(bytes: Buffer, options?: Bson.DeserializeOptions): Message | null {
+  if (bytes.length < HEADER_BYTES + 10 || bytes.readInt32LE() !== bytes.length) return null;
   try {
     const body = bodyOf(bytes, options);
     return body === null ? null : { isResponse: bytes.readInt32LE(8) !== 0, body };
@@ -59,13 +59,13 @@ function bodyOf(bytes: Buffer, options?: Bson.DeserializeOptions): Document | nu
     bson().deserialize(bytes.subarray(at, at + bytes.readInt32LE(at)), options);
   const operation = bytes.readInt32LE(12);
   // Only the handshake still uses these two.
-  if (operation === OP_QUERY) return documentAt(bytes.indexOf(0, HEAD_BYTES + 4) + 9);
-  if (operation === OP_REPLY) return documentAt(HEAD_BYTES + 20);
+  if (operation === OP_QUERY) return documentAt(bytes.indexOf(0, HEADER_BYTES + 4) + 9);
+  if (operation === OP_REPLY) return documentAt(HEADER_BYTES + 20);
   if (operation !== OP_MSG) return null;
-  const end = bytes.length - (bytes.readInt32LE(HEAD_BYTES) & CHECKSUM_PRESENT) * 4;
+  const end = bytes.length - (bytes.readInt32LE(HEADER_BYTES) & CHECKSUM_PRESENT) * 4;
   let body: Document = {};
   const sequences: Record<string, Document[]> = {};
-  for (let at = HEAD_BYTES + 4; at < end;) {
+  for (let at = HEADER_BYTES + 4; at < end;) {
     const next = at + 1 + bytes.readInt32LE(at + 1);
     if (next <= at + 5) return null;
     if (bytes[at] === DOCUMENT_SEQUENCE) {
@@ -85,15 +85,15 @@ export class MessageReader {
   private unread: Buffer = Buffer.alloc(0);
 
   take(data: Buffer, options?: Bson.DeserializeOptions): readonly Message[] {
-    return this.frames(data).flatMap((bytes) => messageOf(bytes, options) ?? []);
+    return this.frames(data).flatMap((bytes) => parseMessage(bytes, options) ?? []);
   }
 
   /** The bytes of each message that is complete with this data. */
   frames(data: Buffer): readonly Buffer[] {
     this.unread = Buffer.concat([this.unread, data]);
     const frames: Buffer[] = [];
-    while (this.unread.length >= HEAD_BYTES) {
-      const length = Math.max(HEAD_BYTES, this.unread.readInt32LE());
+    while (this.unread.length >= HEADER_BYTES) {
+      const length = Math.max(HEADER_BYTES, this.unread.readInt32LE());
       if (length > this.unread.length) break;
       frames.push(this.unread.subarray(0, length));
       this.unread = this.unread.subarray(length);

@@ -47,7 +47,7 @@ export async function makeTemplate(
   { name, members, database, users }: ReplicaSet,
 ): Promise<string> {
   const [host = ''] = members;
-  const server = await launcher.server({ host, nodes: [host] }, {}, undefined, 'template');
+  const server = await launcher.createServer({ host, nodes: [host] }, {}, undefined, 'template');
   const admin = new AdminClient(server);
   const configuration = (hosts: readonly string[]) => ({
     _id: name,
@@ -55,21 +55,21 @@ export async function makeTemplate(
   });
   try {
     await server.start(MOMENT);
-    await admin.until(() => true);
-    await admin.expect({ replSetInitiate: configuration([host]) });
-    await admin.until((hello) => hello['isWritablePrimary'] === true);
+    await admin.waitUntil(() => true);
+    await admin.runCommand({ replSetInitiate: configuration([host]) });
+    await admin.waitUntil((hello) => hello['isWritablePrimary'] === true);
     for (const $db of new Set(['admin', database ?? 'admin']))
       for (const [user, pwd] of Object.entries(users))
-        await admin.expect({ createUser: user, pwd, roles: [], $db });
+        await admin.runCommand({ createUser: user, pwd, roles: [], $db });
     // Without a checkpoint of majority-committed data, each start would replay the oplog.
-    await admin.expect({ appendOplogNote: 1, data: {}, writeConcern: { w: 'majority' } });
-    await admin.expect({ fsync: 1 });
+    await admin.runCommand({ appendOplogNote: 1, data: {}, writeConcern: { w: 'majority' } });
+    await admin.runCommand({ fsync: 1 });
     if (members.length > 1)
-      await admin.expect({ replSetReconfig: { ...configuration(members), version: 2 }, force: true });
+      await admin.runCommand({ replSetReconfig: { ...configuration(members), version: 2 }, force: true });
     await server.shutDown(() => admin.request({ shutdown: 1, force: true, timeoutSecs: 0 }));
     return server.folder;
   } catch (error) {
-    const explained = server.explained(error);
+    const explained = server.explainError(error);
     server.end();
     throw explained;
   }

@@ -74,7 +74,7 @@ export function pgbouncer(options: PgbouncerOptions): ProgramProcess {
     const nodes = new ServerNodes({
       create(program) {
         const target = `* = host=${addressOfNode(program, 'to', to)}`;
-        return launcher.server(
+        return launcher.createServer(
           { host: program.name, nodes: program.kernel.nodes },
           {
             'pgbouncer.ini': ['[databases]', target, '[pgbouncer]', ...lines, ''].join('\n'),

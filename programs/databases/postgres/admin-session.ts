@@ -1,6 +1,6 @@
 import type { Backend } from './backend.ts';
 import type { Server } from './server.ts';
-import { fieldOf } from './statements.ts';
+import { errorField } from './statements.ts';
 
 /** A superuser's session in the clients' database. A statement that would wait for a lock is cancelled. */
 export class AdminSession {
@@ -12,12 +12,12 @@ export class AdminSession {
    *
    * @throws {Error} with the server's message
    */
-  async ask(server: Server, statements: string): Promise<string | null> {
+  async query(server: Server, statements: string): Promise<string | null> {
     if (this.backend === null || this.backend.isClosed || this.database !== server.database) {
       await this.backend?.closeInput();
-      await this.backend?.closed();
+      await this.backend?.waitUntilClosed();
       this.database = server.database;
-      this.backend = await server.session(server.database);
+      this.backend = await server.openAdminSession(server.database);
     }
     const { backend } = this;
     backend.send([{ kind: 'Q', body: Buffer.from(`${statements}\0`) }]);
@@ -25,7 +25,7 @@ export class AdminSession {
       if (await server.isWaiting(backend.pid)) server.machine.signal(backend.pid, 'SIGINT');
     const messages = backend.take();
     const error = messages.find(({ kind }) => kind === 'E');
-    if (error !== undefined) throw new Error(fieldOf(error.body, 'M'));
+    if (error !== undefined) throw new Error(errorField(error.body, 'M'));
     if (backend.isClosed) throw new Error('the session was terminated');
     const row = messages.find(({ kind }) => kind === 'D')?.body;
     const length = row?.readInt32BE(2) ?? -1;

@@ -5,7 +5,7 @@ import type { DatabaseData } from './database-data.ts';
 /** Sessions set it to have their commits confirmed early. */
 export const SETTING = 'synchronous_commit';
 /** The server writes such commits after so many microseconds: at most three times its `wal_writer_delay`. */
-const WRITTEN_AFTER = [1, 600_000] as const;
+const FLUSH_DELAY_MICROS = [1, 600_000] as const;
 
 /** Commits that are confirmed before they are written, as `synchronous_commit = off` has it: a crash of the machine loses them. */
 export class AsyncCommits {
@@ -21,7 +21,7 @@ export class AsyncCommits {
   }
 
   /** A client is about to say this. */
-  async expect(messages: readonly Message[] | string): Promise<void> {
+  async holdIfAsync(messages: readonly Message[] | string): Promise<void> {
     const { server } = this.data;
     if (server === null || this.isHeld) return;
     server.confirmsEarly ||=
@@ -34,11 +34,11 @@ export class AsyncCommits {
   }
 
   /** Has what is committed written when its time has come. `task`: carries out work with the server. */
-  async follow(task: (work: () => Promise<void>) => void): Promise<void> {
-    if (this.isWriting || !(await this.areThere())) return;
+  async scheduleFlush(task: (work: () => Promise<void>) => void): Promise<void> {
+    if (this.isWriting || !(await this.hasUnflushedCommits())) return;
     this.isWriting = true;
     const { kernel } = this.program;
-    kernel.after(kernel.random.int(...WRITTEN_AFTER), () => {
+    kernel.after(kernel.random.int(...FLUSH_DELAY_MICROS), () => {
       task(async () => {
         this.isWriting = false;
         await this.data.server?.flush();
@@ -47,8 +47,8 @@ export class AsyncCommits {
   }
 
   /** Whether the machine would lose something with its power. */
-  async areThere(): Promise<boolean> {
+  async hasUnflushedCommits(): Promise<boolean> {
     const { server } = this.data;
-    return server?.confirmsEarly === true && (await server.hasUnwritten());
+    return server?.confirmsEarly === true && (await server.hasUnflushedWal());
   }
 }

@@ -1,8 +1,8 @@
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
-import { MessageReader, bytesOf, startMessage } from './messages.ts';
+import { MessageReader, encodeMessage, encodeStartupMessage } from './messages.ts';
 import type { Message } from './messages.ts';
-import { fieldOf } from './statements.ts';
+import { errorField } from './statements.ts';
 
 /** A session of the real server, which has a process of its own. */
 export class Backend {
@@ -12,7 +12,7 @@ export class Backend {
   /** Whether it waits for the next statement. */
   isReady = false;
   /** What it has said since {@link take}. */
-  private said: Message[] = [];
+  private received: Message[] = [];
   private readonly socket: Socket;
   private readonly reader = new MessageReader();
   private wake: (() => void) | null = null;
@@ -37,29 +37,29 @@ export class Backend {
       const socket = connect(path);
       socket.once('error', reject);
       socket.once('connect', () => {
-        socket.write(startMessage(settings));
+        socket.write(encodeStartupMessage(settings));
         resolve(new Backend(socket));
       });
     });
   }
 
   get heard(): readonly Message[] {
-    return this.said;
+    return this.received;
   }
 
   take(): readonly Message[] {
-    const { said } = this;
-    this.said = [];
+    const { received: said } = this;
+    this.received = [];
     return said;
   }
 
   send(messages: readonly Message[]): void {
     this.isReady = false;
-    this.socket.write(Buffer.concat(messages.map(bytesOf)));
+    this.socket.write(Buffer.concat(messages.map(encodeMessage)));
   }
 
   /** Resolves when it has said something, or after so many real milliseconds. */
-  changed(ms: number): Promise<void> {
+  waitForData(ms: number): Promise<void> {
     return new Promise((resolve) => {
       const done = (): void => {
         clearTimeout(timer);
@@ -72,14 +72,14 @@ export class Backend {
   }
 
   /** Resolves when it is ready for the next statement, or closed. */
-  async ready(): Promise<void> {
+  async waitUntilReady(): Promise<void> {
     while (!(await this.isReadyWithin(1000)));
   }
 
   /** Whether it is, after so many real milliseconds at most. */
   async isReadyWithin(ms: number): Promise<boolean> {
-    const isReady = (): boolean => this.isClosed || this.said.some(({ kind }) => kind === 'Z');
-    if (!isReady()) await this.changed(ms);
+    const isReady = (): boolean => this.isClosed || this.received.some(({ kind }) => kind === 'Z');
+    if (!isReady()) await this.waitForData(ms);
     return isReady();
   }
 
@@ -88,14 +88,14 @@ export class Backend {
    *
    * @throws {Error} with what the server says of it
    */
-  async ask(statement: string): Promise<string | null> {
+  async query(statement: string): Promise<string | null> {
     this.send([{ kind: 'Q', body: Buffer.from(`${statement}\0`) }]);
-    await this.ready();
-    const said = this.take();
-    const error = said.find(({ kind }) => kind === 'E');
-    if (error !== undefined) throw new Error(fieldOf(error.body, 'M'));
+    await this.waitUntilReady();
+    const received = this.take();
+    const error = received.find(({ kind }) => kind === 'E');
+    if (error !== undefined) throw new Error(errorField(error.body, 'M'));
     if (this.isClosed) throw new Error('the database server has exited');
-    const row = said.find(({ kind }) => kind === 'D')?.body;
+    const row = received.find(({ kind }) => kind === 'D')?.body;
     if (row === undefined) return null;
     const length = row.readInt32BE(2);
     return length < 0 ? null : row.toString('utf8', 6, 6 + length);
@@ -109,8 +109,8 @@ export class Backend {
   }
 
   /** Resolves when its process has ended. */
-  async closed(): Promise<void> {
-    while (!this.isClosed) await this.changed(50);
+  async waitUntilClosed(): Promise<void> {
+    while (!this.isClosed) await this.waitForData(50);
   }
 
   close(): void {
@@ -121,6 +121,6 @@ export class Backend {
     const { kind, body } = message;
     if (kind === 'K') this.pid = body.readInt32BE(0);
     if (kind === 'Z') this.isReady = true;
-    this.said.push(message);
+    this.received.push(message);
   }
 }

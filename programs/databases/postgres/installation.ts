@@ -9,7 +9,7 @@ const FOLDERS = [
   { folder: '/usr/libexec', rest: '', prefix: 'postgresql' }, // Alpine
 ];
 
-const NEEDED = ['initdb', 'postgres'];
+const REQUIRED_PROGRAMS = ['initdb', 'postgres'];
 
 /**
  * The folder with the programs of the PostgreSQL server that is in `PATH`, or else of the newest one on this machine.
@@ -27,7 +27,7 @@ export function installedServer(
       null,
     );
   }
-  const found = folders.find((folder) => NEEDED.every((name) => existsSync(join(folder, name))));
+  const found = folders.find((folder) => REQUIRED_PROGRAMS.every((name) => existsSync(join(folder, name))));
   // Links to its programs may stand alone, without `psql`.
   if (found !== undefined) return dirname(realpathSync(join(found, 'postgres')));
   throw new ProgramError(

@@ -45,5 +45,5 @@ export async function storedAssignments(server: Server, user: string, database: 
     union all select array_to_string(setconfig, ' '), 2 * (setrole <> 0)::int + (setdatabase <> 0)::int from pg_db_role_setting
     where setrole in (0, (select oid from pg_roles where rolname = ${literal(user)}))
     and setdatabase in (0, (select oid from pg_database where datname = ${literal(database)}))) stored (assignment, rank)`;
-  return (await server.ask(query)) ?? '';
+  return (await server.query(query)) ?? '';
 }

@@ -9,11 +9,11 @@ it('carries out a file without psql, and names the line of a mistake', async () 
   );
   const server = await template.start('postgres', 'postgres');
   const load = (text: string): Promise<void> =>
-    loadSchema({ file: 'shop.sql', text, up: text }, { ...server.first(), programs: '/nowhere' });
+    loadSchema({ file: 'shop.sql', text, up: text }, { ...server.schemaDatabase(), programs: '/nowhere' });
   try {
     await load('create table items (id text);\ninsert into items values (1), (2);');
-    const session = await server.first().session();
-    expect(await session.ask('select count(*) from items')).toBe('2');
+    const session = await server.schemaDatabase().session();
+    expect(await session.query('select count(*) from items')).toBe('2');
     session.close();
     await expect(load('select 1;\n\nselect 1 from "ïtems"')).rejects.toMatchObject({
       message: 'relation "ïtems" does not exist',

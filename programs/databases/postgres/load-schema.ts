@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import type { SchemaFile } from '../shared/schema/schema-files.ts';
 import type { Backend } from './backend.ts';
 import { CONNECT, allowsTransaction } from './prerequisites.ts';
-import { fieldOf } from './statements.ts';
+import { errorField } from './statements.ts';
 
 const execute = promisify(execFile);
 
@@ -60,12 +60,12 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
  */
 export async function loadSchema(schema: SchemaFile, database: EmptyDatabase): Promise<void> {
   const psql = join(database.programs, 'psql');
-  const script = { ...schema, up: forDatabase(schema.up, database.name) };
-  await (existsSync(psql) ? byClient(psql, script, database) : bySession(script, database));
+  const script = { ...schema, up: stripDatabaseCommands(schema.up, database.name) };
+  await (existsSync(psql) ? loadWithPsql(psql, script, database) : loadWithSession(script, database));
 }
 
 /** The database exists already, so a dump need not create it or connect to it. Line numbers stay. */
-function forDatabase(sql: string, name: string): string {
+function stripDatabaseCommands(sql: string, name: string): string {
   const blank = (whole: string, quoted?: string, plain?: string): string =>
     (quoted ?? plain) === name ? whole.replace(/[^\n]/g, '') : whole;
   return sql.replace(NEWER_DUMP, '').replace(DATABASE_STATEMENT, blank).replace(CONNECT, blank);
@@ -76,7 +76,7 @@ function schemaError(message: string, file: string, line: number | undefined): S
   return new SchemaError(hint === undefined ? message : `${message}. ${hint}`, file, line);
 }
 
-async function byClient(psql: string, schema: SchemaFile, database: EmptyDatabase): Promise<void> {
+async function loadWithPsql(psql: string, schema: SchemaFile, database: EmptyDatabase): Promise<void> {
   const { file, up, encoding, isTransactional = false } = schema;
   const transaction = isTransactional && allowsTransaction(up) ? ['--single-transaction'] : [];
   const options = ['-X', '-q', '-v', 'ON_ERROR_STOP=1', ...transaction, '-f', '-'];
@@ -101,18 +101,18 @@ async function byClient(psql: string, schema: SchemaFile, database: EmptyDatabas
 }
 
 /** Some packages have the server without `psql`. Its backslash commands are errors then. */
-async function bySession({ file, up }: SchemaFile, database: EmptyDatabase): Promise<void> {
+async function loadWithSession({ file, up }: SchemaFile, database: EmptyDatabase): Promise<void> {
   const session = await database.session();
   session.send([
     { kind: 'Q', body: Buffer.from(`${up}\0`) },
     // Fails a `copy … from stdin`, which has nothing to read. Otherwise the server ignores it.
     { kind: 'f', body: Buffer.from('it needs psql, which is installed with a server\0') },
   ]);
-  await session.ready();
+  await session.waitUntilReady();
   const error = session.take().find(({ kind }) => kind === 'E')?.body;
   session.close();
   if (error === undefined) return;
-  const position = Number(fieldOf(error, 'P'));
+  const position = Number(errorField(error, 'P'));
   const line = position > 0 ? [...up].slice(0, position).join('').split('\n').length : undefined;
-  throw schemaError(fieldOf(error, 'M'), file, line);
+  throw schemaError(errorField(error, 'M'), file, line);
 }

@@ -2,23 +2,23 @@ import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
 import type { Socket } from '../../node/net/socket.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
-import { whenItSpeaks } from '../../node/tls/provided-server.ts';
+import { acceptPlainOrTls } from '../../node/tls/provided-server.ts';
 import { RealTasks } from '../shared/real-tasks.ts';
 import type { Backend } from './backend.ts';
 import { AdminSession } from './admin-session.ts';
 import { AsyncCommits } from './async-commits.ts';
 import type { DatabaseData } from './database-data.ts';
-import type { Opening } from './messages.ts';
+import type { StartupPacket } from './messages.ts';
 import { signal } from '../shared/real-process.ts';
 import type { Role } from './replication/role.ts';
 import { Responder } from './responder.ts';
-import { nextWoken, processesOf } from './session-processes.ts';
+import { findWokenSession, processesOf } from './session-processes.ts';
 import type { SessionProcess } from './session-processes.ts';
 import { StatementTrace } from './statement-trace.ts';
 import { Session } from './session.ts';
 import type { WatchedState } from './watched-state.ts';
-import { toldWait } from '../shared/statement-action.ts';
-import { fieldOf, statementsIn } from './statements.ts';
+import { lockWaitAction } from '../shared/statement-action.ts';
+import { errorField, statementsIn } from './statements.ts';
 import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
 import { ClientSessions } from '../shared/client-sessions.ts';
 import { MENTIONS_KEEP_ALIVE, storedAssignments, withAssignments } from './keep-alive-settings.ts';
@@ -40,11 +40,11 @@ export class DatabaseMachine {
   private readonly program: RunningProgram;
   private readonly watched: WatchedState;
   private sessions: Session[] = [];
-  private opened = 0;
+  private sessionCount = 0;
   private readonly responder: Responder;
   private readonly trace: StatementTrace;
   private readonly tasks: RealTasks;
-  private readonly late: AsyncCommits;
+  private readonly asyncCommits: AsyncCommits;
   private readonly clients: ClientSessions;
   private alarm: Timer | null = null;
   /** Whether a transaction may have committed since the last check. One step can have several. */
@@ -60,24 +60,24 @@ export class DatabaseMachine {
     this.responder = new Responder(data, program, (send) =>
       this.role?.respond ? this.role.respond(send) : send(),
     );
-    this.late = new AsyncCommits(data, program);
+    this.asyncCommits = new AsyncCommits(data, program);
     const session = new AdminSession();
     program.admin = {
       kind: 'postgres',
       query: (statement) =>
         this.tasks.result(async () => {
           const server = await data.serverFor('postgres', 'postgres');
-          this.setMachine();
-          return [{ value: await session.ask(server, statement) }];
+          this.syncMachineFile();
+          return [{ value: await session.query(server, statement) }];
         }),
     };
   }
 
   accept(socket: Socket): void {
     this.role?.accept?.(socket);
-    this.opened += 1;
+    this.sessionCount += 1;
     const terminate = (): void => this.enqueue(() => this.terminate(session));
-    const session: Session = new Session(this.opened, this.clients.open(socket, terminate));
+    const session: Session = new Session(this.sessionCount, this.clients.open(socket, terminate));
     socket._keepAlive(SYSTEM_KEEP_ALIVE);
     this.sessions.push(session);
     socket.on('close', () => {
@@ -87,10 +87,10 @@ export class DatabaseMachine {
   }
 
   private attach(session: Session): void {
-    whenItSpeaks(session.socket, (end) => {
+    acceptPlainOrTls(session.socket, (end) => {
       session.socket = end;
       end.on('data', (data: Buffer) => {
-        session.take(data);
+        session.receive(data);
         this.enqueue(() => this.serve(session));
       });
     });
@@ -98,7 +98,7 @@ export class DatabaseMachine {
 
   /** The power is gone: sessions end, and what they have not committed is rolled back. */
   async crash(): Promise<void> {
-    if (await this.late.areThere()) {
+    if (await this.asyncCommits.hasUnflushedCommits()) {
       await this.data.server?.restart();
       for (const { backend } of this.sessions) backend?.close();
       return;
@@ -115,14 +115,14 @@ export class DatabaseMachine {
   /** Virtual time stands still until the server has done all that follows from this. */
   enqueue(work: () => Promise<void>): void {
     this.tasks.add(async () => {
-      this.setMachine();
+      this.syncMachineFile();
       await work();
       if (this.data.server === null) return;
       await this.resumeBlocked();
-      await this.deliver();
-      await this.check();
+      await this.deliverAsyncMessages();
+      await this.checkInvariants();
       await this.role?.afterRound(this.data.server);
-      await this.late.follow((task) => {
+      await this.asyncCommits.scheduleFlush((task) => {
         this.enqueue(task);
       });
       this.setAlarm();
@@ -130,7 +130,7 @@ export class DatabaseMachine {
   }
 
   /** Runs the queries of the node's state and invariants. */
-  private async check(): Promise<void> {
+  private async checkInvariants(): Promise<void> {
     this.hasUncheckedCommit = false;
     if (this.data.server === null) return;
     for (const note of await this.watched.check(this.data.server)) this.program.kernel.note(note);
@@ -140,7 +140,7 @@ export class DatabaseMachine {
     return Math.round(START_OF_RUN * 1000 + this.program.kernel.now);
   }
 
-  private setMachine(): void {
+  private syncMachineFile(): void {
     const { kernel, files } = this.program;
     const { server } = this.data;
     // A standby would exit if it could not replay the log.
@@ -159,18 +159,20 @@ export class DatabaseMachine {
         return;
       }
       if (
-        !statementsIn(exchange, session.prepared).every((each) => this.clients.receives(session.client, each))
+        !statementsIn(exchange, session.prepared).every((each) =>
+          this.clients.onStatement(session.client, each),
+        )
       )
         return;
-      if (this.hasUncheckedCommit) await this.check();
-      await this.late.expect(exchange);
+      if (this.hasUncheckedCommit) await this.checkInvariants();
+      await this.asyncCommits.holdIfAsync(exchange);
       backend.send(exchange);
-      await this.answer(session);
+      await this.awaitAndForwardResponse(session);
     }
   }
 
   private async open(session: Session): Promise<void> {
-    for (let opening = session.nextOpening(); opening !== null; opening = session.nextOpening()) {
+    for (let opening = session.nextStartupPacket(); opening !== null; opening = session.nextStartupPacket()) {
       if (opening.kind === 'tls') {
         session.socket.write('S');
         session.socket.removeAllListeners('data');
@@ -186,29 +188,33 @@ export class DatabaseMachine {
     }
   }
 
-  private async start(session: Session, { settings }: Opening & { readonly kind: 'start' }): Promise<void> {
+  private async start(
+    session: Session,
+    { settings }: StartupPacket & { readonly kind: 'start' },
+  ): Promise<void> {
     const { user = 'postgres' } = settings;
     const { database = user } = settings;
     const server = await this.data.serverFor(user, database);
-    this.setMachine();
-    await this.late.expect(settings['options'] ?? '');
-    const isOpen = async (): Promise<boolean> => {
+    this.syncMachineFile();
+    await this.asyncCommits.holdIfAsync(settings['options'] ?? '');
+    const openBackend = async (): Promise<boolean> => {
       session.backend = await server.open({ ...settings, user, database });
       session.expectReady();
-      return this.isDone(session);
+      return this.waitForResponse(session);
     };
-    let isDone = await isOpen();
-    if (isDone && session.refusal === UNKNOWN_ROLE && (await server.admit(user))) isDone = await isOpen();
-    if (isDone && session.refusal === UNKNOWN_DATABASE && (await server.provide(database)))
-      isDone = await isOpen();
-    if (isDone && session.refusal === null) await server.connected(database);
+    let hasResponse = await openBackend();
+    if (hasResponse && session.refusal === UNKNOWN_ROLE && (await server.ensureRole(user)))
+      hasResponse = await openBackend();
+    if (hasResponse && session.refusal === UNKNOWN_DATABASE && (await server.provideDatabase(database)))
+      hasResponse = await openBackend();
+    if (hasResponse && session.refusal === null) await server.onClientConnected(database);
     const stored = this.data.mayStoreKeepAlive ? await storedAssignments(server, user, database) : '';
     this.setKeepAlive(
       session,
       [stored, ...Object.entries(settings).map((entry) => entry.join('='))].join(' '),
     );
-    if (isDone && !this.clients.logsIn(session.client)) return;
-    if (isDone) this.forwardResponse(session);
+    if (hasResponse && !this.clients.onLogin(session.client)) return;
+    if (hasResponse) this.forwardResponse(session);
   }
 
   /** Applies the assignments in a text to the client's socket. */
@@ -224,31 +230,31 @@ export class DatabaseMachine {
     if (backend === null) session.socket.end();
     if (backend === null || backend.isClosed) return;
     this.data.server?.machine.signal(backend.pid, 'SIGTERM', 'SIGCONT');
-    await backend.closed();
+    await backend.waitUntilClosed();
   }
 
-  private async answer(session: Session): Promise<void> {
-    if (!(await this.isDone(session))) return;
+  private async awaitAndForwardResponse(session: Session): Promise<void> {
+    if (!(await this.waitForResponse(session))) return;
     this.forwardResponse(session);
     // The server now reads the end of its input, and rolls back an open transaction.
-    if (session.isAbandoned) await session.backend?.closed();
+    if (session.isAbandoned) await session.backend?.waitUntilClosed();
   }
 
   /** Waits until the server has answered, or until it cannot before others go on. */
-  private async isDone(session: Session): Promise<boolean> {
+  private async waitForResponse(session: Session): Promise<boolean> {
     const { backend } = session;
     const { server } = this.data;
     if (backend === null || server === null) return false;
     let timeout = TIMEOUT_MS.first;
     while (!session.isAnswered) {
-      await backend.changed(timeout);
+      await backend.waitForData(timeout);
       timeout = Math.min(TIMEOUT_MS.most, 2 * timeout);
       if (session.isAnswered || !(await server.isWaiting(backend.pid)) || session.isAnswered) continue;
       const { real, waitsFor } = server.machine.process(backend.pid);
       signal(real, 'SIGSTOP');
       server.machine.clear(backend.pid, 'called');
       if (session.waitsSince === null && waitsFor === 'others') {
-        this.program.files.disk.tell(() => toldWait(session.transaction));
+        this.program.files.disk.trace(() => lockWaitAction(session.transaction));
       }
       if (waitsFor === 'others') session.client.activity = 'waits for a lock';
       session.waitsSince ??= this.now;
@@ -267,12 +273,12 @@ export class DatabaseMachine {
     this.responder.send(session, messages);
     const [error, last] = [messages.find(({ kind }) => kind === 'E'), messages.at(-1)];
     const { client } = session;
-    if (error !== undefined) this.clients.rejects(client, fieldOf(error.body, 'M'));
+    if (error !== undefined) this.clients.onError(client, errorField(error.body, 'M'));
     else if (MENTIONS_KEEP_ALIVE.test(client.statement)) {
       if (/\balter\s/i.test(client.statement)) this.data.mayStoreKeepAlive = true;
       else this.setKeepAlive(session, client.statement);
     }
-    if (last?.kind === 'Z') this.clients.responds(client, String(last.body) !== 'I', session.answersAt);
+    if (last?.kind === 'Z') this.clients.onResponse(client, String(last.body) !== 'I', session.answersAt);
   }
 
   /** Resumes the woken sessions one by one, in the order in which they blocked. */
@@ -282,19 +288,19 @@ export class DatabaseMachine {
 
   /** Resumes the first woken session that has at least `signals` pending signals. Returns whether there was one. */
   async resumeNext(signals = 0): Promise<boolean> {
-    const next = nextWoken(this.data.server, this.sessions, signals);
+    const next = findWokenSession(this.data.server, this.sessions, signals);
     if (next === null) return false;
-    if (this.hasUncheckedCommit) await this.check();
+    if (this.hasUncheckedCommit) await this.checkInvariants();
     signal(next.state.real, 'SIGCONT');
-    await this.answer(next.session);
+    await this.awaitAndForwardResponse(next.session);
     await this.serve(next.session);
     return true;
   }
 
   /** What a session is told while its client says nothing: a notification, or that it is to end. */
-  private async deliver(): Promise<void> {
+  private async deliverAsyncMessages(): Promise<void> {
     for (const { session, backend, state } of processesOf(this.data.server, this.sessions)) {
-      if (backend.isReady && state.wasCalled) await this.takeNews(session, backend);
+      if (backend.isReady && state.wasCalled) await this.forwardAsyncMessages(session, backend);
     }
     for (const session of this.sessions.filter(({ backend }) => backend?.isClosed === true)) {
       this.responder.send(session, session.backend?.take() ?? []);
@@ -302,21 +308,21 @@ export class DatabaseMachine {
     }
   }
 
-  private async takeNews(session: Session, backend: Backend): Promise<void> {
+  private async forwardAsyncMessages(session: Session, backend: Backend): Promise<void> {
     this.data.server?.machine.clear(backend.pid, 'called');
-    await this.idle(backend);
+    await this.waitUntilIdle(backend);
     // What it has said comes before the answer to this.
     if (!backend.isClosed) backend.send([{ kind: 'S', body: Buffer.alloc(0) }]);
-    await backend.ready();
+    await backend.waitUntilReady();
     if (backend.isClosed) return;
-    const news = backend.take().filter(({ kind }) => kind !== 'Z');
-    if (news.length > 0) this.responder.send(session, news);
+    const asyncMessages = backend.take().filter(({ kind }) => kind !== 'Z');
+    if (asyncMessages.length > 0) this.responder.send(session, asyncMessages);
   }
 
   /** Resolves when the session's process waits, or has ended. */
-  private async idle(backend: Backend): Promise<void> {
+  private async waitUntilIdle(backend: Backend): Promise<void> {
     const machine = this.data.server?.machine;
-    while (!backend.isClosed && machine?.process(backend.pid).isIdle === false) await backend.changed(1);
+    while (!backend.isClosed && machine?.process(backend.pid).isIdle === false) await backend.waitForData(1);
   }
 
   /** Timeouts of the server, and its sleep, follow the clock of the machine. */
@@ -341,11 +347,11 @@ export class DatabaseMachine {
   private async wake({ session, backend }: SessionProcess): Promise<void> {
     const machine = this.data.server?.machine;
     // If it were still on its way from a response to its wait, it would count the signal as handled.
-    if (session.waitsSince === null) await this.idle(backend);
+    if (session.waitsSince === null) await this.waitUntilIdle(backend);
     machine?.clear(backend.pid, 'alarm');
     machine?.signal(backend.pid, 'SIGALRM', 'SIGCONT');
-    await this.idle(backend);
-    if (session.waitsSince !== null || backend.isClosed) await this.answer(session);
+    await this.waitUntilIdle(backend);
+    if (session.waitsSince !== null || backend.isClosed) await this.awaitAndForwardResponse(session);
   }
 
   /** Ends the statement of a session, if it has not ended yet. */
@@ -353,8 +359,8 @@ export class DatabaseMachine {
     const session = this.sessions.find((other) => other.backend?.pid === pid && other.waitsSince !== null);
     if (session === undefined) return;
     this.data.server?.machine.signal(pid, 'SIGINT', 'SIGCONT');
-    while (!session.isAnswered) await session.backend?.changed(50);
-    await this.answer(session);
+    while (!session.isAnswered) await session.backend?.waitForData(50);
+    await this.awaitAndForwardResponse(session);
   }
 
   /** The server does not notice that a client is gone while its statement is blocked: the statement completes, and may commit. */
@@ -372,7 +378,7 @@ export class DatabaseMachine {
     if (machine === undefined || backend === null || backend.isClosed) return;
     machine.signal(backend.pid, 'SIGTERM', 'SIGCONT');
     // Its locks are free when its process is gone.
-    while (machine.process(backend.pid).real > 0) await backend.changed(1);
+    while (machine.process(backend.pid).real > 0) await backend.waitForData(1);
     backend.close();
   }
 }

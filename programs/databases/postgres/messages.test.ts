@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { MessageReader, bytesOf, openingOf, startMessage } from './messages.ts';
+import { MessageReader, encodeMessage, parseStartupPacket, encodeStartupMessage } from './messages.ts';
 
 const message = fc.record({
   kind: fc.constantFrom('Q', 'P', 'D', 'Z'),
@@ -12,7 +12,7 @@ it('finds messages in pieces of any size', () => {
     fc.property(fc.array(message), fc.integer({ min: 1, max: 50 }), (messages, size) => {
       const reader = new MessageReader();
       const found = [];
-      let bytes = Buffer.concat(messages.map(bytesOf));
+      let bytes = Buffer.concat(messages.map(encodeMessage));
       while (bytes.length > 0) {
         found.push(...reader.take(bytes.subarray(0, size)));
         bytes = bytes.subarray(size);
@@ -28,7 +28,7 @@ it('comes to an end with any bytes', () => {
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       const data = Buffer.from(bytes);
       expect(new MessageReader().take(data).length).toBeLessThanOrEqual(data.length / 5);
-      const found = openingOf(data);
+      const found = parseStartupPacket(data);
       if (found !== null) expect(found.rest.length).toBeLessThanOrEqual(data.length - 8);
     }),
     { seed: 1 },
@@ -36,13 +36,16 @@ it('comes to an end with any bytes', () => {
 });
 
 it('knows when a client speaks something else', () => {
-  expect(openingOf(Buffer.from('GET / HTTP/1.1'))?.opening).toEqual({ kind: 'unknown' });
+  expect(parseStartupPacket(Buffer.from('GET / HTTP/1.1'))?.opening).toEqual({ kind: 'unknown' });
 });
 
 it('reads the settings of a client', () => {
   const settings = { user: 'ann', database: 'shop' };
-  const start = startMessage(settings);
-  expect(openingOf(start.subarray(0, 20))).toBeNull();
+  const start = encodeStartupMessage(settings);
+  expect(parseStartupPacket(start.subarray(0, 20))).toBeNull();
   const rest = Buffer.from('Q');
-  expect(openingOf(Buffer.concat([start, rest]))).toEqual({ opening: { kind: 'start', settings }, rest });
+  expect(parseStartupPacket(Buffer.concat([start, rest]))).toEqual({
+    opening: { kind: 'start', settings },
+    rest,
+  });
 });

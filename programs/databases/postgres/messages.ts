@@ -6,7 +6,7 @@ export interface Message {
 }
 
 /** A letter, and the length of the rest: itself included. */
-const HEAD_BYTES = 5;
+const HEADER_BYTES = 5;
 
 /** Finds the messages in what comes over a connection, in pieces of any size. */
 export class MessageReader {
@@ -17,12 +17,12 @@ export class MessageReader {
     const bytes = this.rest.length === 0 ? data : Buffer.concat([this.rest, data]);
     const messages: Message[] = [];
     let at = 0;
-    while (bytes.length - at >= HEAD_BYTES) {
+    while (bytes.length - at >= HEADER_BYTES) {
       const end = at + 1 + Math.max(4, bytes.readInt32BE(at + 1));
       if (end > bytes.length) break;
       messages.push({
         kind: String.fromCharCode(bytes.readUInt8(at)),
-        body: bytes.subarray(at + HEAD_BYTES, end),
+        body: bytes.subarray(at + HEADER_BYTES, end),
       });
       at = end;
     }
@@ -32,15 +32,15 @@ export class MessageReader {
 }
 
 /** A message as it travels. */
-export function bytesOf({ kind, body }: Message): Buffer {
-  const head = Buffer.alloc(HEAD_BYTES);
+export function encodeMessage({ kind, body }: Message): Buffer {
+  const head = Buffer.alloc(HEADER_BYTES);
   head.write(kind, 'latin1');
   head.writeInt32BE(body.length + 4, 1);
   return Buffer.concat([head, body]);
 }
 
 /** What a client says first. */
-export type Opening =
+export type StartupPacket =
   | { readonly kind: 'start'; readonly settings: Readonly<Record<string, string>> }
   /** It wants to encrypt the connection. */
   | { readonly kind: 'tls' | 'gssapi' }
@@ -49,14 +49,16 @@ export type Opening =
   /** It wants the statement of another session ended. */
   | { readonly kind: 'cancel'; readonly session: number };
 
-const VERSION = 196_608;
-const CANCEL = 80_877_102;
-const TLS = 80_877_103;
+const PROTOCOL_VERSION = 196_608;
+const CANCEL_REQUEST_CODE = 80_877_102;
+const SSL_REQUEST_CODE = 80_877_103;
 /** The first message is no longer: this is another protocol. */
 const MAX_STARTUP_LENGTH = 10_000;
 
 /** The first message of a client, and what follows it; null: it is not whole. */
-export function openingOf(bytes: Buffer): { readonly opening: Opening; readonly rest: Buffer } | null {
+export function parseStartupPacket(
+  bytes: Buffer,
+): { readonly opening: StartupPacket; readonly rest: Buffer } | null {
   if (bytes.length < 8) return null;
   const length = bytes.readInt32BE(0);
   if (length < 8 || length > MAX_STARTUP_LENGTH)
@@ -64,11 +66,12 @@ export function openingOf(bytes: Buffer): { readonly opening: Opening; readonly 
   if (bytes.length < length) return null;
   const code = bytes.readInt32BE(4);
   const rest = bytes.subarray(length);
-  if (code === CANCEL && length >= 12) {
+  if (code === CANCEL_REQUEST_CODE && length >= 12) {
     return { opening: { kind: 'cancel', session: bytes.readInt32BE(8) }, rest };
   }
-  if (code >>> 16 === CANCEL >>> 16) return { opening: { kind: code === TLS ? 'tls' : 'gssapi' }, rest };
-  if (code >>> 16 !== VERSION >>> 16) return { opening: { kind: 'unknown' }, rest };
+  if (code >>> 16 === CANCEL_REQUEST_CODE >>> 16)
+    return { opening: { kind: code === SSL_REQUEST_CODE ? 'tls' : 'gssapi' }, rest };
+  if (code >>> 16 !== PROTOCOL_VERSION >>> 16) return { opening: { kind: 'unknown' }, rest };
   const texts = bytes.toString('utf8', 8, length).split('\0');
   const settings: Record<string, string> = {};
   for (let at = 0; at + 1 < texts.length && texts[at] !== ''; at += 2) {
@@ -78,11 +81,11 @@ export function openingOf(bytes: Buffer): { readonly opening: Opening; readonly 
 }
 
 /** The first message of a client, with these settings. */
-export function startMessage(settings: Readonly<Record<string, string>>): Buffer {
+export function encodeStartupMessage(settings: Readonly<Record<string, string>>): Buffer {
   const text = Object.entries(settings).map(([name, value]) => `${name}\0${value}\0`);
   const body = Buffer.from(`${text.join('')}\0`);
   const head = Buffer.alloc(8);
   head.writeInt32BE(body.length + 8);
-  head.writeInt32BE(VERSION, 4);
+  head.writeInt32BE(PROTOCOL_VERSION, 4);
   return Buffer.concat([head, body]);
 }

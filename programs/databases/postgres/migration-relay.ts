@@ -1,14 +1,14 @@
 import type { Socket } from 'node:net';
-import { MessageReader, bytesOf } from './messages.ts';
+import { MessageReader, encodeMessage } from './messages.ts';
 import type { Message } from './messages.ts';
 import { statementsIn } from './statements.ts';
 
 /** Messages of the extended protocol that a Sync or a Flush follows. */
-const PARTS = new Set(['P', 'B', 'D', 'E', 'C']);
+const EXTENDED_QUERY_MESSAGES = new Set(['P', 'B', 'D', 'E', 'C']);
 /** Query, Sync and FunctionCall: the server responds with ReadyForQuery. */
-const ENDING = new Set(['Q', 'S', 'F']);
+const SYNC_MESSAGES = new Set(['Q', 'S', 'F']);
 /** ReadyForQuery and CopyInResponse: the server waits for the client. */
-const WAITING = new Set(['Z', 'G']);
+const AWAITING_CLIENT_MESSAGES = new Set(['Z', 'G']);
 
 interface Observer {
   /** A message has arrived from the client. */
@@ -28,20 +28,20 @@ export function relay(client: Socket, backend: Socket, observer: Observer): void
   let isBusy = true;
   const forward = (): void => {
     while (!isBusy) {
-      const end = queue.findIndex(({ kind }) => !PARTS.has(kind));
+      const end = queue.findIndex(({ kind }) => !EXTENDED_QUERY_MESSAGES.has(kind));
       if (end < 0) return;
       const messages = queue.splice(0, end + 1);
       const statements = statementsIn(messages, prepared);
       if (statements.length > 0) observer.onStatements(pid, statements);
-      isBusy = messages.some(({ kind }) => ENDING.has(kind));
-      backend.write(Buffer.concat(messages.map(bytesOf)));
+      isBusy = messages.some(({ kind }) => SYNC_MESSAGES.has(kind));
+      backend.write(Buffer.concat(messages.map(encodeMessage)));
     }
   };
   backend.pipe(client);
   backend.on('data', (data: Buffer) => {
     for (const { kind, body } of responses.take(data)) {
       if (kind === 'K') pid = body.readInt32BE(0);
-      if (!WAITING.has(kind)) continue;
+      if (!AWAITING_CLIENT_MESSAGES.has(kind)) continue;
       isBusy = false;
       observer.onIdle();
     }
@@ -50,7 +50,7 @@ export function relay(client: Socket, backend: Socket, observer: Observer): void
   backend.on('close', () => observer.onIdle());
   client.on('data', (data: Buffer) => {
     for (const message of requests.take(data)) {
-      if (message.kind !== 'X') observer.onRequest(bytesOf(message));
+      if (message.kind !== 'X') observer.onRequest(encodeMessage(message));
       queue.push(message);
     }
     forward();

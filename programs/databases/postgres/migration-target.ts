@@ -3,10 +3,10 @@ import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import type { MigrationTarget } from '../shared/migration/run-migration.ts';
 import { RunningStatements } from '../shared/migration/running-statements.ts';
-import { startMessage } from './messages.ts';
+import { encodeStartupMessage } from './messages.ts';
 import { relay } from './migration-relay.ts';
 import { onStartup } from './startup.ts';
-import { OWN } from './server.ts';
+import { ADMIN_DATABASE } from './server.ts';
 import type { Server } from './server.ts';
 
 /** Object ids from here on are not those of `initdb`. */
@@ -61,12 +61,12 @@ export class PostgresTarget implements MigrationTarget {
     const { server } = this;
     let hasObjects = false;
     for (const database of this.used) {
-      if (!(await server.isThere('pg_database', 'datname', database))) continue;
-      const session = await server.session(database);
-      hasObjects ||= (await session.ask(`${HAS_OBJECTS} limit 1`)) !== null;
+      if (!(await server.existsInCatalog('pg_database', 'datname', database))) continue;
+      const session = await server.openAdminSession(database);
+      hasObjects ||= (await session.query(`${HAS_OBJECTS} limit 1`)) !== null;
       session.close();
     }
-    await server.rename(this.database);
+    await server.renameDatabase(this.database);
     return hasObjects;
   }
 
@@ -76,10 +76,12 @@ export class PostgresTarget implements MigrationTarget {
     onRequest: (bytes: Buffer) => void,
   ): Promise<void> {
     const { user = 'postgres', database: wanted = user } = settings;
-    await this.server.admit(user);
-    const exists = wanted !== OWN && (await this.server.isThere('pg_database', 'datname', wanted));
+    await this.server.ensureRole(user);
+    const exists =
+      wanted !== ADMIN_DATABASE && (await this.server.existsInCatalog('pg_database', 'datname', wanted));
     // Migrations may contain the name, as in ALTER DATABASE.
-    if (!exists && wanted !== OWN && this.sessions.size === 0) await this.server.rename(wanted);
+    if (!exists && wanted !== ADMIN_DATABASE && this.sessions.size === 0)
+      await this.server.renameDatabase(wanted);
     const database = exists ? wanted : this.server.database;
     this.used.add(database);
     if (client.destroyed) return;
@@ -87,7 +89,7 @@ export class PostgresTarget implements MigrationTarget {
     const closed = new Promise((resolve) => backend.once('close', resolve));
     this.sessions.add(closed);
     void closed.then(() => this.sessions.delete(closed));
-    backend.write(startMessage({ ...settings, user, database }));
+    backend.write(encodeStartupMessage({ ...settings, user, database }));
     relay(client, backend, {
       onRequest,
       onStatements: (pid, statements) => {

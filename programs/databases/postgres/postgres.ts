@@ -8,7 +8,7 @@ import { ConfigurationError, ProgramError } from '../../runtime/program-error.ts
 import { onLocalhost } from '../../os/tcp/local-ports.ts';
 import { processOf } from '../../runtime/program-process.ts';
 import { expectKnown, folderInStack, pathOf } from '../../runtime/program.ts';
-import { awake, waitedFor } from '../../runtime/real-work.ts';
+import { keepEventLoopAlive, runRealWork } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { DatabaseData } from './database-data.ts';
 import { DatabaseMachine } from './machine.ts';
@@ -23,7 +23,7 @@ import { Membership } from './replication/membership.ts';
 import { standbySettings } from './replication/options.ts';
 import type { PostgresReplicaOptions } from './replication/options.ts';
 import { Template } from './template.ts';
-import type { Beginning } from './template.ts';
+import type { TemplateOptions } from './template.ts';
 import { WatchedState } from './watched-state.ts';
 import type { HasTestServer } from '../shared/contents/test-server.ts';
 
@@ -150,8 +150,9 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
     mayStoreKeepAlive =
       files.migrate !== null || files.schema.some(({ text }) => MENTIONS_KEEP_ALIVE.test(text));
     const digest = digestOf(files);
-    const beginning = { ...files, database, watched: { state, invariants } };
-    const template = standby === null ? await awake(() => templateOf(beginning, digest)) : undefined;
+    const templateOptions = { ...files, database, watched: { state, invariants } };
+    const template =
+      standby === null ? await keepEventLoopAlive(() => loadTemplate(templateOptions, digest)) : undefined;
     loaded = template;
     return {
       digest: digest + (template?.migrated ?? ''),
@@ -163,7 +164,7 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
           running.delete(program.name);
         };
         const recovers = hasData(program);
-        waitedFor(() => powerOn(template, program)).then(
+        runRealWork(() => powerOn(template, program)).then(
           (machine) => {
             const { kernel } = program;
             const listen = (): void => {
@@ -176,15 +177,16 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
             else listen();
           },
           (error: Error) =>
-            program.termination.refuse(error instanceof ConfigurationError ? asRefusal(error) : error),
+            program.termination.failRun(error instanceof ConfigurationError ? asRefusal(error) : error),
         );
         return {};
       },
     };
   };
-  const seen = ({ name }: RunningProgram): unknown => (state === null ? {} : running.get(name)?.watched.rows);
+  const stateOf = ({ name }: RunningProgram): unknown =>
+    state === null ? {} : running.get(name)?.watched.rows;
   const node: ProgramProcess & HasTestServer & ClusterMember = {
-    ...processOf(load, { file: '/postgres', args: [], env: {}, files: {} }, seen, () => undefined),
+    ...processOf(load, { file: '/postgres', args: [], env: {}, files: {} }, stateOf, () => undefined),
     isDatabase: true,
     properties: () => [],
     standby,
@@ -197,9 +199,9 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
   return node;
 }
 
-async function templateOf(beginning: Beginning, digest: string): Promise<Template> {
+async function loadTemplate(templateOptions: TemplateOptions, digest: string): Promise<Template> {
   try {
-    return await Template.of(beginning, digest);
+    return await Template.of(templateOptions, digest);
   } catch (error) {
     if (!(error instanceof SchemaError)) throw error;
     const { message, file, line } = error;
@@ -208,7 +210,7 @@ async function templateOf(beginning: Beginning, digest: string): Promise<Templat
 }
 
 /** Changes with what makes the tables. */
-function digestOf({ schema, migrate }: Omit<Beginning, 'watched'>): string {
+function digestOf({ schema, migrate }: Omit<TemplateOptions, 'watched'>): string {
   if (schema.length === 0 && migrate === null) return '';
   const hash = createHash('sha256');
   for (const { text } of schema) hash.update(text);

@@ -21,19 +21,19 @@ export const CONNECT = /^\\c(?:onnect)?[ \t]+(?:"([^"\n]+)"|([\w$]+))[ \t]*;?[ \
 export function prerequisitesOf(files: readonly SchemaFile[]): Prerequisites {
   const statements = files.flatMap(({ up }) => statementTokens(up));
   // Also in strings, which a `DO` block may execute.
-  const created = (kind: string): ReadonlySet<string> => {
+  const createdNames = (kind: string): ReadonlySet<string> => {
     const pattern = new RegExp(`^(?![ \\t]*--).*?\\bcreate\\s+(?:${kind})\\s+(?:"([^"]+)"|([\\w$]+))`, 'gim');
     const lines = files.map(({ up }) => up.replaceAll(';', ';\n')).join('\n');
     return new Set(
       Array.from(lines.matchAll(pattern), ([, quoted, plain = '']) => quoted ?? plain.toLowerCase()),
     );
   };
-  const createdRoles = created('role|user|group');
+  const createdRoles = createdNames('role|user|group');
   const missing = (names: readonly string[]): readonly string[] =>
     [...new Set(names)].filter((name) => !NO_ROLE.test(name) && !createdRoles.has(name));
   const owners = statements.flatMap(ownersIn);
   const connected = files.flatMap(({ up }) => CONNECT.exec(up)?.slice(1).join('') ?? []);
-  const createdDatabases = created('database');
+  const createdDatabases = createdNames('database');
   const configured = statements.flatMap((tokens) => [
     ...namesAfter(tokens, 'alter', 'database'),
     ...namesAfter(tokens, 'on', 'database'),
@@ -57,9 +57,9 @@ export function allowsTransaction(sql: string): boolean {
     ]),
   ];
   const isException = (tokens: readonly Token[]): boolean =>
-    exceptions.some((words) => {
-      const after = indexAfter(tokens, words);
-      return after >= 0 && tokens[after - words.length - 1]?.text !== 'on';
+    exceptions.some((keywords) => {
+      const after = indexAfter(tokens, keywords);
+      return after >= 0 && tokens[after - keywords.length - 1]?.text !== 'on';
     });
   return !CONNECT.test(sql) && !statementTokens(sql).some(isException);
 }
@@ -75,8 +75,8 @@ function ownersIn(tokens: readonly Token[]): readonly string[] {
 }
 
 function rolesIn(tokens: readonly Token[]): readonly string[] {
-  const from = (...words: readonly string[]): readonly Token[] => {
-    const at = indexAfter(tokens, words);
+  const from = (...keywords: readonly string[]): readonly Token[] => {
+    const at = indexAfter(tokens, keywords);
     return at < 0 ? [] : tokens.slice(at - 1);
   };
   const [grant, revoke] = [from('grant'), from('revoke')];
@@ -101,19 +101,19 @@ function rolesIn(tokens: readonly Token[]): readonly string[] {
 }
 
 /** The position after the first occurrence of these keywords; -1 if there is none. */
-function indexAfter(tokens: readonly Token[], words: readonly string[]): number {
+function indexAfter(tokens: readonly Token[], keywords: readonly string[]): number {
   const at = tokens.findIndex((_, from) =>
-    words.every(
+    keywords.every(
       (word, offset) => tokens[from + offset]?.kind === 'word' && tokens[from + offset]?.text === word,
     ),
   );
-  return at < 0 ? -1 : at + words.length;
+  return at < 0 ? -1 : at + keywords.length;
 }
 
 /** The comma-separated names after these keywords. */
-function namesAfter(tokens: readonly Token[], ...words: readonly string[]): readonly string[] {
+function namesAfter(tokens: readonly Token[], ...keywords: readonly string[]): readonly string[] {
   const names: string[] = [];
-  for (let at = indexAfter(tokens, words); at >= 0; at = tokens[at + 1]?.text === ',' ? at + 2 : -1) {
+  for (let at = indexAfter(tokens, keywords); at >= 0; at = tokens[at + 1]?.text === ',' ? at + 2 : -1) {
     if (tokens[at]?.kind === 'word' && tokens[at]?.text === 'group') at += 1;
     const token = tokens[at];
     if (token === undefined || token.kind === 'symbol') break;

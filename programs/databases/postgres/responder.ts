@@ -1,6 +1,6 @@
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { DatabaseData } from './database-data.ts';
-import { bytesOf } from './messages.ts';
+import { encodeMessage } from './messages.ts';
 import type { Message } from './messages.ts';
 import type { Session } from './session.ts';
 
@@ -23,7 +23,7 @@ export class Responder {
   send(session: Session, messages: readonly Message[]): void {
     const { kernel } = this.program;
     const { socket, backend } = session;
-    const bytes = Buffer.concat(messages.map(bytesOf));
+    const bytes = Buffer.concat(messages.map(encodeMessage));
     const isOver = backend?.isClosed === true;
     const service = kernel.random.int(...SERVICE_MICROS) + this.syncMicros(session);
     // Responses on a connection stay in order.
@@ -41,7 +41,7 @@ export class Responder {
     const machine = this.data.server?.machine;
     if (machine === undefined || backend === null || !machine.process(backend.pid).hasLogged) return 0;
     machine.clear(backend.pid, 'logged');
-    this.data.server?.written();
+    this.data.server?.markWritten();
     return this.program.files.disk.syncMicros();
   }
 }

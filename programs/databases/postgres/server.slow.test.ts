@@ -11,17 +11,17 @@ it('marks a listener as called once, however late the real scheduler runs it', a
   const server = await template.start('shop', 'shop');
   try {
     const { machine } = server;
-    const [listener, sender] = [await server.session('shop'), await server.session('shop')];
-    await listener.ask('listen jobs');
-    while (!machine.process(listener.pid).isIdle) await listener.changed(1);
+    const [listener, sender] = [await server.openAdminSession('shop'), await server.openAdminSession('shop')];
+    await listener.query('listen jobs');
+    while (!machine.process(listener.pid).isIdle) await listener.waitForData(1);
     const { real } = machine.process(listener.pid);
     signal(real, 'SIGSTOP');
-    await sender.ask("notify jobs, 'new'");
+    await sender.query("notify jobs, 'new'");
     expect(machine.process(listener.pid).wasCalled).toBe(true);
 
     machine.clear(listener.pid, 'called');
     signal(real, 'SIGCONT');
-    while (listener.heard.length === 0) await listener.changed(50);
+    while (listener.heard.length === 0) await listener.waitForData(50);
     expect(notificationsIn(listener.take())).toEqual(["the notification on jobs: 'new'"]);
     expect(machine.process(listener.pid).wasCalled).toBe(false);
   } finally {

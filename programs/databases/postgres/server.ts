@@ -11,15 +11,15 @@ import { signal } from '../shared/real-process.ts';
 const PORT = 5432;
 
 /** The database in which the simulator's own session is. */
-export const OWN = 'lockstep';
+export const ADMIN_DATABASE = 'lockstep';
 /** The one that the schema makes, until a client gives it another name. */
-export const FIRST = 'postgres';
+export const DEFAULT_DATABASE = 'postgres';
 
 /** The names of standbys begin with it. */
 export const STANDBY = 'standby';
 
 /** Selects from `pg_database` the databases in which clients have data. */
-export const OF_CLIENTS = `datallowconn and not datistemplate and datname <> '${OWN}'`;
+export const IS_CLIENT_DATABASE = `datallowconn and not datistemplate and datname <> '${ADMIN_DATABASE}'`;
 
 const HAS_VOLATILE_STATE = `select 1 from pg_class where case relkind
   when 'S' then relpersistence <> 't' and pg_sequence_last_value(oid) is not null else relpersistence = 'u' end limit 1`;
@@ -37,7 +37,7 @@ export interface Data {
 }
 
 /** How a server begins. */
-interface Start {
+interface StartOptions {
   /** Absent: those in its folder. */
   readonly data?: Data;
 }
@@ -66,26 +66,26 @@ export class Server {
     this.supervisor = supervisor;
     this.name = name;
     this.machine = machine;
-    this.database = data?.database ?? FIRST;
+    this.database = data?.database ?? DEFAULT_DATABASE;
     this.confirmsEarly = data?.confirmsEarly ?? false;
     this.isUnnamed = data?.isUnnamed ?? false;
     this.isStandby = name.startsWith(STANDBY);
   }
 
-  static start(supervisor: ServerSupervisor, name: string, start: Start): Promise<Server> {
-    return Server.launch(supervisor, name, start).started();
+  static start(supervisor: ServerSupervisor, name: string, start: StartOptions): Promise<Server> {
+    return Server.launch(supervisor, name, start).waitUntilStarted();
   }
 
-  /** A server that is starting. Until {@link started} resolves, it can only be ended. */
-  static launch(supervisor: ServerSupervisor, name: string, { data }: Start): Server {
+  /** A server that is starting. Until {@link waitUntilStarted} resolves, it can only be ended. */
+  static launch(supervisor: ServerSupervisor, name: string, { data }: StartOptions): Server {
     const machine = new MachineFile(join(supervisor.folder, `${name}.machine`));
     machine.set(START_OF_RUN * 1000, 1);
     supervisor.start(name, undefined, data?.folder);
     return new Server(supervisor, name, machine, data);
   }
 
-  async started(): Promise<this> {
-    await this.ready();
+  async waitUntilStarted(): Promise<this> {
+    await this.waitUntilReady();
     return this;
   }
 
@@ -106,9 +106,9 @@ export class Server {
   }
 
   /** One for the simulator itself. */
-  async session(database: string): Promise<Backend> {
+  async openAdminSession(database: string): Promise<Backend> {
     const backend = await this.open({ user: 'postgres', database });
-    await backend.ready();
+    await backend.waitUntilReady();
     backend.take();
     return backend;
   }
@@ -118,47 +118,47 @@ export class Server {
    *
    * @throws {Error} with what the server says of it
    */
-  async ask(statement: string): Promise<string | null> {
+  async query(statement: string): Promise<string | null> {
     if (this.control === null || this.control.isClosed) {
-      this.control = await this.machine.aside(() => this.session(OWN));
+      this.control = await this.machine.withReservedPids(() => this.openAdminSession(ADMIN_DATABASE));
     }
-    return this.control.ask(statement);
+    return this.control.query(statement);
   }
 
-  /** Like {@link ask}, in a short session of this database. */
-  async askIn(database: string, statement: string): Promise<string | null> {
-    const session = await this.session(database);
+  /** Like {@link query}, in a short session of this database. */
+  async queryIn(database: string, statement: string): Promise<string | null> {
+    const session = await this.openAdminSession(database);
     try {
-      return await session.ask(statement);
+      return await session.query(statement);
     } finally {
       await session.closeInput();
-      await session.closed();
+      await session.waitUntilClosed();
     }
   }
 
   /** Makes a user who may do everything. Returns false if there is one of that name. */
-  async admit(user: string): Promise<boolean> {
-    if (await this.isThere('pg_roles', 'rolname', user)) return false;
+  async ensureRole(user: string): Promise<boolean> {
+    if (await this.existsInCatalog('pg_roles', 'rolname', user)) return false;
     if (this.isStandby) this.guests.add(user);
-    else await this.ask(`create role ${identifier(user)} login superuser`);
+    else await this.query(`create role ${quoteIdentifier(user)} login superuser`);
     return true;
   }
 
   /** Renames the database that has the schema. It must have no sessions. */
-  async rename(name: string): Promise<void> {
+  async renameDatabase(name: string): Promise<void> {
     if (name === this.database) return;
-    await this.ask(`alter database ${identifier(this.database)} rename to ${identifier(name)}`);
+    await this.query(`alter database ${quoteIdentifier(this.database)} rename to ${quoteIdentifier(name)}`);
     this.database = name;
   }
 
   /** A client names a database that does not exist. Returns whether it does now. */
-  async provide(database: string): Promise<boolean> {
+  async provideDatabase(database: string): Promise<boolean> {
     if (this.isStandby) return false;
-    if (database === FIRST) await this.ask(`create database ${FIRST}`);
+    if (database === DEFAULT_DATABASE) await this.query(`create database ${DEFAULT_DATABASE}`);
     else if (this.isUnnamed && !this.hasWritten) {
       // ALTER DATABASE refuses while a session is connected, such as that of a readiness check.
-      await this.ask(
-        `update pg_database set datname = ${literal(database)} where datname = ${literal(FIRST)}`,
+      await this.query(
+        `update pg_database set datname = ${quoteLiteral(database)} where datname = ${quoteLiteral(DEFAULT_DATABASE)}`,
       );
       this.database = database;
       this.isUnnamed = false;
@@ -167,31 +167,31 @@ export class Server {
   }
 
   /** A client has connected. If `postgres` is empty, it has only served to create the database that invariants are about. */
-  async connected(database: string): Promise<void> {
-    if (!this.isUnnamed || database === FIRST || database === 'template1') return;
+  async onClientConnected(database: string): Promise<void> {
+    if (!this.isUnnamed || database === DEFAULT_DATABASE || database === 'template1') return;
     this.isUnnamed = false;
-    if ((await this.askIn(FIRST, 'select 1 from pg_stat_user_tables limit 1')) === null)
+    if ((await this.queryIn(DEFAULT_DATABASE, 'select 1 from pg_stat_user_tables limit 1')) === null)
       this.database = database;
   }
 
   /** A client has changed data. */
-  written(): void {
+  markWritten(): void {
     this.hasWritten = true;
   }
 
   /** Whether crash recovery changes committed state: it empties unlogged tables, and sequences skip values. */
   async losesStateInCrash(): Promise<boolean> {
     if (this.isStandby) return false;
-    const databases = await this.ask(
-      `select json_agg(datname order by oid) from pg_database where ${OF_CLIENTS}`,
+    const databases = await this.query(
+      `select json_agg(datname order by oid) from pg_database where ${IS_CLIENT_DATABASE}`,
     );
     for (const database of JSON.parse(databases ?? '[]') as readonly string[])
-      if ((await this.askIn(database, HAS_VOLATILE_STATE)) !== null) return true;
+      if ((await this.queryIn(database, HAS_VOLATILE_STATE)) !== null) return true;
     return false;
   }
 
-  async isThere(table: string, column: string, name: string): Promise<boolean> {
-    return (await this.ask(`select 1 from ${table} where ${column} = ${literal(name)}`)) !== null;
+  async existsInCatalog(table: string, column: string, name: string): Promise<boolean> {
+    return (await this.query(`select 1 from ${table} where ${column} = ${quoteLiteral(name)}`)) !== null;
   }
 
   /** Whether a session waits for another one, or for time to pass. */
@@ -201,24 +201,26 @@ export class Server {
     if (waitsFor !== null) return waitsFor === 'others' || waitsFor === 'time';
     // Before version 14, only a statement tells.
     const question = `select 1 from pg_stat_get_activity(${pid}) where wait_event = 'PgSleep' or cardinality(pg_blocking_pids(${pid})) > 0`;
-    return (await this.ask(question)) !== null;
+    return (await this.query(question)) !== null;
   }
 
   /**
    * From now on, it writes no commit that it need not write, until {@link flush}: otherwise it would do so by the real clock.
    */
   async holdCommits(): Promise<void> {
-    await this.stop('walwriter');
+    await this.suspendProcess('walwriter');
   }
 
   /** With standbys, it would log the running transactions whenever the real machine lets it. */
   async holdBackgroundWriter(): Promise<void> {
-    if (!this.holdsBackgroundWriter) await this.stop('background writer');
+    if (!this.holdsBackgroundWriter) await this.suspendProcess('background writer');
     this.holdsBackgroundWriter = true;
   }
 
-  private async stop(type: string): Promise<void> {
-    const pid = await this.ask(`select pid from pg_stat_activity where backend_type = ${literal(type)}`);
+  private async suspendProcess(type: string): Promise<void> {
+    const pid = await this.query(
+      `select pid from pg_stat_activity where backend_type = ${quoteLiteral(type)}`,
+    );
     if (pid !== null) signal(this.machine.process(Number(pid)).real, 'SIGSTOP');
   }
 
@@ -227,25 +229,25 @@ export class Server {
     const { last } = this.machine;
     this.isStandby = false;
     await trigger();
-    await this.ready(last - 1);
+    await this.waitUntilReady(last - 1);
     // Otherwise the checkpoint that follows a promotion would run beside the clients.
-    await this.ask('checkpoint');
+    await this.query('checkpoint');
   }
 
   /** Whether there is anything that it would lose with its machine. */
-  async hasUnwritten(): Promise<boolean> {
+  async hasUnflushedWal(): Promise<boolean> {
     if (this.isStandby) return false;
     return (
-      (await this.ask('select 1 where pg_current_wal_insert_lsn() > pg_current_wal_flush_lsn()')) !== null
+      (await this.query('select 1 where pg_current_wal_insert_lsn() > pg_current_wal_flush_lsn()')) !== null
     );
   }
 
   /** Writes all that is committed: a commit that has to be written takes those before it along. */
   async flush(): Promise<void> {
-    await this.ask('begin');
-    await this.ask('set local synchronous_commit = on');
-    await this.ask(`comment on database ${OWN} is 'the simulator''s own'`);
-    await this.ask('commit');
+    await this.query('begin');
+    await this.query('set local synchronous_commit = on');
+    await this.query(`comment on database ${ADMIN_DATABASE} is 'the simulator''s own'`);
+    await this.query('commit');
   }
 
   /** The power is gone, and comes back: only what was written is there. */
@@ -255,7 +257,7 @@ export class Server {
     this.supervisor.restart(this.name);
     this.control?.close();
     this.holdsBackgroundWriter = false;
-    await this.ready(last);
+    await this.waitUntilReady(last);
   }
 
   /** Ends it at once. */
@@ -266,10 +268,10 @@ export class Server {
   }
 
   /** Resolves when it takes clients. `before`: the number of the process that began last before it. */
-  private async ready(before = 0): Promise<void> {
+  private async waitUntilReady(before = 0): Promise<void> {
     const { supervisor, name } = this;
     // Each question whether it is ready would cost it a process.
-    while (!isReady(this.folder) || !this.isAtRest(before)) {
+    while (!isReady(this.folder) || !this.areProcessesIdle(before)) {
       if (supervisor.hasEnded(name)) {
         const log = readFileSync(join(supervisor.folder, `${name}.log`), 'utf8').trim();
         throw new Error(`the PostgreSQL server in ${supervisor.kind.programs} does not start: ${log}`);
@@ -279,13 +281,13 @@ export class Server {
   }
 
   /** Whether the processes that it has started have begun to wait for work. */
-  private isAtRest(before: number): boolean {
+  private areProcessesIdle(before: number): boolean {
     const started = Array.from({ length: this.machine.last - before - 1 }, (_, at) => before + 2 + at);
     return this.machine.processes(started).every(({ real, isIdle }) => real === 0 || isIdle);
   }
 
   /** The database that the schema makes. */
-  first(): EmptyDatabase {
+  schemaDatabase(): EmptyDatabase {
     const { database: name } = this;
     const { kind, folder } = this.supervisor;
     // A plain name could be taken for a connection string.
@@ -300,7 +302,7 @@ export class Server {
       '-d',
       database,
     ];
-    return { name, programs: kind.programs, psqlArguments, session: () => this.session(name) };
+    return { name, programs: kind.programs, psqlArguments, session: () => this.openAdminSession(name) };
   }
 
   /** Ends it in good order, so that its data can be copied. */
@@ -320,11 +322,11 @@ export function isReady(data: string): boolean {
 }
 
 /** A text in a statement. */
-export function literal(text: string): string {
+export function quoteLiteral(text: string): string {
   return `'${text.replaceAll("'", "''")}'`;
 }
 
 /** A name in a statement. */
-export function identifier(name: string): string {
+export function quoteIdentifier(name: string): string {
   return `"${name.replaceAll('"', '""')}"`;
 }

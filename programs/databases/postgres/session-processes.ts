@@ -24,7 +24,7 @@ export function processesOf(server: Server | null, sessions: readonly Session[])
 }
 
 /** The longest blocked session that another has woken, and that is awaited or has at least `signals` pending signals. It may block again. */
-export function nextWoken(
+export function findWokenSession(
   server: Server | null,
   sessions: readonly Session[],
   signals: number,

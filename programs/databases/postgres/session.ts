@@ -1,18 +1,18 @@
 import type { Socket } from '../../node/net/socket.ts';
 import type { Backend } from './backend.ts';
-import { MessageReader, openingOf } from './messages.ts';
-import type { Message, Opening } from './messages.ts';
-import { fieldOf } from './statements.ts';
+import { MessageReader, parseStartupPacket } from './messages.ts';
+import type { Message, StartupPacket } from './messages.ts';
+import { errorField } from './statements.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 import type { ClientSession } from '../shared/client-sessions.ts';
 
 /** After these, the server says that it is ready. */
-const ENDING = new Set(['Q', 'S', 'F']);
+const SYNC_MESSAGES = new Set(['Q', 'S', 'F']);
 /** Each of these has one answer. */
-const PARTS = new Set(['P', 'B', 'D', 'E', 'C']);
+const EXTENDED_QUERY_MESSAGES = new Set(['P', 'B', 'D', 'E', 'C']);
 /** The end of what is copied into a table. */
-const COPIED = new Set(['c', 'f']);
-const ANSWERS = new Set(['1', '2', '3', 'T', 'n', 'C', 's', 'I']);
+const COPY_END_MESSAGES = new Set(['c', 'f']);
+const COMPLETION_MESSAGES = new Set(['1', '2', '3', 'T', 'n', 'C', 's', 'I']);
 
 /** The connection of a client, and the session of the real server behind it. */
 export class Session {
@@ -35,9 +35,9 @@ export class Session {
   /** The statements that have a name, by it. */
   readonly prepared = new Map<string, string>();
   /** What the client has said, and the server has not been told. */
-  private readonly waiting: Message[] = [];
+  private readonly pendingMessages: Message[] = [];
   /** So many answers are to come; null: all until the server is ready. */
-  private expected: number | null = 0;
+  private expectedResponses: number | null = 0;
   /** After an error, the server ignores everything up to the end of the exchange. */
   private hasFailed = false;
 
@@ -53,62 +53,64 @@ export class Session {
   }
 
   /** The client has sent data. */
-  take(data: Buffer): void {
-    if (this.opening === null) this.waiting.push(...this.reader.take(data));
+  receive(data: Buffer): void {
+    if (this.opening === null) this.pendingMessages.push(...this.reader.take(data));
     else this.opening = Buffer.concat([this.opening, data]);
   }
 
   /** The next that the client says before it has a session; null: it is not whole, or there is a session. */
-  nextOpening(): Opening | null {
-    const found = this.opening === null ? null : openingOf(this.opening);
+  nextStartupPacket(): StartupPacket | null {
+    const found = this.opening === null ? null : parseStartupPacket(this.opening);
     if (found === null) return null;
     const { opening, rest } = found;
     this.opening = rest;
     if (opening.kind === 'start') {
       this.opening = null;
-      this.waiting.push(...this.reader.take(rest));
+      this.pendingMessages.push(...this.reader.take(rest));
     }
     return opening;
   }
 
   /** What the server is told next: up to where it answers. Null: the client has not said that much. */
   nextExchange(): readonly Message[] | null {
-    const end = this.waiting.findIndex(
-      ({ kind }) => ENDING.has(kind) || COPIED.has(kind) || kind === 'H' || kind === 'X',
+    const end = this.pendingMessages.findIndex(
+      ({ kind }) => SYNC_MESSAGES.has(kind) || COPY_END_MESSAGES.has(kind) || kind === 'H' || kind === 'X',
     );
     if (end < 0) return null;
-    const exchange = this.waiting.splice(0, end + 1);
-    if (COPIED.has(exchange.at(-1)?.kind ?? '')) {
-      this.expected = this.asked.some(({ kind }) => kind === 'Q') ? null : 1;
+    const exchange = this.pendingMessages.splice(0, end + 1);
+    if (COPY_END_MESSAGES.has(exchange.at(-1)?.kind ?? '')) {
+      this.expectedResponses = this.asked.some(({ kind }) => kind === 'Q') ? null : 1;
       return exchange;
     }
-    const isWhole = ENDING.has(exchange.at(-1)?.kind ?? '');
+    const isWhole = SYNC_MESSAGES.has(exchange.at(-1)?.kind ?? '');
     if (isWhole) this.hasFailed = false;
-    this.expected = isWhole ? null : exchange.filter(({ kind }) => PARTS.has(kind)).length;
+    this.expectedResponses = isWhole
+      ? null
+      : exchange.filter(({ kind }) => EXTENDED_QUERY_MESSAGES.has(kind)).length;
     this.asked = exchange;
     return exchange;
   }
 
   /** The server has been opened, and says when it is ready. */
   expectReady(): void {
-    this.expected = null;
+    this.expectedResponses = null;
   }
 
   /** The SQLSTATE of the error with which the server has refused the connection; null if it has not. */
   get refusal(): string | null {
     const error = this.backend?.heard.find(({ kind }) => kind === 'E');
-    return error === undefined ? null : fieldOf(error.body, 'C');
+    return error === undefined ? null : errorField(error.body, 'C');
   }
 
   /** Whether the server has said all that it says to what it was told last. */
   get isAnswered(): boolean {
-    const { backend, expected } = this;
+    const { backend, expectedResponses: expected } = this;
     if (backend === null || backend.isClosed) return true;
     const { heard } = backend;
     // It wants data.
     if (heard.at(-1)?.kind === 'G') return true;
     if (expected === null) return heard.at(-1)?.kind === 'Z';
     this.hasFailed ||= heard.some(({ kind }) => kind === 'E');
-    return this.hasFailed || heard.filter(({ kind }) => ANSWERS.has(kind)).length >= expected;
+    return this.hasFailed || heard.filter(({ kind }) => COMPLETION_MESSAGES.has(kind)).length >= expected;
   }
 }

@@ -1,12 +1,12 @@
 import type { Socket } from 'node:net';
-import { openingOf } from './messages.ts';
+import { parseStartupPacket } from './messages.ts';
 
 /** Reads a real client's startup message, and declines encryption. The client is paused when `start` is called. */
 export function onStartup(client: Socket, start: (settings: Readonly<Record<string, string>>) => void): void {
   let unread: Buffer = Buffer.alloc(0);
   const read = (data: Buffer): void => {
     unread = Buffer.concat([unread, data]);
-    const found = openingOf(unread);
+    const found = parseStartupPacket(unread);
     if (found === null) return;
     const { opening, rest } = found;
     unread = rest;

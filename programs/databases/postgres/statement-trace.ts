@@ -1,5 +1,5 @@
 import type { RunningProgram } from '../../runtime/running-program.ts';
-import { tracedStatement } from '../shared/statement-action.ts';
+import { statementAction } from '../shared/statement-action.ts';
 import type { Session } from './session.ts';
 import { beginsTransaction, endsTransaction, resultsIn, statementsIn } from './statements.ts';
 
@@ -14,14 +14,14 @@ export class StatementTrace {
 
   /** Records the statements that the server has just responded to. */
   record(session: Session): void {
-    const heard = session.backend?.heard ?? [];
+    const responses = session.backend?.heard ?? [];
     // The data of a COPY is still to come.
-    if (heard.at(-1)?.kind === 'G') return;
+    if (responses.at(-1)?.kind === 'G') return;
     for (const [at, statement] of statementsIn(session.asked, session.prepared).entries()) {
       if (beginsTransaction(statement)) session.transaction ??= this.transactions += 1;
       const { transaction } = session;
-      this.program.files.disk.tell(() =>
-        tracedStatement(statement, resultsIn(heard)[at] ?? '', {
+      this.program.files.disk.trace(() =>
+        statementAction(statement, resultsIn(responses)[at] ?? '', {
           ...(session.asked.every(({ kind }) => kind !== 'P' && kind !== 'Q') && { isPrepared: true }),
           ...(transaction === null ? {} : { transaction }),
           ...(transaction !== null && endsTransaction(statement) ? { then: 'ends' } : {}),

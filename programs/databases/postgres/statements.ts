@@ -1,7 +1,7 @@
 import type { Message } from './messages.ts';
 
 /** A value of a statement, as SQL has it. */
-function valueText(value: Buffer | null): string {
+function formatParameter(value: Buffer | null): string {
   if (value === null) return 'null';
   const text = value.toString('utf8');
   // A number of the client's binary form, say.
@@ -10,7 +10,7 @@ function valueText(value: Buffer | null): string {
 }
 
 /** Reads the fields of a message one after the other. After its end there are only zeros. */
-class Fields {
+class FieldReader {
   private readonly body: Buffer;
   private at = 0;
 
@@ -25,7 +25,7 @@ class Fields {
     return this.body.toString('utf8', from, end < 0 ? undefined : end);
   }
 
-  short(): number {
+  readUInt16(): number {
     this.at += 2;
     return this.at > this.body.length ? 0 : this.body.readUInt16BE(this.at - 2);
   }
@@ -33,7 +33,7 @@ class Fields {
   /** Values, each with its length before it. */
   values(): readonly (Buffer | null)[] {
     const values: (Buffer | null)[] = [];
-    for (let left = this.short(); left > 0 && this.at + 4 <= this.body.length; left -= 1) {
+    for (let left = this.readUInt16(); left > 0 && this.at + 4 <= this.body.length; left -= 1) {
       const length = this.body.readInt32BE(this.at);
       this.at += 4;
       values.push(length < 0 ? null : this.body.subarray(this.at, this.at + length));
@@ -50,14 +50,14 @@ export function statementsIn(
 ): readonly string[] {
   const statements: string[] = [];
   for (const { kind, body } of messages) {
-    const fields = new Fields(body);
+    const fields = new FieldReader(body);
     if (kind === 'Q') statements.push(fields.text().trim());
     if (kind === 'P') prepared.set(fields.text(), fields.text().trim());
     if (kind !== 'B') continue;
     fields.text();
     const name = fields.text();
-    for (let formats = fields.short(); formats > 0; formats -= 1) fields.short();
-    const values = fields.values().map(valueText);
+    for (let formats = fields.readUInt16(); formats > 0; formats -= 1) fields.readUInt16();
+    const values = fields.values().map(formatParameter);
     const text = prepared.get(name);
     statements.push(
       text === undefined
@@ -83,10 +83,10 @@ export function resultsIn(messages: readonly Message[]): readonly string[] {
   const results: string[] = [];
   let rows: string[] = [];
   for (const { kind, body } of messages) {
-    if (kind === 'D') rows.push(new Fields(body).values().map(valueText).join(', '));
-    if (kind === 'E') results.push(`the error "${fieldOf(body, 'M')}"`);
+    if (kind === 'D') rows.push(new FieldReader(body).values().map(formatParameter).join(', '));
+    if (kind === 'E') results.push(`the error "${errorField(body, 'M')}"`);
     if (kind !== 'C') continue;
-    const tag = new Fields(body).text();
+    const tag = new FieldReader(body).text();
     const count = rows.length === 1 ? '1 row' : `${rows.length} rows`;
     if (rows.length > 0) results.push(`${count}: ${rows.join('; ')}`);
     else results.push(tag === 'SELECT 0' ? 'no rows' : tag);
@@ -99,13 +99,13 @@ export function resultsIn(messages: readonly Message[]): readonly string[] {
 export function notificationsIn(messages: readonly Message[]): readonly string[] {
   return messages.flatMap(({ kind, body }) => {
     if (kind !== 'A') return [];
-    const fields = new Fields(body.subarray(4));
+    const fields = new FieldReader(body.subarray(4));
     return [`the notification on ${fields.text()}: '${fields.text()}'`];
   });
 }
 
 /** A field of an error, by its letter. */
-export function fieldOf(body: Buffer, letter: string): string {
+export function errorField(body: Buffer, letter: string): string {
   const fields = body.toString('utf8').split('\0');
   return fields.find((field) => field.startsWith(letter))?.slice(1) ?? '';
 }

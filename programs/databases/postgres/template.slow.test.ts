@@ -9,11 +9,12 @@ it('gives each run databases of its own, also those that few runs use', async ()
   for (let run = 1; run <= 2; run += 1) {
     const server = await template.start('shop', 'shop');
     try {
-      const client = await server.session('shop');
-      for (const statement of ['create database copied', 'drop database copied']) await client.ask(statement);
-      const session = await server.session('template1');
-      await session.ask('create table made_here ()');
-      expect(await session.ask(`select count(*) from pg_class where relname = 'made_here'`)).toBe('1');
+      const client = await server.openAdminSession('shop');
+      for (const statement of ['create database copied', 'drop database copied'])
+        await client.query(statement);
+      const session = await server.openAdminSession('template1');
+      await session.query('create table made_here ()');
+      expect(await session.query(`select count(*) from pg_class where relname = 'made_here'`)).toBe('1');
     } finally {
       server.end();
     }

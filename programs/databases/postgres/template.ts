@@ -26,7 +26,14 @@ import { PostgresTarget } from './migration-target.ts';
 import { prerequisitesOf } from './prerequisites.ts';
 import type { Prerequisites } from './prerequisites.ts';
 import type { SchemaFile } from '../shared/schema/schema-files.ts';
-import { FIRST, OF_CLIENTS, OWN, STANDBY, Server, identifier } from './server.ts';
+import {
+  DEFAULT_DATABASE,
+  IS_CLIENT_DATABASE,
+  ADMIN_DATABASE,
+  STANDBY,
+  Server,
+  quoteIdentifier,
+} from './server.ts';
 import type { Data } from './server.ts';
 import type { TestServer } from '../shared/contents/test-server.ts';
 import { PostgresTestServer } from './test-server.ts';
@@ -60,10 +67,10 @@ timezone = UTC
 log_timezone = UTC
 `;
 
-const ACCESS = ['--auth-local=trust', '--auth-host=scram-sha-256'];
+const AUTH_OPTIONS = ['--auth-local=trust', '--auth-host=scram-sha-256'];
 
 /** What it remembers of its catalogues, it may not have written down the last changes of: see `clock/server-processes.c`. */
-const FORGET = 'find "$name" -name pg_internal.init -exec rm {} +';
+const REMOVE_RELCACHE_INIT_FILES = 'find "$name" -name pg_internal.init -exec rm {} +';
 
 /** The names of the servers of a cluster end with it. Only they write the larger log. */
 const REPLICATED = '-replicated';
@@ -78,7 +85,7 @@ function installedKind(): ServerKind {
     programs: installedServer(),
     user: serverUser(),
     libraries: [SERVER_PROCESSES, MACHINE_CLOCK],
-    prepare: `if [ ! -d "$name" ]; then cp -rlP "$source" "$name"; ${MARK_STANDBY}; else ${FORGET}; fi`,
+    prepare: `if [ ! -d "$name" ]; then cp -rlP "$source" "$name"; ${MARK_STANDBY}; else ${REMOVE_RELCACHE_INIT_FILES}; fi`,
     command: `"$programs/postgres" -D "$PWD/$name" -k "$PWD/$name" $(case $name in (*${REPLICATED}) echo ${REPLICATION} ;; esac)`,
   };
 }
@@ -94,12 +101,12 @@ const LOCALES = [
 ];
 
 /** @throws {ProgramError} if the server's user may not run its programs */
-async function initialise(data: string, kind: ServerKind, locales = LOCALES): Promise<void> {
+async function runInitdb(data: string, kind: ServerKind, locales = LOCALES): Promise<void> {
   const { programs, user } = kind;
   const [locale = [], ...others] = locales;
   const options = ['-D', data, '-U', 'postgres', '-E', 'UTF8', ...locale, '-N'];
   try {
-    await execute(join(programs, 'initdb'), [...options, ...ACCESS, '--wal-segsize=1'], {
+    await execute(join(programs, 'initdb'), [...options, ...AUTH_OPTIONS, '--wal-segsize=1'], {
       ...user,
       cwd: '/',
     });
@@ -110,17 +117,17 @@ async function initialise(data: string, kind: ServerKind, locales = LOCALES): Pr
         null,
       );
     if (others.length === 0) throw error;
-    await initialise(data, kind, others);
+    await runInitdb(data, kind, others);
   }
 }
 
 /** Whether it was said for all sessions, by the schema, say. */
-const CONFIRMS_EARLY = `
+const HAS_ASYNC_COMMIT_SETTING = `
   select 1 from pg_db_role_setting where setconfig::text like '%${EARLY}%'
   union all select 1 from pg_file_settings where name = '${EARLY}'`;
 
 /** What makes the tables of a template, as far as there is any. */
-export interface Beginning {
+export interface TemplateOptions {
   readonly schema: readonly SchemaFile[];
   readonly migrate: Migration | null;
   readonly watched: Watched;
@@ -129,7 +136,7 @@ export interface Beginning {
 }
 
 /** Data that are ready to be copied. */
-interface Made {
+interface TemplateData {
   /** What the schema makes. */
   readonly first: Data;
   /** Digest of the requests of a migration command; empty without one. */
@@ -141,16 +148,16 @@ interface Made {
 /** A server with a schema, of which each run gets a copy. */
 export class Template {
   private readonly supervisor: ServerSupervisor;
-  private readonly made: Made;
-  private started = 0;
+  private readonly templateData: TemplateData;
+  private startedCount = 0;
   private readonly spares = new SpareServers((data: Data) => {
-    this.started += 1;
-    return Server.launch(this.supervisor, `run${this.started}`, { data });
+    this.startedCount += 1;
+    return Server.launch(this.supervisor, `run${this.startedCount}`, { data });
   });
 
-  private constructor(supervisor: ServerSupervisor, made: Made) {
+  private constructor(supervisor: ServerSupervisor, templateData: TemplateData) {
     this.supervisor = supervisor;
-    this.made = made;
+    this.templateData = templateData;
   }
 
   /**
@@ -158,107 +165,111 @@ export class Template {
    *
    * @throws {Error} that says what is wrong with one of them, or that there is no server on this machine
    */
-  static async of(beginning: Beginning, digest: string): Promise<Template> {
+  static async of(templateOptions: TemplateOptions, digest: string): Promise<Template> {
     const kind = installedKind();
-    const { schema, migrate, watched, database } = beginning;
+    const { schema, migrate, watched, database } = templateOptions;
     const files = [...schema.map(({ file }) => file), migrate];
     const name = JSON.stringify(['lockstep', kind.programs, digest, files, watched, database]);
-    const known = getEnvironmentData(name) as Made | undefined;
+    const known = getEnvironmentData(name) as TemplateData | undefined;
     const supervisor = new ServerSupervisor(kind);
-    const made = known ?? (await Template.make(supervisor, beginning));
-    setEnvironmentData(name, made);
-    return new Template(supervisor, made);
+    const templateData = known ?? (await Template.build(supervisor, templateOptions));
+    setEnvironmentData(name, templateData);
+    return new Template(supervisor, templateData);
   }
 
   /** Digest of what a migration command has done; empty without one. */
   get migrated(): string {
-    return this.made.migrated;
+    return this.templateData.migrated;
   }
 
   /** An ordinary server with a copy of these data. */
   testServer(): Promise<TestServer> {
-    return PostgresTestServer.start(this.supervisor.kind, this.made.first);
+    return PostgresTestServer.start(this.supervisor.kind, this.templateData.first);
   }
 
   /** Loads the SQL files, then runs the migration. `watched`: statements that are checked against the result. */
-  private static async make(
+  private static async build(
     supervisor: ServerSupervisor,
-    { schema, migrate, watched, database: stated }: Beginning,
-  ): Promise<Made> {
+    { schema, migrate, watched, database: stated }: TemplateOptions,
+  ): Promise<TemplateData> {
     const data = join(supervisor.folder, 'template');
-    await initialise(data, supervisor.kind);
+    await runInitdb(data, supervisor.kind);
     const version = Number.parseInt(readFileSync(join(data, 'PG_VERSION'), 'utf8'));
     // Its processes that read and write for others do so when it suits them.
-    const reading = version >= 18 ? 'io_method = sync\n' : '';
-    appendFileSync(join(data, 'postgresql.conf'), `${SETTINGS}${reading}`);
+    const ioMethod = version >= 18 ? 'io_method = sync\n' : '';
+    appendFileSync(join(data, 'postgresql.conf'), `${SETTINGS}${ioMethod}`);
     const server = await Server.start(supervisor, 'template', {});
-    const first = await server.session('template1');
-    await first.ask(`alter database template0 is_template false allow_connections true`);
-    await first.ask(`alter database template0 rename to ${OWN}`);
+    const first = await server.openAdminSession('template1');
+    await first.query(`alter database template0 is_template false allow_connections true`);
+    await first.query(`alter database template0 rename to ${ADMIN_DATABASE}`);
     // Clients can ask what each session does. What this one does depends on real time.
-    await first.ask(`alter database ${OWN} set track_activities = off`);
+    await first.query(`alter database ${ADMIN_DATABASE} set track_activities = off`);
     first.close();
     const prerequisites = prerequisitesOf(schema);
-    await server.rename(stated ?? prerequisites.database ?? FIRST);
+    await server.renameDatabase(stated ?? prerequisites.database ?? DEFAULT_DATABASE);
     await createRoles(server, prerequisites);
-    for (const each of schema) await loadSchema(each, server.first());
+    for (const each of schema) await loadSchema(each, server.schemaDatabase());
     const migrated =
       migrate === null ? '' : await runMigration(migrate, new PostgresTarget(server, supervisor.folder));
     await new WatchedState(watched).check(server);
     // The sample of ANALYZE follows from the session's number, which would depend on how often a migration has connected.
-    const database = await server.machine.aside(() => server.session(server.database));
-    for (const statement of ['analyze', 'vacuum freeze']) await database.ask(statement);
+    const database = await server.machine.withReservedPids(() => server.openAdminSession(server.database));
+    for (const statement of ['analyze', 'vacuum freeze']) await database.query(statement);
     database.close();
     await server.shutDown();
-    const made = {
+    const templateData = {
       folder: data,
       database: server.database,
       confirmsEarly: false,
       isUnnamed: stated === undefined,
     };
-    return { first: made, migrated, named: new Map() };
+    return { first: templateData, migrated, named: new Map() };
   }
 
   /** A server for one run, whose first client gives these names. */
   async start(user: string, database: string): Promise<Server> {
-    return this.spares.take(await this.named(user, database, '')).started();
+    return this.spares.take(await this.cachedDataFor(user, database, '')).waitUntilStarted();
   }
 
   /** What a primary and its standbys start from. */
   replicatedData(user: string, database: string): Promise<Data> {
-    return this.named(user, database, REPLICATED);
+    return this.cachedDataFor(user, database, REPLICATED);
   }
 
   /** A server of a cluster, for one run. */
   startReplicated(role: 'primary' | typeof STANDBY, data: Data): Promise<Server> {
-    this.started += 1;
-    return Server.start(this.supervisor, `${role}${this.started}${REPLICATED}`, { data });
+    this.startedCount += 1;
+    return Server.start(this.supervisor, `${role}${this.startedCount}${REPLICATED}`, { data });
   }
 
-  private async named(user: string, database: string, suffix: string): Promise<Data> {
+  private async cachedDataFor(user: string, database: string, suffix: string): Promise<Data> {
     const names = JSON.stringify([user, database, suffix]);
-    const { named } = this.made;
-    const data = named.get(names) ?? (await this.dataFor(user, database, suffix));
+    const { named } = this.templateData;
+    const data = named.get(names) ?? (await this.createDataFor(user, database, suffix));
     named.set(names, data);
     return data;
   }
 
   /** Has the user, and gives the database its name, where the schema has not. */
-  private async dataFor(user: string, database: string, suffix: string): Promise<Data> {
-    const name = `template${this.made.named.size + 1}${suffix}`;
-    const server = await Server.start(this.supervisor, name, { data: this.made.first });
-    await server.admit(user);
-    const isChoice = this.made.first.isUnnamed && database !== FIRST && database !== 'template1';
-    if (isChoice && (await server.isThere('pg_database', 'datname', database))) server.database = database;
-    else if (isChoice) await server.rename(database);
-    const confirmsEarly = (await server.ask(CONFIRMS_EARLY)) !== null;
+  private async createDataFor(user: string, database: string, suffix: string): Promise<Data> {
+    const name = `template${this.templateData.named.size + 1}${suffix}`;
+    const server = await Server.start(this.supervisor, name, { data: this.templateData.first });
+    await server.ensureRole(user);
+    const isChoice =
+      this.templateData.first.isUnnamed && database !== DEFAULT_DATABASE && database !== 'template1';
+    if (isChoice && (await server.existsInCatalog('pg_database', 'datname', database)))
+      server.database = database;
+    else if (isChoice) await server.renameDatabase(database);
+    const confirmsEarly = (await server.query(HAS_ASYNC_COMMIT_SETTING)) !== null;
     // The first session of a database writes a cache of the catalogs, which later sessions read.
-    for (const each of [OWN, server.database]) (await server.session(each)).close();
-    const used = await server.ask(`select string_agg(oid::text, ' ') from pg_database where ${OF_CLIENTS}`);
+    for (const each of [ADMIN_DATABASE, server.database]) (await server.openAdminSession(each)).close();
+    const used = await server.query(
+      `select string_agg(oid::text, ' ') from pg_database where ${IS_CLIENT_DATABASE}`,
+    );
     await server.shutDown();
     const folder = join(this.supervisor.folder, name);
-    leaveOnly(folder, String(used).split(' '), this.supervisor.kind.user);
-    const isUnnamed = this.made.first.isUnnamed && server.database === FIRST;
+    keepOnlyDatabases(folder, String(used).split(' '), this.supervisor.kind.user);
+    const isUnnamed = this.templateData.first.isUnnamed && server.database === DEFAULT_DATABASE;
     return { folder, database: server.database, confirmsEarly, isUnnamed };
   }
 }
@@ -266,25 +277,28 @@ export class Template {
 /** A role that the schema only names gets the rights that the schema grants. An owner of objects may also create more. */
 async function createRoles(server: Server, { roles, owners }: Prerequisites): Promise<void> {
   const statements = [
-    ...roles.map((role) => `create role ${identifier(role)} login`),
-    ...owners.map((owner) => `grant all on schema public to ${identifier(owner)}`),
-    ...owners.map((owner) => `grant all on database ${identifier(server.database)} to ${identifier(owner)}`),
+    ...roles.map((role) => `create role ${quoteIdentifier(role)} login`),
+    ...owners.map((owner) => `grant all on schema public to ${quoteIdentifier(owner)}`),
+    ...owners.map(
+      (owner) => `grant all on database ${quoteIdentifier(server.database)} to ${quoteIdentifier(owner)}`,
+    ),
   ];
-  if (statements.length > 0) await server.askIn(server.database, statements.join('; '));
+  if (statements.length > 0) await server.queryIn(server.database, statements.join('; '));
 }
 
 /** Each file of the data costs each run the time of a link: see `clock/server-processes.c`. */
-function leaveOnly(data: string, databases: readonly string[], user: ServerKind['user']): void {
+function keepOnlyDatabases(data: string, databases: readonly string[], user: ServerKind['user']): void {
   for (const each of readdirSync(join(data, 'base'))) {
-    const place = join(data, 'base', each);
+    const databaseFolder = join(data, 'base', each);
     if (!databases.includes(each)) {
-      renameSync(place, `${data}.${each}`);
-      symlinkSync(`${data}.${each}`, place);
+      renameSync(databaseFolder, `${data}.${each}`);
+      symlinkSync(`${data}.${each}`, databaseFolder);
       // Nobody else may copy it as a link.
-      if (user !== null) lchownSync(place, user.uid, user.gid);
+      if (user !== null) lchownSync(databaseFolder, user.uid, user.gid);
       continue;
     }
     // Where rows are seen by all, and where there is room: the server does without these, and makes them anew.
-    for (const file of readdirSync(place)) if (/_(?:vm|fsm)$/.test(file)) rmSync(join(place, file));
+    for (const file of readdirSync(databaseFolder))
+      if (/_(?:vm|fsm)$/.test(file)) rmSync(join(databaseFolder, file));
   }
 }

@@ -3,13 +3,13 @@ import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { DatabaseContents } from '../shared/contents/contents.ts';
-import { TEST_SERVER, backendFor, sharing, startServer } from '../shared/contents/test-server.ts';
+import { TEST_SERVER, backendFor, shareUnchanged, startServer } from '../shared/contents/test-server.ts';
 import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import type { ServerKind } from '../shared/server-supervisor.ts';
 import { Backend } from './backend.ts';
-import { startMessage } from './messages.ts';
-import { OWN, identifier, isReady, literal } from './server.ts';
+import { encodeStartupMessage } from './messages.ts';
+import { ADMIN_DATABASE, quoteIdentifier, isReady, quoteLiteral } from './server.ts';
 import type { Data } from './server.ts';
 import { onStartup } from './startup.ts';
 
@@ -58,8 +58,8 @@ export class PostgresTestServer implements TestServer {
     const prepare = 'cp -rP "$source" "$name"; find "$name" -name pg_internal.init -exec rm {} +';
     const server = new PostgresTestServer(new ServerSupervisor({ ...kind, libraries: [], prepare }));
     await startServer(server.supervisor, data.folder, () => isReady(server.folder));
-    await server.inSession(OWN, (own) =>
-      own.ask(`create database ${INITIAL} template ${identifier(data.database)}`),
+    await server.inSession(ADMIN_DATABASE, (own) =>
+      own.query(`create database ${INITIAL} template ${quoteIdentifier(data.database)}`),
     );
     // Now, since a database with a session cannot be copied.
     await server.snapshot();
@@ -81,9 +81,13 @@ export class PostgresTestServer implements TestServer {
       this.stale.delete(database);
       try {
         const now = await this.inSession(database, (session) => this.read(session, database));
-        this.contents.set(database, sharing(this.contents.get(database), now));
+        this.contents.set(database, shareUnchanged(this.contents.get(database), now));
       } catch (error) {
-        if (await this.inSession(OWN, (own) => has(own, 'pg_database', 'datname', database))) {
+        if (
+          await this.inSession(ADMIN_DATABASE, (own) =>
+            existsInCatalog(own, 'pg_database', 'datname', database),
+          )
+        ) {
           this.stale.add(database);
           throw error;
         }
@@ -106,11 +110,11 @@ export class PostgresTestServer implements TestServer {
     // Without the variable USER, as in containers, pg sends empty names.
     const user = settings['user'] || 'postgres';
     const database = settings['database'] || user;
-    await this.inSession(OWN, async (own) => {
-      if (!(await has(own, 'pg_roles', 'rolname', user)))
-        await own.ask(`create role ${identifier(user)} login superuser`);
-      if (!(await has(own, 'pg_database', 'datname', database)))
-        await own.ask(`create database ${identifier(database)} template ${INITIAL}`);
+    await this.inSession(ADMIN_DATABASE, async (own) => {
+      if (!(await existsInCatalog(own, 'pg_roles', 'rolname', user)))
+        await own.query(`create role ${quoteIdentifier(user)} login superuser`);
+      if (!(await existsInCatalog(own, 'pg_database', 'datname', database)))
+        await own.query(`create database ${quoteIdentifier(database)} template ${INITIAL}`);
     });
     if (client.destroyed) return;
     const backend = backendFor(client, this.socket, (bytes) => {
@@ -120,7 +124,7 @@ export class PostgresTestServer implements TestServer {
     });
     backend
       .on('close', () => this.inTransaction.delete(client))
-      .write(startMessage({ ...settings, user, database }));
+      .write(encodeStartupMessage({ ...settings, user, database }));
     client.pipe(backend);
   }
 
@@ -129,7 +133,7 @@ export class PostgresTestServer implements TestServer {
     const settings = { user: 'postgres', database, lock_timeout: '500ms', search_path: 'public' };
     const session = await Backend.open(this.socket, settings);
     try {
-      await session.ready();
+      await session.waitUntilReady();
       session.take();
       return await work(session);
     } finally {
@@ -138,18 +142,18 @@ export class PostgresTestServer implements TestServer {
   }
 
   private async read(session: Backend, database: string): Promise<DatabaseContents> {
-    await session.ask('begin isolation level repeatable read');
-    const catalog = String(await session.ask(CATALOG));
+    await session.query('begin isolation level repeatable read');
+    const catalog = String(await session.query(CATALOG));
     const selects = (JSON.parse(catalog) as readonly (readonly [string, string])[]).map(
       ([name, columns]) =>
-        `select ${literal(name)}, coalesce(json_agg(t.*)::text, '[]') from (select ${columns} from only ${name}) t`,
+        `select ${quoteLiteral(name)}, coalesce(json_agg(t.*)::text, '[]') from (select ${columns} from only ${name}) t`,
     );
     const all = `select json_object_agg(name, rows) from (${selects.join(' union all ')}) tables (name, rows)`;
-    const tables = JSON.parse(selects.length === 0 ? '{}' : String(await session.ask(all))) as Record<
+    const tables = JSON.parse(selects.length === 0 ? '{}' : String(await session.query(all))) as Record<
       string,
       string
     >;
-    const sequences = JSON.parse(String(await session.ask(SEQUENCES))) as Record<string, string>;
+    const sequences = JSON.parse(String(await session.query(SEQUENCES))) as Record<string, string>;
     const schema = this.schemas.get(catalog) ?? (selects.length === 0 ? '' : await this.dumpSchema(database));
     this.schemas.set(catalog, schema);
     return { kind: this.kind, database: database === INITIAL ? '' : database, schema, tables, sequences };
@@ -169,6 +173,11 @@ export class PostgresTestServer implements TestServer {
   }
 }
 
-async function has(session: Backend, catalog: string, column: string, name: string): Promise<boolean> {
-  return (await session.ask(`select 1 from ${catalog} where ${column} = ${literal(name)}`)) !== null;
+async function existsInCatalog(
+  session: Backend,
+  catalog: string,
+  column: string,
+  name: string,
+): Promise<boolean> {
+  return (await session.query(`select 1 from ${catalog} where ${column} = ${quoteLiteral(name)}`)) !== null;
 }

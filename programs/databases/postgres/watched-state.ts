@@ -3,7 +3,7 @@ import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
 import type { InvariantNote, Row, Unavailable, Watched } from '../shared/invariants.ts';
 import type { Backend } from './backend.ts';
 import type { Server } from './server.ts';
-import { fieldOf } from './statements.ts';
+import { errorField } from './statements.ts';
 
 /** SQLSTATE codes. Programs often create their tables when they start. */
 const UNDEFINED_TABLE = '42P01';
@@ -64,7 +64,7 @@ export class WatchedState {
     if (this.backend === null || this.backend.isClosed || this.database !== server.database) {
       this.close();
       this.database = server.database;
-      this.backend = await server.session(server.database);
+      this.backend = await server.openAdminSession(server.database);
     }
     const { backend } = this;
     const selects = queries.map((at) => {
@@ -81,7 +81,7 @@ export class WatchedState {
     // A client can terminate this session like any other.
     if (error === undefined || backend.isClosed)
       return { cause: 'locked', message: 'its session was terminated' };
-    const [code, message] = [fieldOf(error, 'C'), fieldOf(error, 'M')];
+    const [code, message] = [errorField(error, 'C'), errorField(error, 'M')];
     if (code === QUERY_CANCELED) return { cause: 'locked', message: 'a client has locked one of its tables' };
     return code === UNDEFINED_TABLE ? { cause: 'missing', message } : new Error(message);
   }

@@ -8,7 +8,7 @@ export type AppendFsync = 'always' | 'everysec';
 
 const PATH = '/appendonly.aof';
 const SECOND = 1_000_000;
-const PIECE = Buffer.alloc(1 << 16);
+const READ_BUFFER = Buffer.alloc(1 << 16);
 
 /**
  * The server's append-only file on the simulated disk of its machine. What the real server writes is copied there, so a loss of
@@ -19,8 +19,8 @@ export class AppendOnlyFile {
   private readonly fsync: AppendFsync;
   private readonly node: number;
   /** The real file to which the server appends, and how much of it is known. */
-  private real = -1;
-  private known = 0;
+  private realFd = -1;
+  private copiedBytes = 0;
   private syncedAt = -Infinity;
   private isSyncing = false;
 
@@ -30,7 +30,7 @@ export class AppendOnlyFile {
     this.fsync = fsync;
     const { files } = program;
     const { O_CREAT, O_RDWR } = constants;
-    this.node = files.nodeOf('open', files.openFile(PATH, O_RDWR | O_CREAT, 0o644)).id;
+    this.node = files.inodeOf('open', files.openFile(PATH, O_RDWR | O_CREAT, 0o644)).id;
     files.disk.syncNow(files.disk.volume.root.id);
     // A file system does not show a part of a file that it has not written yet: the file ends before it.
     if (before !== null) this.resize(commonLength(this.content, before.content));
@@ -50,35 +50,35 @@ export class AppendOnlyFile {
     const size = existsSync(old) ? statSync(old).size : 0;
     this.resize(size);
     const appended = existsSync(parts) ? readdirSync(parts).find((name) => name.endsWith('.incr.aof')) : null;
-    this.known = appended === null ? size : 0;
-    this.real = openSync(appended === null ? old : join(parts, String(appended)), 'r');
+    this.copiedBytes = appended === null ? size : 0;
+    this.realFd = openSync(appended === null ? old : join(parts, String(appended)), 'r');
   }
 
   /** What the server has written since the last call is on the simulated disk, too. */
-  keep(): void {
+  copyAppended(): void {
     const { disk } = this.program.files;
-    const before = this.known;
+    const before = this.copiedBytes;
     for (;;) {
-      const size = readSync(this.real, PIECE, 0, PIECE.length, this.known);
+      const size = readSync(this.realFd, READ_BUFFER, 0, READ_BUFFER.length, this.copiedBytes);
       if (size === 0) break;
-      const data = Buffer.from(PIECE.subarray(0, size));
+      const data = Buffer.from(READ_BUFFER.subarray(0, size));
       disk.change({ kind: 'write', node: this.node, position: this.content.length, data });
-      this.known += size;
+      this.copiedBytes += size;
     }
-    if (this.known === before) return;
+    if (this.copiedBytes === before) return;
     if (this.fsync === 'always') {
       disk.syncNow(this.node);
-      this.synced();
+      this.noteSynced();
     } else this.syncSoon();
   }
 
-  private synced(): void {
+  private noteSynced(): void {
     this.program.kernel.note({ kind: 'fsync-done', file: PATH, isRoutine: true } satisfies SyncNote);
   }
 
   close(): void {
-    if (this.real >= 0) closeSync(this.real);
-    this.real = -1;
+    if (this.realFd >= 0) closeSync(this.realFd);
+    this.realFd = -1;
   }
 
   private syncSoon(): void {
@@ -88,7 +88,7 @@ export class AppendOnlyFile {
     kernel.after(Math.max(0, this.syncedAt + SECOND - kernel.now), () => {
       this.isSyncing = false;
       this.syncedAt = kernel.now;
-      files.disk.sync(this.node, () => this.synced());
+      files.disk.sync(this.node, () => this.noteSynced());
     });
   }
 

@@ -1,12 +1,15 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { formatExchange, tracedCommand, formatValue } from './command-action.ts';
+import { formatExchange, commandAction, formatValue } from './command-action.ts';
 import { Commands } from './commands.ts';
 import { Conversation } from './conversation.ts';
-import { commandBytes } from './protocol.ts';
+import { encodeCommand } from './protocol.ts';
 
 it('puts what clients and servers say into words', () => {
-  const asked = Buffer.concat([commandBytes(['SET', 'name', 'two words']), commandBytes(['INCR', 'stock'])]);
+  const asked = Buffer.concat([
+    encodeCommand(['SET', 'name', 'two words']),
+    encodeCommand(['INCR', 'stock']),
+  ]);
   expect(formatExchange(asked, 'server')).toBe('SET name "two words"; INCR stock');
   expect(formatExchange(Buffer.from('+OK\r\n:3\r\n'), 'client')).toBe('OK; 3');
   expect(formatExchange(Buffer.from('*3\r\n$1\r\na\r\n$-1\r\n%1\r\n+b\r\n#t\r\n'), 'client')).toBe(
@@ -68,7 +71,7 @@ it.each([
   ['MSET a 1 b 2', [], ['a', 'b']],
   ['PING', [], []],
 ])('knows what is touched by %s', (command, reads, changes) => {
-  expect(tracedCommand({ command: command.split(' '), answer: 'OK' }, commands)).toMatchObject({
+  expect(commandAction({ command: command.split(' '), answer: 'OK' }, commands)).toMatchObject({
     reads,
     changes,
   });
@@ -77,11 +80,11 @@ it.each([
 it('gives each command its answer, also those of a transaction', () => {
   const conversation = new Conversation();
   const ask = (...texts: readonly string[]): void => {
-    for (const text of texts) conversation.ask(commandBytes(text.split(' ')));
+    for (const text of texts) conversation.fromClient(encodeCommand(text.split(' ')));
   };
   const answers = (text: string): readonly string[] =>
     conversation
-      .answer(Buffer.from(text))
+      .fromServer(Buffer.from(text))
       .map(({ command, answer: response }) => `${command.join(' ')}: ${formatValue(response)}`);
   ask('SUBSCRIBE one two', 'PING');
   const subscribed = (name: string): string => `*3\r\n$9\r\nsubscribe\r\n$3\r\n${name}\r\n:1\r\n`;

@@ -1,17 +1,20 @@
 import type { ToldAction } from '../../../sim/index.ts';
 import type { StatementAction } from '../shared/statement-action.ts';
 import type { Commands } from './commands.ts';
-import type { Done } from './conversation.ts';
-import { CommandReader, Failure, ValueReader, textIn } from './protocol.ts';
+import type { CompletedCommand } from './conversation.ts';
+import { CommandReader, ErrorReply, ValueReader, textIn } from './protocol.ts';
 import type { Value } from './protocol.ts';
 
 /** A command as the trace has it, with the keys that it depends on, and those that it changes. */
-export function tracedCommand({ command, answer: response }: Done, commands: Commands): ToldAction {
+export function commandAction(
+  { command, answer: response }: CompletedCommand,
+  commands: Commands,
+): ToldAction {
   const { reads, changes } = commands.keysIn(command);
   const did = {
     kind: 'statement',
     reads: reads.filter((key) => !changes.includes(key)),
-    changes: response instanceof Failure ? [] : changes,
+    changes: response instanceof ErrorReply ? [] : changes,
     result: formatValue(response),
   } satisfies StatementAction;
   return { did, reads, changes: did.changes };
@@ -20,7 +23,7 @@ export function tracedCommand({ command, answer: response }: Done, commands: Com
 /** What the server answers, as a person reads it. */
 export function formatValue(value: Value): string {
   if (value === null) return 'nothing';
-  if (value instanceof Failure) return `the error "${value.message}"`;
+  if (value instanceof ErrorReply) return `the error "${value.message}"`;
   if (value instanceof Map) {
     const fields = [...(value as ReadonlyMap<Value, Value>)];
     return `{ ${fields.map(([name, each]) => `${formatValue(name)}: ${formatValue(each)}`).join(', ')} }`;
@@ -38,7 +41,7 @@ export function formatExchange(bytes: Buffer, to: 'client' | 'server'): string |
   }
   if (!bytes.subarray(0, 1).equals(Buffer.from('*'))) return null;
   const commands = new CommandReader().take(bytes);
-  return commands.length === 0 ? null : commands.map((words) => words.map(formatWord).join(' ')).join('; ');
+  return commands.length === 0 ? null : commands.map((args) => args.map(formatWord).join(' ')).join('; ');
 }
 
 function isWhole(bytes: Buffer): boolean {

@@ -2,18 +2,18 @@ import { textIn } from './protocol.ts';
 import type { Value } from './protocol.ts';
 
 /** Where the keys of a command stand, and what it does to them. */
-interface KeyPlaces {
+interface KeySpec {
   readonly reads: boolean;
   readonly changes: boolean;
   /** The keys of a command, given as its words. */
-  keysOf(words: readonly string[]): readonly string[];
+  keysOf(args: readonly string[]): readonly string[];
 }
 
 /** What a command does, as the server describes it. */
-interface Described {
+interface CommandInfo {
   /** Whether it changes nothing. */
   readonly isReading: boolean;
-  readonly places: readonly KeyPlaces[];
+  readonly places: readonly KeySpec[];
 }
 
 /** The keys that a command reads, and those that it changes. */
@@ -24,39 +24,39 @@ export interface Touched {
 
 /** All commands of a server, as it describes them itself (`COMMAND`). */
 export class Commands {
-  private readonly described = new Map<string, Described>();
+  private readonly infoByName = new Map<string, CommandInfo>();
 
   constructor(response: Value) {
     for (const entry of listIn(response)) this.add(entry);
   }
 
   /** Whether a command changes nothing, and waits for nothing. */
-  isReading(words: readonly string[]): boolean {
-    return this.find(words)?.isReading === true;
+  isReadOnly(args: readonly string[]): boolean {
+    return this.find(args)?.isReading === true;
   }
 
-  keysIn(words: readonly string[]): Touched {
-    const places = this.find(words)?.places ?? [];
+  keysIn(args: readonly string[]): Touched {
+    const places = this.find(args)?.places ?? [];
     const keys = (does: 'reads' | 'changes'): readonly string[] => [
-      ...new Set(places.flatMap((each) => (each[does] ? each.keysOf(words) : []))),
+      ...new Set(places.flatMap((each) => (each[does] ? each.keysOf(args) : []))),
     ];
     return { reads: keys('reads'), changes: keys('changes') };
   }
 
-  private find([name = '', part = '']: readonly string[]): Described | undefined {
+  private find([name = '', part = '']: readonly string[]): CommandInfo | undefined {
     const whole = name.toLowerCase();
-    return this.described.get(`${whole}|${part.toLowerCase()}`) ?? this.described.get(whole);
+    return this.infoByName.get(`${whole}|${part.toLowerCase()}`) ?? this.infoByName.get(whole);
   }
 
   private add(entry: Value): void {
     const [name, , flags, first, last, step, , , specs, parts] = listIn(entry);
     const has = (flag: string): boolean => listIn(flags).includes(flag);
     const inFlags = { reads: !has('write'), changes: has('write') };
-    this.described.set(textIn(name), {
+    this.infoByName.set(textIn(name), {
       isReading: has('readonly') && !has('blocking'),
       // Redis 6 has only the first two words for keys.
       places: Array.isArray(specs)
-        ? listIn(specs).map(placesIn)
+        ? listIn(specs).map(parseKeySpec)
         : [
             {
               ...inFlags,
@@ -81,27 +81,27 @@ function fieldsIn(value: Value | undefined): ReadonlyMap<string, Value> {
 }
 
 /** A place that the server describes: where to begin, and how to go on from there. */
-function placesIn(described: Value): KeyPlaces {
+function parseKeySpec(described: Value): KeySpec {
   const fields = fieldsIn(described);
   const flags = listIn(fields.get('flags'));
   const part = (name: string): ReadonlyMap<string, Value> => fieldsIn(fieldsIn(fields.get(name)).get('spec'));
   const number = (from: ReadonlyMap<string, Value>, name: string): number => Number(from.get(name) ?? 0);
   const [begin, find] = [part('begin_search'), part('find_keys')];
   const keyword = begin.get('keyword');
-  const first = (words: readonly string[]): number =>
+  const first = (args: readonly string[]): number =>
     keyword === undefined
       ? number(begin, 'index')
-      : words.findIndex((word) => word.toUpperCase() === keyword) + 1 || words.length;
+      : args.findIndex((word) => word.toUpperCase() === keyword) + 1 || args.length;
   const step = number(find, 'keystep');
   return {
     reads: flags.includes('RO') || flags.includes('access'),
     changes: !flags.includes('RO'),
     keysOf: find.has('keynumidx')
-      ? (words) => {
-          const from = first(words);
-          const count = Number(words[from + number(find, 'keynumidx')]);
+      ? (args) => {
+          const from = first(args);
+          const count = Number(args[from + number(find, 'keynumidx')]);
           const keys = from + number(find, 'firstkey');
-          return words.slice(keys, keys + count * step).filter((_key, at) => at % step === 0);
+          return args.slice(keys, keys + count * step).filter((_key, at) => at % step === 0);
         }
       : rangeOf(first, number(find, 'lastkey'), step, number(find, 'limit')),
   };
@@ -109,16 +109,16 @@ function placesIn(described: Value): KeyPlaces {
 
 /** The words from the first key to the last one, which is counted from the first, or from the end. `limit`: as a part of the rest. */
 function rangeOf(
-  first: (words: readonly string[]) => number,
+  first: (args: readonly string[]) => number,
   last: number,
   step: number,
   limit: number,
-): KeyPlaces['keysOf'] {
-  return (words) => {
-    const from = first(words);
-    if (from < 1 || from >= words.length || step < 1) return [];
-    const rest = words.length - from;
+): KeySpec['keysOf'] {
+  return (args) => {
+    const from = first(args);
+    if (from < 1 || from >= args.length || step < 1) return [];
+    const rest = args.length - from;
     const count = last >= 0 ? last + 1 : limit > 1 ? Math.floor(rest / limit) : rest + last + 1;
-    return words.slice(from, from + count).filter((_key, at) => at % step === 0);
+    return args.slice(from, from + count).filter((_key, at) => at % step === 0);
   };
 }

@@ -1,8 +1,8 @@
 import { CommandReader, ValueReader } from './protocol.ts';
-import type { Found, Value } from './protocol.ts';
+import type { ParsedValue, Value } from './protocol.ts';
 
 /** A command that the server has carried out, with its words, and what it has answered. */
-export interface Done {
+export interface CompletedCommand {
   readonly command: readonly string[];
   readonly answer: Value;
 }
@@ -13,8 +13,8 @@ const SUBSCRIPTION = /^[ps]?(?:un)?subscribe$/;
 
 /** What a client and the server say to each other: answers come in the order of the commands. */
 export class Conversation {
-  private readonly asked = new CommandReader();
-  private readonly answers = new ValueReader();
+  private readonly commandReader = new CommandReader();
+  private readonly replyReader = new ValueReader();
   private readonly waiting: (readonly string[])[] = [];
   /** The commands of a transaction that is not carried out yet. */
   private queued: (readonly string[])[] = [];
@@ -25,18 +25,18 @@ export class Conversation {
   }
 
   /** The client has sent data. Returns the commands that are whole now. */
-  ask(data: Buffer): readonly (readonly string[])[] {
-    const commands = this.asked.take(data);
+  fromClient(data: Buffer): readonly (readonly string[])[] {
+    const commands = this.commandReader.take(data);
     this.waiting.push(...commands);
     return commands;
   }
 
   /** The server has answered. Returns what it has carried out. */
-  answer(data: Buffer): readonly Done[] {
-    return this.answers.take(data).flatMap((found) => this.done(found));
+  fromServer(data: Buffer): readonly CompletedCommand[] {
+    return this.replyReader.take(data).flatMap((found) => this.matchReply(found));
   }
 
-  private done({ value, isPushed }: Found): readonly Done[] {
+  private matchReply({ value, isPushed }: ParsedValue): readonly CompletedCommand[] {
     const kind = Array.isArray(value) ? String(value[0]) : '';
     const [next] = this.waiting;
     const name = next?.[0]?.toLowerCase() ?? '';

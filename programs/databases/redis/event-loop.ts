@@ -15,7 +15,7 @@ interface Report {
 
 const REPORT_BYTES = 48;
 
-function reportIn(bytes: Buffer): Report {
+function parseReport(bytes: Buffer): Report {
   const [rounds = 0, read = 0, written = 0, open = 0, unwritten = 0, wait = 0] = Array.from(
     { length: REPORT_BYTES / 8 },
     (_field, at) => Number(bytes.readBigInt64LE(8 * at)),
@@ -55,7 +55,7 @@ export class EventLoop {
   }
 
   /** `path`: where the server will report. */
-  static at(path: string): Promise<EventLoop> {
+  static listen(path: string): Promise<EventLoop> {
     return new Promise((resolve, reject) => {
       const listener = createServer();
       listener.once('error', reject);
@@ -64,8 +64,8 @@ export class EventLoop {
   }
 
   /** Resolves when the server has started. Returns false if it has not. */
-  async begun(): Promise<boolean> {
-    while (this.last === null && !this.hasEnded) await this.changed();
+  async waitUntilStarted(): Promise<boolean> {
+    while (this.last === null && !this.hasEnded) await this.waitForChange();
     this.others = this.last?.open ?? 0;
     return !this.hasEnded;
   }
@@ -82,10 +82,10 @@ export class EventLoop {
       this.server?.write('\n');
       while (!this.hasStopped) {
         if (this.hasEnded) throw new Error('the server has ended');
-        await this.changed();
+        await this.waitForChange();
       }
       // There may be more than the connections hold at once.
-    } while (!this.isDone);
+    } while (!this.isDrained);
     this.sent = this.last?.read ?? 0;
     this.hasClosed = false;
   }
@@ -137,7 +137,7 @@ export class EventLoop {
     return last !== null && last.rounds === this.rounds && last.written === this.received;
   }
 
-  private get isDone(): boolean {
+  private get isDrained(): boolean {
     const { last } = this;
     return (
       last !== null &&
@@ -151,12 +151,12 @@ export class EventLoop {
     this.unread = Buffer.concat([this.unread, data]);
     const whole = this.unread.length - (this.unread.length % REPORT_BYTES);
     if (whole === 0) return;
-    this.last = reportIn(this.unread.subarray(whole - REPORT_BYTES));
+    this.last = parseReport(this.unread.subarray(whole - REPORT_BYTES));
     this.unread = this.unread.subarray(whole);
     this.resume?.();
   }
 
-  private changed(): Promise<void> {
+  private waitForChange(): Promise<void> {
     return new Promise((resolve) => {
       this.resume = () => {
         this.resume = null;
@@ -176,7 +176,7 @@ interface Counter {
 /** A connection to the real server. */
 export class Connection {
   isClosed = false;
-  private said: Buffer[] = [];
+  private chunks: Buffer[] = [];
   private readonly socket: Socket;
   private readonly counter: Counter;
 
@@ -185,7 +185,7 @@ export class Connection {
     this.counter = counter;
     socket.unref();
     socket.on('data', (data) => {
-      this.said.push(data);
+      this.chunks.push(data);
       counter.received(data.length);
     });
     socket.on('error', () => {});
@@ -200,9 +200,9 @@ export class Connection {
 
   /** What the server has said since the last call. */
   take(): Buffer {
-    const said = Buffer.concat(this.said);
-    this.said = [];
-    return said;
+    const chunks = Buffer.concat(this.chunks);
+    this.chunks = [];
+    return chunks;
   }
 
   close(): void {

@@ -2,19 +2,19 @@ import { START_OF_RUN } from '../../../sim/format/text/run-times.ts';
 import type { Socket } from '../../node/net/socket.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
-import { whenItSpeaks } from '../../node/tls/provided-server.ts';
+import { acceptPlainOrTls } from '../../node/tls/provided-server.ts';
 import { RealTasks } from '../shared/real-tasks.ts';
 import type { AppendOnlyFile } from './append-only-file.ts';
-import { tracedCommand } from './command-action.ts';
+import { commandAction } from './command-action.ts';
 import type { Commands } from './commands.ts';
 import { Conversation } from './conversation.ts';
 import type { Connection } from './event-loop.ts';
-import { masked } from './masked.ts';
+import { maskReplies } from './masked.ts';
 import type { Observer } from './observer.ts';
-import { Failure, ValueReader, commandBytes, textIn } from './protocol.ts';
+import { ErrorReply, ValueReader, encodeCommand, textIn } from './protocol.ts';
 import { refuseCommand } from './refused.ts';
 import type { RedisServer } from './server.ts';
-import { keepSnapshot } from './snapshot.ts';
+import { writeSnapshot } from './snapshot.ts';
 import { Users } from './users.ts';
 import { SECOND } from '../../../sim/index.ts';
 import { ClientSessions } from '../shared/client-sessions.ts';
@@ -41,7 +41,7 @@ interface Client {
 }
 
 /** What a machine consists of. */
-interface Parts {
+interface MachineOptions {
   readonly server: RedisServer;
   readonly program: RunningProgram;
   readonly commands: Commands;
@@ -72,7 +72,7 @@ export class RedisMachine {
   /** When its disk was last seen full. */
   private fullAt = -Infinity;
 
-  constructor({ server, program, commands, log, observer, snapshot }: Parts) {
+  constructor({ server, program, commands, log, observer, snapshot }: MachineOptions) {
     this.server = server;
     this.program = program;
     this.commands = commands;
@@ -104,15 +104,15 @@ export class RedisMachine {
       client = { socket, session, connection, conversation: new Conversation(), answersAt: 0 };
       this.clients.add(client);
     });
-    whenItSpeaks(socket, (end) => {
+    acceptPlainOrTls(socket, (end) => {
       if (client !== null) client.socket = end;
       end.on('data', (data: Buffer) => {
         this.enqueue(async () => {
-          if (client === null || (session.statement === '' && !this.sessions.logsIn(session))) return;
-          for (const command of client.conversation.ask(data)) {
+          if (client === null || (session.statement === '' && !this.sessions.onLogin(session))) return;
+          for (const command of client.conversation.fromClient(data)) {
             refuseCommand(this.program.name, command);
-            if (!this.sessions.receives(session, statementOf(command))) return;
-            await this.users.admit(command);
+            if (!this.sessions.onStatement(session, statementOf(command))) return;
+            await this.users.ensureUser(command);
           }
           client.connection.send(data);
         }, data.length);
@@ -134,14 +134,14 @@ export class RedisMachine {
   }
 
   private async evaluate(script: string, argument: string): Promise<string> {
-    this.setMachine();
+    this.syncMachineFile();
     if (this.adminConnection?.isClosed !== false) this.adminConnection = await this.server.connect();
-    this.adminConnection.send(commandBytes(['EVAL', script, '0', argument]));
+    this.adminConnection.send(encodeCommand(['EVAL', script, '0', argument]));
     await this.server.run();
     const value = new ValueReader().take(this.adminConnection.take())[0]?.value;
     // The script may have unblocked clients.
     for (const client of this.clients) this.reply(client);
-    if (value instanceof Failure) throw new Error(value.message);
+    if (value instanceof ErrorReply) throw new Error(value.message);
     return textIn(value);
   }
 
@@ -149,12 +149,12 @@ export class RedisMachine {
   private shutDown(): void {
     this.tasks.add(async () => {
       const { program, log } = this;
-      this.setMachine();
+      this.syncMachineFile();
       if (log === null) {
         // It goes on if it cannot.
         if (program.files.disk.isFull) return;
         this.snapshot = await this.server.snapshot();
-        keepSnapshot(program, this.snapshot);
+        writeSnapshot(program, this.snapshot);
       }
       program.termination.exit(program.process, 0);
     });
@@ -164,12 +164,12 @@ export class RedisMachine {
   private enqueue(work: () => void | Promise<void>, bytes = 0): void {
     this.tasks.add(async () => {
       const { program, server } = this;
-      this.setMachine();
+      this.syncMachineFile();
       try {
         await work();
         // The server would be asked what it has before it has read all.
         if (bytes >= READ_BYTES) await server.run();
-        await this.observer.ask();
+        await this.observer.sendQueries();
         await server.run();
       } catch (error) {
         if (!server.hasEnded) throw error;
@@ -177,13 +177,13 @@ export class RedisMachine {
         return;
       }
       this.observer.receive();
-      this.log?.keep();
+      this.log?.copyAppended();
       for (const client of this.clients) this.reply(client);
       this.setAlarm();
     });
   }
 
-  private setMachine(): void {
+  private syncMachineFile(): void {
     const { kernel, files } = this.program;
     const now = Math.round(START_OF_RUN * 1000 + kernel.now);
     this.server.machine.set(now, kernel.random.int(0, 2 ** 48), files.disk.isFull);
@@ -194,18 +194,18 @@ export class RedisMachine {
     const { socket, connection, conversation } = client;
     const { kernel, files } = this.program;
     const isOver = connection.isClosed;
-    const bytes = masked(connection.take(), this.server.folder);
+    const bytes = maskReplies(connection.take(), this.server.folder);
     if (bytes.length === 0 && !isOver) return;
-    for (const done of conversation.answer(bytes)) {
-      files.disk.tell(() => tracedCommand(done, this.commands));
-      if (done.answer instanceof Failure)
-        this.sessions.rejects(client.session, done.answer.message, statementOf(done.command));
+    for (const done of conversation.fromServer(bytes)) {
+      files.disk.trace(() => commandAction(done, this.commands));
+      if (done.answer instanceof ErrorReply)
+        this.sessions.onError(client.session, done.answer.message, statementOf(done.command));
       if (done.answer === 'OK') this.keepAliveSeconds = keepAliveSetBy(done.command) ?? this.keepAliveSeconds;
     }
     if (isOver) this.clients.delete(client);
     // Answers on a connection stay in order.
     client.answersAt = Math.max(kernel.now + kernel.random.int(...SERVICE_MICROS), client.answersAt + 1);
-    this.sessions.responds(client.session, conversation.isInTransaction, client.answersAt);
+    this.sessions.onResponse(client.session, conversation.isInTransaction, client.answersAt);
     kernel.after(client.answersAt - kernel.now, () => {
       if (socket.destroyed) return;
       if (bytes.length > 0) socket.write(bytes);
@@ -214,7 +214,7 @@ export class RedisMachine {
   }
 
   /** Whether the server may have something to write that it could not: it tries again each second. */
-  private get triesAgain(): boolean {
+  private get isRetryingWrite(): boolean {
     const { kernel, files } = this.program;
     if (this.log !== null && files.disk.isFull) this.fullAt = kernel.now;
     return kernel.now - this.fullAt < RETRY_MICROS;
@@ -222,7 +222,7 @@ export class RedisMachine {
 
   /** Keys expire and clients stop waiting as time passes: the server looks for them several times a second. */
   private setAlarm(): void {
-    if (this.alarm !== null || !(this.observer.goesOn || this.triesAgain)) return;
+    if (this.alarm !== null || !(this.observer.goesOn || this.isRetryingWrite)) return;
     this.alarm = this.program.kernel.after(this.server.wait * 1000, () => {
       this.alarm = null;
       this.enqueue(() => {});

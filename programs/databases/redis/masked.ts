@@ -1,5 +1,5 @@
 /** Lines of INFO that tell of the real machine. */
-const REAL =
+const HOST_INFO_LINES =
   /^((?:os|gcc_version|executable|config_file|total_system_memory\w*|used_memory_rss\w*|rss_overhead\w*|mem_fragmentation\w*|allocator_\w+|used_cpu_\w+|total_net_output_bytes|instantaneous_output_kbps):).*$/gm;
 const INFO = /^(?:txt:)?# [A-Z]\w+\r\n/;
 
@@ -7,15 +7,15 @@ const BULK = new Set(Buffer.from('$=!'));
 const LINE = '\r\n';
 
 /** What a server without passwords says to a client that has one. One that has them says that it is right. */
-const PASSWORD = Buffer.from('-ERR AUTH <password> called without any password');
-const RIGHT = Buffer.from('+OK\r\n');
+const NO_PASSWORD_ERROR = Buffer.from('-ERR AUTH <password> called without any password');
+const OK_REPLY = Buffer.from('+OK\r\n');
 
 /**
  * What the server says, without what differs in each run: where its files are, and what it needs of the real machine. Passwords are
  * right.
  */
-export function masked(bytes: Buffer, folder: string): Buffer {
-  if (!bytes.includes(folder) && !bytes.includes('\n# ') && !bytes.includes(PASSWORD)) return bytes;
+export function maskReplies(bytes: Buffer, folder: string): Buffer {
+  if (!bytes.includes(folder) && !bytes.includes('\n# ') && !bytes.includes(NO_PASSWORD_ERROR)) return bytes;
   const parts: Buffer[] = [];
   for (let at = 0; at < bytes.length;) {
     const line = bytes.indexOf(LINE, at);
@@ -23,8 +23,8 @@ export function masked(bytes: Buffer, folder: string): Buffer {
     const size = BULK.has(bytes[at] ?? 0) ? Number(bytes.toString('latin1', at + 1, line)) : -1;
     const end = size < 0 ? next : next + size + LINE.length;
     const content = bytes.subarray(next, next + Math.max(0, size));
-    const changed = size < 0 ? content : maskedContent(content, folder);
-    if (bytes.subarray(at, at + PASSWORD.length).equals(PASSWORD)) parts.push(RIGHT);
+    const changed = size < 0 ? content : maskContent(content, folder);
+    if (bytes.subarray(at, at + NO_PASSWORD_ERROR.length).equals(NO_PASSWORD_ERROR)) parts.push(OK_REPLY);
     else if (changed === content) parts.push(bytes.subarray(at, end));
     else {
       const head = `${String.fromCharCode(bytes[at] ?? 0)}${changed.length}${LINE}`;
@@ -35,9 +35,9 @@ export function masked(bytes: Buffer, folder: string): Buffer {
   return Buffer.concat(parts);
 }
 
-function maskedContent(content: Buffer, folder: string): Buffer {
+function maskContent(content: Buffer, folder: string): Buffer {
   const isInfo = INFO.test(content.toString('latin1', 0, 40));
   if (!isInfo && !content.includes(folder)) return content;
   const text = content.toString('latin1').replaceAll(folder, '/data');
-  return Buffer.from(isInfo ? text.replace(REAL, '$10') : text, 'latin1');
+  return Buffer.from(isInfo ? text.replace(HOST_INFO_LINES, '$10') : text, 'latin1');
 }

@@ -1,7 +1,7 @@
 import { ProgramError } from '../../runtime/program-error.ts';
 import type { Commands } from './commands.ts';
 import type { Connection } from './event-loop.ts';
-import { Failure, ValueReader, textIn } from './protocol.ts';
+import { ErrorReply, ValueReader, textIn } from './protocol.ts';
 import type { Value } from './protocol.ts';
 
 type OwnConnection = Pick<Connection, 'isClosed' | 'send' | 'take'>;
@@ -13,7 +13,7 @@ export interface ObservedServer {
 }
 
 /** Asked each time, besides the commands of a state: whether clients wait for a time, and whether keys expire. */
-const QUESTIONS = ['INFO clients', 'INFO keyspace'];
+const INFO_COMMANDS = ['INFO clients', 'INFO keyspace'];
 const HAS_TIMERS = /^clients_in_timeout_table:[1-9]|,expires=[1-9]/m;
 
 /** Asks the server what it has, on a connection of the simulator's own, together with what clients ask for. */
@@ -36,7 +36,7 @@ export class Observer {
     this.server = server;
     this.state = Object.entries(state);
     for (const [, command] of this.state) {
-      if (known.isReading(command.trim().split(/\s+/))) continue;
+      if (known.isReadOnly(command.trim().split(/\s+/))) continue;
       throw new ProgramError(
         `the state of a database, '${command}': only commands that read are allowed, such as GET, LRANGE or EVAL_RO`,
         null,
@@ -44,21 +44,21 @@ export class Observer {
     }
     // As a person types them, with quotation marks: the server reads them.
     const lines = [
-      ...QUESTIONS,
+      ...INFO_COMMANDS,
       ...this.state.map(([, command]) => command.replace(/\s*\n\s*/g, ' ').trim()),
     ];
     this.request = Buffer.from(`${lines.join('\r\n')}\r\n`);
   }
 
   /** Sees what there is now. */
-  async look(): Promise<void> {
-    await this.ask();
+  async refresh(): Promise<void> {
+    await this.sendQueries();
     await this.server.run();
     this.receive();
   }
 
   /** The server answers after what it has been asked for before. */
-  async ask(): Promise<void> {
+  async sendQueries(): Promise<void> {
     const isNew = this.connection === null || this.connection.isClosed;
     if (isNew) this.connection = await this.server.connect();
     // The answers of the third version tell lists from maps.
@@ -71,15 +71,15 @@ export class Observer {
    * @throws {ProgramError} if it rejects a command
    */
   receive(): void {
-    const answers = new ValueReader()
+    const replies = new ValueReader()
       .take(this.connection?.take() ?? Buffer.alloc(0))
       .map(({ value }) => value);
-    const state = answers.splice(answers.length - this.state.length);
-    this.goesOn = HAS_TIMERS.test(answers.map(textIn).join('\n'));
+    const state = replies.splice(replies.length - this.state.length);
+    this.goesOn = HAS_TIMERS.test(replies.map(textIn).join('\n'));
     this.seen = Object.fromEntries(
       this.state.map(([name, command], at) => {
         const value = state[at] ?? null;
-        if (!(value instanceof Failure)) return [name, jsonOf(value)];
+        if (!(value instanceof ErrorReply)) return [name, jsonOf(value)];
         throw new ProgramError(`the state of a database, '${command}': ${value.message}`, null);
       }),
     );

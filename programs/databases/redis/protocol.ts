@@ -1,8 +1,15 @@
 /** What a server has answered: texts, numbers and lists of them. A map is a `Map`. */
-export type Value = string | number | boolean | null | Failure | readonly Value[] | ReadonlyMap<Value, Value>;
+export type Value =
+  | string
+  | number
+  | boolean
+  | null
+  | ErrorReply
+  | readonly Value[]
+  | ReadonlyMap<Value, Value>;
 
 /** An error that the server has answered. */
-export class Failure {
+export class ErrorReply {
   readonly message: string;
 
   constructor(message: string) {
@@ -16,7 +23,7 @@ export function textIn(value: Value | undefined): string {
 }
 
 /** A value, and where the next one begins. */
-export interface Found {
+export interface ParsedValue {
   readonly value: Value;
   readonly end: number;
   /** Whether the server says it of its own accord, as it does with the messages of a channel. */
@@ -26,19 +33,19 @@ export interface Found {
 const LINE = '\r\n';
 
 /** The value that begins at a place of the protocol's text, RESP2 or RESP3; null: it is not whole, or none. */
-export function valueAt(bytes: Buffer, at: number): Found | null {
+export function parseValue(bytes: Buffer, at: number): ParsedValue | null {
   const line = bytes.indexOf(LINE, at);
   if (line < 0) return null;
   const kind = String.fromCharCode(bytes[at] ?? 0);
   const text = bytes.toString('utf8', at + 1, line);
   const next = line + LINE.length;
-  const found = (value: Value, end = next): Found => ({ value, end, isPushed: kind === '>' });
+  const found = (value: Value, end = next): ParsedValue => ({ value, end, isPushed: kind === '>' });
   switch (kind) {
     case '+':
     case '(':
       return found(text);
     case '-':
-      return found(new Failure(text));
+      return found(new ErrorReply(text));
     case ':':
     case ',':
       return found(Number(text));
@@ -53,35 +60,35 @@ export function valueAt(bytes: Buffer, at: number): Found | null {
       const end = next + Number(text);
       if (!(end + LINE.length <= bytes.length)) return null;
       const content = bytes.toString('utf8', kind === '=' ? next + 'txt:'.length : next, end);
-      return found(kind === '!' ? new Failure(content) : content, end + LINE.length);
+      return found(kind === '!' ? new ErrorReply(content) : content, end + LINE.length);
     }
     case '*':
     case '~':
     case '>':
       if (text === '-1') return found(null);
-      return listAt(bytes, next, Number(text), found);
+      return parseArray(bytes, next, Number(text), found);
     case '%':
-      return listAt(bytes, next, 2 * Number(text), (values, end) => found(mapOf(values), end));
+      return parseArray(bytes, next, 2 * Number(text), (values, end) => found(mapOf(values), end));
     case '|': {
       // Remarks about the value that follows.
-      const remarks = listAt(bytes, next, 2 * Number(text), found);
-      return remarks === null ? null : valueAt(bytes, remarks.end);
+      const remarks = parseArray(bytes, next, 2 * Number(text), found);
+      return remarks === null ? null : parseValue(bytes, remarks.end);
     }
     default:
       return null;
   }
 }
 
-function listAt(
+function parseArray(
   bytes: Buffer,
   at: number,
   count: number,
-  found: (values: readonly Value[], end: number) => Found,
-): Found | null {
+  found: (values: readonly Value[], end: number) => ParsedValue,
+): ParsedValue | null {
   const values: Value[] = [];
   let end = at;
   while (values.length < count) {
-    const next = valueAt(bytes, end);
+    const next = parseValue(bytes, end);
     if (next === null) return null;
     values.push(next.value);
     end = next.end;
@@ -105,11 +112,11 @@ export class ValueReader {
   }
 
   /** The values that are whole now. */
-  take(data: Buffer): readonly Found[] {
+  take(data: Buffer): readonly ParsedValue[] {
     this.rest = this.rest.length === 0 ? data : Buffer.concat([this.rest, data]);
-    const values: Found[] = [];
+    const values: ParsedValue[] = [];
     let at = 0;
-    for (let next = valueAt(this.rest, at); next !== null; next = valueAt(this.rest, at)) {
+    for (let next = parseValue(this.rest, at); next !== null; next = parseValue(this.rest, at)) {
       values.push(next);
       at = next.end;
     }
@@ -128,7 +135,7 @@ export class CommandReader {
     const commands: (readonly string[])[] = [];
     let at = 0;
     while (at < this.rest.length) {
-      const next = this.rest[at] === ASTERISK ? valueAt(this.rest, at) : lineAt(this.rest, at);
+      const next = this.rest[at] === ASTERISK ? parseValue(this.rest, at) : parseInlineCommand(this.rest, at);
       if (next === null) break;
       at = next.end;
       if (Array.isArray(next.value) && next.value.length > 0) commands.push(next.value.map(String));
@@ -141,18 +148,18 @@ export class CommandReader {
 const ASTERISK = 0x2a;
 
 /** A command as a person types it. */
-function lineAt(bytes: Buffer, at: number): Pick<Found, 'value' | 'end'> | null {
+function parseInlineCommand(bytes: Buffer, at: number): Pick<ParsedValue, 'value' | 'end'> | null {
   const line = bytes.indexOf('\n', at);
   if (line < 0) return null;
-  const words = bytes
+  const args = bytes
     .toString('utf8', at, line)
     .split(/\s+/)
     .filter((word) => word !== '');
-  return { value: words, end: line + 1 };
+  return { value: args, end: line + 1 };
 }
 
 /** A command as clients send it. */
-export function commandBytes(words: readonly string[]): Buffer {
-  const parts = words.map((word) => `$${Buffer.byteLength(word)}${LINE}${word}${LINE}`);
-  return Buffer.from(`*${words.length}${LINE}${parts.join('')}`);
+export function encodeCommand(args: readonly string[]): Buffer {
+  const parts = args.map((word) => `$${Buffer.byteLength(word)}${LINE}${word}${LINE}`);
+  return Buffer.from(`*${args.length}${LINE}${parts.join('')}`);
 }

@@ -6,7 +6,7 @@ import { Server as Listener } from '../../node/net/net.ts';
 import { onLocalhost } from '../../os/tcp/local-ports.ts';
 import { processOf } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
-import { awake, waitedFor } from '../../runtime/real-work.ts';
+import { keepEventLoopAlive, runRealWork } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { ServerNodes } from '../shared/server/server-nodes.ts';
 import { AppendOnlyFile } from './append-only-file.ts';
@@ -15,7 +15,7 @@ import { Observer } from './observer.ts';
 import { PORT, isFollowed, replicatedNodes } from './replication.ts';
 import type { FollowsRedis } from './replication.ts';
 import { Servers } from './server.ts';
-import { snapshotOn } from './snapshot.ts';
+import { readSnapshot } from './snapshot.ts';
 import { RedisTestServer } from './test-server.ts';
 import type { HasTestServer } from '../shared/contents/test-server.ts';
 
@@ -70,7 +70,7 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
     const { kernel } = program;
     const now = Math.round(START_OF_RUN * 1000 + kernel.now);
     // A server does not start on one that is damaged: it counts as removed.
-    const found = log === null ? snapshotOn(program) : null;
+    const found = log === null ? readSnapshot(program) : null;
     const snapshot = found !== null && before?.snapshot?.equals(found) === true ? found : null;
     const server = await servers.start({
       now,
@@ -81,7 +81,7 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
     log?.follow(server.folder);
     const { commands } = servers;
     const observer = new Observer(server, state, commands);
-    await observer.look();
+    await observer.refresh();
     const machine = new RedisMachine({ server, program, commands, log, observer, snapshot });
     running.set(program.name, machine);
     return machine;
@@ -89,7 +89,7 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
 
   let replicated: ServerNodes | undefined;
   const load = async (): Promise<Code> => {
-    const servers = await awake(() => Servers.open(state));
+    const servers = await keepEventLoopAlive(() => Servers.open(state));
     const nodes = replicatedNodes({ replicaOf, appendOnly, state, commands: servers.commands });
     replicated = nodes;
     return {
@@ -102,21 +102,21 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
           running.get(program.name)?.end();
           running.delete(program.name);
         };
-        waitedFor(() => powerOn(servers, program)).then(
+        runRealWork(() => powerOn(servers, program)).then(
           (machine) => {
             new Listener(machine.accept.bind(machine)).listen(PORT);
             program.hasLoaded = true;
           },
-          (error: Error) => program.termination.refuse(error),
+          (error: Error) => program.termination.failRun(error),
         );
         return {};
       },
     };
   };
-  const seen = (program: RunningProgram): unknown =>
+  const stateOf = (program: RunningProgram): unknown =>
     running.get(program.name)?.observer.seen ?? replicated?.stateOf(program);
   const node: ProgramProcess & HasTestServer & Partial<FollowsRedis> = {
-    ...processOf(load, { file: '/redis', args: [], env: {}, files: {} }, seen, () => undefined),
+    ...processOf(load, { file: '/redis', args: [], env: {}, files: {} }, stateOf, () => undefined),
     ...onLocalhost('redis', options.localhost, PORT),
     ...(replicaOf !== undefined && { follows: replicaOf }),
     testServer: () => RedisTestServer.start(),

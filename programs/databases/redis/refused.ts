@@ -32,12 +32,12 @@ const REFUSED: Readonly<Record<string, string>> = {
  *
  * @throws {ImpureProcessError} that names it
  */
-export function refuseCommand(node: string, words: readonly string[]): void {
+export function refuseCommand(node: string, args: readonly string[]): void {
   for (let count = 1; count <= 3; count += 1) {
-    const name = words.slice(0, count).join(' ').toUpperCase();
+    const name = args.slice(0, count).join(' ').toUpperCase();
     const hint = REFUSED[name];
     // This switches off what is off already.
-    if (hint === undefined || (name === 'CONFIG SET SAVE' && words[3] === '')) continue;
+    if (hint === undefined || (name === 'CONFIG SET SAVE' && args[3] === '')) continue;
     const message = `${node} receives ${name}, which redis() does not simulate. ${hint}`;
     throw new ImpureProcessError('call', message, new Error(name));
   }

@@ -5,7 +5,7 @@ import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
 import { momentOf } from '../shared/server/server-process.ts';
 import type { ServerProcess } from '../shared/server/server-process.ts';
 import type { AppendFsync } from './append-only-file.ts';
-import { tracedCommand } from './command-action.ts';
+import { commandAction } from './command-action.ts';
 import type { Commands } from './commands.ts';
 import { Conversation } from './conversation.ts';
 import { installedServer } from './installation.ts';
@@ -65,7 +65,7 @@ export function replicatedNodes({ replicaOf, appendOnly, state, commands }: Repl
           : [`replicaof ${addressOfNode(program, 'replicaOf', replicaOf)} ${PORT}`]),
       ];
       launcher ??= redisLauncher();
-      return launcher.server(
+      return launcher.createServer(
         { host: program.name, nodes: program.kernel.nodes },
         { 'redis.conf': settings.join('\n') },
       );
@@ -74,10 +74,10 @@ export function replicatedNodes({ replicaOf, appendOnly, state, commands }: Repl
       await server.start(momentOf(program));
       const tap = (): Tap => commandTap(program, commands);
       if (Object.keys(state).length === 0) return { tap, state: {} };
-      const observer = new Observer(observed(server), state, commands);
+      const observer = new Observer(asObservedServer(server), state, commands);
       return {
         tap,
-        afterRound: () => observer.look(),
+        afterRound: () => observer.refresh(),
         get state() {
           return observer.seen;
         },
@@ -92,16 +92,16 @@ function commandTap({ files }: RunningProgram, commands: Commands): Tap {
   let isReplica = false;
   return {
     fromClient(data) {
-      isReplica ||= conversation.ask(data).some(([name = '']) => /^p?sync$/i.test(name));
+      isReplica ||= conversation.fromClient(data).some(([name = '']) => /^p?sync$/i.test(name));
     },
     fromServer(data) {
-      for (const done of isReplica ? [] : conversation.answer(data))
-        files.disk.tell(() => tracedCommand(done, commands));
+      for (const done of isReplica ? [] : conversation.fromServer(data))
+        files.disk.trace(() => commandAction(done, commands));
     },
   };
 }
 
-function observed({ rounds }: ServerProcess): ObservedServer {
+function asObservedServer({ rounds }: ServerProcess): ObservedServer {
   const pending: (() => Promise<void>)[] = [];
   return {
     async connect() {

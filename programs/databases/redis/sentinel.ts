@@ -1,5 +1,5 @@
 import { log } from '../../node/process/console.ts';
-import { microsOf } from '../../runtime/duration.ts';
+import { parseDurationMicros } from '../../runtime/duration.ts';
 import type { Duration } from '../../runtime/duration.ts';
 import type { ProgramProcess } from '../../runtime/load-programs.ts';
 import type { Code } from '../../runtime/modules/code.ts';
@@ -36,7 +36,7 @@ function withNames(text: string, { kernel }: RunningProgram): string {
 }
 
 function milliseconds(option: string, duration: string): number {
-  const micros = microsOf(duration);
+  const micros = parseDurationMicros(duration);
   if (micros === null || micros < 1000)
     throw new TypeError(`redisSentinel: ${option} must be a duration, such as '2s'`);
   return Math.round(micros / 1000);
@@ -86,7 +86,7 @@ export function redisSentinel(options: RedisSentinelOptions): ProgramProcess {
             (each) => `sentinel known-replica ${name} ${addressOfNode(program, 'a replica', each)} ${PORT}`,
           );
         const files = { 'redis.conf': [...COMMON_SETTINGS, monitored, ...replicas, ...timeouts].join('\n') };
-        return launcher.server({ host: program.name, nodes: kernel.nodes }, files);
+        return launcher.createServer({ host: program.name, nodes: kernel.nodes }, files);
       },
       async start(server, program) {
         await server.start(momentOf(program));

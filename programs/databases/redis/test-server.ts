@@ -2,11 +2,17 @@ import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import type { DatabaseContents, RedisRow } from '../shared/contents/contents.ts';
-import { backendFor, exchange, listensAt, sharing, startServer } from '../shared/contents/test-server.ts';
+import {
+  backendFor,
+  exchange,
+  listensAt,
+  shareUnchanged,
+  startServer,
+} from '../shared/contents/test-server.ts';
 import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import { installedServer } from './installation.ts';
-import { Failure, commandBytes, textIn, valueAt } from './protocol.ts';
+import { ErrorReply, encodeCommand, textIn, parseValue } from './protocol.ts';
 
 /** A line `DB KEY DUMP EXPIRY` for each key, with key and dump in hexadecimal. Servers before version 7 only tell the time left. */
 const ALL_KEYS = `
@@ -63,11 +69,11 @@ export class RedisTestServer implements TestServer {
 
   async snapshot(): Promise<Snapshot> {
     const session = connect(this.socket).on('error', () => {});
-    const request = commandBytes(['EVAL', ALL_KEYS, '0', String(Date.now())]);
-    const { value } = await exchange(session, request, (bytes) => valueAt(bytes, 0)).finally(() =>
+    const request = encodeCommand(['EVAL', ALL_KEYS, '0', String(Date.now())]);
+    const { value } = await exchange(session, request, (bytes) => parseValue(bytes, 0)).finally(() =>
       session.destroy(),
     );
-    if (value instanceof Failure) throw new Error(value.message);
+    if (value instanceof ErrorReply) throw new Error(value.message);
     const keys = (textIn(value).match(/.+/g) ?? []).sort().map((line) => {
       const [db, key = '', dump = '', expiry] = line.split(' ');
       const row: RedisRow = {
@@ -83,7 +89,7 @@ export class RedisTestServer implements TestServer {
       tables: Object.fromEntries(keys),
       sequences: {},
     } as const;
-    const contents = (this.contents = sharing(this.contents, now));
+    const contents = (this.contents = shareUnchanged(this.contents, now));
     return () => contents;
   }
 

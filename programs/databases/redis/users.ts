@@ -1,4 +1,4 @@
-import { commandBytes, valueAt } from './protocol.ts';
+import { encodeCommand, parseValue } from './protocol.ts';
 import type { Value } from './protocol.ts';
 import type { RedisServer } from './server.ts';
 
@@ -12,27 +12,27 @@ export class Users {
   }
 
   /** Makes the user that this command names, if it names one, and there is none. */
-  async admit(words: readonly string[]): Promise<void> {
-    const user = userIn(words);
+  async ensureUser(args: readonly string[]): Promise<void> {
+    const user = userIn(args);
     if (user === null || this.known.has(user)) return;
     this.known.add(user);
     // A client may have made one itself, who may not do everything.
-    if ((await this.ask('ACL', 'GETUSER', user)) !== null) return;
-    await this.ask('ACL', 'SETUSER', user, 'on', 'nopass', '~*', '&*', '+@all');
+    if ((await this.sendCommand('ACL', 'GETUSER', user)) !== null) return;
+    await this.sendCommand('ACL', 'SETUSER', user, 'on', 'nopass', '~*', '&*', '+@all');
   }
 
-  private async ask(...words: readonly string[]): Promise<Value> {
+  private async sendCommand(...args: readonly string[]): Promise<Value> {
     const connection = await this.server.connect();
-    connection.send(commandBytes(words));
+    connection.send(encodeCommand(args));
     await this.server.run();
     connection.close();
-    return valueAt(connection.take(), 0)?.value ?? null;
+    return parseValue(connection.take(), 0)?.value ?? null;
   }
 }
 
 /** Who a client says it is: `AUTH user password`, or `HELLO 3 AUTH user password`. Null: it does not say that. */
-function userIn(words: readonly string[]): string | null {
-  const [name = '', ...rest] = words;
+function userIn(args: readonly string[]): string | null {
+  const [name = '', ...rest] = args;
   if (name.toUpperCase() === 'AUTH') return rest.length === 2 ? (rest[0] ?? null) : null;
   if (name.toUpperCase() !== 'HELLO') return null;
   const at = rest.findIndex((word) => word.toUpperCase() === 'AUTH');

@@ -78,35 +78,35 @@ export class ClientSessions {
   }
 
   /** A client logs in. Returns false if a fault has terminated the session. */
-  logsIn(session: ClientSession): boolean {
-    return this.survives(session, 'connect');
+  onLogin(session: ClientSession): boolean {
+    return this.survivesPhase(session, 'connect');
   }
 
   /** A statement has arrived. Returns false if a fault has terminated the session: it must not be executed then. */
-  receives(session: ClientSession, statement: string): boolean {
+  onStatement(session: ClientSession, statement: string): boolean {
     session.statement = statement;
     session.error = null;
     session.since = this.program.kernel.now;
     session.activity = 'working';
     session.hasSessionState ||= SESSION_STATE.test(statement);
     const phase = BEGIN.test(statement) ? 'begin' : COMMIT.test(statement) ? 'commit' : null;
-    return (phase === null || this.survives(session, phase)) && this.survives(session, 'statement');
+    return (phase === null || this.survivesPhase(session, phase)) && this.survivesPhase(session, 'statement');
   }
 
   /** The server has finished a statement; its response leaves at `leavesAt`. */
-  responds(session: ClientSession, isInTransaction: boolean, leavesAt: Micros): void {
+  onResponse(session: ClientSession, isInTransaction: boolean, leavesAt: Micros): void {
     const { kernel } = this.program;
     session.since = kernel.now;
     session.respondedIn = kernel.event;
     session.activity = 'idle';
     session.isInTransaction = isInTransaction;
-    const ended = isInTransaction ? this.reach(session, 'transaction') : null;
+    const ended = isInTransaction ? this.reachPhase(session, 'transaction') : null;
     if (ended === null) return;
     kernel.after(leavesAt - kernel.now + 1, ended === 'session' ? session.terminate : () => reset(session));
   }
 
   /** The server has rejected a statement of a session: the last one, unless the client sends several at once. */
-  rejects(session: ClientSession, message: string, statement = session.statement): void {
+  onError(session: ClientSession, message: string, statement = session.statement): void {
     if (statement === session.statement) session.error = message;
     const times = (this.errors.get(message)?.times ?? 0) + 1;
     if (times > 1 || this.errors.size < MAX_ERRORS)
@@ -118,8 +118,8 @@ export class ClientSessions {
     if (this.all.size > 0) this.program.kernel.random.pick([...this.all]).terminate();
   }
 
-  private survives(session: ClientSession, phase: SessionPhase): boolean {
-    const ended = this.reach(session, phase);
+  private survivesPhase(session: ClientSession, phase: SessionPhase): boolean {
+    const ended = this.reachPhase(session, phase);
     if (ended === 'connection') this.loseResponse(session);
     if (ended === 'session') session.terminate();
     return ended !== 'session';
@@ -138,7 +138,7 @@ export class ClientSessions {
     kernel.after(connection === undefined ? 1 : TRUNCATION_MICROS, () => reset(session));
   }
 
-  private reach({ client }: ClientSession, phase: SessionPhase): 'connection' | 'session' | null {
+  private reachPhase({ client }: ClientSession, phase: SessionPhase): 'connection' | 'session' | null {
     this.phases.add(phase);
     return this.program.kernel.out.reach?.(phase, client) ?? null;
   }

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { propertyIdOf } from '../../../sim/index.ts';
 import type { ProcessTypes, PropertyFamily } from '../../../sim/index.ts';
-import { short } from '../../runtime/labels/short-text.ts';
+import { shorten } from '../../runtime/labels/short-text.ts';
 
 /** The queries that properties run against a database after each commit. */
 export interface Watched {
@@ -82,13 +82,13 @@ function invariantsProperty(
 
 /** `id 'lamp', stock -1` */
 export function formatRows(rows: readonly Row[]): string {
-  const words = (value: unknown): string =>
+  const formatValue = (value: unknown): string =>
     typeof value === 'string' ? `'${value}'` : JSON.stringify(value ?? null);
-  return short(
+  return shorten(
     rows
       .map((row) =>
         Object.entries(row)
-          .map(([name, value]) => `${name} ${words(value)}`)
+          .map(([name, value]) => `${name} ${formatValue(value)}`)
           .join(', '),
       )
       .join('; '),

@@ -2,11 +2,11 @@ import { closeSync, fchmodSync, ftruncateSync, openSync, readSync, writeSync } f
 import { signal } from './real-process.ts';
 
 /** As in `clock/server-processes.c`. */
-const PROCESSES = 4096;
-const HEAD_BYTES = 32;
+const MAX_PROCESSES = 4096;
+const HEADER_BYTES = 32;
 const PROCESS_BYTES = 64;
 /** As in `clock/machine-clock.c`. */
-const SEEDS = HEAD_BYTES + PROCESSES * PROCESS_BYTES;
+const SEEDS = HEADER_BYTES + MAX_PROCESSES * PROCESS_BYTES;
 const SEED_BYTES = 8;
 /** Where the head has the random numbers, whether the disk is full, and the number of the process that began last. */
 const RANDOM = 8;
@@ -18,15 +18,15 @@ const ALARM = 8;
 const WAKES = 16;
 const CALLED = 24;
 const SIGNALS = 32;
-const HEARD = 40;
+const HANDLED_SIGNALS = 40;
 const EVENT = 48;
 const LOGGED = 56;
 
 /** A value of the field at `CALLED`. */
 const AWAITED = 3;
 
-/** Processes that begin {@link MachineFile.aside} have numbers from here on. */
-const ASIDE = 4000;
+/** Processes that begin {@link MachineFile.withReservedPids} have numbers from here on. */
+const FIRST_RESERVED_PID = 4000;
 
 /** The kinds of events that the server waits for, by the first byte of their numbers. */
 const CLIENT = 6;
@@ -68,7 +68,7 @@ export class MachineFile {
     // The server may run as another user. Nobody else can open the folder.
     this.file = openSync(path, 'w+');
     fchmodSync(this.file, 0o666);
-    ftruncateSync(this.file, SEEDS + PROCESSES * SEED_BYTES);
+    ftruncateSync(this.file, SEEDS + MAX_PROCESSES * SEED_BYTES);
   }
 
   /** Sets the clock, a number from which the next random numbers follow, and whether the disk is full. */
@@ -85,9 +85,9 @@ export class MachineFile {
   }
 
   /** Begins a process of which the others notice nothing: theirs have the same numbers as without it. */
-  async aside<T>(work: () => Promise<T>): Promise<T> {
+  async withReservedPids<T>(work: () => Promise<T>): Promise<T> {
     const { last } = this;
-    this.last = ASIDE;
+    this.last = FIRST_RESERVED_PID;
     try {
       return await work();
     } finally {
@@ -144,7 +144,7 @@ export class MachineFile {
 }
 
 function positionOf(pid: number): number {
-  return HEAD_BYTES + pid * PROCESS_BYTES;
+  return HEADER_BYTES + pid * PROCESS_BYTES;
 }
 
 function stateAt(bytes: Buffer, at: number): ProcessState {
@@ -155,11 +155,11 @@ function stateAt(bytes: Buffer, at: number): ProcessState {
   return {
     real: numberAt(bytes, at + REAL),
     due: due === Infinity ? null : due,
-    isIdle: wakes !== 0 && numberAt(bytes, at + SIGNALS) === numberAt(bytes, at + HEARD),
+    isIdle: wakes !== 0 && numberAt(bytes, at + SIGNALS) === numberAt(bytes, at + HANDLED_SIGNALS),
     waitsFor: event === 0 ? null : waitOf(event >>> 24),
     wasCalled: called > 0,
     isAwaited: called === AWAITED,
-    pendingSignals: numberAt(bytes, at + SIGNALS) - numberAt(bytes, at + HEARD),
+    pendingSignals: numberAt(bytes, at + SIGNALS) - numberAt(bytes, at + HANDLED_SIGNALS),
     hasLogged: numberAt(bytes, at + LOGGED) > 0,
   };
 }

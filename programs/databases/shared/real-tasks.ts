@@ -1,5 +1,5 @@
 import { ImpureProcessError } from '../../../sim/index.ts';
-import { waitedFor } from '../../runtime/real-work.ts';
+import { runRealWork } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 
 /** What a real server does for a program: one thing after the other, and the step waits for it. */
@@ -13,9 +13,9 @@ export class RealTasks {
 
   add(work: () => Promise<void>): void {
     this.work = this.work
-      .then(() => waitedFor(work))
+      .then(() => runRealWork(work))
       .catch((error: unknown) => {
-        this.program.termination.refuse(asRefusal(error));
+        this.program.termination.failRun(asRefusal(error));
       });
   }
 

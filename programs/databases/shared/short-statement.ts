@@ -14,7 +14,7 @@ export function shortStatements(statements: readonly string[]): string {
 }
 
 /** What tells least is left out first: each pattern finds it, and what stands for it. */
-const LESS_TELLING: readonly (readonly [RegExp, string])[] = [
+const ABBREVIATIONS: readonly (readonly [RegExp, string])[] = [
   [/\s+returning\s.*$/i, ''],
   [/(?<=\bselect\s+)(?![*\d])\S.*?(?=\s+from\s)/i, '…'],
   [/(?<=\binsert\s+into\s+[^\s(]+)\s*\([^()]*\)(?=\s*(?:values|select|overriding)\b)/i, ''],
@@ -27,27 +27,27 @@ const LESS_TELLING: readonly (readonly [RegExp, string])[] = [
   [/(?<=\sas\s+)\([^()]*\)/gi, '(…)'],
 ];
 
-function shortStatement(statement: string, most: number): string {
+function shortStatement(statement: string, maxLength: number): string {
   const line = withRunTimes(statement).replace(/\s+/g, ' ').trim();
-  if (line.length <= most) return line;
+  if (line.length <= maxLength) return line;
   const hidden: string[] = [];
-  let text = withoutInner(unquoted(line), hidden);
+  let text = hideNested(unquoteIdentifiers(line), hidden);
   const whole = (): string => text.replace(INNER, (_all, at) => hidden[Number(at)] ?? '');
-  for (const [pattern, instead] of LESS_TELLING) {
-    if (whole().length <= most) break;
+  for (const [pattern, instead] of ABBREVIATIONS) {
+    if (whole().length <= maxLength) break;
     text = text.replace(pattern, instead);
   }
   const left = whole();
-  if (left.length <= most) return left;
+  if (left.length <= maxLength) return left;
   // The end of a condition tells more than its middle.
-  const end = Math.floor(most / 3);
-  return `${left.slice(0, most - end - 1)}…${left.slice(-end).replace(/^\S* /, ' ')}`;
+  const end = Math.floor(maxLength / 3);
+  return `${left.slice(0, maxLength - end - 1)}…${left.slice(-end).replace(/^\S* /, ' ')}`;
 }
 
 const VALUE = /'(?:[^']|'')*'/;
 
 /** Names without the quotes that they do not need, which some packages give to each. */
-function unquoted(line: string): string {
+function unquoteIdentifiers(line: string): string {
   return line.replace(
     new RegExp(`${VALUE.source}|"([a-z_][a-z0-9_]*)"`, 'g'),
     (all, name?: string) => name ?? all,
@@ -58,7 +58,7 @@ function unquoted(line: string): string {
 const INNER = /\u0001(\d+)\u0002/g;
 
 /** The statement without values and what is in parentheses: neither is a part of its own clauses. */
-function withoutInner(line: string, hidden: string[]): string {
+function hideNested(line: string, hidden: string[]): string {
   const hide = (text: string): string => `\u0001${hidden.push(text) - 1}\u0002`;
   let text = '';
   let inner = '';

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { bytesOf, startMessage } from '../postgres/messages.ts';
-import { formatConversation, formatStatement, tracedStatement, toldWait } from './statement-action.ts';
+import { encodeMessage, encodeStartupMessage } from '../postgres/messages.ts';
+import { formatConversation, formatStatement, statementAction, lockWaitAction } from './statement-action.ts';
 import { beginsTransaction, endsTransaction } from '../postgres/statements.ts';
 import type { StatementAction } from './statement-action.ts';
 
 const said = (...messages: readonly (readonly [string, string])[]): string | null =>
   formatConversation(
-    Buffer.concat(messages.map(([kind, body]) => bytesOf({ kind, body: Buffer.from(body, 'latin1') }))),
+    Buffer.concat(messages.map(([kind, body]) => encodeMessage({ kind, body: Buffer.from(body, 'latin1') }))),
   );
 
 /** What `pg` sends for a statement with a value. */
@@ -31,10 +31,10 @@ it('puts what clients and servers say into words', () => {
   );
   expect(said(['d', '1\n'], ['c', ''])).toBe('rows to copy');
   expect(said(['A', '\0\0\0\x07news\0first\0'])).toBe("the notification on news: 'first'");
-  expect(formatConversation(startMessage({ user: 'ann', database: 'shop' }))).toBe(
+  expect(formatConversation(encodeStartupMessage({ user: 'ann', database: 'shop' }))).toBe(
     'a login request of ann for shop',
   );
-  const whole = bytesOf({ kind: 'P', body: Buffer.from('\0select stock from items\0\0\0') });
+  const whole = encodeMessage({ kind: 'P', body: Buffer.from('\0select stock from items\0\0\0') });
   expect(formatConversation(whole.subarray(0, 18))).toBe('the start of select stock');
   const encrypt = Buffer.from('0000000804d2162f', 'hex');
   expect(formatConversation(encrypt)).toBe('a TLS request');
@@ -57,19 +57,19 @@ it.each([
   ["update items set stock = 1 where id = 'lamp'", 'UPDATE 0', 'reads items: UPDATE 0'],
   ['commit', 'COMMIT', undefined],
 ])('says what comes of %s', (statement, result, words) => {
-  expect(formatStatement(tracedStatement(statement, result).did as StatementAction)).toBe(words);
+  expect(formatStatement(statementAction(statement, result).did as StatementAction)).toBe(words);
 });
 
 it('names the transaction of a statement, and what becomes of it', () => {
   const words = ({ did }: { readonly did?: unknown }) => formatStatement(did as StatementAction);
-  expect(words(tracedStatement('select 1 from items', '1 row: 1', { transaction: 2 }))).toBe(
+  expect(words(statementAction('select 1 from items', '1 row: 1', { transaction: 2 }))).toBe(
     'transaction 2 reads items: 1 row: 1',
   );
-  expect(words(tracedStatement('commit', 'COMMIT', { transaction: 2, then: 'ends' }))).toBe(
+  expect(words(statementAction('commit', 'COMMIT', { transaction: 2, then: 'ends' }))).toBe(
     'transaction 2 ends: COMMIT',
   );
-  expect(words(toldWait(2))).toBe('transaction 2 waits for a lock');
-  expect(words(toldWait(null))).toBe('waits for a lock');
+  expect(words(lockWaitAction(2))).toBe('transaction 2 waits for a lock');
+  expect(words(lockWaitAction(null))).toBe('waits for a lock');
 });
 
 it('knows where a transaction begins and ends', () => {

@@ -1,6 +1,6 @@
 import type { ToldAction } from '../../../sim/index.ts';
-import { short } from '../../runtime/labels/short-text.ts';
-import { MessageReader, openingOf } from '../postgres/messages.ts';
+import { shorten } from '../../runtime/labels/short-text.ts';
+import { MessageReader, parseStartupPacket } from '../postgres/messages.ts';
 import type { Message } from '../postgres/messages.ts';
 import { shortStatements } from './short-statement.ts';
 import { notificationsIn, resultsIn, statementsIn } from '../postgres/statements.ts';
@@ -21,7 +21,7 @@ export interface StatementAction {
 }
 
 /** The transaction that a statement belongs to. */
-export type Surrounding = Pick<StatementAction, 'transaction' | 'then'>;
+export type TransactionContext = Pick<StatementAction, 'transaction' | 'then'>;
 
 /** Whether a statement that a trace holds is one of a database. */
 export function isStatementAction(action: object): action is StatementAction {
@@ -37,33 +37,33 @@ export function isRejected(action: object): boolean {
 const UNCHANGED = /^(?:INSERT 0|UPDATE|DELETE|MERGE) 0$/;
 
 /** A statement as the trace has it, with the rows that it depends on, and those that it changes. */
-export function tracedStatement(
+export function statementAction(
   statement: string,
   result: string,
-  { isPrepared = false, ...within }: Surrounding & { readonly isPrepared?: boolean } = {},
+  { isPrepared = false, ...within }: TransactionContext & { readonly isPrepared?: boolean } = {},
 ): ToldAction {
   const text = isPrepared && { prepared: shortStatements([statement]) };
   const touched = touchedBy(statement);
-  const done = ({ reads, changes }: typeof touched.rows): typeof touched.rows =>
+  const effectiveAccess = ({ reads, changes }: typeof touched.rows): typeof touched.rows =>
     UNCHANGED.test(result)
       ? { reads: [...new Set([...reads, ...changes])], changes: [] }
       : { reads, changes };
   const did = {
     kind: 'statement',
-    ...done(touched.tables),
+    ...effectiveAccess(touched.tables),
     result,
     ...within,
     ...text,
   } satisfies StatementAction;
-  return { did, ...partOf(within), ...(within.then !== 'ends' && done(touched.rows)) };
+  return { did, ...partOf(within), ...(within.then !== 'ends' && effectiveAccess(touched.rows)) };
 }
 
-function partOf({ transaction }: Surrounding): Pick<ToldAction, 'of'> {
+function partOf({ transaction }: TransactionContext): Pick<ToldAction, 'of'> {
   return transaction === undefined ? {} : { of: `transaction ${transaction}` };
 }
 
 /** A statement that cannot be carried out before another transaction ends. */
-export function toldWait(transaction: number | null): ToldAction {
+export function lockWaitAction(transaction: number | null): ToldAction {
   const of = transaction === null ? {} : { transaction };
   return {
     did: {
@@ -87,20 +87,20 @@ export function formatStatement(action: StatementAction): string | undefined {
     ...(changes.length > 0 ? [`changes ${changes.join(', ')}`] : []),
     ...(reads.length > 0 ? [`reads ${reads.join(', ')}`] : []),
   ];
-  if (action.prepared !== undefined) return `${subject}executes ${action.prepared}: ${short(result)}`;
-  return parts.length === 0 ? undefined : short(`${subject}${parts.join(' and ')}: ${result}`);
+  if (action.prepared !== undefined) return `${subject}executes ${action.prepared}: ${shorten(result)}`;
+  return parts.length === 0 ? undefined : shorten(`${subject}${parts.join(' and ')}: ${result}`);
 }
 
 /** The kinds of messages that only a client sends, and those that only a server does. */
 const FRONTEND_MESSAGES = /^[QPBDECSHFX]+$/;
-const ANSWERED = /^[12CDEGHIKNRSTWZnst3Adc]+$/;
+const BACKEND_MESSAGES = /^[12CDEGHIKNRSTWZnst3Adc]+$/;
 /** Rows that a client copies into a table. */
-const COPIED = /^d+[cf]?$|^[cf]$/;
+const COPY_MESSAGES = /^d+[cf]?$|^[cf]$/;
 
 /** What a client and a database say to each other; null: these are other bytes. */
 export function formatConversation(bytes: Buffer): string | null {
   const messages = wholeMessages(bytes);
-  if (messages === null) return formatStart(bytes) ?? formatCut(bytes);
+  if (messages === null) return formatStartupPacket(bytes) ?? formatTruncated(bytes);
   const kinds = messages.map(({ kind }) => kind).join('');
   if (kinds === 'X') return 'a disconnect';
   // Both sides have messages of the kinds C, D, E, H and S: a client's end with one of these, a server's never do.
@@ -108,8 +108,8 @@ export function formatConversation(bytes: Buffer): string | null {
     const statements = statementsIn(messages);
     return statements.length === 0 ? 'a statement to prepare' : shortStatements(statements);
   }
-  if (COPIED.test(kinds)) return 'rows to copy';
-  if (!ANSWERED.test(kinds)) return null;
+  if (COPY_MESSAGES.test(kinds)) return 'rows to copy';
+  if (!BACKEND_MESSAGES.test(kinds)) return null;
   const results = [...notificationsIn(messages), ...resultsIn(messages)];
   if (results.length > 0) return results.join('; ');
   return kinds.startsWith('R') ? 'a login confirmation' : 'the rest of a response';
@@ -122,17 +122,17 @@ function wholeMessages(bytes: Buffer): readonly Message[] | null {
 }
 
 /** The first part of a statement that did not fit into one segment. Its length begins with a zero, and no text does: `PUT /items`. */
-function formatCut(bytes: Buffer): string | null {
+function formatTruncated(bytes: Buffer): string | null {
   const [, kind, text = ''] = /^([PQ])\0[^]{3}([^]*)$/.exec(bytes.toString('latin1')) ?? [];
   if (kind === undefined || bytes.readUInt32BE(1) < bytes.length) return null;
   // The name of a prepared statement goes before it.
   const statement = kind === 'Q' ? text : text.slice(text.indexOf('\0') + 1);
   const isText = /^\s*[a-z(-][^\0]*$/i.test(statement);
-  return isText ? `the start of ${short(Buffer.from(statement, 'latin1').toString())}` : null;
+  return isText ? `the start of ${shorten(Buffer.from(statement, 'latin1').toString())}` : null;
 }
 
-function formatStart(bytes: Buffer): string | null {
-  const found = openingOf(bytes);
+function formatStartupPacket(bytes: Buffer): string | null {
+  const found = parseStartupPacket(bytes);
   if (found === null || found.rest.length > 0) return null;
   if (found.opening.kind === 'tls') return 'a TLS request';
   if (found.opening.kind !== 'start') return null;

@@ -32,13 +32,13 @@ export function touchedBy(statement: string): Touched {
     .replaceAll('"', '')
     .replace(MODIFIERS, '$1')
     .replace(/\breplace(?=\s+into\b)/g, 'insert');
-  const named = (pattern: RegExp): string[] => [
+  const tablesMatching = (pattern: RegExp): string[] => [
     ...new Set(Array.from(text.matchAll(pattern), ([, name = '']) => name)),
   ];
-  const tables = { reads: named(READ), changes: named(CHANGED) };
+  const tables = { reads: tablesMatching(READ), changes: tablesMatching(CHANGED) };
   const set = changedColumns(text);
   const rowsOf = (table: string): string => {
-    const known = [...insertedInto(table, text), ...chosenFrom(table, text, tables)];
+    const known = [...insertedFields(table, text), ...whereFields(table, text, tables)];
     const fields = known
       .filter(([column]) => !set.has(column))
       .map(
@@ -58,10 +58,10 @@ function changedColumns(text: string): ReadonlySet<string> {
 }
 
 /** The columns of a new row; of several, nothing is known. */
-function insertedInto(table: string, text: string): readonly Field[] {
+function insertedFields(table: string, text: string): readonly Field[] {
   const begin = /\binsert\s+into\s+([\w.]+)\s*\(([^()]*)\)\s*values\s*\(/.exec(text);
   if (begin?.[1] !== table) return [];
-  const { items, rest } = listedIn(text.slice(begin.index + begin[0].length));
+  const { items, rest } = splitList(text.slice(begin.index + begin[0].length));
   if (/^\s*,/.test(rest)) return [];
   return (begin[2] ?? '').split(',').flatMap((column, at): Field[] => {
     const [value] = VALUE.exec(items[at]?.trim() ?? '') ?? [];
@@ -70,7 +70,7 @@ function insertedInto(table: string, text: string): readonly Field[] {
 }
 
 /** What stands between commas up to the end of a parenthesis, and what follows. */
-function listedIn(text: string): { readonly items: readonly string[]; readonly rest: string } {
+function splitList(text: string): { readonly items: readonly string[]; readonly rest: string } {
   const items = [''];
   let depth = 0;
   for (let at = 0; at < text.length; at += 1) {
@@ -84,7 +84,7 @@ function listedIn(text: string): { readonly items: readonly string[]; readonly r
 }
 
 /** What a condition says of the rows of a table, if all of it has to be true. */
-function chosenFrom(table: string, text: string, { reads, changes }: Uses): readonly Field[] {
+function whereFields(table: string, text: string, { reads, changes }: Uses): readonly Field[] {
   const [, condition, ...others] = text.split(/\bwhere\b/);
   const isPlain = others.length === 0 && !/\b(?:or|not|select|case)\b/.test(condition ?? '');
   if (condition === undefined || !isPlain || /\binsert\s+into\s+\S+[^]*\bvalues\b/.test(text)) return [];

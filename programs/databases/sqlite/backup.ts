@@ -33,11 +33,11 @@ export class Backup {
   }
 
   private write(): void {
-    const files = program().files.another({ isTold: false });
+    const files = program().files.fork({ isTold: false });
     const { O_CREAT, O_TRUNC, O_WRONLY } = constants;
     const file = files.openFile(this.path, O_CREAT | O_TRUNC | O_WRONLY, 0o644);
     files.write(file, this.source.content(this.schema), 0);
-    files.syncNow(this.path, files.nodeOf('fsync', file));
+    files.syncNow(this.path, files.inodeOf('fsync', file));
     files.close(file);
   }
 }

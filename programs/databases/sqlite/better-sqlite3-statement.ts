@@ -1,6 +1,6 @@
 import type { NativeDatabase } from './better-sqlite3.ts';
 import type { Prepared } from './prepared.ts';
-import type { Reading } from './values.ts';
+import type { ValueConverters } from './values.ts';
 
 /** What may follow the only statement of a text. */
 const NOTHING_MORE = /^(?:[\s;]|\/\*[^]*?(?:\*\/|$)|--[^\n]*)*$/;
@@ -194,7 +194,7 @@ export class NativeStatement {
 
   private row(): unknown {
     const integer = this.hasSafeIntegers ? (value: bigint) => value : Number;
-    const values = this.prepared.row({ integer, blob: (bytes) => bytes } satisfies Reading);
+    const values = this.prepared.row({ integer, blob: (bytes) => bytes } satisfies ValueConverters);
     if (this.shape === 'raw') return values;
     if (this.shape === 'pluck') return values[0];
     if (this.shape === 'flat')

@@ -1,9 +1,9 @@
-import { refusing } from '../../node/unsupported/unsupported.ts';
+import { unsupportedFunction } from '../../node/unsupported/unsupported.ts';
 import { Backup } from './backup.ts';
 import { Connection, nameOfCode } from './connection.ts';
 import type { ErrorFor } from './connection.ts';
 import { NativeStatement, requireFree } from './better-sqlite3-statement.ts';
-import type { Unfit } from './values.ts';
+import type { ConversionFailure } from './values.ts';
 
 const READ_ONLY = 1;
 const READ_WRITE = 2;
@@ -16,7 +16,7 @@ type Callable = (...values: unknown[]) => unknown;
 type ErrorClass = new (message: string, code: string) => Error;
 
 /** What the package's own JavaScript has made of the options, in this order. */
-type Given = readonly [
+type ConstructorArgs = readonly [
   file: string,
   name: string,
   memory: boolean,
@@ -46,7 +46,7 @@ class NativeDatabase {
 
   constructor(
     errorFor: ErrorFor,
-    ...[file, name, memory, readonly, mustExist, timeout, logger, content]: Given
+    ...[file, name, memory, readonly, mustExist, timeout, logger, content]: ConstructorArgs
   ) {
     this.logger = logger;
     this.memory = memory;
@@ -125,9 +125,12 @@ class NativeDatabase {
     });
   }
 
-  readonly table = refusing('db.table', 'Insert the rows into a temporary table.');
+  readonly table = unsupportedFunction('db.table', 'Insert the rows into a temporary table.');
 
-  readonly loadExtension = refusing('db.loadExtension', 'Write its functions in JavaScript: db.function.');
+  readonly loadExtension = unsupportedFunction(
+    'db.loadExtension',
+    'Write its functions in JavaScript: db.function.',
+  );
 
   serialize(schema: string): Buffer {
     requireFree(this, 'defines');
@@ -166,7 +169,7 @@ class NativeDatabase {
       name,
       count,
       reading: { integer: isSafe ? (value: bigint) => value : Number, blob: (bytes: Buffer) => bytes },
-      unfit: (why: Unfit) =>
+      unfit: (why: ConversionFailure) =>
         why === 'size'
           ? new RangeError(`${returned} a bigint that was too big`)
           : new TypeError(`${returned} an invalid value`),
@@ -204,7 +207,7 @@ export function betterSqlite3(): object {
       ErrorOfPackage = given;
     },
     Database: class Database extends NativeDatabase {
-      constructor(...given: Given) {
+      constructor(...given: ConstructorArgs) {
         super(errorFor, ...given);
       }
     },

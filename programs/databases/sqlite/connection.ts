@@ -28,9 +28,9 @@ function sqlite(): Sqlite {
   const own = known.get(running);
   if (own !== undefined) return own;
   const library = new Library();
-  const made = { library, files: new FileSystem(library), functions: new Functions(library) };
-  known.set(running, made);
-  return made;
+  const created = { library, files: new FileSystem(library), functions: new Functions(library) };
+  known.set(running, created);
+  return created;
 }
 
 type Constants = Readonly<Record<string, number>>;

@@ -1,9 +1,9 @@
-import type { Node } from '../../os/disk/volume.ts';
+import type { Inode } from '../../os/disk/volume.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Library } from './library.ts';
 
 /** A connection's use of a file. */
-export interface Holder {
+export interface LockHolder {
   readonly program: RunningProgram;
   readonly library: Library;
 }
@@ -13,10 +13,10 @@ export const LOCK = { none: 0, shared: 1, reserved: 2, pending: 3, exclusive: 4 
 
 /** The locks on one database file. The system gives back those of a program that is gone. */
 export class FileLocks {
-  private readonly held = new Map<Holder, number>();
+  private readonly held = new Map<LockHolder, number>();
 
   /** Returns whether the connection has the level now. */
-  lock(connection: Holder, level: number): boolean {
+  lock(connection: LockHolder, level: number): boolean {
     const own = this.held.get(connection) ?? LOCK.none;
     if (own >= level) return true;
     const others = this.highestOf(connection);
@@ -34,7 +34,7 @@ export class FileLocks {
     return true;
   }
 
-  unlock(connection: Holder, level: number): void {
+  unlock(connection: LockHolder, level: number): void {
     if (level === LOCK.none) this.held.delete(connection);
     else if ((this.held.get(connection) ?? LOCK.none) > level) this.held.set(connection, level);
   }
@@ -44,7 +44,7 @@ export class FileLocks {
     return this.highestOf(null) >= LOCK.reserved;
   }
 
-  private highestOf(except: Holder | null): number {
+  private highestOf(except: LockHolder | null): number {
     let highest: number = LOCK.none;
     for (const [connection, level] of this.held)
       if (connection !== except && !connection.program.isGone && level > highest) highest = level;
@@ -63,14 +63,14 @@ export class SharedIndex {
   /** The program whose copy is the latest. */
   private latest: Library | null = null;
   private regionBytes = 0;
-  readonly users = new Set<Holder>();
+  readonly users = new Set<LockHolder>();
   private readonly slots = Array.from({ length: SLOTS }, () => ({
-    readers: new Set<Holder>(),
-    writer: null as Holder | null,
+    readers: new Set<LockHolder>(),
+    writer: null as LockHolder | null,
   }));
 
   /** Where a part is in the memory of a connection; 0 if there is none, and none is to be made. */
-  map(connection: Holder, region: number, size: number, isMade: boolean): number {
+  map(connection: LockHolder, region: number, size: number, shouldExtend: boolean): number {
     const { library } = connection;
     for (const user of this.users) if (user.program.isGone) this.users.delete(user);
     // Who comes first builds it anew from the log.
@@ -83,11 +83,11 @@ export class SharedIndex {
     const regions = this.copies.get(library) ?? [];
     this.copies.set(library, regions);
     this.update(library);
-    if (isMade) while (regions.length <= region) regions.push(library.allocate(size));
+    if (shouldExtend) while (regions.length <= region) regions.push(library.allocate(size));
     return regions[region] ?? 0;
   }
 
-  unmap(connection: Holder): void {
+  unmap(connection: LockHolder): void {
     const { library } = connection;
     this.users.delete(connection);
     if ([...this.users].some((user) => user.library === library)) return;
@@ -111,7 +111,7 @@ export class SharedIndex {
   }
 
   /** `flags`: whether to lock or to unlock, and how. Returns whether that was possible. */
-  lock(connection: Holder, first: number, count: number, flags: number): boolean {
+  lock(connection: LockHolder, first: number, count: number, flags: number): boolean {
     const slots = this.slots.slice(first, first + count);
     if ((flags & LOCKING) === 0) {
       for (const slot of slots) {
@@ -136,15 +136,15 @@ export class SharedIndex {
 }
 
 /** What all connections to a file have in common, whatever programs they belong to. */
-export interface Common {
+export interface SharedFileState {
   readonly locks: FileLocks;
   readonly index: SharedIndex;
 }
 
-const known = new WeakMap<Node, Common>();
+const known = new WeakMap<Inode, SharedFileState>();
 
 /** That of a file. */
-export function commonOf(file: Node): Common {
+export function sharedStateOf(file: Inode): SharedFileState {
   const common = known.get(file) ?? { locks: new FileLocks(), index: new SharedIndex() };
   known.set(file, common);
   return common;

@@ -3,8 +3,8 @@ import { posix } from 'node:path';
 import { program } from '../../runtime/current.ts';
 import type { FileStore } from '../../os/disk/file-store.ts';
 import { unsupported } from '../../node/unsupported/unsupported.ts';
-import { LOCK, commonOf } from './file-locks.ts';
-import type { Common, Holder } from './file-locks.ts';
+import { LOCK, sharedStateOf } from './file-locks.ts';
+import type { SharedFileState, LockHolder } from './file-locks.ts';
 import type { Library } from './library.ts';
 
 /** What the functions answer, as SQLite numbers it. */
@@ -14,15 +14,15 @@ const NOT_FOUND = 12;
 const FULL = 13;
 const CANNOT_OPEN = 14;
 const IO_ERROR = 10;
-const failed = (detail: number): number => IO_ERROR + 256 * detail;
+const ioErrorCode = (detail: number): number => IO_ERROR + 256 * detail;
 const IO = {
-  read: failed(1),
-  shortRead: failed(2),
-  write: failed(3),
-  sync: failed(4),
-  truncate: failed(6),
-  remove: failed(10),
-  isMissing: failed(23),
+  read: ioErrorCode(1),
+  shortRead: ioErrorCode(2),
+  write: ioErrorCode(3),
+  sync: ioErrorCode(4),
+  truncate: ioErrorCode(6),
+  remove: ioErrorCode(10),
+  isMissing: ioErrorCode(23),
 } as const;
 
 /** With what a file is opened. */
@@ -86,7 +86,7 @@ const SERVER_CALLS = ['lock', 'sync'];
 type Functions = Readonly<Record<string, (...values: never[]) => number | undefined>>;
 
 /** A file that SQLite has open. */
-interface Opened extends Holder, Common {
+interface OpenFile extends LockHolder, SharedFileState {
   readonly descriptor: number;
   readonly path: string;
   /** The folder has to be synced with the file, or a loss of power takes its name. */
@@ -99,8 +99,8 @@ interface Opened extends Holder, Common {
 export class FileSystem {
   private readonly library: Library;
   /** The trace has what statements do, and not each page that SQLite writes for it. */
-  private readonly files = program().files.another({ isTold: false });
-  private readonly opened = new Map<number, Opened>();
+  private readonly files = program().files.fork({ isTold: false });
+  private readonly opened = new Map<number, OpenFile>();
   private readonly methods: number;
   private temporary = 0;
 
@@ -149,13 +149,13 @@ export class FileSystem {
   private called<R>(name: string, file: number | undefined, call: () => R): R {
     const { kernel } = program();
     const store = this.files.storeAt(this.opened.get(file ?? 0)?.descriptor ?? '/');
-    const isAsked = SERVER_CALLS.includes(name);
-    if (isAsked) kernel.spend(store.wayMicros());
+    const isServerCall = SERVER_CALLS.includes(name);
+    if (isServerCall) kernel.spend(store.oneWayMicros());
     // Its locks know no earlier times, so it waits for all that other programs have done already.
     kernel.spend(store.timeline?.waitAt(store.clock) ?? 0);
     if (!store.isReachedBy(kernel)) kernel.waitUntil(() => store.isReachedBy(kernel));
     const result = this.files.inCall(store, call);
-    if (isAsked) kernel.spend(store.wayMicros());
+    if (isServerCall) kernel.spend(store.oneWayMicros());
     return result;
   }
 
@@ -225,7 +225,7 @@ export class FileSystem {
           : OK,
       sync: (file: number) => this.sync(this.fileAt(file)),
       size: (file: number, result: number) => {
-        const node = this.files.nodeOf('fstat', this.fileAt(file).descriptor);
+        const node = this.files.inodeOf('fstat', this.fileAt(file).descriptor);
         library.writeLong(result, node.kind === 'file' ? node.size : 0);
         return OK;
       },
@@ -290,7 +290,7 @@ export class FileSystem {
     // As on Unix, where a file goes on without a name for as long as it is open.
     if (name === null || (flags & OPEN.temporary) !== 0) files.unlink(path);
     const isNewInFolder = isNew && (flags & (OPEN.journal | OPEN.superJournal | OPEN.log)) !== 0;
-    const common = commonOf(files.nodeOf('open', descriptor));
+    const common = sharedStateOf(files.inodeOf('open', descriptor));
     this.opened.set(file, {
       ...common,
       program: program(),
@@ -313,8 +313,8 @@ export class FileSystem {
     return OK;
   }
 
-  private sync(file: Opened): number {
-    this.files.syncNow(file.path, this.files.nodeOf('fsync', file.descriptor));
+  private sync(file: OpenFile): number {
+    this.files.syncNow(file.path, this.files.inodeOf('fsync', file.descriptor));
     if (file.isNewInFolder) this.syncFolderOf(file.path);
     file.isNewInFolder = false;
     return OK;
@@ -325,7 +325,7 @@ export class FileSystem {
     this.files.syncNow(folder, this.files.find('fsync', folder));
   }
 
-  private fileAt(file: number): Opened {
+  private fileAt(file: number): OpenFile {
     const found = this.opened.get(file);
     if (found === undefined) throw new Error('SQLite uses a file that it has not opened.');
     return found;
@@ -338,7 +338,7 @@ export class FileSystem {
 }
 
 /** Ends the run if a write-ahead log is used from two machines, which have no memory in common for its index. */
-function expectOneMachine({ index, program: { kernel } }: Opened): void {
+function expectOneMachine({ index, program: { kernel } }: OpenFile): void {
   if ([...index.users].every(({ program: other }) => other.isGone || other.kernel.host === kernel.host))
     return;
   const hint = 'SQLite does not support that either. Use journal_mode = delete on a shared disk.';

@@ -1,12 +1,12 @@
 import type { Library } from './library.ts';
-import { giveValue, valueAt } from './values.ts';
-import type { Reading, Unfit } from './values.ts';
+import { writeValue, readValue } from './values.ts';
+import type { ValueConverters, ConversionFailure } from './values.ts';
 
 const UTF8 = 1;
 const DETERMINISTIC = 0x800;
 const DIRECT_ONLY = 0x80000;
 
-type Called = (...values: unknown[]) => unknown;
+type Callable = (...values: unknown[]) => unknown;
 
 /** What a function for SQL and one that adds up rows have in common. */
 interface Options {
@@ -15,23 +15,23 @@ interface Options {
   readonly count: number;
   readonly isDeterministic: boolean;
   readonly isDirectOnly: boolean;
-  readonly reading: Reading;
+  readonly reading: ValueConverters;
   /** The error for a result that SQLite cannot have. */
-  readonly unfit: (why: Unfit, value: unknown) => Error;
+  readonly unfit: (why: ConversionFailure, value: unknown) => Error;
 }
 
 /** A function in JavaScript that statements can call. */
 export interface ScalarFunction extends Options {
-  readonly call: Called;
+  readonly call: Callable;
 }
 
 /** One that adds up the rows of a group, or of a window. */
 export interface AggregateFunction extends Options {
   readonly start: () => unknown;
-  readonly step: Called;
+  readonly step: Callable;
   /** Takes back the first row of a window. Null: it cannot be used for windows. */
-  readonly inverse: Called | null;
-  readonly result: Called;
+  readonly inverse: Callable | null;
+  readonly result: Callable;
 }
 
 const SIGNATURES: Readonly<Record<string, string>> = {
@@ -56,14 +56,14 @@ export class Functions {
   constructor(library: Library) {
     this.library = library;
     const { calls } = library;
-    const given = (count: number, values: number, { reading }: Options): unknown[] =>
+    const readArguments = (count: number, values: number, { reading }: Options): unknown[] =>
       Array.from({ length: count }, (_, at) =>
-        valueAt(library, 'value', [library.readInt(values + 4 * at)], reading),
+        readValue(library, 'value', [library.readInt(values + 4 * at)], reading),
       );
     const add = (context: number, count: number, values: number, by: 'step' | 'inverse'): void => {
       const aggregate = this.functionOf<AggregateFunction>(context);
       const group = this.groupOf(context, aggregate);
-      const next = aggregate[by]?.(group.value, ...given(count, values, aggregate));
+      const next = aggregate[by]?.(group.value, ...readArguments(count, values, aggregate));
       if (next !== undefined) group.value = next;
     };
     const finish = (context: number): void => {
@@ -74,7 +74,7 @@ export class Functions {
       {
         call: this.guarded((context, count, values) => {
           const scalar = this.functionOf<ScalarFunction>(context);
-          this.give(context, scalar, scalar.call(...given(count, values, scalar)));
+          this.give(context, scalar, scalar.call(...readArguments(count, values, scalar)));
         }),
         step: this.guarded((context, count, values) => add(context, count, values, 'step')),
         inverse: this.guarded((context, count, values) => add(context, count, values, 'inverse')),
@@ -134,7 +134,7 @@ export class Functions {
   }
 
   private give(context: number, { unfit }: Options, value: unknown): void {
-    const why = giveValue(this.library, 'result', [context], value ?? null);
+    const why = writeValue(this.library, 'result', [context], value ?? null);
     if (why !== null) throw unfit(why, value);
   }
 

@@ -114,7 +114,7 @@ interface Compiled {
 
 let compiled: Compiled | null = null;
 
-function compiledOnce(): Compiled {
+function compileOnce(): Compiled {
   if (compiled === null) {
     const file = createRequire(import.meta.url).resolve('@sqlite.org/sqlite-wasm/sqlite3.wasm');
     const library = new wasm.Module(readFileSync(file));
@@ -140,7 +140,7 @@ export class Library {
   private all: Buffer;
 
   constructor() {
-    const { library, imports } = compiledOnce();
+    const { library, imports } = compileOnce();
     this.memory = new wasm.Memory(PAGES);
     this.view = new DataView(this.memory.buffer);
     this.all = Buffer.from(this.memory.buffer);

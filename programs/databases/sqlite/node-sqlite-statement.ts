@@ -1,6 +1,6 @@
 import type { Connection } from './connection.ts';
 import type { Prepared } from './prepared.ts';
-import type { Reading } from './values.ts';
+import type { ValueConverters } from './values.ts';
 
 /** How rows are returned, and what parameters may be called. */
 export interface StatementOptions {
@@ -28,7 +28,7 @@ export function invalidType(message: string): Error {
 }
 
 /** Whole numbers are numbers as long as they are exact. */
-export function readingOf(readBigInts: boolean): Reading {
+export function valueConverters(readBigInts: boolean): ValueConverters {
   return {
     integer(value) {
       if (readBigInts) return value;
@@ -41,7 +41,9 @@ export function readingOf(readBigInts: boolean): Reading {
 }
 
 /** A record without a prototype, as Node returns them. */
-function plain(entries: readonly (readonly [string, unknown])[]): Readonly<Record<string, unknown>> {
+function nullPrototypeObject(
+  entries: readonly (readonly [string, unknown])[],
+): Readonly<Record<string, unknown>> {
   const record = Object.create(null) as Record<string, unknown>;
   for (const [name, value] of entries) record[name] = value;
   return record;
@@ -88,7 +90,7 @@ export class StatementSync {
     while (this.prepared.step());
     this.prepared.end();
     const { calls } = this.connection.sqlite.library;
-    const { integer } = readingOf(this.options.readBigInts);
+    const { integer } = valueConverters(this.options.readBigInts);
     return {
       changes: integer(BigInt(calls.sqlite3_changes(this.connection.handle))),
       lastInsertRowid: integer(calls.sqlite3_last_insert_rowid(this.connection.handle)),
@@ -137,7 +139,7 @@ export class StatementSync {
     return this.prepared
       .columns()
       .map(({ column, database, name, table, type }) =>
-        plain(Object.entries({ column, database, name, table, type })),
+        nullPrototypeObject(Object.entries({ column, database, name, table, type })),
       );
   }
 
@@ -218,8 +220,8 @@ export class StatementSync {
   }
 
   private row(): Row {
-    const values = this.prepared.row(readingOf(this.options.readBigInts));
+    const values = this.prepared.row(valueConverters(this.options.readBigInts));
     if (this.options.returnArrays) return values;
-    return plain(this.prepared.columnNames().map((name, at) => [name, values[at]]));
+    return nullPrototypeObject(this.prepared.columnNames().map((name, at) => [name, values[at]]));
   }
 }

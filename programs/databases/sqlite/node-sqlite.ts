@@ -1,13 +1,19 @@
 import { fileURLToPath } from 'node:url';
 import { setImmediate } from '../../node/timers/timers.ts';
-import { refusing } from '../../node/unsupported/unsupported.ts';
+import { unsupportedFunction } from '../../node/unsupported/unsupported.ts';
 import { Backup } from './backup.ts';
 import { Connection, constantsForNode, textOfCode } from './connection.ts';
 import type { ErrorFor } from './connection.ts';
 import type { AggregateFunction, ScalarFunction } from './functions.ts';
-import { StatementSync, invalidState, invalidType, nodeError, readingOf } from './node-sqlite-statement.ts';
+import {
+  StatementSync,
+  invalidState,
+  invalidType,
+  nodeError,
+  valueConverters,
+} from './node-sqlite-statement.ts';
 import type { StatementOptions } from './node-sqlite-statement.ts';
-import type { Unfit } from './values.ts';
+import type { ConversionFailure } from './values.ts';
 
 const READ_ONLY = 1;
 const READ_WRITE = 2 | 4;
@@ -163,7 +169,9 @@ for (const [name, hint] of Object.entries({
   loadExtension: EXTENSIONS,
   createModule: 'Insert the rows into a temporary table.',
 }))
-  Object.defineProperty(DatabaseSync.prototype, name, { value: refusing(`DatabaseSync.${name}`, hint) });
+  Object.defineProperty(DatabaseSync.prototype, name, {
+    value: unsupportedFunction(`DatabaseSync.${name}`, hint),
+  });
 
 /** Statements by the text around their values, which are kept for the next time. */
 class SQLTagStore {
@@ -271,8 +279,8 @@ function optionsOf(
     count: varargs ? -1 : count,
     isDeterministic: deterministic,
     isDirectOnly: directOnly,
-    reading: readingOf(useBigIntArguments),
-    unfit(why: Unfit, value: unknown) {
+    reading: valueConverters(useBigIntArguments),
+    unfit(why: ConversionFailure, value: unknown) {
       const message =
         why === 'size'
           ? 'BigInt value is too large for SQLite'

@@ -1,9 +1,9 @@
-import { running } from '../../runtime/current.ts';
-import { tracedStatement } from '../shared/statement-action.ts';
+import { currentProgramOrNull } from '../../runtime/current.ts';
+import { statementAction } from '../shared/statement-action.ts';
 import type { Connection } from './connection.ts';
 import type { Library } from './library.ts';
-import { giveValue, valueAt } from './values.ts';
-import type { Reading, Unfit } from './values.ts';
+import { writeValue, readValue } from './values.ts';
+import type { ValueConverters, ConversionFailure } from './values.ts';
 
 const OK = 0;
 const ROW = 100;
@@ -65,8 +65,8 @@ export class Prepared {
   }
 
   /** Returns null if SQLite has taken the value. */
-  bind(parameter: number, value: unknown): Unfit | null {
-    return giveValue(this.library, 'bind', [this.handle, parameter], value);
+  bind(parameter: number, value: unknown): ConversionFailure | null {
+    return writeValue(this.library, 'bind', [this.handle, parameter], value);
   }
 
   clearBindings(): void {
@@ -102,9 +102,9 @@ export class Prepared {
   }
 
   /** The values of the row. */
-  row(reading: Reading): unknown[] {
+  row(reading: ValueConverters): unknown[] {
     const values = Array.from({ length: this.columnCount }, (_, column) =>
-      valueAt(this.library, 'column', [this.handle, column], reading),
+      readValue(this.library, 'column', [this.handle, column], reading),
     );
     if (this.rows <= MAX_TRACED_ROWS) this.told.push(values);
     return values;
@@ -121,19 +121,19 @@ export class Prepared {
   /** Ends the execution, and throws the error that has ended it before. */
   end(): void {
     const { rows } = this;
-    const told = this.told.splice(0);
+    const tracedRows = this.told.splice(0);
     const status = this.library.calls.sqlite3_reset(this.handle);
     this.abandon();
     const failure = status === OK ? null : this.connection.failure();
-    this.connection.store.tell(() => {
+    this.connection.store.trace(() => {
       const text = this.expanded;
-      if (failure !== null) return tracedStatement(text, `the error "${failure.message}"`);
-      if (rows > 0) return tracedStatement(text, formatResult(rows, told));
+      if (failure !== null) return statementAction(text, `the error "${failure.message}"`);
+      if (rows > 0) return statementAction(text, formatResult(rows, tracedRows));
       const changed = this.library.calls.sqlite3_changes(this.connection.handle);
-      return tracedStatement(text, CHANGING.test(text) ? `${formatRows(changed)}, ${text}` : text);
+      return statementAction(text, CHANGING.test(text) ? `${formatRows(changed)}, ${text}` : text);
     });
     if (failure !== null) throw failure;
-    running()?.kernel.tap?.sqliteExecuted(this.connection, this.expanded);
+    currentProgramOrNull()?.kernel.tap?.sqliteExecuted(this.connection, this.expanded);
   }
 
   finalize(): void {
@@ -142,9 +142,9 @@ export class Prepared {
   }
 }
 
-function formatResult(rows: number, told: readonly unknown[]): string {
-  const more = rows > told.length ? '; …' : '';
-  const texts = told.map((row) => JSON.stringify(row, shown).slice(1, -1));
+function formatResult(rows: number, tracedRows: readonly unknown[]): string {
+  const more = rows > tracedRows.length ? '; …' : '';
+  const texts = tracedRows.map((row) => JSON.stringify(row, jsonReplacer).slice(1, -1));
   return `${formatRows(rows)}: ${texts.join('; ')}${more}`;
 }
 
@@ -153,6 +153,6 @@ function formatRows(rows: number): string {
 }
 
 /** For JSON, which has no whole numbers of any size, and for bytes. */
-function shown(_key: string, value: unknown): unknown {
+function jsonReplacer(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? Number(value) : value instanceof Uint8Array ? '…' : value;
 }

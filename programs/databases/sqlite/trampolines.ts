@@ -9,21 +9,21 @@ const FUNCTION_TYPE = 0x60;
 const FUNCTION = 0x00;
 
 /** A length or an index, seven bits a byte. */
-function number(value: number): number[] {
-  return value < 0x80 ? [value] : [(value & 0x7f) | 0x80, ...number(value >>> 7)];
+function encodeLeb128(value: number): number[] {
+  return value < 0x80 ? [value] : [(value & 0x7f) | 0x80, ...encodeLeb128(value >>> 7)];
 }
 
-function list(items: readonly (readonly number[])[]): number[] {
-  return [...number(items.length), ...items.flat()];
+function encodeVector(items: readonly (readonly number[])[]): number[] {
+  return [...encodeLeb128(items.length), ...items.flat()];
 }
 
-function text(value: string): number[] {
-  return list([...Buffer.from(value)].map((byte) => [byte]));
+function encodeName(value: string): number[] {
+  return encodeVector([...Buffer.from(value)].map((byte) => [byte]));
 }
 
-function section(kind: number, items: readonly (readonly number[])[]): number[] {
-  const content = list(items);
-  return [kind, ...number(content.length), ...content];
+function encodeSection(kind: number, items: readonly (readonly number[])[]): number[] {
+  const content = encodeVector(items);
+  return [kind, ...encodeLeb128(content.length), ...content];
 }
 
 /**
@@ -34,22 +34,23 @@ function section(kind: number, items: readonly (readonly number[])[]): number[] 
 export function trampolineModule(signatures: Readonly<Record<string, string>>): Uint8Array {
   const functions = Object.entries(signatures).map(([name, signature]) => {
     const [parameters = '', result = ''] = signature.split(':');
-    const types = (letters: string): number[] => list([...letters].map((letter) => [TYPES[letter] ?? 0]));
-    return { name: text(name), type: [FUNCTION_TYPE, ...types(parameters), ...types(result)] };
+    const types = (letters: string): number[] =>
+      encodeVector([...letters].map((letter) => [TYPES[letter] ?? 0]));
+    return { name: encodeName(name), type: [FUNCTION_TYPE, ...types(parameters), ...types(result)] };
   });
   return Uint8Array.from([
     ...HEADER,
-    ...section(
+    ...encodeSection(
       TYPE_SECTION,
       functions.map(({ type }) => type),
     ),
-    ...section(
+    ...encodeSection(
       IMPORT_SECTION,
-      functions.map(({ name }, at) => [...text('js'), ...name, FUNCTION, ...number(at)]),
+      functions.map(({ name }, at) => [...encodeName('js'), ...name, FUNCTION, ...encodeLeb128(at)]),
     ),
-    ...section(
+    ...encodeSection(
       EXPORT_SECTION,
-      functions.map(({ name }, at) => [...name, FUNCTION, ...number(at)]),
+      functions.map(({ name }, at) => [...name, FUNCTION, ...encodeLeb128(at)]),
     ),
   ]);
 }

@@ -9,21 +9,21 @@ const BLOB = 4;
 const TRANSIENT = -1;
 
 const MIN_INT64 = -(2n ** 63n);
-const GREATEST = 2n ** 63n - 1n;
+const MAX_INT64 = 2n ** 63n - 1n;
 
 /** How values of SQLite become values of JavaScript where there is a choice. */
-export interface Reading {
+export interface ValueConverters {
   /** A whole number, which has up to 64 bits. */
   readonly integer: (value: bigint) => number | bigint;
   readonly blob: (bytes: Buffer) => Uint8Array;
 }
 
 /** A value of the row that a statement has come to (`at`: the statement and the column), or one that a function was called with. */
-export function valueAt(
+export function readValue(
   library: Library,
   from: 'column' | 'value',
   at: readonly number[],
-  reading: Reading,
+  reading: ValueConverters,
 ): unknown {
   const { calls } = library;
   const bytesAt = (start: number): Buffer =>
@@ -43,22 +43,22 @@ export function valueAt(
 }
 
 /** Why a value cannot be given to SQLite: it has no type for it, or the number has more than 64 bits. */
-export type Unfit = 'type' | 'size';
+export type ConversionFailure = 'type' | 'size';
 
 /**
  * Gives SQLite a value: for the parameter of a statement (`at`: the statement and its number), or as the result of a function. Returns
  * null if that was possible.
  */
-export function giveValue(
+export function writeValue(
   library: Library,
   to: 'bind' | 'result',
   at: readonly number[],
   value: unknown,
-): Unfit | null {
+): ConversionFailure | null {
   const { calls } = library;
   if (typeof value === 'number') calls[`sqlite3_${to}_double`](...at, value);
   else if (typeof value === 'bigint') {
-    if (value < MIN_INT64 || value > GREATEST) return 'size';
+    if (value < MIN_INT64 || value > MAX_INT64) return 'size';
     calls[`sqlite3_${to}_int64`](...at, value);
   } else if (typeof value === 'string')
     library.withText(value, (text, length) => calls[`sqlite3_${to}_text`](...at, text, length, TRANSIENT));

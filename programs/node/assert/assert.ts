@@ -5,18 +5,18 @@ function record(note: AssertionNote): void {
   program().kernel.note(note);
 }
 
-function told(
+function assertionOf(
   kind: 'always' | 'sometimes',
 ): (sentence: string, condition: unknown, details?: unknown) => void {
   return (sentence, condition, details) =>
     record({ kind, sentence, holds: Boolean(condition), ...(details === undefined ? {} : { details }) });
 }
 
-const sometimes = told('sometimes');
+const sometimes = assertionOf('sometimes');
 
 /** `lockstep/assert`, for a program that Lockstep runs. */
 export const assertions = {
-  always: told('always'),
+  always: assertionOf('always'),
   sometimes,
   reachable: (sentence: string, details?: unknown): void => sometimes(sentence, true, details),
   note: (observation: unknown): void => program().kernel.note(observation),

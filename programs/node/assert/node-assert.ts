@@ -4,7 +4,7 @@ import { sync } from '../fs/sync.ts';
 type Callee = (...given: unknown[]) => void;
 
 /** Matches a source location in a program's stack trace. */
-const PLACE = /\(?file:\/\/(\/.*):(\d+):(\d+)\)?$/m;
+const SOURCE_LOCATION = /\(?file:\/\/(\/.*):(\d+):(\d+)\)?$/m;
 
 const PAIRS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
 
@@ -35,7 +35,7 @@ function callOf(callee: Callee): string | null {
   Error.stackTraceLimit = 1;
   const at = { stack: '' };
   Error.captureStackTrace(at, callee);
-  const [, file = '', line, column] = PLACE.exec(at.stack) ?? [];
+  const [, file = '', line, column] = SOURCE_LOCATION.exec(at.stack) ?? [];
   Error.stackTraceLimit = stackTraceLimit;
   if (file === '') return null;
   try {
@@ -57,7 +57,7 @@ function callOf(callee: Callee): string | null {
  * `assert.ok` with the asserted expression in its message. Node's own would read the source from the real file
  * system.
  */
-function saying(own: Callee): Callee {
+function withSourceInMessage(own: Callee): Callee {
   const made: Callee = (...given) => {
     const [actual, message] = given;
     const call = given.length === 0 || actual || (message ?? null) !== null ? null : callOf(made);
@@ -77,8 +77,8 @@ function saying(own: Callee): Callee {
 
 /** `node:assert`, which the program may change. */
 export function assertModule(): object {
-  const assert = saying(real as Callee);
-  const strict = saying(real.strict as Callee);
+  const assert = withSourceInMessage(real as Callee);
+  const strict = withSourceInMessage(real.strict as Callee);
   Object.assign(strict, { ok: assert, strict });
   return Object.assign(assert, { ok: assert, strict });
 }

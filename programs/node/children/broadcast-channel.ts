@@ -4,20 +4,20 @@ import { BroadcastChannel as RealChannel } from 'node:worker_threads';
 import { notify } from '../../os/processes/notify.ts';
 import { program } from '../../runtime/current.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
-import { coded } from '../internal/argument-errors.ts';
-import { copied } from './message-copies.ts';
+import { withCode } from '../internal/argument-errors.ts';
+import { cloneMessage } from './message-copies.ts';
 import type { Message } from './message-copies.ts';
 
 /** Delay of a timer that only keeps the program alive: longer than any run. */
 const FOR_EVER = 1e13;
 
-const missing = (name: string): Error =>
-  coded(new TypeError(`The "${name}" argument must be specified`), 'ERR_MISSING_ARGS');
+const missingArgument = (name: string): Error =>
+  withCode(new TypeError(`The "${name}" argument must be specified`), 'ERR_MISSING_ARGS');
 
 /** @throws if `this` is not a `BroadcastChannel` */
-function own(channel: BroadcastChannel): BroadcastChannel {
+function expectChannel(channel: BroadcastChannel): BroadcastChannel {
   if (channel instanceof BroadcastChannel) return channel;
-  throw coded(new TypeError('Value of "this" must be of type BroadcastChannel'), 'ERR_INVALID_THIS');
+  throw withCode(new TypeError('Value of "this" must be of type BroadcastChannel'), 'ERR_INVALID_THIS');
 }
 
 /** `BroadcastChannel`, among the threads of a machine. */
@@ -26,10 +26,10 @@ export class BroadcastChannel extends EventTarget {
   readonly #owner = program();
   readonly #channels: Set<BroadcastChannel>;
   readonly #queue: Message[] = [];
-  #waiting: Timer | null = null;
+  #keepAliveTimer: Timer | null = null;
 
   constructor(...given: unknown[]) {
-    if (given.length === 0) throw missing('name');
+    if (given.length === 0) throw missingArgument('name');
     super();
     this.#name = `${given[0] as string}`;
     const { broadcasts } = this.#owner.childProcesses;
@@ -40,17 +40,17 @@ export class BroadcastChannel extends EventTarget {
   }
 
   get name(): string {
-    return own(this).#name;
+    return expectChannel(this).#name;
   }
 
   postMessage(...given: unknown[]): void {
-    const channels = own(this).#channels;
-    if (given.length === 0) throw missing('message');
+    const channels = expectChannel(this).#channels;
+    if (given.length === 0) throw missingArgument('message');
     if (!channels.has(this)) throw new DOMException('BroadcastChannel is closed.', 'InvalidStateError');
     const others = [...channels].filter((each) => each !== this);
     // An uncloneable message throws even without a receiver.
-    if (others.length === 0) copied(given[0], [], this.#owner);
-    for (const each of others) each.#receive(copied(given[0], [], each.#owner));
+    if (others.length === 0) cloneMessage(given[0], [], this.#owner);
+    for (const each of others) each.#receive(cloneMessage(given[0], [], each.#owner));
   }
 
   /** Dequeues the next message, if any. */
@@ -60,13 +60,13 @@ export class BroadcastChannel extends EventTarget {
   }
 
   close(): void {
-    own(this).#channels.delete(this);
+    expectChannel(this).#channels.delete(this);
     this.unref();
   }
 
   ref(): this {
-    if (!own(this).#channels.has(this)) return this;
-    this.#waiting ??= this.#owner.kernel.after(FOR_EVER, () => undefined, {
+    if (!expectChannel(this).#channels.has(this)) return this;
+    this.#keepAliveTimer ??= this.#owner.kernel.after(FOR_EVER, () => undefined, {
       hasRef: () => true,
       resource: 'MessagePort',
     });
@@ -74,14 +74,14 @@ export class BroadcastChannel extends EventTarget {
   }
 
   unref(): this {
-    const waiting = own(this).#waiting;
+    const waiting = expectChannel(this).#keepAliveTimer;
     if (waiting !== null) waiting.callback = null;
-    this.#waiting = null;
+    this.#keepAliveTimer = null;
     return this;
   }
 
   [inspect.custom](depth: number, options: InspectOptions): string {
-    const active = own(this).#channels.has(this);
+    const active = expectChannel(this).#channels.has(this);
     if (depth < 0) return 'BroadcastChannel';
     const left = options.depth === null || options.depth === undefined ? null : options.depth - 1;
     return `BroadcastChannel ${inspect({ name: this.#name, active }, { ...options, depth: left })}`;

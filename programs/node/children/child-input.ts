@@ -14,11 +14,11 @@ interface ChildInput {
 }
 
 /** Creates the stdin pipe of a child. Reading it keeps the child alive until EOF. */
-export function inputOf(child: () => RunningProgram): ChildInput {
-  let waiting: Timer | null = null;
+export function createStdinPipe(child: () => RunningProgram): ChildInput {
+  let keepAliveTimer: Timer | null = null;
   const inside = new Readable({
     read() {
-      waiting ??= child().kernel.after(FOR_EVER, () => undefined, {
+      keepAliveTimer ??= child().kernel.after(FOR_EVER, () => undefined, {
         hasRef: () => true,
         resource: 'PipeWrap',
       });
@@ -28,7 +28,7 @@ export function inputOf(child: () => RunningProgram): ChildInput {
   const push = (chunk: unknown): void =>
     notify(child(), () => {
       inside.push(chunk);
-      if (chunk === null && waiting !== null) waiting.callback = null;
+      if (chunk === null && keepAliveTimer !== null) keepAliveTimer.callback = null;
     });
   const stdin = new Writable({
     decodeStrings: false,

@@ -9,19 +9,19 @@ import { notify } from '../../os/processes/notify.ts';
 import type { Source } from '../../os/processes/start-child.ts';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
-import { STOPPING, signalNamed } from '../../runtime/signals.ts';
+import { STOP_SIGNALS, toSignalName } from '../../runtime/signals.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
-import { refusingAll, unsupported } from '../unsupported/unsupported.ts';
+import { withUnsupportedStubs, unsupported } from '../unsupported/unsupported.ts';
 import { abortError } from '../internal/abort-error.ts';
-import { coded, invalidType, unknownSignal } from '../internal/argument-errors.ts';
-import { collected } from './collected-output.ts';
+import { withCode, invalidType, unknownSignal } from '../internal/argument-errors.ts';
+import { collectOutput } from './collected-output.ts';
 import type { Done } from './collected-output.ts';
-import { inputOf } from './child-input.ts';
+import { createStdinPipe } from './child-input.ts';
 import { log } from '../process/console.ts';
 import { pathOf } from '../fs/arguments.ts';
 import { publishTo } from '../diagnostics/diagnostics-channel.ts';
 import { MessagePort } from './message-ports.ts';
-import { AS_NODE, synchronousCalls } from './missing-commands.ts';
+import { NODE_ONLY_HINT, synchronousCalls } from './missing-commands.ts';
 import { clearTimeout, setTimeout } from '../timers/timers.ts';
 
 /** Options of `fork`, `spawn`, `exec` and `execFile`. */
@@ -51,21 +51,21 @@ const STREAMS = [1, 2] as const;
 
 type Serialise = (message: unknown) => unknown;
 
-const byJson: Serialise = (message) => JSON.parse(JSON.stringify(message)) as unknown;
+const serialiseAsJson: Serialise = (message) => JSON.parse(JSON.stringify(message)) as unknown;
 /** No serialization: the message port clones the value. */
-const asItIs: Serialise = (message) => message;
+const passThrough: Serialise = (message) => message;
 
-const MESSAGES = ['string', 'object', 'function', 'number', 'boolean'];
+const MESSAGE_TYPES = ['string', 'object', 'function', 'number', 'boolean'];
 
 /** One end of the IPC channel between parent and child. */
-interface End {
+interface IpcEndpoint {
   readonly connected: boolean;
   emit(name: string, error: Error): unknown;
 }
 
 /** `send` of either end. */
 function sendFrom(
-  end: End,
+  end: IpcEndpoint,
   port: MessagePort | null,
   serialise: Serialise,
   given: readonly unknown[],
@@ -75,25 +75,25 @@ function sendFrom(
     | ((error: Error | null) => void)
     | undefined;
   if (!end.connected) {
-    const error = coded(new Error('Channel closed'), 'ERR_IPC_CHANNEL_CLOSED');
+    const error = withCode(new Error('Channel closed'), 'ERR_IPC_CHANNEL_CLOSED');
     process.nextTick(() => (done === undefined ? end.emit('error', error) : done(error)));
     return false;
   }
   if (message === undefined)
-    throw coded(new TypeError('The "message" argument must be specified'), 'ERR_MISSING_ARGS');
-  if (!MESSAGES.includes(typeof message))
+    throw withCode(new TypeError('The "message" argument must be specified'), 'ERR_MISSING_ARGS');
+  if (!MESSAGE_TYPES.includes(typeof message))
     throw invalidType('message', 'one of type string, object, number, or boolean', message);
   port?.postMessage(serialise(message));
   if (done !== undefined) process.nextTick(done, null);
   return true;
 }
 
-const alreadyDisconnected = (): Error =>
-  coded(new Error('IPC channel is already disconnected'), 'ERR_IPC_DISCONNECTED');
+const alreadyDisconnectedError = (): Error =>
+  withCode(new Error('IPC channel is already disconnected'), 'ERR_IPC_DISCONNECTED');
 
 /** The name of a signal. @throws if there is none */
 function expectSignal(given: unknown): string {
-  const name = signalNamed(typeof given === 'string' ? given.toUpperCase() : given);
+  const name = toSignalName(typeof given === 'string' ? given.toUpperCase() : given);
   if (name === undefined) throw unknownSignal(given);
   return name;
 }
@@ -107,23 +107,23 @@ const isRecord = (value: unknown): value is object =>
  * An invalid signal. Node validates `killSignal` last, so it checks all other arguments and then throws instead of
  * spawning.
  */
-const NO_SIGNAL = 'none';
+const INVALID_SIGNAL = 'none';
 /** A `cwd` in which no process can start. */
-const NOWHERE = '/dev/null/nowhere';
+const INVALID_CWD = '/dev/null/nowhere';
 
 /** Validates spawn arguments with Node's own function, `start`. @throws Node's validation error */
-function expectStart(start: unknown, [file, ...given]: readonly unknown[]): void {
+function expectSpawnArguments(start: unknown, [file, ...given]: readonly unknown[]): void {
   const at = given[0] === undefined || given[0] === null || Array.isArray(given[0]) ? 1 : 0;
   const values = [...given];
   if (values[at] === undefined || isRecord(values[at])) {
     const options = { ...(values[at] as { readonly cwd?: unknown } | undefined) };
-    const { cwd = NOWHERE } = options;
-    values[at] = { ...options, cwd: typeof cwd === 'string' ? NOWHERE : cwd, killSignal: NO_SIGNAL };
+    const { cwd = INVALID_CWD } = options;
+    values[at] = { ...options, cwd: typeof cwd === 'string' ? INVALID_CWD : cwd, killSignal: INVALID_SIGNAL };
   }
   try {
     (start as Call)(file, ...values);
   } catch (error) {
-    if (!String(error).endsWith(`Unknown signal: ${NO_SIGNAL}`)) throw error;
+    if (!String(error).endsWith(`Unknown signal: ${INVALID_SIGNAL}`)) throw error;
   }
   const { killSignal } = Object(given[at]) as { readonly killSignal?: unknown };
   if (killSignal !== undefined && killSignal !== null) expectSignal(killSignal);
@@ -187,7 +187,7 @@ export class ChildProcess extends EventEmitter {
     this.spawnfile = spawned[0];
     this.spawnargs = spawned;
     const [input, ...outputs] = [0, ...STREAMS].map((at) => stdio[at] ?? 'pipe');
-    const given = input === 'pipe' ? inputOf(() => this.child) : null;
+    const given = input === 'pipe' ? createStdinPipe(() => this.child) : null;
     this.stdin = given?.stdin ?? null;
     const [stdout = null, stderr = null] = outputs.map((kind) => (kind === 'pipe' ? new Output() : null));
     this.stdout = stdout;
@@ -195,7 +195,7 @@ export class ChildProcess extends EventEmitter {
     this.stdio = [this.stdin, stdout, stderr];
     const [own, inside] = stdio.includes('ipc') ? MessagePort.pair() : [null, null];
     this.port = own;
-    this.serialise = options.serialization === 'advanced' ? asItIs : byJson;
+    this.serialise = options.serialization === 'advanced' ? passThrough : serialiseAsJson;
     this.connected = own !== null;
     // `send` and `disconnect` exist only with an IPC channel.
     if (own !== null)
@@ -244,21 +244,21 @@ export class ChildProcess extends EventEmitter {
         // With `--eval`, `argv` has no script name.
         if (source.text !== undefined) Object.assign(started.process, { argv: argv.toSpliced(1, 1) });
         Object.assign(started.process, { execArgv: [...execArgv] });
-        if (inside !== null) connectTo(started, inside, this.serialise);
+        if (inside !== null) attachIpcChannel(started, inside, this.serialise);
         notify(parent, () => this.hasSpawned());
       },
       ended: (ending) => this.ended(ending),
       left: () => own?.close(),
     });
     if (options.cwd !== undefined)
-      this.child.files.directory = parent.files.resolved(pathOf(options.cwd, 'options.cwd'));
+      this.child.files.directory = parent.files.absolutePath(pathOf(options.cwd, 'options.cwd'));
     this.endWith(options);
     publishTo('child_process', { process: this });
   }
 
   private disconnectFrom(port: MessagePort): void {
     if (!this.connected) {
-      this.emit('error', alreadyDisconnected());
+      this.emit('error', alreadyDisconnectedError());
       return;
     }
     this.connected = false;
@@ -292,7 +292,7 @@ export class ChildProcess extends EventEmitter {
     if (this.exitCode !== null || this.signalCode !== null) return false;
     this.killed = true;
     if (name === null) return true;
-    if (STOPPING.includes(name))
+    if (STOP_SIGNALS.includes(name))
       return unsupported(`child.kill with ${name}`, 'Use SIGTERM or SIGKILL.', Reflect.get(this, 'kill'));
     notify(this.child, () => this.child.termination.signal(this.child.process, name));
     return true;
@@ -348,9 +348,9 @@ export class ChildProcess extends EventEmitter {
 }
 
 /** Adds the IPC channel to a child's `process`. */
-function connectTo(child: RunningProgram, port: MessagePort, serialise: Serialise): void {
+function attachIpcChannel(child: RunningProgram, port: MessagePort, serialise: Serialise): void {
   const { process: own } = child;
-  const end: End = {
+  const end: IpcEndpoint = {
     get connected() {
       return Reflect.get(own, 'connected') === true;
     },
@@ -363,7 +363,7 @@ function connectTo(child: RunningProgram, port: MessagePort, serialise: Serialis
     send: (...given: unknown[]) => sendFrom(end, port, serialise, given),
     disconnect() {
       if (end.connected) port.close();
-      else own.emit('error', alreadyDisconnected());
+      else own.emit('error', alreadyDisconnectedError());
     },
   });
   port.on('close', () => {
@@ -378,15 +378,15 @@ function connectTo(child: RunningProgram, port: MessagePort, serialise: Serialis
   });
 }
 
-function stdioIn(given: unknown, usual: string): readonly unknown[] {
+function stdioIn(given: unknown, fallback: string): readonly unknown[] {
   if (Array.isArray(given))
     return given.map((kind: unknown, at) => (kind === at ? 'inherit' : (kind ?? 'pipe')));
-  return Array.from({ length: 3 }, () => given ?? usual);
+  return Array.from({ length: 3 }, () => given ?? fallback);
 }
 
 /** `child_process.fork`. */
 export function fork(file: unknown, ...given: unknown[]): ChildProcess {
-  expectStart(real.fork, [file, ...given]);
+  expectSpawnArguments(real.fork, [file, ...given]);
   const args = Array.isArray(given[0]) ? given[0].map(String) : [];
   const options = (given.findLast((value) => typeof value === 'object' && !Array.isArray(value)) ??
     {}) as ChildOptions;
@@ -394,7 +394,7 @@ export function fork(file: unknown, ...given: unknown[]): ChildProcess {
   const stdio = stdioIn(options.stdio, options.silent === true ? 'pipe' : 'inherit');
   const path = pathOf(file, 'modulePath');
   const spawned = [NODE_PATH, path, ...args] as const;
-  const source = { place: files.resolved(path) };
+  const source = { place: files.absolutePath(path) };
   const { execArgv = [] } = options;
   return new ChildProcess({ spawned, source, args, execArgv, options, stdio: [...stdio, 'ipc'] });
 }
@@ -407,7 +407,7 @@ function sourceIn(args: readonly string[]): Pick<ChildStart, 'source' | 'args' |
   const end = first.startsWith('-') ? at + 2 : at;
   const execArgv = args.slice(0, end);
   if (end === at)
-    return { source: { place: program().files.resolved(first) }, args: args.slice(at + 1), execArgv };
+    return { source: { place: program().files.absolutePath(first) }, args: args.slice(at + 1), execArgv };
   const code = args[at + 1] ?? '';
   const text = first.includes('p') ? `console.log(eval(${JSON.stringify(code)}));` : code;
   return { source: { place: '/[eval]', text }, args: args.slice(end), execArgv };
@@ -417,40 +417,40 @@ const NODE = /(?:^|\/)node$/;
 
 /** `child_process.spawn`, for Node programs only. */
 function spawn(command: unknown, ...given: unknown[]): ChildProcess {
-  expectStart(real.spawn, [command, ...given]);
+  expectSpawnArguments(real.spawn, [command, ...given]);
   const args = Array.isArray(given[0]) ? given[0].map(String) : [];
   const options = (given.find((value) => typeof value === 'object' && !Array.isArray(value)) ??
     {}) as ChildOptions;
   const found = NODE.test(String(command)) ? sourceIn(args) : null;
-  if (found === null) return unsupported('child_process.spawn', AS_NODE, spawn);
+  if (found === null) return unsupported('child_process.spawn', NODE_ONLY_HINT, spawn);
   const spawned = [String(command), ...args] as const;
   return new ChildProcess({ ...found, spawned, options, stdio: stdioIn(options.stdio, 'pipe') });
 }
 
 const optionsIn = (given: readonly unknown[]): ChildOptions => given.find(isRecord) ?? {};
 
-const doneIn = (given: readonly unknown[]): Done | undefined =>
+const callbackIn = (given: readonly unknown[]): Done | undefined =>
   given.find((value) => typeof value === 'function') as Done | undefined;
 
 /** `child_process.execFile`, for Node programs only. */
 function execFile(command: unknown, ...given: unknown[]): ChildProcess {
   const args = Array.isArray(given[0]) ? given[0].map(String) : [];
   if (!NODE.test(String(command)) || sourceIn(args) === null)
-    return unsupported('child_process.execFile', AS_NODE, execFile);
+    return unsupported('child_process.execFile', NODE_ONLY_HINT, execFile);
   const options = optionsIn(given);
   const child = spawn(command, ...given.filter((value) => typeof value !== 'function'));
-  return collected(child, [command, ...args].join(' '), options, doneIn(given));
+  return collectOutput(child, [command, ...args].join(' '), options, callbackIn(given));
 }
 
 /** `child_process.exec`, for Node programs whose arguments need no shell expansion. */
 function exec(command: unknown, ...given: unknown[]): ChildProcess {
-  const words = [...String(command).matchAll(/"([^"$`\\]*)"|'([^']*)'|([^\s"'$`\\|&;<>*?()]+)|(\S)/g)];
-  const [name = '', ...args] = words.map(([, double, single, bare]) => double ?? single ?? bare ?? '');
-  const isPlain = words.every(([, , , , other]) => other === undefined);
+  const tokens = [...String(command).matchAll(/"([^"$`\\]*)"|'([^']*)'|([^\s"'$`\\|&;<>*?()]+)|(\S)/g)];
+  const [name = '', ...args] = tokens.map(([, double, single, bare]) => double ?? single ?? bare ?? '');
+  const isPlain = tokens.every(([, , , , other]) => other === undefined);
   if (!isPlain || !NODE.test(name) || sourceIn(args) === null)
-    return unsupported('child_process.exec', AS_NODE, exec);
+    return unsupported('child_process.exec', NODE_ONLY_HINT, exec);
   const options = optionsIn(given);
-  return collected(spawn(name, args, options), String(command), options, doneIn(given));
+  return collectOutput(spawn(name, args, options), String(command), options, callbackIn(given));
 }
 
 for (const each of [exec, execFile])
@@ -464,7 +464,7 @@ for (const each of [exec, execFile])
   });
 
 /** `node:child_process`. */
-export const childProcess = refusingAll('child_process', real, AS_NODE, {
+export const childProcess = withUnsupportedStubs('child_process', real, NODE_ONLY_HINT, {
   ...synchronousCalls,
   ChildProcess,
   exec,

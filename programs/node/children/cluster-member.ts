@@ -20,7 +20,7 @@ export interface Member {
 const members = new WeakMap<RunningProgram, Member>();
 
 /** The current program's worker state; undefined if it is not a worker. */
-export function member(): Member | undefined {
+export function currentMember(): Member | undefined {
   return members.get(program());
 }
 

@@ -4,7 +4,7 @@ import { program } from '../../runtime/current.ts';
 import type { SimulatedProcess } from '../process/process.ts';
 import type { ChildOptions, ChildProcess } from './child-process.ts';
 import { fork } from './child-process.ts';
-import { joinCluster, member } from './cluster-member.ts';
+import { joinCluster, currentMember } from './cluster-member.ts';
 import type { Member } from './cluster-member.ts';
 
 type Messenger = SimulatedProcess & {
@@ -57,17 +57,17 @@ class Worker extends EventEmitter {
   disconnect(): this {
     this.exitedAfterDisconnect = true;
     const { process: child } = this;
-    if ('child' in child) notify(child.child, leave);
-    else leave();
+    if ('child' in child) notify(child.child, disconnectWorker);
+    else disconnectWorker();
     return this;
   }
 }
 
 /** In the current worker: closes its servers, then the IPC channel to the primary. */
-function leave(): void {
+function disconnectWorker(): void {
   const own = program().process as Messenger & { exitsAfterDisconnect?: boolean };
   own.exitsAfterDisconnect = true;
-  const { servers } = member() ?? { servers: new Set<never>() };
+  const { servers } = currentMember() ?? { servers: new Set<never>() };
   let left = servers.size;
   const closed = (): void => {
     left -= 1;
@@ -162,7 +162,7 @@ class Primary extends EventEmitter {
 }
 
 /** `cluster` in a worker. */
-function workerEnd({ id }: Member): object {
+function workerClusterModule({ id }: Member): object {
   const own = program().process as Messenger & { exitsAfterDisconnect?: boolean };
   const worker = new Worker(id, own);
   own.once('disconnect', () => {
@@ -182,6 +182,6 @@ function workerEnd({ id }: Member): object {
 
 /** `node:cluster`: workers are programs on the same machine, which share its ports. */
 export function clusterModule(): object {
-  const own = member();
-  return own === undefined ? Object.assign(new Primary(), POLICIES) : workerEnd(own);
+  const own = currentMember();
+  return own === undefined ? Object.assign(new Primary(), POLICIES) : workerClusterModule(own);
 }

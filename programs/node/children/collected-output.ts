@@ -1,19 +1,19 @@
-import { coded } from '../internal/argument-errors.ts';
+import { withCode } from '../internal/argument-errors.ts';
 import type { ChildOptions, ChildProcess } from './child-process.ts';
 
 /** The callback of `execFile`. */
 export type Done = (error: Error | null, stdout: unknown, stderr: unknown) => void;
 
-const USUAL_BUFFER = 2 ** 20;
+const DEFAULT_MAX_BUFFER = 2 ** 20;
 
 /** Buffers a child's output up to `maxBuffer`, and calls back when the child closes. */
-export function collected(
+export function collectOutput(
   child: ChildProcess,
   command: string,
   options: ChildOptions,
   done?: Done,
 ): ChildProcess {
-  const { maxBuffer = USUAL_BUFFER, encoding = 'utf8' } = options;
+  const { maxBuffer = DEFAULT_MAX_BUFFER, encoding = 'utf8' } = options;
   let failure: Error | null = null;
   const collect = (name: 'stdout' | 'stderr'): (() => unknown) => {
     let whole = Buffer.alloc(0);
@@ -22,7 +22,7 @@ export function collected(
       if (whole.length <= maxBuffer || failure !== null) return;
       whole = whole.subarray(0, maxBuffer);
       const message = `${name} maxBuffer length exceeded`;
-      failure = coded(new RangeError(message), 'ERR_CHILD_PROCESS_STDIO_MAXBUFFER');
+      failure = withCode(new RangeError(message), 'ERR_CHILD_PROCESS_STDIO_MAXBUFFER');
       child.kill(options.killSignal ?? undefined);
     });
     return () => (Buffer.isEncoding(encoding ?? 'buffer') ? whole.toString(encoding as 'utf8') : whole);

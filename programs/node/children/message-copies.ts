@@ -1,5 +1,5 @@
 import type { RunningProgram } from '../../runtime/running-program.ts';
-import { coded } from '../internal/argument-errors.ts';
+import { withCode } from '../internal/argument-errors.ts';
 import { MessagePort } from './message-ports.ts';
 
 /** A posted message, as the receiving thread gets it. */
@@ -10,10 +10,10 @@ export interface Message {
 }
 
 const notIterable = (name: string): TypeError =>
-  coded(new TypeError(`Optional ${name} argument must be an iterable`), 'ERR_INVALID_ARG_TYPE');
+  withCode(new TypeError(`Optional ${name} argument must be an iterable`), 'ERR_INVALID_ARG_TYPE');
 
 /** The transfer list, from an iterable or from `{ transfer }`. @throws if it is neither */
-export function transferIn(given: unknown): readonly unknown[] {
+export function transferListOf(given: unknown): readonly unknown[] {
   if (given === undefined || given === null) return [];
   if (typeof given !== 'object') throw notIterable('transferList');
   if (Symbol.iterator in given) return [...(given as Iterable<unknown>)];
@@ -24,7 +24,7 @@ export function transferIn(given: unknown): readonly unknown[] {
   return [...(transfer as Iterable<unknown>)];
 }
 
-const refused = (why: string): DOMException => new DOMException(why, 'DataCloneError');
+const dataCloneError = (why: string): DOMException => new DOMException(why, 'DataCloneError');
 
 /**
  * Clones a value for another thread. `from` is the sending port.
@@ -32,7 +32,7 @@ const refused = (why: string): DOMException => new DOMException(why, 'DataCloneE
  * Node's `structuredClone` copies simulated ports as empty objects, which are then replaced with new ports for the
  * receiver.
  */
-export function copied(
+export function cloneMessage(
   value: unknown,
   transfer: readonly unknown[],
   to: RunningProgram,
@@ -40,11 +40,13 @@ export function copied(
 ): Message {
   const ports = transfer.filter((each): each is MessagePort => each instanceof MessagePort);
   const others = transfer.filter((each) => !(each instanceof MessagePort)) as ArrayBuffer[];
-  if (from !== undefined && ports.includes(from)) throw refused('Transfer list contains source port');
-  if (new Set(ports).size < ports.length) throw refused('Transfer list contains duplicate MessagePort');
-  if (ports.some((port) => !port.isOpen)) throw refused('MessagePort in transfer list is already detached');
+  if (from !== undefined && ports.includes(from)) throw dataCloneError('Transfer list contains source port');
+  if (new Set(ports).size < ports.length)
+    throw dataCloneError('Transfer list contains duplicate MessagePort');
+  if (ports.some((port) => !port.isOpen))
+    throw dataCloneError('MessagePort in transfer list is already detached');
   const sent = portsIn(value);
-  if (sent.some((port) => !ports.includes(port))) refuseUnlisted();
+  if (sent.some((port) => !ports.includes(port))) throwUnlistedPort();
   const data: unknown = structuredClone(value, { transfer: others });
   const moved = new Map(ports.map((port) => [port, port.renewed()]));
   for (const port of moved.values()) port.moveTo(to);
@@ -52,7 +54,7 @@ export function copied(
 }
 
 /** Throws Node's error for a port that is missing from the transfer list. */
-function refuseUnlisted(): void {
+function throwUnlistedPort(): void {
   const { port1 } = new globalThis.MessageChannel();
   try {
     structuredClone(port1);
@@ -102,7 +104,7 @@ function withPorts(
   return copy;
 }
 
-function movesAnything(options: unknown): options is { readonly transfer: Iterable<unknown> } {
+function hasTransferList(options: unknown): options is { readonly transfer: Iterable<unknown> } {
   if (typeof options !== 'object' || options === null) return false;
   const { transfer } = options as { readonly transfer?: unknown };
   return typeof transfer === 'object' && transfer !== null && Symbol.iterator in transfer;
@@ -115,9 +117,9 @@ export function simulatedClone(to: () => RunningProgram): typeof structuredClone
     if (given.length > 0 && given[0] === to().process.env) given[0] = { ...to().process.env };
     const [value, options] = given;
     // Node also validates the arguments.
-    const isPlain = !movesAnything(options) && portsIn(value).length === 0;
+    const isPlain = !hasTransferList(options) && portsIn(value).length === 0;
     if (given.length === 0 || isPlain) return Reflect.apply(structuredClone, undefined, given) as unknown;
-    return copied(value, movesAnything(options) ? [...options.transfer] : [], to()).data;
+    return cloneMessage(value, hasTransferList(options) ? [...options.transfer] : [], to()).data;
   }
   return clone as typeof structuredClone;
 }

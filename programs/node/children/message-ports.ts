@@ -4,9 +4,9 @@ import { notify } from '../../os/processes/notify.ts';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
-import { coded } from '../internal/argument-errors.ts';
-import { inContextOf } from '../timers/timers.ts';
-import { copied, transferIn } from './message-copies.ts';
+import { withCode } from '../internal/argument-errors.ts';
+import { captureContext } from '../timers/timers.ts';
+import { cloneMessage, transferListOf } from './message-copies.ts';
 import type { Message } from './message-copies.ts';
 
 type Listener = (value: never) => void;
@@ -43,7 +43,7 @@ class End {
   other: End | null = null;
   readonly queue: (Message | typeof CLOSED)[] = [];
   isStarted = false;
-  private readonly inOwnContext = inContextOf('MESSAGEPORT');
+  private readonly inOwnContext = captureContext('MESSAGEPORT');
   waiting: Timer | null = null;
 
   /** Dequeues the next message, if any. */
@@ -61,8 +61,8 @@ class End {
 
   /** Schedules delivery of the next message, if the port is started. */
   deliver(): void {
-    const isNear = this.owner === program();
-    notify(this.owner, () => this.next(), isNear ? SAME_THREAD_MICROS : undefined);
+    const isSameThread = this.owner === program();
+    notify(this.owner, () => this.next(), isSameThread ? SAME_THREAD_MICROS : undefined);
   }
 
   /** Closes this end. The program stays alive until it has received the `close` event. */
@@ -130,7 +130,7 @@ export class MessagePort extends NodeEventTarget {
 
   constructor(end?: unknown) {
     if (!(end instanceof End))
-      throw coded(new TypeError('Constructor cannot be called'), 'ERR_CONSTRUCT_CALL_INVALID');
+      throw withCode(new TypeError('Constructor cannot be called'), 'ERR_CONSTRUCT_CALL_INVALID');
     super();
     this.#end = end;
     end.port = this;
@@ -163,11 +163,11 @@ export class MessagePort extends NodeEventTarget {
   postMessage(...given: unknown[]): true | undefined {
     const [value, transfer] = given;
     if (given.length === 0)
-      throw coded(new TypeError('Not enough arguments to MessagePort.postMessage'), 'ERR_MISSING_ARGS');
-    const list = transferIn(transfer);
+      throw withCode(new TypeError('Not enough arguments to MessagePort.postMessage'), 'ERR_MISSING_ARGS');
+    const list = transferListOf(transfer);
     const other = this.isOpen ? this.#end?.other : null;
     if (!other) return undefined;
-    other.push(copied(value, list, other.owner, this));
+    other.push(cloneMessage(value, list, other.owner, this));
     return true;
   }
 

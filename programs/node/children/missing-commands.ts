@@ -10,7 +10,7 @@ export interface CommandNote {
 }
 
 /** The hint for any command other than `node`. */
-export const AS_NODE =
+export const NODE_ONLY_HINT =
   "Only programs of Node run on a simulated machine. Start the other program as a node of its own: program('./other.ts').";
 
 /**
@@ -27,7 +27,7 @@ type Call = (command: unknown, args?: unknown) => unknown;
  * A synchronous function of `child_process`. Packages call these to probe their surroundings and have a fallback, so for them the command
  * is not installed, as in a minimal container. The same goes for a version query. Any other call is refused.
  */
-function notInstalled(api: string, fail: (file: string, args: readonly string[]) => unknown): Call {
+function missingCommandStub(api: string, fail: (file: string, args: readonly string[]) => unknown): Call {
   const call: Call = (command, given) => {
     const args = Array.isArray(given) ? given.map(String) : [];
     const [file = '', ...rest] = String(command).trim().split(/\s+/);
@@ -36,7 +36,7 @@ function notInstalled(api: string, fail: (file: string, args: readonly string[])
     if (!PROBE.test(line)) {
       const caller = callingPackage(call);
       if ((caller === null && !VERSION_QUERY.test(line)) || name === 'node')
-        return unsupported(`child_process.${api}`, AS_NODE, call);
+        return unsupported(`child_process.${api}`, NODE_ONLY_HINT, call);
       const note: CommandNote = {
         kind: 'command-missing',
         command: caller === null ? name : `${name} (run by ${caller})`,
@@ -58,11 +58,14 @@ function spawnError(path: string, spawnargs: readonly string[]): Error {
 
 /** `spawnSync`, `execFileSync` and `execSync`. The machine has no shell either. */
 export const synchronousCalls = {
-  spawnSync: notInstalled('spawnSync', (file, args) => ({ error: spawnError(file, args), ...NO_OUTPUT })),
-  execFileSync: notInstalled('execFileSync', (file, args) => {
+  spawnSync: missingCommandStub('spawnSync', (file, args) => ({
+    error: spawnError(file, args),
+    ...NO_OUTPUT,
+  })),
+  execFileSync: missingCommandStub('execFileSync', (file, args) => {
     throw Object.assign(spawnError(file, args), NO_OUTPUT);
   }),
-  execSync: notInstalled('execSync', (line) => {
+  execSync: missingCommandStub('execSync', (line) => {
     throw Object.assign(spawnError('/bin/sh', ['-c', line]), NO_OUTPUT);
   }),
 };

@@ -11,7 +11,7 @@ interface ThreadStreamOptions {
 }
 
 /** The source code of the worker thread. */
-const FORWARDING = `
+const WORKER_SOURCE = `
 const { parentPort, workerData } = require('node:worker_threads');
 const { filename, input } = workerData;
 const tell = (code, more) => parentPort.postMessage({ code, ...more });
@@ -77,7 +77,7 @@ export class ThreadStream extends EventEmitter {
       workerData: { $context: {}, ...workerData },
     };
     const own = { eval: true, workerData: data, transferList: [input] };
-    this.worker = new Forwarder(FORWARDING, { ...workerOpts, ...own });
+    this.worker = new Forwarder(WORKER_SOURCE, { ...workerOpts, ...own });
     this.worker.on('message', (message: Message) => this.receive(message));
     this.worker.on('error', (error) => this.destroy(error));
     this.worker.on('exit', (code) => this.destroy(code === 0 ? null : new Error('the worker thread exited')));

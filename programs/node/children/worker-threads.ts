@@ -7,13 +7,13 @@ import { notify } from '../../os/processes/notify.ts';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
-import { refusing } from '../unsupported/unsupported.ts';
+import { unsupportedFunction } from '../unsupported/unsupported.ts';
 import { publishTo } from '../diagnostics/diagnostics-channel.ts';
-import { coded } from '../internal/argument-errors.ts';
+import { withCode } from '../internal/argument-errors.ts';
 import { BroadcastChannel } from './broadcast-channel.ts';
-import { inputOf } from './child-input.ts';
+import { createStdinPipe } from './child-input.ts';
 import { pathOf } from '../fs/arguments.ts';
-import { copied } from './message-copies.ts';
+import { cloneMessage } from './message-copies.ts';
 import { MessageChannel, MessagePort } from './message-ports.ts';
 
 /** The values that `worker_threads` exposes inside a worker. */
@@ -41,37 +41,37 @@ const SHARE_ENV = Symbol.for('nodejs.worker_threads.SHARE_ENV');
 const START_MICROS = 15_000;
 const FOR_EVER = 1e13;
 const TERMINATED = 1;
-const MEASURE = 'Measure the real program, outside the simulation.';
+const MEASURE_HINT = 'Measure the real program, outside the simulation.';
 
-const NOT_YET_KNOWN = {
+const UNKNOWN_LIMITS = {
   maxYoungGenerationSizeMb: -1,
   maxOldGenerationSizeMb: -1,
   codeRangeSizeMb: -1,
   stackSizeMb: 4,
 };
-const USUAL_LIMITS = { maxYoungGenerationSizeMb: 48, maxOldGenerationSizeMb: 2096, codeRangeSizeMb: 0 };
+const DEFAULT_LIMITS = { maxYoungGenerationSizeMb: 48, maxOldGenerationSizeMb: 2096, codeRangeSizeMb: 0 };
 
 /** Thrown to abort Node's `Worker` constructor once it has validated all options. */
-const ENOUGH = new Error('enough');
-const enough = {
+const VALIDATION_DONE = new Error('enough');
+const throwingGetter = {
   get: (): never => {
-    throw ENOUGH;
+    throw VALIDATION_DONE;
   },
 };
 
 /** Validates the arguments with Node's `Worker` constructor. @throws Node's validation error */
-function expectStart(file: unknown, options: WorkerOptions): void {
+function expectWorkerArguments(file: unknown, options: WorkerOptions): void {
   const { execArgv = [], env } = { ...options };
   // The last option that Node reads before it creates the thread or, since validating flags needs a thread, before it
   // starts it.
   const hasFlags = execArgv.length > 0 || 'NODE_OPTIONS' in Object(env ?? {});
   const last = hasFlags ? 'stdin' : 'trackUnmanagedFds';
   try {
-    const looked =
-      typeof options === 'object' ? Object.defineProperty({ ...options }, last, enough) : options;
-    void new real.Worker(file as string, looked as real.WorkerOptions);
+    const probeOptions =
+      typeof options === 'object' ? Object.defineProperty({ ...options }, last, throwingGetter) : options;
+    void new real.Worker(file as string, probeOptions as real.WorkerOptions);
   } catch (error) {
-    if (error !== ENOUGH) throw error;
+    if (error !== VALIDATION_DONE) throw error;
   }
 }
 
@@ -80,7 +80,7 @@ const UNAVAILABLE = ['abort', 'chdir', 'initgroups', 'setegid', 'seteuid', 'setg
 
 function restrict(own: object): void {
   const refuse = (what: string): never => {
-    throw coded(new TypeError(`${what} is not supported in workers`), 'ERR_WORKER_UNSUPPORTED_OPERATION');
+    throw withCode(new TypeError(`${what} is not supported in workers`), 'ERR_WORKER_UNSUPPORTED_OPERATION');
   };
   for (const name of UNAVAILABLE)
     Object.assign(own, { [name]: Object.assign(() => refuse(`process.${name}()`), { disabled: true }) });
@@ -109,13 +109,13 @@ export class Worker extends EventEmitter {
     readonly stderr: Readable;
   };
   readonly #limits: object;
-  readonly #waiting: Timer;
+  readonly #keepAliveTimer: Timer;
   #isReferenced = true;
   #isOnline = false;
   #hasEnded = false;
 
   constructor(file: unknown, options: WorkerOptions = {}) {
-    expectStart(file, options);
+    expectWorkerArguments(file, options);
     super();
     const parent = program();
     const { childProcesses, kernel, files } = parent;
@@ -135,29 +135,29 @@ export class Worker extends EventEmitter {
       'removeListener',
       whenFirst(() => own.unref()),
     );
-    this.#waiting = kernel.after(FOR_EVER, () => undefined, {
+    this.#keepAliveTimer = kernel.after(FOR_EVER, () => undefined, {
       hasRef: () => this.#isReferenced,
       resource: 'Worker',
     });
     const { argv, env, execArgv = [], workerData, transferList, stdin, stdout, stderr } = options;
-    const input = stdin ? inputOf(() => this.#thread) : null;
+    const input = stdin ? createStdinPipe(() => this.#thread) : null;
     const streams = {
       stdin: input?.stdin ?? null,
       stdout: output(),
       stderr: output(),
     };
     this.#streams = streams;
-    this.#limits = { ...NOT_YET_KNOWN, ...options.resourceLimits };
-    const data = copied(workerData, transferList ? [...transferList] : [], parent);
+    this.#limits = { ...UNKNOWN_LIMITS, ...options.resourceLimits };
+    const data = cloneMessage(workerData, transferList ? [...transferList] : [], parent);
     const isData = file instanceof URL && file.protocol === 'data:';
     const text = isData ? `import ${JSON.stringify(file.href)}` : options.eval ? String(file) : undefined;
-    const place = text === undefined ? files.resolved(pathOf(file, 'filename')) : '/[worker eval]';
+    const scriptPath = text === undefined ? files.absolutePath(pathOf(file, 'filename')) : '/[worker eval]';
     const isOwn = typeof env === 'object' && env !== null;
     const variables = Object.entries(isOwn ? env : parent.process.env);
     this.#thread = startChild({
-      source: { place, ...(text !== undefined && { text }) },
+      source: { place: scriptPath, ...(text !== undefined && { text }) },
       invocation: {
-        file: place,
+        file: scriptPath,
         args: [argv ?? []].flat().map(String),
         env: Object.fromEntries(variables.map(([name, value]) => [name, `${value as string}`])),
         files: {},
@@ -183,7 +183,7 @@ export class Worker extends EventEmitter {
           threadId: this.#threadId,
           parentPort: inside,
           workerData: data.data,
-          resourceLimits: { ...USUAL_LIMITS, stackSizeMb: 4, ...options.resourceLimits },
+          resourceLimits: { ...DEFAULT_LIMITS, stackSizeMb: 4, ...options.resourceLimits },
         };
         notify(parent, () => {
           this.#isOnline = true;
@@ -192,7 +192,7 @@ export class Worker extends EventEmitter {
       },
       ended: ({ exitCode, thrown }) => {
         // The error is emitted before the `exit` event.
-        notify(parent, () => this.#ended(exitCode));
+        notify(parent, () => this.#onExit(exitCode));
         if (thrown !== null) this.emit('error', thrown.error);
       },
       left: () => this.left(),
@@ -260,13 +260,13 @@ export class Worker extends EventEmitter {
   }
 
   getHeapSnapshot(): Promise<unknown> {
-    if (!this.#hasEnded) return refusing('worker.getHeapSnapshot', MEASURE)() as never;
-    return Promise.reject(coded(new Error('Worker instance not running'), 'ERR_WORKER_NOT_RUNNING'));
+    if (!this.#hasEnded) return unsupportedFunction('worker.getHeapSnapshot', MEASURE_HINT)() as never;
+    return Promise.reject(withCode(new Error('Worker instance not running'), 'ERR_WORKER_NOT_RUNNING'));
   }
 
-  #ended(exitCode: number): void {
+  #onExit(exitCode: number): void {
     this.#hasEnded = true;
-    this.#waiting.callback = null;
+    this.#keepAliveTimer.callback = null;
     this.#port.close();
     for (const name of ['message', 'messageerror']) this.removeAllListeners(name);
     for (const stream of [this.stdout, this.stderr]) stream.push(null);
@@ -277,7 +277,10 @@ export class Worker extends EventEmitter {
 
 function expectPort(port: unknown): asserts port is MessagePort {
   if (!(port instanceof MessagePort || port instanceof BroadcastChannel))
-    throw coded(new TypeError('The "port" argument must be a MessagePort instance'), 'ERR_INVALID_ARG_TYPE');
+    throw withCode(
+      new TypeError('The "port" argument must be a MessagePort instance'),
+      'ERR_INVALID_ARG_TYPE',
+    );
 }
 
 /** `node:worker_threads` for the current thread. */

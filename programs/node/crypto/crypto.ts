@@ -3,7 +3,7 @@ import { withCache } from '../../runtime/addons/pure-calls.ts';
 import { program } from '../../runtime/current.ts';
 import { createDiffieHellman, createECDH, getDiffieHellman } from './key-exchange.ts';
 import { seededBytes as bytesOf } from './seeded-bytes.ts';
-import { refusing } from '../unsupported/unsupported.ts';
+import { unsupportedFunction } from '../unsupported/unsupported.ts';
 import { expectFunction } from '../internal/argument-errors.ts';
 import { callbackify } from '../internal/callbackify.ts';
 import { generateKeyPair, generateKeyPairSync, generateKeySync, generatePrimeSync } from './keys.ts';
@@ -81,13 +81,13 @@ function randomInt(...given: unknown[]): number | undefined {
   return undefined;
 }
 
-const SETTINGS = 'This would change the process that simulates all nodes.';
+const PROCESS_WIDE_HINT = 'This would change the process that simulates all nodes.';
 
 /** Functions that run in the thread pool if they are given a callback. */
 const WITH_CALLBACK = ['decapsulate', 'diffieHellman', 'verify'];
 
 /** Wraps such a function: it does the work at once, and calls back later. */
-function calledBackLater(name: string): [name: string, call: unknown][] {
+function withOptionalCallback(name: string): [name: string, call: unknown][] {
   const work = Reflect.get(crypto, name) as ((...given: unknown[]) => unknown) | undefined;
   if (work === undefined) return [];
   const call = (...given: unknown[]): unknown =>
@@ -97,7 +97,8 @@ function calledBackLater(name: string): [name: string, call: unknown][] {
 
 /** `crypto.setFips`: only a call that changes nothing is supported. */
 function setFips(isWanted: unknown): void {
-  if (Boolean(isWanted) !== (crypto.getFips() === 1)) refusing('crypto.setFips', SETTINGS)();
+  if (Boolean(isWanted) !== (crypto.getFips() === 1))
+    unsupportedFunction('crypto.setFips', PROCESS_WIDE_HINT)();
 }
 
 /** Functions whose synchronous form has another name; not every version of Node has all. */
@@ -116,7 +117,11 @@ const CACHED = Object.fromEntries(
  * Replaces a Node class and its factory `functions` with versions that use `make`, whose random numbers come from the
  * seed.
  */
-function madeBy(name: string, make: (...given: never[]) => object, ...functions: string[]): object {
+function seededClassExports(
+  name: string,
+  make: (...given: never[]) => object,
+  ...functions: string[]
+): object {
   const create = (...given: unknown[]): object =>
     Object.defineProperty(make(...(given as never[])), 'constructor', { value: type, configurable: true });
   const type: object = new Proxy(Reflect.get(crypto, name) as object, {
@@ -153,7 +158,7 @@ export const webCrypto = Object.create(
 export const simulatedCrypto = {
   ...crypto,
   ...CACHED,
-  ...Object.fromEntries(WITH_CALLBACK.flatMap(calledBackLater)),
+  ...Object.fromEntries(WITH_CALLBACK.flatMap(withOptionalCallback)),
   ...Object.fromEntries(
     WITH_SYNCHRONOUS_FORM.map((name) => [
       name,
@@ -172,12 +177,17 @@ export const simulatedCrypto = {
       .map((name) => [name, Reflect.get(crypto, name) as unknown]),
   ),
   ...('encapsulate' in crypto && {
-    encapsulate: refusing('crypto.encapsulate', 'Agree on a key with diffieHellman.'),
+    encapsulate: unsupportedFunction('crypto.encapsulate', 'Agree on a key with diffieHellman.'),
   }),
-  ...madeBy('DiffieHellman', createDiffieHellman, 'createDiffieHellman'),
-  ...madeBy('DiffieHellmanGroup', getDiffieHellman, 'createDiffieHellmanGroup', 'getDiffieHellman'),
-  ...madeBy('ECDH', createECDH, 'createECDH'),
-  ...madeBy('Sign', createSign, 'createSign'),
+  ...seededClassExports('DiffieHellman', createDiffieHellman, 'createDiffieHellman'),
+  ...seededClassExports(
+    'DiffieHellmanGroup',
+    getDiffieHellman,
+    'createDiffieHellmanGroup',
+    'getDiffieHellman',
+  ),
+  ...seededClassExports('ECDH', createECDH, 'createECDH'),
+  ...seededClassExports('Sign', createSign, 'createSign'),
   generateKey: callbackify(generateKeySync, crypto.generateKey),
   generateKeyPair,
   generateKeyPairSync,
@@ -194,7 +204,7 @@ export const simulatedCrypto = {
   randomFillSync,
   randomInt,
   randomUUID,
-  setEngine: refusing('crypto.setEngine', SETTINGS),
+  setEngine: unsupportedFunction('crypto.setEngine', PROCESS_WIDE_HINT),
   setFips,
   sign,
   subtle,

@@ -1,6 +1,6 @@
 import crypto from 'node:crypto';
 import { elementAt } from './der.ts';
-import { bitsOf, bytesFor, numberIn } from './numbers.ts';
+import { bitLength, bigIntToBytes, bytesToBigInt } from './numbers.ts';
 
 const orders = new Map<string, bigint>();
 
@@ -15,7 +15,7 @@ export function orderOf(namedCurve: string): bigint {
     publicKeyEncoding: { type: 'spki', format: 'der' },
     privateKeyEncoding: { type: 'sec1', format: 'der' },
   });
-  const order = numberIn(elementAt(publicKey, 0, 0, 1, 4).content);
+  const order = bytesToBigInt(elementAt(publicKey, 0, 0, 1, 4).content);
   orders.set(namedCurve, order);
   return order;
 }
@@ -23,6 +23,6 @@ export function orderOf(namedCurve: string): bigint {
 /** The public key for a private key: an uncompressed curve point. */
 export function pointOf(namedCurve: string, key: bigint): Buffer {
   const curve = crypto.createECDH(namedCurve);
-  curve.setPrivateKey(bytesFor(key, Math.ceil(bitsOf(orderOf(namedCurve)) / 8)));
+  curve.setPrivateKey(bigIntToBytes(key, Math.ceil(bitLength(orderOf(namedCurve)) / 8)));
   return curve.getPublicKey();
 }

@@ -8,14 +8,14 @@ export interface Element {
 
 const INTEGER = 0x02;
 /** The tag of an OCTET STRING. */
-export const OCTETS = 0x04;
+export const OCTET_STRING = 0x04;
 /** The tag of a SEQUENCE. */
 export const SEQUENCE = 0x30;
 
 const LONG = 0x80;
 
 /** Parses consecutive DER elements. */
-export function elementsIn(der: Buffer): readonly Element[] {
+export function parseElements(der: Buffer): readonly Element[] {
   const found: Element[] = [];
   let at = 0;
   while (at < der.length) {
@@ -35,7 +35,7 @@ export function elementAt(der: Buffer, ...path: readonly number[]): Element {
   let content = der;
   let found: Element | undefined;
   for (const at of path) {
-    found = elementsIn(content)[at];
+    found = parseElements(content)[at];
     if (found === undefined) break;
     ({ content } = found);
   }
@@ -44,7 +44,7 @@ export function elementAt(der: Buffer, ...path: readonly number[]): Element {
 }
 
 /** Encodes a DER element. */
-export function element(tag: number, ...parts: readonly Buffer[]): Buffer {
+export function encodeElement(tag: number, ...parts: readonly Buffer[]): Buffer {
   const content = Buffer.concat(parts);
   const { length } = content;
   const size = length < LONG ? [length] : [...Buffer.from(length.toString(16).padStart(6, '0'), 'hex')];
@@ -56,9 +56,9 @@ export function element(tag: number, ...parts: readonly Buffer[]): Buffer {
 }
 
 /** Encodes a non-negative INTEGER. */
-export function integer(value: bigint): Buffer {
+export function encodeInteger(value: bigint): Buffer {
   const digits = value.toString(16);
   const bytes = Buffer.from(digits.padStart(digits.length + (digits.length % 2), '0'), 'hex');
   // A leading 1 bit would be read as a sign.
-  return element(INTEGER, ...((bytes[0] ?? 0) >= LONG ? [Buffer.alloc(1)] : []), bytes);
+  return encodeElement(INTEGER, ...((bytes[0] ?? 0) >= LONG ? [Buffer.alloc(1)] : []), bytes);
 }

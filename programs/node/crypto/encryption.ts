@@ -1,6 +1,6 @@
 import crypto from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
-import { masked, rawRsa } from './padding.ts';
+import { applyMgf1Mask, rawRsa } from './padding.ts';
 import { seededBytes } from './seeded-bytes.ts';
 
 /** RSA padding options. */
@@ -13,7 +13,7 @@ export interface EncryptionOptions {
 const { RSA_PKCS1_PADDING, RSA_PKCS1_OAEP_PADDING } = crypto.constants;
 
 /** RSA public-key encryption, with seeded random padding. */
-export function encryptedFor(key: KeyObject, message: Buffer, options: EncryptionOptions): Buffer {
+export function rsaEncrypt(key: KeyObject, message: Buffer, options: EncryptionOptions): Buffer {
   const { padding = RSA_PKCS1_OAEP_PADDING, oaepHash = 'sha1', oaepLabel = Buffer.alloc(0) } = options;
   const size = Math.ceil((key.asymmetricKeyDetails?.modulusLength ?? 0) / 8);
   if (padding === RSA_PKCS1_PADDING) {
@@ -26,6 +26,6 @@ export function encryptedFor(key: KeyObject, message: Buffer, options: Encryptio
   const head = crypto.createHash(oaepHash).update(label).digest();
   const filling = Buffer.alloc(size - message.length - 2 * head.length - 2);
   const seed = seededBytes(head.length);
-  const block = masked(Buffer.concat([head, filling, Buffer.from([1]), message]), seed, oaepHash);
-  return rawRsa(key, Buffer.concat([masked(seed, block, oaepHash), block]));
+  const block = applyMgf1Mask(Buffer.concat([head, filling, Buffer.from([1]), message]), seed, oaepHash);
+  return rawRsa(key, Buffer.concat([applyMgf1Mask(seed, block, oaepHash), block]));
 }

@@ -1,7 +1,7 @@
 import crypto from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 import { elementAt } from './der.ts';
-import { numberIn } from './numbers.ts';
+import { bytesToBigInt } from './numbers.ts';
 import { seededBytes } from './seeded-bytes.ts';
 
 /** The options of `KeyObject.export`. */
@@ -16,53 +16,53 @@ const exportOf = (key: KeyObject, encoding: object): Buffer | string =>
   key.export(encoding as { type: 'pkcs8'; format: 'der' });
 
 /** Exports a private key. With a passphrase, the salt and IV come from the seed. */
-export function exportedKey(key: KeyObject, encoding: Encoding): Buffer | string {
+export function exportPrivateKey(key: KeyObject, encoding: Encoding): Buffer | string {
   const { type, format, cipher, passphrase } = encoding;
   const example = exportOf(key, encoding);
   if (cipher === undefined || cipher === null || passphrase === undefined) return example;
   const { name = cipher, keyLength = 0 } = crypto.getCipherInfo(cipher) ?? {};
   const secret = Buffer.from(passphrase);
   if (type !== 'pkcs8')
-    return inOldForm(exportOf(key, { type, format: 'der' }), String(example), secret, name);
+    return encryptLegacyPem(exportOf(key, { type, format: 'der' }), String(example), secret, name);
   const der = exportOf(key, { type, format: 'der', cipher, passphrase }) as Buffer;
   const [salt, rounds] = [elementAt(der, 0, 0, 1, 0, 1, 0), elementAt(der, 0, 0, 1, 0, 1, 1)];
-  const start = elementAt(der, 0, 0, 1, 1, 1);
+  const iv = elementAt(der, 0, 0, 1, 1, 1);
   salt.content.set(seededBytes(salt.content.length));
-  start.content.set(seededBytes(start.content.length));
+  iv.content.set(seededBytes(iv.content.length));
   const derived = crypto.pbkdf2Sync(
     secret,
     salt.content,
-    Number(numberIn(rounds.content)),
+    Number(bytesToBigInt(rounds.content)),
     keyLength,
     'sha256',
   );
   const plain = exportOf(key, { type, format: 'der' });
-  elementAt(der, 0, 1).content.set(encrypted(plain, name, derived, start.content));
+  elementAt(der, 0, 1).content.set(encrypt(plain, name, derived, iv.content));
   return format === 'der' ? der : pem('ENCRYPTED PRIVATE KEY', [], der);
 }
 
-function encrypted(plain: Buffer | string, cipher: string, key: Buffer, start: Buffer): Buffer {
-  const made = crypto.createCipheriv(cipher, key, start);
-  return Buffer.concat([made.update(plain as Buffer), made.final()]);
+function encrypt(plain: Buffer | string, cipher: string, key: Buffer, iv: Buffer): Buffer {
+  const encryptor = crypto.createCipheriv(cipher, key, iv);
+  return Buffer.concat([encryptor.update(plain as Buffer), encryptor.final()]);
 }
 
 /** Legacy PEM encryption (before PKCS #8): the `DEK-Info` header has the cipher and the IV. */
-function inOldForm(plain: Buffer | string, example: string, secret: Buffer, cipher: string): string {
+function encryptLegacyPem(plain: Buffer | string, example: string, secret: Buffer, cipher: string): string {
   const { keyLength = 0, ivLength = 0 } = crypto.getCipherInfo(cipher) ?? {};
-  const start = seededBytes(ivLength);
+  const iv = seededBytes(ivLength);
   let key = Buffer.alloc(0);
   let last = key;
   while (key.length < keyLength) {
-    last = crypto.createHash('md5').update(last).update(secret).update(start.subarray(0, 8)).digest();
+    last = crypto.createHash('md5').update(last).update(secret).update(iv.subarray(0, 8)).digest();
     key = Buffer.concat([key, last]);
   }
   const [, label = ''] = /-----BEGIN (.*)-----/.exec(example) ?? [];
   const head = [
     'Proc-Type: 4,ENCRYPTED',
-    `DEK-Info: ${cipher.toUpperCase()},${start.toString('hex').toUpperCase()}`,
+    `DEK-Info: ${cipher.toUpperCase()},${iv.toString('hex').toUpperCase()}`,
     '',
   ];
-  return pem(label, head, encrypted(plain, cipher, key.subarray(0, keyLength), start));
+  return pem(label, head, encrypt(plain, cipher, key.subarray(0, keyLength), iv));
 }
 
 function pem(label: string, head: readonly string[], content: Buffer): string {

@@ -1,12 +1,12 @@
 import crypto from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 import { promisify } from 'node:util';
-import { exportedKey } from './exported-keys.ts';
+import { exportPrivateKey } from './exported-keys.ts';
 import type { Encoding } from './exported-keys.ts';
 import { MIN_PRIME_BITS } from './key-exchange.ts';
 import { newKeyPair } from './key-pairs.ts';
 import type { KeyOptions, KeyPair } from './key-pairs.ts';
-import { bytesFor, numberIn, randomPrime } from './numbers.ts';
+import { bigIntToBytes, bytesToBigInt, randomPrime } from './numbers.ts';
 import { seededBytes } from './seeded-bytes.ts';
 import { program } from '../../runtime/current.ts';
 import { callbackify } from '../internal/callbackify.ts';
@@ -16,7 +16,7 @@ interface PairOptions extends KeyOptions {
   readonly privateKeyEncoding?: Encoding;
 }
 
-interface OldOptions extends KeyOptions {
+interface DeprecatedOptions extends KeyOptions {
   readonly hash?: unknown;
   readonly mgf1Hash?: unknown;
 }
@@ -42,7 +42,7 @@ function isLengthAlone({ primeLength = 0, prime, group, generator = 2 }: PairOpt
 }
 
 /** Renames deprecated options, about which Node would warn a second time. */
-function renamed({ hash, mgf1Hash, ...others }: OldOptions): KeyOptions {
+function renameDeprecatedOptions({ hash, mgf1Hash, ...others }: DeprecatedOptions): KeyOptions {
   return {
     ...(hash !== undefined && { hashAlgorithm: hash }),
     ...(mgf1Hash !== undefined && { mgf1HashAlgorithm: mgf1Hash }),
@@ -52,9 +52,9 @@ function renamed({ hash, mgf1Hash, ...others }: OldOptions): KeyOptions {
 
 /** `crypto.generateKeyPairSync`. Node validates the options. */
 export function generateKeyPairSync(type: string, options?: PairOptions): KeyPair<unknown> {
-  const short = Object.entries(SHORT).filter(([name, least]) => {
+  const short = Object.entries(SHORT).filter(([name, shortBits]) => {
     const bits: unknown = Reflect.get(Object(options) as object, name);
-    return Number.isInteger(bits) && Number(bits) > least && Number(bits) <= MAX_BITS;
+    return Number.isInteger(bits) && Number(bits) > shortBits && Number(bits) <= MAX_BITS;
   });
   // Otherwise Node would search for a prime, which is slow.
   if (type !== 'dh' || !isLengthAlone(options))
@@ -63,10 +63,13 @@ export function generateKeyPairSync(type: string, options?: PairOptions): KeyPai
       short.length === 0 ? options : { ...options, ...Object.fromEntries(short) },
     );
   const { publicKeyEncoding, privateKeyEncoding, ...others } = options ?? {};
-  const { publicKey, privateKey } = newKeyPair(type, options === undefined ? undefined : renamed(others));
+  const { publicKey, privateKey } = newKeyPair(
+    type,
+    options === undefined ? undefined : renameDeprecatedOptions(others),
+  );
   return {
     publicKey: publicKeyEncoding ? publicKey.export(publicKeyEncoding as { format: 'jwk' }) : publicKey,
-    privateKey: privateKeyEncoding ? exportedKey(privateKey, privateKeyEncoding) : privateKey,
+    privateKey: privateKeyEncoding ? exportPrivateKey(privateKey, privateKeyEncoding) : privateKey,
   };
 }
 
@@ -95,16 +98,16 @@ export function generateKeySync(...given: Parameters<typeof crypto.generateKeySy
 interface PrimeOptions {
   readonly safe?: boolean;
   readonly bigint?: boolean;
-  readonly add?: Large;
-  readonly rem?: Large;
+  readonly add?: BigIntLike;
+  readonly rem?: BigIntLike;
 }
 
-type Large = bigint | ArrayBuffer | NodeJS.ArrayBufferView;
+type BigIntLike = bigint | ArrayBuffer | NodeJS.ArrayBufferView;
 
-function valueOf(given: Large): bigint {
+function toBigInt(given: BigIntLike): bigint {
   if (typeof given === 'bigint') return given;
   const isView = ArrayBuffer.isView(given);
-  return numberIn(
+  return bytesToBigInt(
     isView ? Buffer.from(given.buffer, given.byteOffset, given.byteLength) : Buffer.from(given),
   );
 }
@@ -120,7 +123,7 @@ export function generatePrimeSync(size: number, options: PrimeOptions = {}): big
       : size;
   crypto.generatePrimeSync(checked, options as crypto.GeneratePrimeOptions);
   const { add, rem, safe = false } = options;
-  const step = add === undefined ? {} : { factor: valueOf(add), rest: valueOf(rem ?? (safe ? 3n : 1n)) };
+  const step = add === undefined ? {} : { factor: toBigInt(add), rest: toBigInt(rem ?? (safe ? 3n : 1n)) };
   const prime = randomPrime(program().kernel.random, size, { kind: safe ? 'safe' : 'any', ...step });
-  return options.bigint === true ? prime : new Uint8Array(bytesFor(prime, Math.ceil(size / 8))).buffer;
+  return options.bigint === true ? prime : new Uint8Array(bigIntToBytes(prime, Math.ceil(size / 8))).buffer;
 }

@@ -2,22 +2,22 @@ import { checkPrimeSync } from 'node:crypto';
 import type { Stream } from '../../../sim/index.ts';
 
 /** Decodes a big-endian unsigned integer. */
-export function numberIn(bytes: Uint8Array): bigint {
+export function bytesToBigInt(bytes: Uint8Array): bigint {
   return BigInt(`0x0${Buffer.from(bytes).toString('hex')}`);
 }
 
 /** Encodes a big-endian unsigned integer in `size` bytes. */
-export function bytesFor(value: bigint, size: number): Buffer {
+export function bigIntToBytes(value: bigint, size: number): Buffer {
   return Buffer.from(value.toString(16).padStart(2 * size, '0'), 'hex');
 }
 
 /** The bit length of a number. */
-export function bitsOf(value: bigint): number {
+export function bitLength(value: bigint): number {
   return value.toString(2).length;
 }
 
 /** `base ** exponent % modulus`. */
-export function power(base: bigint, exponent: bigint, modulus: bigint): bigint {
+export function modPow(base: bigint, exponent: bigint, modulus: bigint): bigint {
   let result = 1n;
   let square = base % modulus;
   for (let left = exponent; left > 0n; left >>= 1n) {
@@ -28,7 +28,7 @@ export function power(base: bigint, exponent: bigint, modulus: bigint): bigint {
 }
 
 /** The modular multiplicative inverse. */
-export function inverse(value: bigint, modulus: bigint): bigint {
+export function modInverse(value: bigint, modulus: bigint): bigint {
   let [a, b] = [((value % modulus) + modulus) % modulus, modulus];
   let [x, y] = [1n, 0n];
   while (a > 1n && b !== 0n) {
@@ -43,13 +43,13 @@ export function inverse(value: bigint, modulus: bigint): bigint {
 export function randomNumber(random: Stream, bits: number): bigint {
   const bytes = Buffer.alloc(Math.ceil(bits / 8));
   for (let at = 0; at < bytes.length; at += 1) bytes[at] = random.int(0, 255);
-  return numberIn(bytes) >> BigInt(8 * bytes.length - bits);
+  return bytesToBigInt(bytes) >> BigInt(8 * bytes.length - bits);
 }
 
 /** A random number in `[1, limit)`. */
 export function randomBelow(random: Stream, limit: bigint): bigint {
   for (;;) {
-    const found = randomNumber(random, bitsOf(limit));
+    const found = randomNumber(random, bitLength(limit));
     if (found > 0n && found < limit) return found;
   }
 }
@@ -67,7 +67,7 @@ const MIN_BITS = 12;
 const WINDOW = 2 ** 13;
 
 /** Constraints on a generated prime. */
-export interface Wanted {
+export interface PrimeConstraints {
   /** `safe`: `(prime - 1) / 2` is prime too. */
   readonly kind?: 'any' | 'safe';
   /** `prime % factor === rest`. */
@@ -78,8 +78,8 @@ export interface Wanted {
 }
 
 /** A random prime of `bits` bits with the top two set, so that the product of two has twice the length. */
-export function randomPrime(random: Stream, bits: number, wanted: Wanted = {}): bigint {
-  const { kind = 'any', factor = 2n, rest: offset, isWanted = () => true } = wanted;
+export function randomPrime(random: Stream, bits: number, constraints: PrimeConstraints = {}): bigint {
+  const { kind = 'any', factor = 2n, rest: offset, isWanted = () => true } = constraints;
   const first = bits > 2 && offset === undefined ? 3n << BigInt(bits - 2) : 1n << BigInt(bits - 1);
   const isPrime = (value: bigint): boolean =>
     (kind === 'any' || checkPrimeSync(value >> 1n)) && checkPrimeSync(value);
@@ -97,8 +97,8 @@ export function randomPrime(random: Stream, bits: number, wanted: Wanted = {}): 
     for (let count = 0; count < WINDOW; count += 1) {
       if (hasFactor(count)) continue;
       const found = from + BigInt(count) * factor;
-      if (bitsOf(found) > bits) break;
-      if (bitsOf(found) === bits && isWanted(found) && isPrime(found)) return found;
+      if (bitLength(found) > bits) break;
+      if (bitLength(found) === bits && isWanted(found) && isPrime(found)) return found;
     }
   }
 }

@@ -5,9 +5,9 @@ import { elementAt } from './der.ts';
 const { RSA_NO_PADDING } = crypto.constants;
 
 /** XORs a block with the MGF1 mask of `seed`. */
-export function masked(block: Buffer, seed: Buffer, hash: string): Buffer {
+export function applyMgf1Mask(block: Buffer, seed: Buffer, hash: string): Buffer {
   const parts: Buffer[] = [];
-  for (let made = 0; made < block.length; made += parts.at(-1)?.length ?? 1) {
+  for (let maskLength = 0; maskLength < block.length; maskLength += parts.at(-1)?.length ?? 1) {
     const counter = Buffer.alloc(4);
     counter.writeUInt32BE(parts.length);
     parts.push(crypto.createHash(hash).update(seed).update(counter).digest());
@@ -20,7 +20,7 @@ export function masked(block: Buffer, seed: Buffer, hash: string): Buffer {
 export function rawRsa(key: KeyObject, block: Buffer): Buffer {
   const { modulusLength = 0 } = key.asymmetricKeyDetails ?? {};
   const whole = Buffer.concat([Buffer.alloc(Math.ceil(modulusLength / 8) - block.length), block]);
-  const usable = key.asymmetricKeyType === 'rsa' ? key : withoutRules(key);
+  const usable = key.asymmetricKeyType === 'rsa' ? key : toPlainRsaKey(key);
   const options = { key: usable, padding: RSA_NO_PADDING };
   return key.type === 'private'
     ? crypto.privateEncrypt(options, whole)
@@ -28,7 +28,7 @@ export function rawRsa(key: KeyObject, block: Buffer): Buffer {
 }
 
 /** Converts an RSA-PSS key to an unrestricted RSA key. */
-function withoutRules(key: KeyObject): KeyObject {
+function toPlainRsaKey(key: KeyObject): KeyObject {
   const der = key.export({ type: 'pkcs8', format: 'der' });
   return crypto.createPrivateKey({ key: elementAt(der, 0, 2).content, format: 'der', type: 'pkcs1' });
 }

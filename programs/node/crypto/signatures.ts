@@ -2,9 +2,9 @@ import crypto from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 import { program } from '../../runtime/current.ts';
 import { orderOf, pointOf } from './curves.ts';
-import { SEQUENCE, element, elementAt, integer } from './der.ts';
-import { bitsOf, bytesFor, inverse, numberIn, power, randomBelow } from './numbers.ts';
-import { masked, rawRsa } from './padding.ts';
+import { SEQUENCE, encodeElement, elementAt, encodeInteger } from './der.ts';
+import { bitLength, bigIntToBytes, modInverse, bytesToBigInt, modPow, randomBelow } from './numbers.ts';
+import { applyMgf1Mask, rawRsa } from './padding.ts';
 import { seededBytes } from './seeded-bytes.ts';
 
 /** Signature options. */
@@ -17,7 +17,7 @@ export interface SigningOptions {
 const { RSA_PKCS1_PSS_PADDING, RSA_PSS_SALTLEN_DIGEST } = crypto.constants;
 
 /** Whether signatures with this key and padding are randomized. */
-export function isRandom({ asymmetricKeyType: type }: KeyObject, { padding }: SigningOptions): boolean {
+export function isRandomized({ asymmetricKeyType: type }: KeyObject, { padding }: SigningOptions): boolean {
   return type === 'ec' || type === 'dsa' || type === 'rsa-pss' || padding === RSA_PKCS1_PSS_PADDING;
 }
 
@@ -28,72 +28,76 @@ export function randomSignature(
   key: KeyObject,
   options: SigningOptions,
 ): Buffer {
-  if (key.asymmetricKeyType === 'ec') return curveSignature(digest, key, options);
+  if (key.asymmetricKeyType === 'ec') return ecdsaSignature(digest, key, options);
   return key.asymmetricKeyType === 'dsa'
     ? dsaSignature(digest, key, options)
-    : paddedSignature(digest, hash, key, options);
+    : pssSignature(digest, hash, key, options);
 }
 
-function curveSignature(digest: Buffer, key: KeyObject, { dsaEncoding }: SigningOptions): Buffer {
+function ecdsaSignature(digest: Buffer, key: KeyObject, { dsaEncoding }: SigningOptions): Buffer {
   const { namedCurve = '' } = key.asymmetricKeyDetails ?? {};
   const order = orderOf(namedCurve);
-  const secret = numberIn(elementAt(key.export({ type: 'sec1', format: 'der' }), 0, 1).content);
-  const first = (number: bigint): bigint => {
+  const secret = bytesToBigInt(elementAt(key.export({ type: 'sec1', format: 'der' }), 0, 1).content);
+  const computeR = (number: bigint): bigint => {
     const point = pointOf(namedCurve, number);
-    return numberIn(point.subarray(1, 1 + (point.length - 1) / 2)) % order;
+    return bytesToBigInt(point.subarray(1, 1 + (point.length - 1) / 2)) % order;
   };
-  return pairSignature(digest, order, secret, first, dsaEncoding);
+  return pairSignature(digest, order, secret, computeR, dsaEncoding);
 }
 
 function dsaSignature(digest: Buffer, key: KeyObject, { dsaEncoding }: SigningOptions): Buffer {
   const der = key.export({ type: 'pkcs8', format: 'der' });
-  const parameter = (at: number): bigint => numberIn(elementAt(der, 0, 1, 1, at).content);
+  const parameter = (at: number): bigint => bytesToBigInt(elementAt(der, 0, 1, 1, at).content);
   const [prime, order, generator] = [parameter(0), parameter(1), parameter(2)];
-  const secret = numberIn(elementAt(elementAt(der, 0, 2).content, 0).content);
+  const secret = bytesToBigInt(elementAt(elementAt(der, 0, 2).content, 0).content);
   return pairSignature(
     digest,
     order,
     secret,
-    (number) => power(generator, number, prime) % order,
+    (number) => modPow(generator, number, prime) % order,
     dsaEncoding,
   );
 }
 
-/** A DSA or ECDSA signature (r, s); `first` computes r from the nonce. */
+/** A DSA or ECDSA signature (r, s); `computeR` computes r from the nonce. */
 function pairSignature(
   digest: Buffer,
   order: bigint,
   secret: bigint,
-  first: (random: bigint) => bigint,
+  computeR: (random: bigint) => bigint,
   encoding: SigningOptions['dsaEncoding'] = 'der',
 ): Buffer {
-  const bits = bitsOf(order);
-  const signed = numberIn(digest) >> BigInt(Math.max(0, 8 * digest.length - bits));
+  const bits = bitLength(order);
+  const signed = bytesToBigInt(digest) >> BigInt(Math.max(0, 8 * digest.length - bits));
   for (;;) {
     const random = randomBelow(program().kernel.random, order);
-    const r = first(random);
-    const s = (inverse(random, order) * (signed + r * secret)) % order;
+    const r = computeR(random);
+    const s = (modInverse(random, order) * (signed + r * secret)) % order;
     if (r === 0n || s === 0n) continue;
     const size = Math.ceil(bits / 8);
     return encoding === 'der'
-      ? element(SEQUENCE, integer(r), integer(s))
-      : Buffer.concat([bytesFor(r, size), bytesFor(s, size)]);
+      ? encodeElement(SEQUENCE, encodeInteger(r), encodeInteger(s))
+      : Buffer.concat([bigIntToBytes(r, size), bigIntToBytes(s, size)]);
   }
 }
 
 /** RSA with a random salt (PSS). */
-function paddedSignature(digest: Buffer, hash: string, key: KeyObject, options: SigningOptions): Buffer {
-  const { modulusLength = 0, mgf1HashAlgorithm = hash, saltLength: least } = key.asymmetricKeyDetails ?? {};
+function pssSignature(digest: Buffer, hash: string, key: KeyObject, options: SigningOptions): Buffer {
+  const {
+    modulusLength = 0,
+    mgf1HashAlgorithm = hash,
+    saltLength: minSaltLength,
+  } = key.asymmetricKeyDetails ?? {};
   const bits = modulusLength - 1;
   const size = Math.ceil(bits / 8);
-  const most = size - digest.length - 2;
-  const { saltLength = least ?? most } = options;
+  const maxSaltLength = size - digest.length - 2;
+  const { saltLength = minSaltLength ?? maxSaltLength } = options;
   const salt = seededBytes(
-    saltLength === RSA_PSS_SALTLEN_DIGEST ? digest.length : saltLength < 0 ? most : saltLength,
+    saltLength === RSA_PSS_SALTLEN_DIGEST ? digest.length : saltLength < 0 ? maxSaltLength : saltLength,
   );
   const proof = crypto.createHash(hash).update(Buffer.alloc(8)).update(digest).update(salt).digest();
-  const block = Buffer.concat([Buffer.alloc(most - salt.length), Buffer.from([1]), salt]);
-  const hidden = masked(block, proof, mgf1HashAlgorithm);
+  const block = Buffer.concat([Buffer.alloc(maxSaltLength - salt.length), Buffer.from([1]), salt]);
+  const hidden = applyMgf1Mask(block, proof, mgf1HashAlgorithm);
   hidden[0] = (hidden[0] ?? 0) & (0xff >> (8 * size - bits));
   return rawRsa(key, Buffer.concat([hidden, proof, Buffer.from([0xbc])]));
 }

@@ -1,12 +1,12 @@
 import crypto from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
-import { encryptedFor } from './encryption.ts';
+import { rsaEncrypt } from './encryption.ts';
 import type { EncryptionOptions } from './encryption.ts';
-import { isRandom, randomSignature } from './signatures.ts';
+import { isRandomized, randomSignature } from './signatures.ts';
 import type { SigningOptions } from './signatures.ts';
 import { callbackify } from '../internal/callbackify.ts';
 
-type Given = Parameters<typeof crypto.createPrivateKey>[0];
+type KeyInput = Parameters<typeof crypto.createPrivateKey>[0];
 type Data = NodeJS.ArrayBufferView;
 
 /** The options of a key given as `{ key, … }`. */
@@ -15,7 +15,7 @@ function optionsIn(given: unknown): object {
 }
 
 /** A `KeyObject` from any form of key that Node accepts; `read` parses encoded keys. */
-function keyIn(given: unknown, read: (given: never) => KeyObject): KeyObject {
+function toKeyObject(given: unknown, read: (given: never) => KeyObject): KeyObject {
   const { key = given } = optionsIn(given) as { key?: unknown };
   if (key instanceof crypto.KeyObject) return key;
   return String(key) === '[object CryptoKey]'
@@ -24,40 +24,47 @@ function keyIn(given: unknown, read: (given: never) => KeyObject): KeyObject {
 }
 
 /** Node's signature if it is deterministic; otherwise a new one with seeded randomness. */
-function reproducible(made: Buffer, given: Given, hash: string, digest: () => Buffer): Buffer {
-  const key = keyIn(given, crypto.createPrivateKey);
+function makeReproducible(
+  nativeSignature: Buffer,
+  given: KeyInput,
+  hash: string,
+  digest: () => Buffer,
+): Buffer {
+  const key = toKeyObject(given, crypto.createPrivateKey);
   const options = optionsIn(given) as SigningOptions;
-  return isRandom(key, options) ? randomSignature(digest(), hash, key, options) : made;
+  return isRandomized(key, options) ? randomSignature(digest(), hash, key, options) : nativeSignature;
 }
 
-const USUAL_HASH = 'sha256';
+const DEFAULT_HASH = 'sha256';
 
 /** `dss1` is an alias of `sha1` in signatures. */
-const hashCalled = (name: string): string => (/^dss1$/i.test(name) ? 'sha1' : name);
+const normalizeHashName = (name: string): string => (/^dss1$/i.test(name) ? 'sha1' : name);
 
 const viewOf = <D>(data: D | ArrayBuffer): D | Buffer =>
   data instanceof ArrayBuffer ? Buffer.from(data) : data;
 
-function signed(algorithm: string | null | undefined, data: Data, given: Given): Buffer {
-  const made = crypto.sign(algorithm, data, given);
-  const hash = hashCalled(algorithm ?? USUAL_HASH);
-  return reproducible(made, given, hash, () => crypto.createHash(hash).update(viewOf(data)).digest());
+function signSync(algorithm: string | null | undefined, data: Data, given: KeyInput): Buffer {
+  const nativeSignature = crypto.sign(algorithm, data, given);
+  const hash = normalizeHashName(algorithm ?? DEFAULT_HASH);
+  return makeReproducible(nativeSignature, given, hash, () =>
+    crypto.createHash(hash).update(viewOf(data)).digest(),
+  );
 }
 
 /** `crypto.sign`. */
 export function sign(...given: unknown[]): unknown {
   return given.length > 3 && given[3] !== undefined
-    ? callbackify(signed, crypto.sign)(...given)
-    : signed(...(given as Parameters<typeof signed>));
+    ? callbackify(signSync, crypto.sign)(...given)
+    : signSync(...(given as Parameters<typeof signSync>));
 }
 
 /** `crypto.createSign`. */
 export function createSign(...given: Parameters<typeof crypto.createSign>): crypto.Sign {
   const signer = crypto.createSign(...given);
-  const hash = hashCalled(given[0]);
+  const hash = normalizeHashName(given[0]);
   const seen = crypto.createHash(hash);
   const update = signer.update.bind(signer) as (...data: unknown[]) => unknown;
-  const finish = signer.sign.bind(signer) as (key: Given) => Buffer;
+  const finish = signer.sign.bind(signer) as (key: KeyInput) => Buffer;
   return Object.defineProperties(signer, {
     update: {
       configurable: true,
@@ -71,9 +78,9 @@ export function createSign(...given: Parameters<typeof crypto.createSign>): cryp
     sign: {
       configurable: true,
       writable: true,
-      value(key: Given, encoding?: BufferEncoding) {
-        const made = finish(key);
-        const signature = reproducible(made, key, hash, () => seen.digest());
+      value(key: KeyInput, encoding?: BufferEncoding) {
+        const nativeSignature = finish(key);
+        const signature = makeReproducible(nativeSignature, key, hash, () => seen.digest());
         return encoding && (encoding as string) !== 'buffer' ? signature.toString(encoding) : signature;
       },
     },
@@ -84,7 +91,7 @@ export function createSign(...given: Parameters<typeof crypto.createSign>): cryp
 export function publicEncrypt(given: never, data: Data | string): Buffer {
   // Node validates the arguments.
   crypto.publicEncrypt(given, data as Data);
-  const found = keyIn(given, crypto.createPublicKey);
+  const found = toKeyObject(given, crypto.createPublicKey);
   const key = found.type === 'private' ? crypto.createPublicKey(found) : found;
   const options = optionsIn(given) as EncryptionOptions & { encoding?: BufferEncoding };
   const bytes = (given: Data | ArrayBuffer | string): Buffer => {
@@ -93,5 +100,5 @@ export function publicEncrypt(given: never, data: Data | string): Buffer {
       ? Buffer.from(given.buffer, given.byteOffset, given.byteLength)
       : Buffer.from(given);
   };
-  return encryptedFor(key, bytes(data), { ...options, oaepLabel: bytes(options.oaepLabel ?? '') });
+  return rsaEncrypt(key, bytes(data), { ...options, oaepLabel: bytes(options.oaepLabel ?? '') });
 }

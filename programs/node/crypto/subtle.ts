@@ -1,12 +1,12 @@
 import crypto from 'node:crypto';
 import type { webcrypto } from 'node:crypto';
-import { encryptedFor } from './encryption.ts';
+import { rsaEncrypt } from './encryption.ts';
 import { newKeyPair } from './key-pairs.ts';
 import type { KeyOptions } from './key-pairs.ts';
 import { randomSignature } from './signatures.ts';
 import { seededBytes } from './seeded-bytes.ts';
-import { waitedFor } from '../../runtime/real-work.ts';
-import { refusingAll } from '../unsupported/unsupported.ts';
+import { runRealWork } from '../../runtime/real-work.ts';
+import { withUnsupportedStubs } from '../unsupported/unsupported.ts';
 
 type CryptoKey = webcrypto.CryptoKey;
 type Work = (...given: never[]) => Promise<unknown>;
@@ -27,13 +27,13 @@ const real = crypto.webcrypto.subtle;
 let last: Promise<unknown> | null = null;
 
 /** Snapshots an argument: the program may change it while the operation is queued. */
-function copied(value: unknown): unknown {
+function snapshotArgument(value: unknown): unknown {
   if (value instanceof ArrayBuffer) return value.slice(0);
   if (ArrayBuffer.isView(value)) return structuredClone(value);
   const isPlain =
     typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
   return isPlain
-    ? Object.fromEntries(Object.entries(value).map(([name, part]) => [name, copied(part)]))
+    ? Object.fromEntries(Object.entries(value).map(([name, part]) => [name, snapshotArgument(part)]))
     : value;
 }
 
@@ -41,9 +41,9 @@ function copied(value: unknown): unknown {
  * Serializes operations on Node's thread pool, so that they always complete in the same order. No simulated time
  * passes meanwhile.
  */
-function inTurn<W extends Work>(work: W): W {
+function serializeCalls<W extends Work>(work: W): W {
   return ((...values: never[]) => {
-    const given = values.map(copied) as never[];
+    const given = values.map(snapshotArgument) as never[];
     const done = last === null ? work(...given) : last.then(() => work(...given));
     const over = done.then(
       () => undefined,
@@ -53,7 +53,7 @@ function inTurn<W extends Work>(work: W): W {
     void over.then(() => {
       if (last === over) last = null;
     });
-    return waitedFor(() => done);
+    return runRealWork(() => done);
   }) as W;
 }
 
@@ -68,10 +68,10 @@ const bufferOf = (data: Uint8Array): ArrayBuffer => new Uint8Array(data).buffer;
 const { RSA_PKCS1_PSS_PADDING: padding } = crypto.constants;
 
 async function sign(...given: Parameters<typeof real.sign>): Promise<ArrayBuffer> {
-  const made = await real.sign(...given);
+  const nativeResult = await real.sign(...given);
   const [algorithm, key, data] = given;
   const { name } = key.algorithm;
-  if (name !== 'ECDSA' && name !== 'RSA-PSS') return made;
+  if (name !== 'ECDSA' && name !== 'RSA-PSS') return nativeResult;
   const hash = hashOf((name === 'ECDSA' ? algorithm : key.algorithm) as Algorithm);
   const { saltLength = 0 } = algorithm as Algorithm;
   const options = name === 'ECDSA' ? { dsaEncoding: 'ieee-p1363' as const } : { padding, saltLength };
@@ -80,27 +80,27 @@ async function sign(...given: Parameters<typeof real.sign>): Promise<ArrayBuffer
 }
 
 async function encrypt(...given: Parameters<typeof real.encrypt>): Promise<ArrayBuffer> {
-  const made = await real.encrypt(...given);
+  const nativeResult = await real.encrypt(...given);
   const [algorithm, key, data] = given;
-  if (key.algorithm.name !== 'RSA-OAEP') return made;
+  if (key.algorithm.name !== 'RSA-OAEP') return nativeResult;
   const { label } = algorithm as Algorithm;
   const options = { oaepHash: hashOf(key.algorithm), ...(label && { oaepLabel: label }) };
-  return bufferOf(encryptedFor(crypto.KeyObject.from(key), bytesOf(data), options));
+  return bufferOf(rsaEncrypt(crypto.KeyObject.from(key), bytesOf(data), options));
 }
 
 async function wrapKey(...given: Parameters<typeof real.wrapKey>): Promise<ArrayBuffer> {
-  const made = await real.wrapKey(...given);
+  const nativeResult = await real.wrapKey(...given);
   const [format, key, wrapping, algorithm] = given;
-  if (wrapping.algorithm.name !== 'RSA-OAEP') return made;
+  if (wrapping.algorithm.name !== 'RSA-OAEP') return nativeResult;
   const content: unknown = await real.exportKey(format as 'raw', key);
   const data = format === 'jwk' ? Buffer.from(JSON.stringify(content)) : bytesOf(content as ArrayBuffer);
   const { label } = algorithm as Algorithm;
   const options = { oaepHash: hashOf(wrapping.algorithm), ...(label && { oaepLabel: label }) };
-  return bufferOf(encryptedFor(crypto.KeyObject.from(wrapping), data, options));
+  return bufferOf(rsaEncrypt(crypto.KeyObject.from(wrapping), data, options));
 }
 
 const SHORT_BITS = 1024;
-const OF_PUBLIC_KEYS: readonly string[] = ['verify', 'encrypt', 'wrapKey'];
+const PUBLIC_KEY_USAGES: readonly string[] = ['verify', 'encrypt', 'wrapKey'];
 
 async function generateKey(
   algorithm: string | Algorithm,
@@ -121,29 +121,29 @@ async function generateKey(
     return real.importKey('raw', key, example.algorithm, isExtractable, usages);
   }
   const found = example.privateKey.algorithm as Algorithm;
-  const { type, options } = kindOf(found, modulusLength);
+  const { type, options } = keyPairArguments(found, modulusLength);
   const { publicKey, privateKey } = newKeyPair(type, options);
-  const imported = (
+  const importAs = (
     format: 'spki' | 'pkcs8',
     key: Buffer,
-    mayLeave: boolean,
+    extractable: boolean,
     isUsage: (usage: string) => boolean,
-  ): Promise<CryptoKey> => real.importKey(format, key, found, mayLeave, usages.filter(isUsage));
+  ): Promise<CryptoKey> => real.importKey(format, key, found, extractable, usages.filter(isUsage));
   return {
-    publicKey: await imported('spki', publicKey.export({ type: 'spki', format: 'der' }), true, (usage) =>
-      OF_PUBLIC_KEYS.includes(usage),
+    publicKey: await importAs('spki', publicKey.export({ type: 'spki', format: 'der' }), true, (usage) =>
+      PUBLIC_KEY_USAGES.includes(usage),
     ),
-    privateKey: await imported(
+    privateKey: await importAs(
       'pkcs8',
       privateKey.export({ type: 'pkcs8', format: 'der' }),
       isExtractable,
-      (usage) => !OF_PUBLIC_KEYS.includes(usage),
+      (usage) => !PUBLIC_KEY_USAGES.includes(usage),
     ),
   };
 }
 
 /** The arguments of `newKeyPair` for an algorithm. */
-function kindOf(
+function keyPairArguments(
   { name, publicExponent, namedCurve }: Algorithm,
   modulusLength = 0,
 ): { readonly type: string; readonly options?: KeyOptions } {
@@ -156,7 +156,7 @@ function kindOf(
     : { type: 'ec', options: { namedCurve } };
 }
 
-const SAME = [
+const DETERMINISTIC_METHODS = [
   'digest',
   'importKey',
   'exportKey',
@@ -167,10 +167,10 @@ const SAME = [
   'unwrapKey',
 ] as const;
 
-const SUBTLE = 'Use the functions of node:crypto, such as createHash, createHmac and sign.';
+const UNSUPPORTED_HINT = 'Use the functions of node:crypto, such as createHash, createHmac and sign.';
 
 /** The number of required arguments of each method. */
-const NEEDED: Readonly<Record<string, number>> = {
+const MIN_ARGUMENTS: Readonly<Record<string, number>> = {
   decrypt: 3,
   deriveBits: 2,
   deriveKey: 5,
@@ -185,24 +185,32 @@ const NEEDED: Readonly<Record<string, number>> = {
   wrapKey: 4,
 };
 
-const methods = refusingAll('crypto.subtle', Object.getPrototypeOf(real) as object, SUBTLE, {
-  ...Object.fromEntries(
-    SAME.map((name) => [name, inTurn((...given: never[]) => (real[name] as Work).call(real, ...given))]),
-  ),
-  encrypt: inTurn(encrypt),
-  generateKey: inTurn(generateKey),
-  sign: inTurn(sign),
-  wrapKey: inTurn(wrapKey),
-});
+const methods = withUnsupportedStubs(
+  'crypto.subtle',
+  Object.getPrototypeOf(real) as object,
+  UNSUPPORTED_HINT,
+  {
+    ...Object.fromEntries(
+      DETERMINISTIC_METHODS.map((name) => [
+        name,
+        serializeCalls((...given: never[]) => (real[name] as Work).call(real, ...given)),
+      ]),
+    ),
+    encrypt: serializeCalls(encrypt),
+    generateKey: serializeCalls(generateKey),
+    sign: serializeCalls(sign),
+    wrapKey: serializeCalls(wrapKey),
+  },
+);
 
 /** `crypto.subtle`: Node's own, with seeded randomness. */
 export const subtle = Object.create(Object.getPrototypeOf(real) as object) as typeof real;
 for (const [name, method] of Object.entries(methods) as [string, Work][]) {
-  const { [name]: least = 0 } = NEEDED;
+  const { [name]: minArguments = 0 } = MIN_ARGUMENTS;
   const value = function (this: unknown, ...given: never[]): unknown {
     // Node throws for missing arguments or a wrong `this`.
-    const isWhole = this === subtle && given.length >= least;
-    if (isWhole) return method(...given);
+    const isValidCall = this === subtle && given.length >= minArguments;
+    if (isValidCall) return method(...given);
     return Reflect.apply(Reflect.get(real, name) as Work, this === subtle ? real : this, given);
   };
   Object.defineProperty(value, 'name', { value: name });

@@ -1,12 +1,12 @@
 import hooks from 'node:async_hooks';
 import type { AsyncHook, AsyncResourceOptions, HookCallbacks } from 'node:async_hooks';
-import { program, running } from '../../runtime/current.ts';
-import { detailsOf, shownFor } from './resources.ts';
+import { program, currentProgramOrNull } from '../../runtime/current.ts';
+import { detailsOf, publicResourceOf } from './resources.ts';
 
 const { AsyncResource } = hooks;
 
 /** Types of Node's own async resources that programs see; all others belong to the simulator. */
-const OF_PROGRAMS = /^(?:PROMISE|TickObject|Microtask|HTTP)/;
+const VISIBLE_TYPES = /^(?:PROMISE|TickObject|Microtask|HTTP)/;
 /** Resource types that are destroyed after their callback. */
 const CALLED_ONCE = /^(?:TickObject|Microtask|Immediate|Timeout)$/;
 
@@ -24,10 +24,10 @@ class Ids {
   of(real: number): number {
     const known = this.own.get(real);
     if (known !== undefined) return known;
-    const made = this.own.size;
-    this.own.set(real, made);
-    this.real.set(made, real);
-    return made;
+    const id = this.own.size;
+    this.own.set(real, id);
+    this.real.set(id, real);
+    return id;
   }
 
   /** An unknown id is passed through, for Node to validate. */
@@ -45,10 +45,10 @@ export function asyncHooks(): object {
   const ids = new Ids();
   // The program's main module runs with async id 1.
   ids.of(hooks.executionAsyncId());
-  const isFirst = (): boolean => ids.of(hooks.executionAsyncId()) === 1;
+  const isMainModule = (): boolean => ids.of(hooks.executionAsyncId()) === 1;
   /** The `destroy` callbacks by hook. Node calls them on garbage collection, which is not deterministic. */
   const destroyers = new Map<AsyncHook, (id: number) => void>();
-  const destroyed = (id: number): void => {
+  const scheduleDestroy = (id: number): void => {
     if (destroyers.size > 0) owner.kernel.after(0, () => destroyers.forEach((each) => each(id)));
   };
 
@@ -66,25 +66,25 @@ export function asyncHooks(): object {
     hooks.createHook(given);
     const { init, before, after, destroy, promiseResolve } = given;
     const types = new Map<number, string>();
-    const told =
+    const wrapHook =
       (callback: Given['before'], isLast = false) =>
       (id: number): void => {
-        if (running() !== owner || isForeign(hooks.executionAsyncResource())) return;
+        if (currentProgramOrNull() !== owner || isForeign(hooks.executionAsyncResource())) return;
         call(callback, ids.of(id));
         if (!isLast || !types.delete(id)) return;
-        destroyed(ids.of(id));
+        scheduleDestroy(ids.of(id));
       };
     const real = hooks.createHook({
       init(id, type, trigger, resource) {
-        const isOwn = resource instanceof AsyncResource || OF_PROGRAMS.test(type);
-        if (running() !== owner || !isOwn) return;
+        const isOwn = resource instanceof AsyncResource || VISIBLE_TYPES.test(type);
+        if (currentProgramOrNull() !== owner || !isOwn) return;
         const isOnce = CALLED_ONCE.test(type) && detailsOf(resource)?.repeats !== true;
         if (destroy !== undefined && isOnce) types.set(id, type);
-        call(init, ids.of(id), type, ids.of(trigger), shownFor(resource));
+        call(init, ids.of(id), type, ids.of(trigger), publicResourceOf(resource));
       },
-      ...(before && { before: told(before) }),
-      ...((after ?? destroy) && { after: told(after, true) }),
-      ...(promiseResolve && { promiseResolve: told(promiseResolve) }),
+      ...(before && { before: wrapHook(before) }),
+      ...((after ?? destroy) && { after: wrapHook(after, true) }),
+      ...(promiseResolve && { promiseResolve: wrapHook(promiseResolve) }),
     });
     const hook: AsyncHook = {
       enable() {
@@ -130,7 +130,7 @@ export function asyncHooks(): object {
 
     override emitDestroy(): this {
       super.emitDestroy();
-      destroyed(this.asyncId());
+      scheduleDestroy(this.asyncId());
       return this;
     }
   }
@@ -140,7 +140,7 @@ export function asyncHooks(): object {
     AsyncResource: Object.defineProperty(OwnResource, 'name', { value: 'AsyncResource' }),
     createHook,
     executionAsyncId: () => (owner.termination.isExiting ? 0 : ids.of(hooks.executionAsyncId())),
-    executionAsyncResource: () => shownFor(hooks.executionAsyncResource()),
-    triggerAsyncId: () => (isFirst() ? 0 : ids.of(hooks.triggerAsyncId())),
+    executionAsyncResource: () => publicResourceOf(hooks.executionAsyncResource()),
+    triggerAsyncId: () => (isMainModule() ? 0 : ids.of(hooks.triggerAsyncId())),
   };
 }

@@ -1,6 +1,6 @@
 import real from 'node:diagnostics_channel';
 import type { ChannelListener } from 'node:diagnostics_channel';
-import { program, running } from '../../runtime/current.ts';
+import { program, currentProgramOrNull } from '../../runtime/current.ts';
 
 /** The used part of a channel's interface. */
 interface Channel {
@@ -11,19 +11,20 @@ interface Channel {
 }
 
 /** Channels to which Node itself publishes. */
-const OF_NODE = /^(?:(?:tracing:)?(?:http|net|udp|undici|fetch)[.:]|(?:child_process|worker_threads)$)/;
-const Made: unknown = real.Channel;
-const OwnChannel = Made as new (name: string | symbol) => Channel;
+const BUILT_IN_CHANNELS =
+  /^(?:(?:tracing:)?(?:http|net|udp|undici|fetch)[.:]|(?:child_process|worker_threads)$)/;
+const RealChannel: unknown = real.Channel;
+const OwnChannel = RealChannel as new (name: string | symbol) => Channel;
 
-const TRACED = ['start', 'end', 'asyncStart', 'asyncEnd', 'error'];
+const TRACING_EVENTS = ['start', 'end', 'asyncStart', 'asyncEnd', 'error'];
 
 /** Node's own channels, cached: a new channel of the same name would replace them in Node's registry. */
-const nodes = new Map<string | symbol, Channel>();
+const nodeChannels = new Map<string | symbol, Channel>();
 
 /** Node's own channel of this name. */
 export function channelOfNode(name: string | symbol): Channel {
-  const found = nodes.get(name) ?? real.channel(name);
-  nodes.set(name, found);
+  const found = nodeChannels.get(name) ?? real.channel(name);
+  nodeChannels.set(name, found);
   return found;
 }
 
@@ -38,7 +39,7 @@ export function subscribeTo<M>(name: string | symbol, listener: (message: M) => 
   const owner = program();
   const channel = channelOfNode(name);
   const forward: ChannelListener = (message) => {
-    if (running() === owner) listener(message as M);
+    if (currentProgramOrNull() === owner) listener(message as M);
   };
   channel.subscribe(forward);
   const { release } = owner;
@@ -51,9 +52,9 @@ export function subscribeTo<M>(name: string | symbol, listener: (message: M) => 
 /** `node:diagnostics_channel`, whose channels are those of one start of a program. */
 export function diagnosticsChannel(): object {
   const channels = new Map<string | symbol, Channel>();
-  const made = (name: string | symbol): Channel => {
+  const createChannel = (name: string | symbol): Channel => {
     // Subscribe first: the program's new channel replaces Node's in the registry.
-    if (OF_NODE.test(String(name)))
+    if (BUILT_IN_CHANNELS.test(String(name)))
       subscribeTo(name, (message) => {
         if (own.hasSubscribers) own.publish(message);
       });
@@ -64,7 +65,7 @@ export function diagnosticsChannel(): object {
   const channel = (name: unknown): Channel => {
     // Node throws for an invalid name.
     if (typeof name !== 'string' && typeof name !== 'symbol') return real.channel(name as string);
-    return channels.get(name) ?? made(name);
+    return channels.get(name) ?? createChannel(name);
   };
   return {
     ...real,
@@ -75,7 +76,7 @@ export function diagnosticsChannel(): object {
     tracingChannel: (given: unknown) =>
       (real.tracingChannel as (channels: unknown) => object)(
         typeof given === 'string'
-          ? Object.fromEntries(TRACED.map((event) => [event, channel(`tracing:${given}:${event}`)]))
+          ? Object.fromEntries(TRACING_EVENTS.map((event) => [event, channel(`tracing:${given}:${event}`)]))
           : given,
       ),
   };

@@ -1,19 +1,19 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
 import { inspect } from 'node:util';
-import { program, running } from '../../runtime/current.ts';
-import { coded } from '../internal/argument-errors.ts';
+import { program, currentProgramOrNull } from '../../runtime/current.ts';
+import { withCode } from '../internal/argument-errors.ts';
 
 type Callable = (this: unknown, ...values: unknown[]) => unknown;
 type Member = EventEmitter & { domain?: Domain | null };
 
 /** The active domain, and the stack of enclosing ones. */
-interface Place {
+interface DomainStack {
   readonly domain: Domain;
-  readonly around: Place | undefined;
+  readonly around: DomainStack | undefined;
 }
 
-const place = new AsyncLocalStorage<Place | undefined>();
+const domainStack = new AsyncLocalStorage<DomainStack | undefined>();
 
 /** Errors by the domain in which they were thrown. */
 const thrownIn = new WeakMap<object, Domain>();
@@ -37,13 +37,13 @@ class Domain extends EventEmitter {
   readonly members: Member[] = [];
 
   enter(): void {
-    place.enterWith({ domain: this, around: place.getStore() });
+    domainStack.enterWith({ domain: this, around: domainStack.getStore() });
   }
 
   exit(): void {
-    let at = place.getStore();
+    let at = domainStack.getStore();
     while (at !== undefined && at.domain !== this) at = at.around;
-    if (at !== undefined) place.enterWith(at.around);
+    if (at !== undefined) domainStack.enterWith(at.around);
   }
 
   run(action: Callable, ...values: unknown[]): unknown {
@@ -85,7 +85,7 @@ class Domain extends EventEmitter {
 
   /** Emits an error to the domain's handlers, which run outside the domain. */
   take(error: unknown): boolean {
-    return place.run(place.getStore()?.around, () => this.emit('error', error));
+    return domainStack.run(domainStack.getStore()?.around, () => this.emit('error', error));
   }
 
   private within(action: Callable, self: unknown, values: unknown[]): unknown {
@@ -101,40 +101,40 @@ class Domain extends EventEmitter {
   }
 }
 
-const emitOf = Reflect.get(EventEmitter.prototype, 'emit') as Callable;
+const originalEmit = Reflect.get(EventEmitter.prototype, 'emit') as Callable;
 
 /** `emit` of a domain's member: listeners run in the domain, which also receives unhandled `error` events. */
 const emitWithin: Callable = function (this: unknown, name, ...values) {
   const member = this as Member;
   const { domain } = member;
   if (!domain || (name === 'error' && member.listenerCount('error') > 0))
-    return Reflect.apply(emitOf, this, [name, ...values]);
+    return Reflect.apply(originalEmit, this, [name, ...values]);
   if (name === 'error') {
     const [given] = values;
-    const error = given || coded(new Error(`Unhandled error. (${inspect(given)})`), 'ERR_UNHANDLED_ERROR');
+    const error = given || withCode(new Error(`Unhandled error. (${inspect(given)})`), 'ERR_UNHANDLED_ERROR');
     mark(error, domain, { domainEmitter: member, domainThrown: false });
     domain.take(error);
     return false;
   }
-  return domain.run(() => Reflect.apply(emitOf, this, [name, ...values]));
+  return domain.run(() => Reflect.apply(originalEmit, this, [name, ...values]));
 };
 
 function setDomain(member: Member, domain: Domain | null): void {
   const hidden = { configurable: true, enumerable: false, writable: true };
   Object.defineProperty(member, 'domain', { ...hidden, value: domain });
-  if (member.emit === emitOf) Object.defineProperty(member, 'emit', { ...hidden, value: emitWithin });
+  if (member.emit === originalEmit) Object.defineProperty(member, 'emit', { ...hidden, value: emitWithin });
 }
 
-let areAdded = false;
+let isInitPatched = false;
 
 /** From now on, emitters that a program makes in a domain belong to it. */
-function addNewEmitters(): void {
-  if (areAdded) return;
-  areAdded = true;
+function patchEmitterInit(): void {
+  if (isInitPatched) return;
+  isInitPatched = true;
   const init = Reflect.get(EventEmitter, 'init') as Callable;
   const added: Callable = function (...values) {
     Reflect.apply(init, this, values);
-    const domain = running() === null ? undefined : place.getStore()?.domain;
+    const domain = currentProgramOrNull() === null ? undefined : domainStack.getStore()?.domain;
     if (domain !== undefined && !(this instanceof Domain)) domain.add(this as Member);
   };
   Object.assign(EventEmitter, { init: added });
@@ -144,15 +144,15 @@ function addNewEmitters(): void {
 export function domainModule(): object {
   const own = program();
   own.keepsContext = true;
-  addNewEmitters();
+  patchEmitterInit();
   own.termination.takes = (error) => {
-    const domain = (isObject(error) ? thrownIn.get(error) : undefined) ?? place.getStore()?.domain;
+    const domain = (isObject(error) ? thrownIn.get(error) : undefined) ?? domainStack.getStore()?.domain;
     if (domain === undefined || domain.listenerCount('error') === 0) return false;
     mark(error, domain, { domainThrown: true });
     return domain.take(error);
   };
-  own.inDomain = (callback) => place.getStore()?.domain.bind(callback) ?? callback;
-  const active = { get: () => place.getStore()?.domain, enumerable: true, configurable: true };
+  own.inDomain = (callback) => domainStack.getStore()?.domain.bind(callback) ?? callback;
+  const active = { get: () => domainStack.getStore()?.domain, enumerable: true, configurable: true };
   Object.defineProperty(own.process, 'domain', active);
   const create = (): Domain => new Domain();
   return Object.defineProperty({ Domain, create, createDomain: create }, 'active', active);

@@ -60,29 +60,29 @@ export function eventLoopUtilization(since?: Utilization, until?: Utilization): 
   return utilization(idle - (since?.idle ?? 0), active - (since?.active ?? 0));
 }
 
-const USUAL_MS = 10;
-const PER_MS = 1e6;
+const DEFAULT_RESOLUTION_MS = 10;
+const NANOS_PER_MS = 1e6;
 
 /**
  * `perf_hooks.monitorEventLoopDelay`. Node samples a timer and records its delay. Here it is never late: each elapsed
  * interval adds one sample.
  */
 export function monitorEventLoopDelay(options: { readonly resolution?: number } = {}): RecordableHistogram {
-  const { resolution = USUAL_MS } = options;
+  const { resolution = DEFAULT_RESOLUTION_MS } = options;
   expectObject('options', options);
   expectInteger('options.resolution', resolution, 1);
   const histogram = createHistogram();
   let since: number | null = null;
-  const look = (): void => {
+  const recordSamples = (): void => {
     const { kernel } = program();
     if (since === null) return;
     const count = Math.floor((kernel.now - since) / 1000 / resolution);
     since += count * resolution * 1000;
-    for (let left = Math.min(count, 1000); left > 0; left -= 1) histogram.record(resolution * PER_MS);
+    for (let left = Math.min(count, 1000); left > 0; left -= 1) histogram.record(resolution * NANOS_PER_MS);
   };
   const set = (next: number | null): boolean => {
     const isChanged = (since === null) !== (next === null);
-    look();
+    recordSamples();
     if (isChanged) since = next;
     return isChanged;
   };
@@ -91,7 +91,7 @@ export function monitorEventLoopDelay(options: { readonly resolution?: number } 
   for (const name of Object.getOwnPropertyNames(prototype)) {
     if (name === 'constructor') continue;
     const get = (): unknown => {
-      look();
+      recordSamples();
       return Reflect.get(prototype, name, histogram);
     };
     Object.defineProperty(histogram, name, { get, configurable: true });

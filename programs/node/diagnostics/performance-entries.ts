@@ -1,13 +1,13 @@
 import real from 'node:perf_hooks';
 import type { RecordableHistogram } from 'node:perf_hooks';
 import { program } from '../../runtime/current.ts';
-import { coded, expectFunction, expectObject, invalidType } from '../internal/argument-errors.ts';
+import { withCode, expectFunction, expectObject, invalidType } from '../internal/argument-errors.ts';
 import { elapsed } from './event-loop-load.ts';
 import { measureRequests } from '../http/measured-requests.ts';
 import { setImmediate } from '../timers/timers.ts';
 
 /** Token required by the entry constructors, so that programs cannot call them. */
-export const OWN = Symbol('own');
+export const CONSTRUCTOR_TOKEN = Symbol('own');
 
 /** `PerformanceEntry`. */
 export class PerformanceEntry {
@@ -23,7 +23,8 @@ export class PerformanceEntry {
   readonly duration: number;
 
   constructor(own: unknown, name: string, entryType: string, startTime: number, duration: number) {
-    if (own !== OWN) throw coded(new TypeError('Illegal constructor'), 'ERR_ILLEGAL_CONSTRUCTOR');
+    if (own !== CONSTRUCTOR_TOKEN)
+      throw withCode(new TypeError('Illegal constructor'), 'ERR_ILLEGAL_CONSTRUCTOR');
     this.name = name;
     this.entryType = entryType;
     this.startTime = startTime;
@@ -36,18 +37,18 @@ export class PerformanceEntry {
 }
 
 /** The basic fields of a performance entry. */
-export type Measured = Pick<PerformanceEntry, 'name' | 'entryType' | 'startTime' | 'duration'>;
+export type EntryFields = Pick<PerformanceEntry, 'name' | 'entryType' | 'startTime' | 'duration'>;
 
 /** Passes an entry to the program's observers. */
-export function notifyObservers(entry: Measured): void {
+export function notifyObservers(entry: EntryFields): void {
   for (const each of program().observers) each.notice(entry);
 }
 
 /** Emits an entry for an operation that has just ended, if there are observers. */
-export function observed(type: string, name: string, startTime: number, detail: object): void {
+export function emitEntry(type: string, name: string, startTime: number, detail: object): void {
   const { observers } = program();
   if (observers.size === 0) return;
-  const entry = new PerformanceEntry(OWN, name, type, startTime, elapsed() - startTime);
+  const entry = new PerformanceEntry(CONSTRUCTOR_TOKEN, name, type, startTime, elapsed() - startTime);
   notifyObservers(Object.assign(entry, { detail }));
 }
 
@@ -70,7 +71,7 @@ export class PerformanceMark extends PerformanceEntry {
   constructor(...given: [name: unknown, options?: MarkOptions | null]) {
     expectMark(given);
     const { startTime = elapsed(), detail = null } = given[1] ?? {};
-    super(OWN, `${given[0] as string}`, 'mark', startTime, 0);
+    super(CONSTRUCTOR_TOKEN, `${given[0] as string}`, 'mark', startTime, 0);
     this.detail = structuredClone(detail) ?? null;
   }
 }
@@ -95,28 +96,28 @@ export function newMeasure(
   duration: number,
   detail: unknown,
 ): PerformanceMeasure {
-  return new PerformanceMeasure(OWN, name, startTime, duration, detail);
+  return new PerformanceMeasure(CONSTRUCTOR_TOKEN, name, startTime, duration, detail);
 }
 
 /** The argument of an observer's callback. */
 export class PerformanceObserverEntryList {
-  private readonly entries: readonly Measured[];
+  private readonly entries: readonly EntryFields[];
 
-  constructor(entries: readonly Measured[]) {
+  constructor(entries: readonly EntryFields[]) {
     this.entries = [...entries].sort((a, b) => a.startTime - b.startTime);
   }
 
-  getEntries(): readonly Measured[] {
+  getEntries(): readonly EntryFields[] {
     return [...this.entries];
   }
 
-  getEntriesByName(name: string, type?: string): readonly Measured[] {
+  getEntriesByName(name: string, type?: string): readonly EntryFields[] {
     return this.entries.filter(
       (each) => each.name === name && (type === undefined || each.entryType === type),
     );
   }
 
-  getEntriesByType(type: string): readonly Measured[] {
+  getEntriesByType(type: string): readonly EntryFields[] {
     return this.entries.filter(({ entryType }) => entryType === type);
   }
 }
@@ -135,7 +136,7 @@ export class PerformanceObserver {
   ) as readonly string[];
   private readonly callback: (list: PerformanceObserverEntryList, observer: PerformanceObserver) => void;
   private types: ReadonlySet<string> = new Set();
-  private entries: Measured[] = [];
+  private entries: EntryFields[] = [];
   /** Whether it observes with `type` rather than `entryTypes`; null if it observes nothing. */
   private isSingle: boolean | null = null;
 
@@ -146,9 +147,9 @@ export class PerformanceObserver {
 
   observe(options: ObserveOptions = {}): void {
     // Node validates the options.
-    const looking = new real.PerformanceObserver(() => undefined);
-    looking.observe({ ...options, buffered: false } as Parameters<typeof looking.observe>[0]);
-    looking.disconnect();
+    const validator = new real.PerformanceObserver(() => undefined);
+    validator.observe({ ...options, buffered: false } as Parameters<typeof validator.observe>[0]);
+    validator.disconnect();
     const { entryTypes, type, buffered = false } = options;
     const isSingle = type !== undefined;
     if (this.isSingle !== null && this.isSingle !== isSingle)
@@ -170,12 +171,12 @@ export class PerformanceObserver {
     this.entries = [];
   }
 
-  takeRecords(): readonly Measured[] {
+  takeRecords(): readonly EntryFields[] {
     return this.entries.splice(0);
   }
 
   /** Queues an entry for the callback, if its type is observed. */
-  notice(entry: Measured): void {
+  notice(entry: EntryFields): void {
     if (!this.types.has(entry.entryType)) return;
     this.entries.push(entry);
     if (this.entries.length > 1) return;
@@ -189,7 +190,7 @@ export class PerformanceObserver {
 type Callable = (...values: unknown[]) => unknown;
 
 /** `performance.timerify`. `now`: the time of the program's clock. */
-export function timed(
+export function timerify(
   callee: unknown,
   now: () => number,
   options: { readonly histogram?: RecordableHistogram } = {},
@@ -202,11 +203,11 @@ export function timed(
     typeof (histogram as Partial<RecordableHistogram> | null)?.record !== 'function'
   )
     throw invalidType('options.histogram', 'an instance of RecordableHistogram', histogram);
-  const told = (startTime: number, values: readonly unknown[]): void => {
+  const recordCall = (startTime: number, values: readonly unknown[]): void => {
     const duration = now() - startTime;
     // A histogram cannot record 0.
     histogram?.record(Math.max(1, Math.ceil(duration * 1e6)));
-    const entry = new PerformanceEntry(OWN, callee.name, 'function', startTime, duration);
+    const entry = new PerformanceEntry(CONSTRUCTOR_TOKEN, callee.name, 'function', startTime, duration);
     Object.assign(entry, { detail: values }, values);
     notifyObservers(entry);
   };
@@ -216,8 +217,9 @@ export function timed(
       new.target === undefined
         ? Reflect.apply(callee as Callable, this, values)
         : Reflect.construct(callee as Callable, values);
-    if (result instanceof Promise) void result.finally(() => told(start, values)).catch(() => undefined);
-    else told(start, values);
+    if (result instanceof Promise)
+      void result.finally(() => recordCall(start, values)).catch(() => undefined);
+    else recordCall(start, values);
     return result;
   }
   return Object.defineProperties(timerified, {

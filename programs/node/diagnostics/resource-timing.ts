@@ -1,15 +1,15 @@
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { BOOT_MS } from './event-loop-load.ts';
-import { OWN, PerformanceEntry, notifyObservers } from './performance-entries.ts';
-import type { Measured } from './performance-entries.ts';
+import { CONSTRUCTOR_TOKEN, PerformanceEntry, notifyObservers } from './performance-entries.ts';
+import type { EntryFields } from './performance-entries.ts';
 import { setImmediate } from '../timers/timers.ts';
 
 /** Default size of the resource timing buffer. */
-const USUAL_LIMIT = 250;
+const DEFAULT_BUFFER_SIZE = 250;
 
 /** Bytes that Node adds to a body's size for the headers. */
-const HEAD_BYTES = 300;
+const HEADER_BYTES = 300;
 
 /** Timestamps of a request's phases: only the request as a whole has a duration. */
 const STARTS = [
@@ -43,7 +43,7 @@ export class PerformanceResourceTiming extends PerformanceEntry {
       ...at(STARTS, startTime),
       ...at(ENDS, startTime + duration),
       ...{
-        transferSize: this.#bytes + HEAD_BYTES,
+        transferSize: this.#bytes + HEADER_BYTES,
         encodedBodySize: this.#bytes,
         decodedBodySize: this.#bytes,
       },
@@ -73,10 +73,10 @@ Object.defineProperty(PerformanceResourceTiming.prototype, Symbol.toStringTag, {
 
 /** The state of a program's resource timing buffer. */
 class Resources {
-  limit = USUAL_LIMIT;
+  limit = DEFAULT_BUFFER_SIZE;
   count = 0;
   /** Entries that arrived while the buffer was full, until the program has had a chance to make room. */
-  waiting: Measured[] = [];
+  waiting: EntryFields[] = [];
 }
 
 const resources = new WeakMap<RunningProgram, Resources>();
@@ -97,8 +97,8 @@ export function setCount(count: number): void {
   resourcesOf(program()).count = count;
 }
 
-/** Buffers an entry. `tellFull` emits `resourcetimingbufferfull`; with null, an overflowing entry is dropped. */
-export function remember(entry: Measured, tellFull: (() => void) | null): void {
+/** Buffers an entry. `emitBufferFull` emits `resourcetimingbufferfull`; with null, an overflowing entry is dropped. */
+export function bufferEntry(entry: EntryFields, emitBufferFull: (() => void) | null): void {
   const own = program();
   const known = resourcesOf(own);
   notifyObservers(entry);
@@ -107,12 +107,12 @@ export function remember(entry: Measured, tellFull: (() => void) | null): void {
     known.count += 1;
     return;
   }
-  if (tellFull === null) return;
+  if (emitBufferFull === null) return;
   known.waiting.push(entry);
   if (known.waiting.length > 1) return;
   setImmediate(() => {
     while (known.waiting.length > 0) {
-      tellFull();
+      emitBufferFull();
       const taken = known.waiting.splice(0, Math.max(0, known.limit - known.count));
       own.measured.push(...taken);
       known.count += taken.length;
@@ -128,7 +128,7 @@ export function timeOfRequest(): number {
 }
 
 /** Records the resource timing of a completed `fetch`. */
-export function rememberResponse(url: string, startTime: number, bytes: number): void {
+export function recordFetchTiming(url: string, startTime: number, bytes: number): void {
   const duration = timeOfRequest() - startTime;
-  remember(new PerformanceResourceTiming(OWN, url, startTime, duration, bytes), null);
+  bufferEntry(new PerformanceResourceTiming(CONSTRUCTOR_TOKEN, url, startTime, duration, bytes), null);
 }

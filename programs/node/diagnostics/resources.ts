@@ -41,7 +41,7 @@ let next: Details | null = null;
 export class LaterResource extends AsyncResource {
   readonly details: Details | undefined;
 
-  constructor(type: string, repeats: boolean, shown: object = standInFor(type)) {
+  constructor(type: string, repeats: boolean, shown: object = placeholderFor(type)) {
     const details = { repeats, shown };
     next = details;
     super(type);
@@ -51,7 +51,7 @@ export class LaterResource extends AsyncResource {
 }
 
 /** A placeholder object with the class name of Node's resource. */
-function standInFor(type: string): object {
+function placeholderFor(type: string): object {
   const constructor = Object.defineProperty(() => undefined, 'name', { value: CLASSES[type] ?? type });
   return Object.create({ constructor }) as object;
 }
@@ -62,6 +62,6 @@ export function detailsOf(resource: object): Details | null {
 }
 
 /** The object that a program sees for a resource. */
-export function shownFor(resource: object): object {
+export function publicResourceOf(resource: object): object {
   return detailsOf(resource)?.shown ?? resource;
 }

@@ -6,29 +6,29 @@ import { expectInteger } from '../internal/argument-errors.ts';
 import { warnOnce } from '../internal/deprecation.ts';
 import { addressesOf, NameServer, serviceOf } from './name-server.ts';
 import type { Address } from './name-server.ts';
-import { observed } from '../diagnostics/performance-entries.ts';
-import { replaceable } from '../internal/replaced-functions.ts';
+import { emitEntry } from '../diagnostics/performance-entries.ts';
+import { registerPatchable } from '../internal/replaced-functions.ts';
 import { timeOfRequest } from '../diagnostics/resource-timing.ts';
 import { settingOf } from '../internal/settings.ts';
-import { inContext, inContextOf } from '../timers/timers.ts';
+import { bindToContext, captureContext } from '../timers/timers.ts';
 
 type Call = (...given: unknown[]) => unknown;
 type Done = (error: Error | null, ...found: unknown[]) => void;
 
 /** Looking up an IP address makes Node validate the options and respond without a query. */
-const ANY_ADDRESS = '127.0.0.1';
+const PLACEHOLDER_ADDRESS = '127.0.0.1';
 
-function asked(host: unknown): unknown {
+function placeholderHost(host: unknown): unknown {
   if (!host)
     warnOnce(
       `The provided hostname "${String(host)}" is not a valid hostname, and is supported in the dns module solely for compatibility.`,
       'DEP0118',
     );
-  return !host || typeof host === 'string' ? ANY_ADDRESS : host;
+  return !host || typeof host === 'string' ? PLACEHOLDER_ADDRESS : host;
 }
 
 /** The addresses of `host`. Node has validated `options` but does not expose the family, so it is read again. */
-function found(host: unknown, options: unknown): Address[] {
+function lookupAddresses(host: unknown, options: unknown): Address[] {
   const { family = options } = Object(options) as { readonly family?: unknown };
   return typeof host === 'string' && host !== ''
     ? addressesOf(program().kernel, host, family === 6 || family === 'IPv6')
@@ -44,10 +44,10 @@ function noteLookup(hostname: unknown, given: unknown, found: readonly Address[]
     order = 'verbatim',
   } = Object(given) as Record<string, unknown>;
   const addresses = found.map(({ address }) => address);
-  observed('dns', 'lookup', start, { hostname, family, hints, verbatim, order, addresses });
+  emitEntry('dns', 'lookup', start, { hostname, family, hints, verbatim, order, addresses });
 }
 
-const NOTHING = { address: null, family: 4 };
+const NO_ADDRESS = { address: null, family: 4 };
 
 /** `dns.lookup`. */
 export function lookup(host: unknown, ...given: unknown[]): unknown {
@@ -56,28 +56,28 @@ export function lookup(host: unknown, ...given: unknown[]): unknown {
   const done =
     callback === undefined || isIP(String(host)) > 0
       ? callback
-      : inContext(callback as () => void, 'GETADDRINFOREQWRAP');
+      : bindToContext(callback as () => void, 'GETADDRINFOREQWRAP');
   const start = timeOfRequest();
-  const answered = (_error: null, first: unknown): void => {
+  const onValidated = (_error: null, first: unknown): void => {
     try {
-      const addresses = found(host, at > 0 ? given[0] : undefined);
+      const addresses = lookupAddresses(host, at > 0 ? given[0] : undefined);
       if (!isIP(String(host))) noteLookup(host, at > 0 ? given[0] : undefined, addresses, start);
-      const { address, family } = addresses[0] ?? NOTHING;
+      const { address, family } = addresses[0] ?? NO_ADDRESS;
       if (Array.isArray(first)) done?.(null, addresses);
       else done?.(null, address, family);
     } catch (error) {
       done?.(error as Error);
     }
   };
-  return (real.lookup as Call)(asked(host), ...(at < 0 ? given : given.with(at, answered)));
+  return (real.lookup as Call)(placeholderHost(host), ...(at < 0 ? given : given.with(at, onValidated)));
 }
 
 /** `dns.promises.lookup`. */
 function promisedLookup(host: unknown, options?: unknown): Promise<unknown> {
-  const answer = (real.promises.lookup as Call)(asked(host), options) as Promise<unknown>;
+  const answer = (real.promises.lookup as Call)(placeholderHost(host), options) as Promise<unknown>;
   return answer.then((first) => {
-    const addresses = found(host, options);
-    return Array.isArray(first) ? addresses : (addresses[0] ?? NOTHING);
+    const addresses = lookupAddresses(host, options);
+    return Array.isArray(first) ? addresses : (addresses[0] ?? NO_ADDRESS);
   });
 }
 
@@ -130,7 +130,7 @@ function resolverOf(Real: { readonly prototype: object }): new (options?: Resolv
     _handle: NameServer;
 
     constructor(options?: ResolverOptions) {
-      inContextOf('DNSCHANNEL');
+      captureContext('DNSCHANNEL');
       const { timeout = -1, tries = 4 } = { ...options };
       expectInteger('options.timeout', timeout, -1, MAX_INT32);
       expectInteger('options.tries', tries, 1, MAX_INT32);
@@ -147,9 +147,9 @@ const PromisedResolver = resolverOf(real.promises.Resolver);
 /** The module-level query functions, bound to the default resolver. */
 function queriesOf(resolver: Resolver): Record<string, unknown> {
   const names = Object.keys(real).filter((name) => /^(?:resolve|reverse|getServers|setServers)/.test(name));
-  const isThere = (name: string): boolean => typeof Reflect.get(resolver, name) === 'function';
+  const hasMethod = (name: string): boolean => typeof Reflect.get(resolver, name) === 'function';
   return Object.fromEntries(
-    names.filter(isThere).map((name) => [name, (Reflect.get(resolver, name) as Call).bind(resolver)]),
+    names.filter(hasMethod).map((name) => [name, (Reflect.get(resolver, name) as Call).bind(resolver)]),
   );
 }
 
@@ -164,18 +164,18 @@ export function dnsModule(): object {
   );
   const resolver = new Resolver();
   const order = { getDefaultResultOrder, setDefaultResultOrder };
-  const promised = new PromisedResolver();
+  const promiseResolver = new PromisedResolver();
   // Both have the same servers.
-  promised._handle = resolver._handle;
+  promiseResolver._handle = resolver._handle;
   const promises = {
-    ...queriesOf(promised),
+    ...queriesOf(promiseResolver),
     ...order,
     ...CODES,
     lookup: promisedLookup,
     lookupService: promisedLookupService,
     Resolver: PromisedResolver,
   };
-  return replaceable('dns', {
+  return registerPatchable('dns', {
     ...queriesOf(resolver),
     ...order,
     lookup,

@@ -20,22 +20,26 @@ export const typeOf = (syscall: string): number | undefined =>
     | undefined;
 
 /** Node's error codes by DNS response code (RCODE). */
-const FAILURES = [null, 'EFORMERR', 'ESERVFAIL', 'ENOTFOUND', 'ENOTIMP', 'EREFUSED'];
+const RCODE_ERRORS = [null, 'EFORMERR', 'ESERVFAIL', 'ENOTFOUND', 'ENOTIMP', 'EREFUSED'];
 
-const HEAD = 12;
-const WANTS_RECURSION = 0x100;
-const INTERNET = 1;
+const HEADER_BYTES = 12;
+const RECURSION_DESIRED = 0x100;
+const CLASS_IN = 1;
 /** A label length of at least this is a compression pointer. */
 const POINTER = 0xc0;
 
-const words = (...values: readonly number[]): Buffer =>
+const encodeUint16s = (...values: readonly number[]): Buffer =>
   Buffer.from(values.flatMap((value) => [value >> 8, value & 0xff]));
 
 /** Encodes a DNS query. */
-export function question(id: number, name: string, type: number): Buffer {
+export function encodeQuery(id: number, name: string, type: number): Buffer {
   const labels = [...name.split('.').filter((label) => label !== ''), ''].map((label) => Buffer.from(label));
   const text = labels.flatMap((label) => [Buffer.from([label.length]), label]);
-  return Buffer.concat([words(id, WANTS_RECURSION, 1, 0, 0, 0), ...text, words(type, INTERNET)]);
+  return Buffer.concat([
+    encodeUint16s(id, RECURSION_DESIRED, 1, 0, 0, 0),
+    ...text,
+    encodeUint16s(type, CLASS_IN),
+  ]);
 }
 
 /** Sequential reader of a DNS message. Reading a number past the end throws. */
@@ -71,10 +75,10 @@ class Reader {
   }
 }
 
-type Content = (reader: Reader, end: number) => unknown;
+type RdataDecoder = (reader: Reader, end: number) => unknown;
 
 /** Decoders of record data into Node's result format, by type. */
-const CONTENTS: Readonly<Record<string, Content>> = {
+const RDATA_DECODERS: Readonly<Record<string, RdataDecoder>> = {
   A: (reader) => Array.from({ length: 4 }, () => reader.number(1)).join('.'),
   AAAA(reader) {
     const groups = Array.from({ length: 8 }, () => reader.number(2).toString(16));
@@ -102,15 +106,15 @@ const CONTENTS: Readonly<Record<string, Content>> = {
   },
 };
 
-interface NameRecord {
+interface ResourceRecord {
   readonly type: string;
   /** In seconds. */
   readonly ttl: number;
   readonly content: unknown;
 }
 
-function recordsIn(message: Buffer): readonly NameRecord[] {
-  const reader = new Reader(message, HEAD);
+function decodeRecords(message: Buffer): readonly ResourceRecord[] {
+  const reader = new Reader(message, HEADER_BYTES);
   for (let left = message.readUInt16BE(4); left > 0; left -= 1) {
     reader.name();
     reader.number(4);
@@ -120,14 +124,14 @@ function recordsIn(message: Buffer): readonly NameRecord[] {
     const [number, , ttl = 0, length = 0] = [2, 2, 4, 2].map((bytes) => reader.number(bytes));
     const end = reader.at + length;
     const [type = ''] = Object.entries(TYPES).find(([, each]) => each === number) ?? [];
-    const content = CONTENTS[type]?.(reader, end);
+    const content = RDATA_DECODERS[type]?.(reader, end);
     reader.at = end;
     return content === undefined ? [] : [{ type, ttl, content }];
   });
 }
 
 /** A record in the format of `resolveAny`. */
-function withType({ type, ttl, content }: NameRecord): object {
+function withType({ type, ttl, content }: ResourceRecord): object {
   if (type === 'A' || type === 'AAAA') return { address: content, ttl, type };
   if (type === 'TXT') return { entries: content, type };
   return { ...(typeof content === 'string' ? { value: content } : (content as object)), type };
@@ -137,17 +141,17 @@ function withType({ type, ttl, content }: NameRecord): object {
 export type Answer = readonly [found: unknown, ages?: readonly number[]] | string;
 
 /** Decodes the response to a query of this type. */
-export function answerIn(message: Buffer, asked: number): Answer {
+export function decodeResponse(message: Buffer, queryType: number): Answer {
   try {
-    const failure = FAILURES[message.readUInt8(3) & 0xf];
+    const failure = RCODE_ERRORS[message.readUInt8(3) & 0xf];
     if (failure !== null) return failure ?? 'EBADRESP';
-    const records = recordsIn(message).filter(({ type }) =>
-      [Reflect.get(TYPES, type), TYPES.ANY].includes(asked),
+    const records = decodeRecords(message).filter(({ type }) =>
+      [Reflect.get(TYPES, type), TYPES.ANY].includes(queryType),
     );
     const [first] = records;
     if (first === undefined) return 'ENODATA';
-    if (asked === TYPES.ANY) return [records.map(withType)];
-    if (asked === TYPES.SOA) return [first.content];
+    if (queryType === TYPES.ANY) return [records.map(withType)];
+    if (queryType === TYPES.SOA) return [first.content];
     return [records.map(({ content }) => content), records.map(({ ttl }) => ttl)];
   } catch {
     return 'EBADRESP';

@@ -2,12 +2,12 @@ import { isIP } from 'node:net';
 import { addressOf, nodeOf } from '../../os/tcp/addresses.ts';
 import { program } from '../../runtime/current.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
-import { coded } from '../internal/argument-errors.ts';
-import { missingHost } from '../net/missing-server.ts';
+import { withCode } from '../internal/argument-errors.ts';
+import { missingHostHint } from '../net/missing-server.ts';
 import { typeOf } from './messages.ts';
 import type { Answer } from './messages.ts';
 import { queryServers } from './query.ts';
-import { inContextOf } from '../timers/timers.ts';
+import { captureContext } from '../timers/timers.ts';
 import { dnsFailure } from '../../os/tcp/failures.ts';
 
 /** An address, as `dns.lookup` gives it. */
@@ -21,13 +21,13 @@ interface Request {
   readonly callback?: (error: Error) => void;
   readonly reject?: (error: Error) => void;
   /** Calls back, or fulfils the promise. */
-  oncomplete(error: null, found: unknown, ages?: readonly number[]): void;
+  oncomplete(error: null, found: unknown, ttls?: readonly number[]): void;
 }
 
 const ERRNO: Readonly<Record<string, number>> = { getaddrinfo: -3008 };
 
-function failure(code: string, syscall: string, hostname: string, isOfNodes = true): Error {
-  const hint = code === 'ENOTFOUND' && isOfNodes ? `: ${missingHost(hostname)}` : '';
+function dnsError(code: string, syscall: string, hostname: string, isOfNodes = true): Error {
+  const hint = code === 'ENOTFOUND' && isOfNodes ? `: ${missingHostHint(hostname)}` : '';
   return Object.assign(new Error(`${syscall} ${code} ${hostname}${hint}`), {
     errno: ERRNO[syscall],
     code,
@@ -37,14 +37,14 @@ function failure(code: string, syscall: string, hostname: string, isOfNodes = tr
 }
 
 /** The result of `getaddrinfo`. @throws if no node has the name */
-export function addressesOf(kernel: Kernel, host: string, isSix: boolean): Address[] {
+export function addressesOf(kernel: Kernel, host: string, wantsIPv6: boolean): Address[] {
   if (isIP(host) !== 0) return [{ address: host, family: isIP(host) }];
   const outage = dnsFailure(kernel, host);
   if (outage !== null) throw outage;
   const node = nodeOf(kernel, host);
-  if (node === null) throw failure('ENOTFOUND', 'getaddrinfo', host);
+  if (node === null) throw dnsError('ENOTFOUND', 'getaddrinfo', host);
   const address = addressOf(kernel, node);
-  if (!isSix) return [{ address, family: 4 }];
+  if (!wantsIPv6) return [{ address, family: 4 }];
   return [{ address: node === kernel.self ? '::1' : `::ffff:${address}`, family: 6 }];
 }
 
@@ -63,15 +63,16 @@ export function serviceOf(
 
 const INVALID = -22;
 const PENDING = -1000;
-const AGE = 60;
+const TTL_SECONDS = 60;
 
 type Server = readonly [address: string, port: number];
 
 /** Node's default timeout for a server that has not responded yet. */
-const USUAL_TIMEOUT_MS = 2000;
+const DEFAULT_TIMEOUT_MS = 2000;
 
 /** The reverse-lookup name of an IPv4 address. */
-const reversed = (address: string): string => `${address.split('.').reverse().join('.')}.in-addr.arpa`;
+const reverseLookupName = (address: string): string =>
+  `${address.split('.').reverse().join('.')}.in-addr.arpa`;
 
 /**
  * Replaces the c-ares channel under Node's resolvers. It queries DNS servers that are nodes; if none is configured,
@@ -79,12 +80,12 @@ const reversed = (address: string): string => `${address.split('.').reverse().jo
  */
 export class NameServer {
   #servers: readonly Server[] = [['10.0.0.254', 53]];
-  readonly #open = new Map<Request, () => void>();
+  readonly #pending = new Map<Request, () => void>();
   readonly #timeoutMs: number;
   readonly #rounds: number;
 
   constructor(timeoutMs: number, rounds: number) {
-    this.#timeoutMs = timeoutMs < 0 ? USUAL_TIMEOUT_MS : timeoutMs;
+    this.#timeoutMs = timeoutMs < 0 ? DEFAULT_TIMEOUT_MS : timeoutMs;
     this.#rounds = rounds;
   }
 
@@ -93,7 +94,7 @@ export class NameServer {
   }
 
   setServers(servers: readonly (readonly [family: number, address: string, port: number])[]): number {
-    if (this.#open.size > 0) return PENDING;
+    if (this.#pending.size > 0) return PENDING;
     this.#servers = servers.map(([, address, port]) => [address, port]);
     return 0;
   }
@@ -106,64 +107,67 @@ export class NameServer {
   setLocalAddress(first: string, second?: string): void {
     const given = second === undefined ? [first] : [first, second];
     const families = given.map((address) => isIP(address));
-    if (families.includes(0)) throw coded(new TypeError('Invalid IP address.'), 'ERR_INVALID_ARG_VALUE');
+    if (families.includes(0)) throw withCode(new TypeError('Invalid IP address.'), 'ERR_INVALID_ARG_VALUE');
     if (families[0] === families[1])
-      throw coded(new TypeError(`Cannot specify two IPv${families[0]} addresses.`), 'ERR_INVALID_ARG_VALUE');
+      throw withCode(
+        new TypeError(`Cannot specify two IPv${families[0]} addresses.`),
+        'ERR_INVALID_ARG_VALUE',
+      );
   }
 
   cancel(): void {
-    for (const cancel of this.#open.values()) cancel();
-    this.#open.clear();
+    for (const cancel of this.#pending.values()) cancel();
+    this.#pending.clear();
   }
 
   queryA(request: Request, host: string): number {
-    return this.#ask(request, 'queryA', host, (node) => [addressOf(program().kernel, node)]);
+    return this.#query(request, 'queryA', host, (node) => [addressOf(program().kernel, node)]);
   }
 
   getHostByAddr(request: Request, address: string): number {
     if (isIP(address) === 0) return INVALID;
-    return this.#ask(request, 'getHostByAddr', address, (node) => [program().kernel.nodes[node]]);
+    return this.#query(request, 'getHostByAddr', address, (node) => [program().kernel.nodes[node]]);
   }
 
   /** Starts a query. `found` returns a node's records; undefined if it has none of this type. */
-  #ask(
+  #query(
     request: Request,
     syscall: string,
     host: string,
     found: (node: number) => unknown[] | undefined,
   ): number {
     const fail = (code: string, isOfNodes = true): void =>
-      (request.callback ?? request.reject)?.call(request, failure(code, syscall, host, isOfNodes));
+      (request.callback ?? request.reject)?.call(request, dnsError(code, syscall, host, isOfNodes));
     const servers = this.#servers.flatMap(([address, port]) => {
       const node = nodeOf(program().kernel, address);
       return node === null ? [] : [[node, port] as const];
     });
     const type = typeOf(syscall);
     if (servers.length > 0 && type !== undefined) {
-      const inSocketContext = inContextOf('QUERYWRAP');
-      const told = (answer: Answer): void => {
-        this.#open.delete(request);
+      const inQueryContext = captureContext('QUERYWRAP');
+      const onAnswer = (answer: Answer): void => {
+        this.#pending.delete(request);
         if (typeof answer === 'string') fail(answer, false);
         else request.oncomplete(null, ...answer);
       };
-      const name = syscall === 'getHostByAddr' ? reversed(host) : host;
+      const name = syscall === 'getHostByAddr' ? reverseLookupName(host) : host;
       const query = { name, type, servers, timeoutMs: this.#timeoutMs, rounds: this.#rounds };
-      const stop = queryServers(query, (answer) => inSocketContext(() => told(answer)));
-      this.#open.set(request, () => {
+      const stop = queryServers(query, (answer) => inQueryContext(() => onAnswer(answer)));
+      this.#pending.set(request, () => {
         stop();
         process.nextTick(fail, 'ECANCELLED');
       });
       return 0;
     }
-    this.#open.set(request, () => process.nextTick(fail, 'ECANCELLED'));
+    this.#pending.set(request, () => process.nextTick(fail, 'ECANCELLED'));
     process.nextTick(() => {
-      if (!this.#open.delete(request)) return;
+      if (!this.#pending.delete(request)) return;
       const node = nodeOf(program().kernel, host);
       const answer = node === null ? null : found(node);
       if (program().kernel.out.isDnsDown?.() === true) fail('ESERVFAIL');
       else if (answer === null) fail('ENOTFOUND');
       else if (answer === undefined) fail('ENODATA');
-      else request.oncomplete(null, answer, [AGE]);
+      else request.oncomplete(null, answer, [TTL_SECONDS]);
     });
     return 0;
   }
@@ -173,7 +177,7 @@ export class NameServer {
     for (const name of others.map((type) => `query${type}`))
       Object.defineProperty(this.prototype, name, {
         value(this: NameServer, request: Request, host: string): number {
-          return this.#ask(request, name, host, () => undefined);
+          return this.#query(request, name, host, () => undefined);
         },
       });
   }

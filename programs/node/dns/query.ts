@@ -1,8 +1,8 @@
 import type { NodeIndex } from '../../../sim/index.ts';
 import { program } from '../../runtime/current.ts';
-import { CALL } from '../../runtime/timer-queue.ts';
+import { CALLBACK_CALL_OWNER } from '../../runtime/timer-queue.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
-import { answerIn, question } from './messages.ts';
+import { decodeResponse, encodeQuery } from './messages.ts';
 import type { Answer } from './messages.ts';
 
 /** A DNS query and the servers to send it to. */
@@ -21,7 +21,7 @@ export function queryServers(query: Query, done: (answer: Answer) => void): () =
   const { kernel } = program();
   const { ports } = kernel;
   const id = kernel.random.int(0, 0xffff);
-  const data = question(id, name, type).toString('latin1');
+  const data = encodeQuery(id, name, type).toString('latin1');
   let timer: Timer | null = null;
   const stop = (): void => {
     if (timer !== null) timer.callback = null;
@@ -31,9 +31,9 @@ export function queryServers(query: Query, done: (answer: Answer) => void): () =
     ports.listenForDatagrams(0, (_from, datagram) => {
       if (!datagram.data.startsWith(data.slice(0, 2))) return;
       stop();
-      done(answerIn(Buffer.from(datagram.data, 'latin1'), type));
+      done(decodeResponse(Buffer.from(datagram.data, 'latin1'), type));
     }) ?? 0;
-  const ask = (count: number): void => {
+  const sendAttempt = (count: number): void => {
     const round = Math.floor(count / servers.length);
     const server = servers[count % servers.length];
     if (server === undefined || round === rounds) {
@@ -42,8 +42,8 @@ export function queryServers(query: Query, done: (answer: Answer) => void): () =
       return;
     }
     ports.send(server[0], { kind: 'datagram', connection: 'udp', port: server[1], sender, data });
-    timer = kernel.after(timeoutMs * 1000 * 2 ** round, () => ask(count + 1), CALL);
+    timer = kernel.after(timeoutMs * 1000 * 2 ** round, () => sendAttempt(count + 1), CALLBACK_CALL_OWNER);
   };
-  ask(0);
+  sendAttempt(0);
   return stop;
 }

@@ -2,7 +2,7 @@ import { constants } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { program } from '../../runtime/current.ts';
 import {
-  coded,
+  withCode,
   expectBoolean,
   expectInteger,
   expectObject,
@@ -50,8 +50,8 @@ const MAX_RETRIES = 2 ** 32 - 1;
 /** Validates the options of `rm` and `rmdir`, which must be an object. */
 export function removalOptionsOf(given: unknown): RemovalOptions {
   if (given !== undefined) expectObject('options', given);
-  const usual = { recursive: false, force: false, retryDelay: 100, maxRetries: 0 };
-  const options = { ...usual, ...given };
+  const defaults = { recursive: false, force: false, retryDelay: 100, maxRetries: 0 };
+  const options = { ...defaults, ...given };
   expectBoolean('options.recursive', options.recursive);
   expectInteger('options.retryDelay', options.retryDelay, 0, MAX_INT);
   expectInteger('options.maxRetries', options.maxRetries, 0, MAX_RETRIES);
@@ -99,20 +99,20 @@ export function textToWrite(text: string, given: unknown): Uint8Array {
 }
 
 /** Decodes read data with the requested encoding. */
-export function decoded(data: Buffer, { encoding }: FileOptions): string | Buffer {
+export function decode(data: Buffer, { encoding }: FileOptions): string | Buffer {
   return !encoding || encoding === 'buffer' ? data : data.toString(encoding);
 }
 
 /** A file name or path in the requested encoding; a string by default. */
-export function namedAs(name: string, { encoding }: FileOptions): string {
+export function encodeName(name: string, { encoding }: FileOptions): string {
   if (!encoding || encoding === 'utf8') return name;
-  return decoded(Buffer.from(name), { encoding }) as string;
+  return decode(Buffer.from(name), { encoding }) as string;
 }
 
 const MAX_MODE = 2 ** 32 - 1;
 
 /** Parses a file mode: a number or an octal string. */
-export function bitsOf(given: unknown, name = 'mode'): number {
+export function parseFileMode(given: unknown, name = 'mode'): number {
   if (typeof given === 'string') {
     if (!/^[0-7]+$/.test(given))
       throw invalidValue(name, given, 'must be a 32-bit unsigned integer or an octal string');
@@ -126,22 +126,22 @@ export function bitsOf(given: unknown, name = 'mode'): number {
 const MAX_ACCESS = 7;
 
 /** Validates the mode of `access` or `copyFile`. Node does this in native code, with different errors. */
-export function accessOf(given: unknown): number {
+export function accessModeOf(given: unknown): number {
   if (given === undefined || given === null) return 0;
   if (typeof given !== 'number')
-    throw coded(new TypeError('mode must be int32 or null/undefined'), 'ERR_INVALID_ARG_TYPE');
+    throw withCode(new TypeError('mode must be int32 or null/undefined'), 'ERR_INVALID_ARG_TYPE');
   const problem = Number.isFinite(given)
     ? given < 0 || given > MAX_ACCESS
       ? `: >= 0 && <= ${MAX_ACCESS}`
       : null
     : '';
-  if (problem !== null) throw coded(new RangeError(`mode is out of range${problem}`), 'ERR_OUT_OF_RANGE');
+  if (problem !== null) throw withCode(new RangeError(`mode is out of range${problem}`), 'ERR_OUT_OF_RANGE');
   return Math.trunc(given);
 }
 
 /** The mode of a new file or directory, with the umask applied. */
-export function modeOf(given: unknown, usual: number): number {
-  return bitsOf(given ?? usual) & ~program().files.withheld;
+export function modeOf(given: unknown, defaultMode: number): number {
+  return parseFileMode(given ?? defaultMode) & ~program().files.withheld;
 }
 
 const { O_APPEND, O_CREAT, O_EXCL, O_RDONLY, O_RDWR, O_SYNC, O_TRUNC, O_WRONLY } = constants;
@@ -164,12 +164,12 @@ const FLAGS: Readonly<Record<string, number>> = {
 };
 
 /** Parses open flags: a number, or a string such as `'a+'`. An `s` or `x` may also come first. */
-export function flagsOf(given: unknown, usual = 'r'): number {
+export function flagsOf(given: unknown, defaultFlags = 'r'): number {
   if (typeof given === 'number') {
     expectInteger('flags', given, -(2 ** 31), MAX_INT);
     return given;
   }
-  const name = given ?? usual;
+  const name = given ?? defaultFlags;
   const flags = typeof name === 'string' ? FLAGS[name.replace(/^([sx])([arw])/, '$2$1')] : undefined;
   if (flags === undefined) throw invalidValue('flags', given);
   return flags;
@@ -190,7 +190,7 @@ export interface Part {
   readonly position: number | null;
 }
 
-interface Named {
+interface RangeOptions {
   readonly offset?: unknown;
   readonly length?: unknown;
   readonly position?: unknown;
@@ -203,7 +203,7 @@ export function partToFill(buffer: unknown, given: readonly unknown[]): Part {
   const [first, length, position] = given;
   const isNamed = given.length <= 1 || typeof first === 'object';
   if (isNamed && first !== undefined && first !== null) expectObject('options', first);
-  const named: Named = isNamed ? (first ?? {}) : { offset: first, length, position };
+  const named: RangeOptions = isNamed ? (first ?? {}) : { offset: first, length, position };
   const { offset = 0 } = named;
   expectInteger('offset', offset, 0);
   const count = named.length ?? (isNamed ? buffer.byteLength - offset : 0);
@@ -241,7 +241,7 @@ export function partToWrite(buffer: Uint8Array, given: readonly unknown[]): Part
   const [first] = given;
   const [offset, length, position] =
     typeof first === 'object' && first !== null
-      ? [(first as Named).offset, (first as Named).length, (first as Named).position]
+      ? [(first as RangeOptions).offset, (first as RangeOptions).length, (first as RangeOptions).position]
       : given;
   const from = offset ?? 0;
   expectInteger('offset', from, 0);

@@ -5,26 +5,26 @@ import { program } from '../../runtime/current.ts';
 import type { Files } from '../../os/disk/files.ts';
 import { systemError } from '../../os/disk/system-error.ts';
 import type { ErrorCode } from '../../os/disk/system-error.ts';
-import type { Node } from '../../os/disk/volume.ts';
+import type { Inode } from '../../os/disk/volume.ts';
 import {
-  coded,
+  withCode,
   expectBoolean,
   expectInteger,
   invalidType,
   invalidValue,
 } from '../internal/argument-errors.ts';
-import { RMDIR, TRUNCATE, warnOnce } from '../internal/deprecation.ts';
+import { RMDIR_WARNING, TRUNCATE_WARNING, warnOnce } from '../internal/deprecation.ts';
 import { NODE_VERSION } from '../process/version.ts';
 import {
-  accessOf,
-  bitsOf,
+  accessModeOf,
+  parseFileMode,
   bytesOf,
-  decoded,
+  decode,
   descriptorOf,
   flagsOf,
   isDescriptor,
   modeOf,
-  namedAs,
+  encodeName,
   optionsOf,
   partToFill,
   partToWrite,
@@ -36,16 +36,16 @@ import {
 } from './arguments.ts';
 import type { FileOptions } from './arguments.ts';
 import { compoundError } from './compound-error.ts';
-import { atOnceIfLogged, isStandard, logged } from './standard-streams.ts';
+import { atOnceIfLogged, isStdoutOrStderr, writeToLog } from './standard-streams.ts';
 import { Dirent, fileSystemStats, statsOf } from './stats.ts';
 import type { AnyStats } from './stats.ts';
-import { callNow, pieceOf } from './system-call.ts';
-import { withUses } from './disk-uses.ts';
+import { callNow, nextChunk } from './system-call.ts';
+import { withDiskUses } from './disk-uses.ts';
 
 const files = (): Files => program().files;
 
-const statsFor = (node: Node, isLarge: boolean): AnyStats =>
-  statsOf(node, files().storeOf(node).volume.namesOf(node.id), isLarge);
+const statsFor = (node: Inode, isBigInt: boolean): AnyStats =>
+  statsOf(node, files().storeOf(node).volume.linkCountOf(node.id), isBigInt);
 
 /** Options of the `stat` family. Node reads only these properties, of any value. */
 export interface StatOptions {
@@ -53,16 +53,16 @@ export interface StatOptions {
   readonly throwIfNoEntry?: unknown;
 }
 
-const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
-const MAX_OWNERS = 2 ** 32 - 1;
+const TEMP_NAME_CHARACTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
+const MAX_OWNER_ID = 2 ** 32 - 1;
 const MAX_BYTES = 2 ** 31 - 1;
 
 function expectOwner(user: unknown, group: unknown): void {
-  expectInteger('uid', user, -1, MAX_OWNERS);
-  expectInteger('gid', group, -1, MAX_OWNERS);
+  expectInteger('uid', user, -1, MAX_OWNER_ID);
+  expectInteger('gid', group, -1, MAX_OWNER_ID);
 }
 
-function whileOpen<R>(path: string, flags: number, action: (descriptor: number) => R, mode?: number): R {
+function withOpenFile<R>(path: string, flags: number, action: (descriptor: number) => R, mode?: number): R {
   const descriptor = files().openFile(path, flags, mode ?? modeOf(undefined, 0o666));
   try {
     return action(descriptor);
@@ -71,19 +71,19 @@ function whileOpen<R>(path: string, flags: number, action: (descriptor: number) 
   }
 }
 
-function written(descriptor: number, data: Uint8Array, position: number | null): number {
-  if (isStandard(descriptor)) return logged(descriptor, data);
+function writeBytes(descriptor: number, data: Uint8Array, position: number | null): number {
+  if (isStdoutOrStderr(descriptor)) return writeToLog(descriptor, data);
   const count = files().writePart(descriptor, data, position);
-  if (files().isSynchronous(descriptor)) synced(descriptor);
+  if (files().isSynchronous(descriptor)) fsyncNow(descriptor);
   return count;
 }
 
-function synced(descriptor: number): void {
-  files().syncNow(files().pathOf('fsync', descriptor), files().nodeOf('fsync', descriptor));
+function fsyncNow(descriptor: number): void {
+  files().syncNow(files().pathOf('fsync', descriptor), files().inodeOf('fsync', descriptor));
 }
 
-function wholeOf(descriptor: number): Buffer {
-  const node = files().nodeOf('read', descriptor);
+function readAll(descriptor: number): Buffer {
+  const node = files().inodeOf('read', descriptor);
   if (node.kind !== 'file') throw systemError('EISDIR', 'read');
   if (node.size > MAX_BYTES)
     throw Object.assign(new RangeError(`File size (${node.size}) is greater than 2 GiB`), {
@@ -94,7 +94,7 @@ function wholeOf(descriptor: number): Buffer {
 }
 
 function removeAll(target: string, isForced: boolean, isRecursive: boolean): void {
-  const found = isForced ? foundAt('lstat', target, 'link') : files().find('lstat', target, 'link');
+  const found = isForced ? findOrNull('lstat', target, 'link') : files().find('lstat', target, 'link');
   if (found === null) return;
   if (found.kind !== 'folder') {
     files().unlink(target);
@@ -115,7 +115,7 @@ function removeAll(target: string, isForced: boolean, isRecursive: boolean): voi
 }
 
 /** The inode at a path; null on `ENOENT`. */
-export function foundAt(call: string, path: string, last: 'link' | 'target'): Node | null {
+export function findOrNull(call: string, path: string, last: 'link' | 'target'): Inode | null {
   try {
     return files().find(call, path, last);
   } catch (error) {
@@ -124,7 +124,7 @@ export function foundAt(call: string, path: string, last: 'link' | 'target'): No
   }
 }
 
-function isThere(path: string, last: 'link' | 'target' = 'link'): boolean {
+function pathExists(path: string, last: 'link' | 'target' = 'link'): boolean {
   try {
     files().find('access', path, last);
     return true;
@@ -135,7 +135,7 @@ function isThere(path: string, last: 'link' | 'target' = 'link'): boolean {
 
 /** Recursive `mkdir`. Returns the first directory that it creates. */
 function makeFolders(path: string, mode: number): string | undefined {
-  const found = foundAt('mkdir', path, 'link');
+  const found = findOrNull('mkdir', path, 'link');
   if (found !== null) {
     // A dangling symlink exists, but is not a directory.
     if (files().find('mkdir', path).kind !== 'folder') throw systemError('EEXIST', 'mkdir', path);
@@ -153,12 +153,12 @@ export interface Times {
 }
 
 /** Sets a file's atime and mtime. */
-export function changeTimes(path: string, node: Node, { accessed, modified }: Times): void {
+export function changeTimes(path: string, node: Inode, { accessed, modified }: Times): void {
   files().touch(path, node, { accessed: accessed * 1000, modified: modified * 1000 });
 }
 
 /** Sets the mode of a file or directory. */
-export function changeMode(path: string, node: Node, mode: number): void {
+export function changeMode(path: string, node: Inode, mode: number): void {
   files().touch(path, node, { mode });
 }
 
@@ -171,7 +171,7 @@ function expectLinkType(type: unknown): void {
     throw invalidValue('type', type, `must be one of: ${LINK_TYPES.map((each) => inspect(each)).join(', ')}`);
   if (typeof type !== 'string') return;
   const message = `Symlink type must be one of "dir", "file", or "junction". Received "${type}"`;
-  throw coded(new Error(message), 'ERR_FS_INVALID_SYMLINK_TYPE');
+  throw withCode(new Error(message), 'ERR_FS_INVALID_SYMLINK_TYPE');
 }
 
 /** A validated system call that has not run yet. */
@@ -184,11 +184,11 @@ function statAt(
   options: StatOptions = {},
 ): Action<AnyStats | undefined> {
   const at = pathOf(path);
-  const isLarge = options.bigint === true;
-  const mayLack = options.throwIfNoEntry === false;
+  const isBigInt = options.bigint === true;
+  const allowsMissing = options.throwIfNoEntry === false;
   return () => {
-    const found = mayLack ? foundAt(call, at, last) : files().find(call, at, last);
-    return found === null ? undefined : statsFor(found, isLarge);
+    const found = allowsMissing ? findOrNull(call, at, last) : files().find(call, at, last);
+    return found === null ? undefined : statsFor(found, isBigInt);
   };
 }
 
@@ -206,19 +206,19 @@ function asCall<R>(call: string, paths: readonly [string, string?], action: () =
  * The `fs` functions. Each validates its arguments and returns the system call, to be run synchronously or
  * asynchronously. All forms of a function thus throw the same errors, at the time of the call.
  */
-export const calls = withUses({
+export const calls = withDiskUses({
   access: (path: unknown, mode?: unknown): Action<void> => {
     const at = pathOf(path);
-    const mustRun = (accessOf(mode) & constants.X_OK) !== 0;
+    const needsExecute = (accessModeOf(mode) & constants.X_OK) !== 0;
     return () => {
       const found = files().find('access', at);
       // `X_OK` needs at least one execute bit.
-      if (mustRun && found.kind === 'file' && (found.mode & 0o111) === 0)
+      if (needsExecute && found.kind === 'file' && (found.mode & 0o111) === 0)
         throw systemError('EACCES', 'access', at);
     };
   },
   chmod: (path: unknown, mode: unknown): Action<void> => {
-    const [at, bits] = [pathOf(path), bitsOf(mode)];
+    const [at, bits] = [pathOf(path), parseFileMode(mode)];
     return () => changeMode(at, files().find('chmod', at), bits);
   },
   chown: (path: unknown, user: unknown, group: unknown): Action<void> => {
@@ -232,31 +232,31 @@ export const calls = withUses({
   },
   copyFile: (source: unknown, target: unknown, mode?: unknown): Action<void> => {
     const [from, to] = [pathOf(source, 'src'), pathOf(target, 'dest')];
-    const flags = flagsOf((accessOf(mode) & constants.COPYFILE_EXCL) === 0 ? 'w' : 'wx');
+    const flags = flagsOf((accessModeOf(mode) & constants.COPYFILE_EXCL) === 0 ? 'w' : 'wx');
     return () =>
       asCall('copyfile', [from, to], () => {
-        const data = whileOpen(from, flagsOf('r'), wholeOf);
-        whileOpen(to, flags, (descriptor) => void files().write(descriptor, data, null));
+        const data = withOpenFile(from, flagsOf('r'), readAll);
+        withOpenFile(to, flags, (descriptor) => void files().write(descriptor, data, null));
         changeMode(to, files().find('copyfile', to), files().find('copyfile', from).mode);
       });
   },
   fchmod: (descriptor: unknown, mode: unknown): Action<void> => {
-    const [bits, open] = [bitsOf(mode), descriptorOf(descriptor)];
-    return () => changeMode(files().pathOf('fchmod', open), files().nodeOf('fchmod', open), bits);
+    const [bits, open] = [parseFileMode(mode), descriptorOf(descriptor)];
+    return () => changeMode(files().pathOf('fchmod', open), files().inodeOf('fchmod', open), bits);
   },
   fchown: (descriptor: unknown, user: unknown, group: unknown): Action<void> => {
     expectOwner(user, group);
     const open = descriptorOf(descriptor);
-    return () => void files().nodeOf('fchown', open);
+    return () => void files().inodeOf('fchown', open);
   },
   fstat: (descriptor: unknown, options: StatOptions = {}): Action<AnyStats> => {
-    const isLarge = options.bigint === true;
+    const isBigInt = options.bigint === true;
     const open = descriptorOf(descriptor);
-    return () => statsFor(files().nodeOf('fstat', open), isLarge);
+    return () => statsFor(files().inodeOf('fstat', open), isBigInt);
   },
   fsync: (descriptor: unknown): Action<void> => {
     const open = descriptorOf(descriptor);
-    return () => synced(open);
+    return () => fsyncNow(open);
   },
   ftruncate: (descriptor: unknown, size: unknown = 0): Action<void> => {
     expectInteger('len', size);
@@ -266,7 +266,7 @@ export const calls = withUses({
   futimes: (descriptor: unknown, accessed: unknown, modified: unknown): Action<void> => {
     const times = { accessed: secondsOf(accessed, 'atime'), modified: secondsOf(modified, 'mtime') };
     const open = descriptorOf(descriptor);
-    return () => changeTimes(files().pathOf('futime', open), files().nodeOf('futime', open), times);
+    return () => changeTimes(files().pathOf('futime', open), files().inodeOf('futime', open), times);
   },
   lchown: (path: unknown, user: unknown, group: unknown): Action<void> => {
     const at = pathOf(path);
@@ -301,9 +301,9 @@ export const calls = withUses({
     const [options, start] = [optionsOf(given), pathOf(prefix, 'prefix')];
     return () => {
       const { random } = program().kernel;
-      const path = start + Array.from({ length: 6 }, () => random.pick([...LETTERS])).join('');
+      const path = start + Array.from({ length: 6 }, () => random.pick([...TEMP_NAME_CHARACTERS])).join('');
       asCall('mkdtemp', [`${start}XXXXXX`], () => files().makeFolder(path, 0o700));
-      return namedAs(path, options);
+      return encodeName(path, options);
     };
   },
   open: (path: unknown, flags?: unknown, mode?: unknown): Action<number> => {
@@ -319,9 +319,9 @@ export const calls = withUses({
   readFile: (path: unknown, given?: unknown): Action<string | Buffer> => {
     const options = optionsOf(given);
     const flags = flagsOf(options.flag);
-    if (isDescriptor(path)) return () => decoded(wholeOf(path), options);
+    if (isDescriptor(path)) return () => decode(readAll(path), options);
     const at = pathOf(path);
-    return () => decoded(whileOpen(at, flags, wholeOf), options);
+    return () => decode(withOpenFile(at, flags, readAll), options);
   },
   readdir: (path: unknown, given?: unknown): Action<(string | Dirent)[]> => {
     const [options, top] = [optionsOf(given), pathOf(path)];
@@ -336,10 +336,10 @@ export const calls = withUses({
           const inside = posix.join(below, name);
           found.push(
             withFileTypes
-              ? new Dirent(namedAs(name, options), posix.join(top, below), node)
-              : namedAs(inside, options),
+              ? new Dirent(encodeName(name, options), posix.join(top, below), node)
+              : encodeName(inside, options),
           );
-          if (recursive === true && leadsOn(posix.join(top, inside), node, withFileTypes))
+          if (recursive === true && shouldDescend(posix.join(top, inside), node, withFileTypes))
             folders.push(inside);
         }
       }
@@ -351,12 +351,12 @@ export const calls = withUses({
     return () => {
       const node = files().find('readlink', at, 'link');
       if (node.kind !== 'link') throw systemError('EINVAL', 'readlink', at);
-      return namedAs(node.target, options);
+      return encodeName(node.target, options);
     };
   },
   readv: (descriptor: unknown, parts: unknown, position?: unknown): Action<number> => {
     const open = descriptorOf(descriptor);
-    const buffers = listOf(parts);
+    const buffers = buffersOf(parts);
     return () => {
       if (buffers.length === 0) throw systemError('EINVAL', 'read');
       let at = positionOf(position);
@@ -372,7 +372,7 @@ export const calls = withUses({
   },
   nativeRealpath: (path: unknown, given?: unknown): Action<string> => {
     const [options, at] = [optionsOf(given), pathOf(path)];
-    return () => namedAs(files().realPath(at), options);
+    return () => encodeName(files().realPath(at), options);
   },
   /**
    * Node implements this with a call per path component, so errors name the missing one. It converts any value to a
@@ -380,15 +380,15 @@ export const calls = withUses({
    */
   realpath: (path: unknown, given?: unknown): Action<string> => {
     const options = optionsOf(given);
-    const at = files().resolved(pathOf(path instanceof URL ? path : String(path)));
+    const at = files().absolutePath(pathOf(path instanceof URL ? path : String(path)));
     return () => {
       const names = at.split('/');
-      for (let count = 2; !isThere(at, 'target') && count <= names.length; count += 1) {
+      for (let count = 2; !pathExists(at, 'target') && count <= names.length; count += 1) {
         const part = names.slice(0, count).join('/');
         files().find('lstat', part, 'link');
         files().find('stat', part);
       }
-      return namedAs(files().realPath(at), options);
+      return encodeName(files().realPath(at), options);
     };
   },
   rename: (from: unknown, to: unknown): Action<void> => {
@@ -403,7 +403,7 @@ export const calls = withUses({
   rmdir: (path: unknown, given?: unknown): Action<void> => {
     const target = pathOf(path);
     const { recursive } = removalOptionsOf(given);
-    if (recursive) warnOnce(RMDIR, 'DEP0147');
+    if (recursive) warnOnce(RMDIR_WARNING, 'DEP0147');
     return () => {
       if (recursive && files().find('lstat', target, 'link').kind === 'folder')
         removeAll(target, false, true);
@@ -414,10 +414,10 @@ export const calls = withUses({
     statAt('stat', 'target', path, options),
   statfs: (path: unknown, options: StatOptions = {}): Action<object> => {
     const at = pathOf(path);
-    const isLarge = options.bigint === true;
+    const isBigInt = options.bigint === true;
     return () => {
       files().find('statfs', at);
-      return fileSystemStats(isLarge);
+      return fileSystemStats(isBigInt);
     };
   },
   symlink: (target: unknown, path: unknown, type?: unknown): Action<void> => {
@@ -427,12 +427,12 @@ export const calls = withUses({
   },
   truncate: (path: unknown, size: unknown = 0): Action<void> => {
     if (typeof path === 'number') {
-      warnOnce(TRUNCATE, 'DEP0081');
+      warnOnce(TRUNCATE_WARNING, 'DEP0081');
       return calls.ftruncate(path, size);
     }
     const at = pathOf(path);
     return () =>
-      whileOpen(at, flagsOf('r+'), (descriptor) => {
+      withOpenFile(at, flagsOf('r+'), (descriptor) => {
         expectInteger('len', size);
         files().truncate(descriptor, Math.max(0, size));
       });
@@ -452,10 +452,10 @@ export const calls = withUses({
     if (typeof data === 'string') {
       const [position, encoding] = given;
       const bytes = textToWrite(data, encoding);
-      return atOnceIfLogged(open, () => written(open, bytes, positionOf(position)));
+      return atOnceIfLogged(open, () => writeBytes(open, bytes, positionOf(position)));
     }
     const { part, position } = partToWrite(bytesOf(data, undefined, 'buffer'), given);
-    return atOnceIfLogged(open, () => written(open, part, position));
+    return atOnceIfLogged(open, () => writeBytes(open, part, position));
   },
   writeFile: (path: unknown, data: unknown, given?: unknown): Action<void> => {
     const { encoding, flag, mode, flush = false } = optionsOf(given);
@@ -463,24 +463,24 @@ export const calls = withUses({
     const bytes = bytesOf(data, encoding);
     const write = (descriptor: number): void => {
       let count = 0;
-      do count += callNow(calls.write(descriptor, pieceOf(bytes, count)));
+      do count += callNow(calls.write(descriptor, nextChunk(bytes, count)));
       while (count < bytes.length);
-      if (flush) synced(descriptor);
+      if (flush) fsyncNow(descriptor);
     };
     if (isDescriptor(path)) return () => write(path);
     const [at, flags, bits] = [pathOf(path), flagsOf(flag, 'w'), modeOf(mode, 0o666)];
-    return () => whileOpen(at, flags, write, bits);
+    return () => withOpenFile(at, flags, write, bits);
   },
   writev: (descriptor: unknown, parts: unknown, position?: unknown): Action<number> => {
     const open = descriptorOf(descriptor);
-    const buffers = listOf(parts);
-    return () => written(open, Buffer.concat(buffers), positionOf(position));
+    const buffers = buffersOf(parts);
+    return () => writeBytes(open, Buffer.concat(buffers), positionOf(position));
   },
 });
 
 /** Whether a recursive `readdir` descends into an entry. Symlinks are followed only without `withFileTypes`. */
-function leadsOn(path: string, { kind }: Node, withKinds: boolean): boolean {
-  return kind === 'folder' || (kind === 'link' && !withKinds && isFolderAt(path));
+function shouldDescend(path: string, { kind }: Inode, withFileTypes: boolean): boolean {
+  return kind === 'folder' || (kind === 'link' && !withFileTypes && isFolderAt(path));
 }
 
 function isFolderAt(path: string): boolean {
@@ -491,7 +491,7 @@ function isFolderAt(path: string): boolean {
   }
 }
 
-function listOf(parts: unknown): readonly Uint8Array[] {
+function buffersOf(parts: unknown): readonly Uint8Array[] {
   if (!Array.isArray(parts) || !parts.every((part) => ArrayBuffer.isView(part)))
     throw invalidType('buffers', 'an ArrayBufferView[]', parts);
   return parts.map((part) => new Uint8Array(part.buffer, part.byteOffset, part.byteLength));

@@ -1,5 +1,5 @@
 /** The `info` of an error from a function that Node builds from several system calls. */
-export interface Problem {
+export interface SystemErrorInfo {
   readonly code: string;
   readonly message: string;
   readonly path: string;
@@ -9,7 +9,7 @@ export interface Problem {
 }
 
 /** Builds Node's `SystemError` for such a function. `summary` describes `code`. */
-export function compoundError(code: string, summary: string, info: Problem): Error {
+export function compoundError(code: string, summary: string, info: SystemErrorInfo): Error {
   const { message, path, syscall, errno } = info;
   const error = new Error(`${summary}: ${syscall} returned ${info.code} (${message}) ${path}`);
   Object.defineProperty(error, 'name', { value: 'SystemError', configurable: true, writable: true });

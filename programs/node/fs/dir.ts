@@ -1,10 +1,10 @@
 import { systemError } from '../../os/disk/system-error.ts';
 import type { ErrorCode } from '../../os/disk/system-error.ts';
-import { coded, expectFunction, expectInteger } from '../internal/argument-errors.ts';
-import { called } from './callback-api.ts';
+import { withCode, expectFunction, expectInteger } from '../internal/argument-errors.ts';
+import { toCallbackForm } from './callback-api.ts';
 import { optionsOf, pathOf } from './arguments.ts';
 import { calls } from './calls.ts';
-import { later } from './async-calls.ts';
+import { callAsync } from './async-calls.ts';
 import { callNow } from './system-call.ts';
 import type { Dirent } from './stats.ts';
 
@@ -21,7 +21,7 @@ export class Dir {
 
   constructor(path: string, entries?: readonly Dirent[]) {
     if (entries === undefined)
-      throw coded(new TypeError('The "handle" argument must be specified'), 'ERR_MISSING_ARGS');
+      throw withCode(new TypeError('The "handle" argument must be specified'), 'ERR_MISSING_ARGS');
     this.path = path;
     this.left = [...entries];
   }
@@ -40,7 +40,7 @@ export class Dir {
     if (done === undefined) return this.inTurn(() => this.next());
     expectFunction('callback', done);
     this.expectOpen();
-    const read = called(
+    const read = toCallbackForm(
       () => () => this.next(),
       { after: 0 },
       (entry) => (entry === undefined ? [] : [entry]),
@@ -62,7 +62,7 @@ export class Dir {
   close(done?: Done): Promise<void> | undefined {
     if (done === undefined) return this.inTurn(() => this.end());
     expectFunction('callback', done);
-    called(() => () => this.end(), { after: 0 })(done);
+    toCallbackForm(() => () => this.end(), { after: 0 })(done);
     return undefined;
   }
 
@@ -81,7 +81,7 @@ export class Dir {
       this.waiting -= 1;
       return action();
     };
-    const turn = this.waiting === 1 ? later(act) : this.last.then(() => later(act));
+    const turn = this.waiting === 1 ? callAsync(act) : this.last.then(() => callAsync(act));
     this.last = turn.catch(() => undefined);
     return turn;
   }
@@ -89,11 +89,11 @@ export class Dir {
   private expectIdle(): void {
     if (this.waiting === 0) return;
     const message = 'Cannot do synchronous work on directory handle with concurrent asynchronous operations';
-    throw coded(new Error(message), 'ERR_DIR_CONCURRENT_OPERATION');
+    throw withCode(new Error(message), 'ERR_DIR_CONCURRENT_OPERATION');
   }
 
   private expectOpen(): void {
-    if (this.isClosed) throw coded(new Error('Directory handle was closed'), 'ERR_DIR_CLOSED');
+    if (this.isClosed) throw withCode(new Error('Directory handle was closed'), 'ERR_DIR_CLOSED');
   }
 }
 
@@ -112,7 +112,7 @@ export function openFolder(path: unknown, given?: unknown): () => Dir {
       return new Dir(at, read() as Dirent[]);
     } catch (error) {
       // The error must name `opendir`, not the call that reads the entries.
-      throw openingError(error, at);
+      throw opendirError(error, at);
     }
   };
   return Object.assign(open, { target: at });
@@ -124,11 +124,11 @@ export function openFolderNow(...given: Parameters<typeof openFolder>): Dir {
   try {
     return callNow(open);
   } catch (error) {
-    throw openingError(error);
+    throw opendirError(error);
   }
 }
 
-function openingError(error: unknown, path?: string): unknown {
+function opendirError(error: unknown, path?: string): unknown {
   const { code, errno } = error as NodeJS.ErrnoException;
   return errno === undefined ? error : systemError(code as ErrorCode, 'opendir', path);
 }

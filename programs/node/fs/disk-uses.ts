@@ -3,33 +3,35 @@ import type { DiskUse } from '../../os/disk/call-time.ts';
 import { flagsOf } from './arguments.ts';
 import type { SystemCall } from './system-call.ts';
 
-const CHANGING = new Set(
+const MODIFYING_CALLS = new Set(
   `chmod chown copyFile fchmod fchown ftruncate futimes lchown link lutimes mkdir mkdtemp rename rm rmdir symlink truncate unlink
   utimes write writeFile writev`.split(/\s+/),
 );
 /** Functions that modify the path in their second argument. */
-const TO_SECOND = new Set(['copyFile', 'symlink']);
+const TARGET_IS_SECOND_ARGUMENT = new Set(['copyFile', 'symlink']);
 /** Calls without disk latency here; `fsync` has its own. */
 const WITHOUT_DISK = new Set(['close', 'fsync']);
 
 function useOf(name: string, [, flags]: readonly unknown[]): DiskUse {
   if (WITHOUT_DISK.has(name)) return 'none';
   const creates = name === 'open' && (flagsOf(flags) & (constants.O_CREAT | constants.O_TRUNC)) !== 0;
-  return creates || CHANGING.has(name) ? 'change' : 'look';
+  return creates || MODIFYING_CALLS.has(name) ? 'change' : 'look';
 }
 
 function targetOf(name: string, given: readonly unknown[]): unknown {
   // Closing a file needs no request to a file server.
-  return name === 'close' ? undefined : given[TO_SECOND.has(name) ? 1 : 0];
+  return name === 'close' ? undefined : given[TARGET_IS_SECOND_ARGUMENT.has(name) ? 1 : 0];
 }
 
 /** Marks a system call as modifying `target`. */
-export function changing<R>(target: unknown, call: () => R): SystemCall<R> {
+export function markAsChange<R>(target: unknown, call: () => R): SystemCall<R> {
   return Object.assign(call, { use: 'change', target } as const);
 }
 
 /** Annotates the system calls of `fs` functions with their disk use and target. */
-export function withUses<C extends Record<string, (...given: never[]) => SystemCall<unknown>>>(calls: C): C {
+export function withDiskUses<C extends Record<string, (...given: never[]) => SystemCall<unknown>>>(
+  calls: C,
+): C {
   const entries = Object.entries(calls).map(([name, call]) => [
     name,
     (...given: never[]) =>

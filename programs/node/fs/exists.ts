@@ -3,7 +3,7 @@ import type { SystemCall } from './system-call.ts';
 
 /** Whether a path exists; false for an invalid path. */
 export function exists(path?: unknown): SystemCall<boolean> {
-  const look = (): boolean => {
+  const check = (): boolean => {
     try {
       calls.access(path)();
       return true;
@@ -11,5 +11,5 @@ export function exists(path?: unknown): SystemCall<boolean> {
       return false;
     }
   };
-  return Object.assign(look, { target: path });
+  return Object.assign(check, { target: path });
 }

@@ -3,13 +3,13 @@ import { createInterface } from 'node:readline';
 import type { Interface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { ReadableStream } from 'node:stream/web';
-import { coded, expectObject } from '../internal/argument-errors.ts';
+import { withCode, expectObject } from '../internal/argument-errors.ts';
 import { positionOf } from './arguments.ts';
 import { calls } from './calls.ts';
-import { later, synced } from './async-calls.ts';
+import { callAsync, fsyncAsync } from './async-calls.ts';
 import type { AnyStats } from './stats.ts';
 import { streamsFor } from './streams.ts';
-import { readWhole, writeToOpen } from './whole-files.ts';
+import { readWhole, writeToDescriptor } from './whole-files.ts';
 
 type Done = (error: Error | null, ...results: unknown[]) => void;
 
@@ -36,7 +36,7 @@ type Operation =
   | 'writev';
 
 /** An object with a null prototype, like Node's results. */
-const response = <A extends object>(values: A): A => Object.assign(Object.create(null), values) as A;
+const withNullPrototype = <A extends object>(values: A): A => Object.assign(Object.create(null), values) as A;
 
 /** The `FileHandle` of `fs/promises`. */
 export class FileHandle extends EventEmitter {
@@ -70,7 +70,7 @@ export class FileHandle extends EventEmitter {
       });
     const { fd } = this;
     this.fd = -1;
-    await later(calls.close(fd));
+    await callAsync(calls.close(fd));
   }
 
   private async doing<R>(syscall: Operation, work: (descriptor: number) => Promise<R>): Promise<R> {
@@ -98,29 +98,29 @@ export class FileHandle extends EventEmitter {
           : { offset: first ?? 0, length: length ?? undefined, position }
         : named;
       const at = positionOf((options as { position?: unknown }).position);
-      const bytesRead = await later(calls.read(fd, buffer, { ...options, position: at }));
-      return response({ bytesRead, buffer });
+      const bytesRead = await callAsync(calls.read(fd, buffer, { ...options, position: at }));
+      return withNullPrototype({ bytesRead, buffer });
     });
   }
 
   write<D>(data: D, ...given: unknown[]): Promise<{ bytesWritten: number; buffer: D }> {
     return this.doing('write', async (fd) => {
-      const bytesWritten = await later(calls.write(fd, data, ...given));
-      return response({ bytesWritten, buffer: data });
+      const bytesWritten = await callAsync(calls.write(fd, data, ...given));
+      return withNullPrototype({ bytesWritten, buffer: data });
     });
   }
 
   writev<B>(buffers: B, position?: unknown): Promise<{ bytesWritten: number; buffers: B }> {
     return this.doing('writev', async (fd) => {
-      const bytesWritten = await later(calls.writev(fd, buffers, position));
-      return response({ bytesWritten, buffers });
+      const bytesWritten = await callAsync(calls.writev(fd, buffers, position));
+      return withNullPrototype({ bytesWritten, buffers });
     });
   }
 
   readv<B>(buffers: B, position?: unknown): Promise<{ bytesRead: number; buffers: B }> {
     return this.doing('readv', async (fd) => {
-      const bytesRead = await later(calls.readv(fd, buffers, position));
-      return response({ bytesRead, buffers });
+      const bytesRead = await callAsync(calls.readv(fd, buffers, position));
+      return withNullPrototype({ bytesRead, buffers });
     });
   }
 
@@ -129,7 +129,7 @@ export class FileHandle extends EventEmitter {
   }
 
   writeFile(data: unknown, options?: unknown): Promise<void> {
-    return this.doing('writeFile', (fd) => writeToOpen(fd, data, options));
+    return this.doing('writeFile', (fd) => writeToDescriptor(fd, data, options));
   }
 
   appendFile(data: unknown, options?: unknown): Promise<void> {
@@ -137,31 +137,31 @@ export class FileHandle extends EventEmitter {
   }
 
   stat(options?: object): Promise<AnyStats> {
-    return this.doing('fstat', async (fd) => later(calls.fstat(fd, options)));
+    return this.doing('fstat', async (fd) => callAsync(calls.fstat(fd, options)));
   }
 
   truncate(size?: number): Promise<void> {
-    return this.doing('ftruncate', async (fd) => later(calls.ftruncate(fd, size)));
+    return this.doing('ftruncate', async (fd) => callAsync(calls.ftruncate(fd, size)));
   }
 
   chmod(mode: unknown): Promise<void> {
-    return this.doing('fchmod', async (fd) => later(calls.fchmod(fd, mode)));
+    return this.doing('fchmod', async (fd) => callAsync(calls.fchmod(fd, mode)));
   }
 
   chown(user: unknown, group: unknown): Promise<void> {
-    return this.doing('fchown', async (fd) => later(calls.fchown(fd, user, group)));
+    return this.doing('fchown', async (fd) => callAsync(calls.fchown(fd, user, group)));
   }
 
   utimes(accessed: unknown, modified: unknown): Promise<void> {
-    return this.doing('futimes', async (fd) => later(calls.futimes(fd, accessed, modified)));
+    return this.doing('futimes', async (fd) => callAsync(calls.futimes(fd, accessed, modified)));
   }
 
   sync(): Promise<void> {
-    return this.doing('fsync', synced);
+    return this.doing('fsync', fsyncAsync);
   }
 
   datasync(): Promise<void> {
-    return this.doing('fdatasync', synced);
+    return this.doing('fdatasync', fsyncAsync);
   }
 
   createReadStream(options?: object): Readable {
@@ -179,7 +179,7 @@ export class FileHandle extends EventEmitter {
     const problem =
       this.fd < 0 ? 'closed' : this.closing !== null ? 'closing' : this.isLocked ? 'locked' : null;
     if (problem !== null)
-      throw coded(new Error(`Invalid state: The FileHandle is ${problem}`), 'ERR_INVALID_STATE');
+      throw withCode(new Error(`Invalid state: The FileHandle is ${problem}`), 'ERR_INVALID_STATE');
     this.isLocked = true;
     return new ReadableStream({
       type: 'bytes',
@@ -202,7 +202,11 @@ export class FileHandle extends EventEmitter {
 
 /** The `fs` functions that streams need, on a file handle. */
 export function callsOn(handle: FileHandle): object {
-  const answered = <R>(work: Promise<R>, done: Done, resultsOf: (result: R) => readonly unknown[]): void => {
+  const forwardToCallback = <R>(
+    work: Promise<R>,
+    done: Done,
+    resultsOf: (result: R) => readonly unknown[],
+  ): void => {
     work.then(
       (result) => process.nextTick(done, null, ...resultsOf(result)),
       (error: unknown) => process.nextTick(done, error),
@@ -210,15 +214,21 @@ export function callsOn(handle: FileHandle): object {
   };
   return {
     open() {},
-    close: (_fd: number, done: Done) => answered(handle.close(), done, () => []),
+    close: (_fd: number, done: Done) => forwardToCallback(handle.close(), done, () => []),
     read: (_fd: number, buffer: Uint8Array, from: number, length: number, position: unknown, done: Done) =>
-      answered(handle.read(buffer, from, length, position), done, ({ bytesRead }) => [bytesRead, buffer]),
+      forwardToCallback(handle.read(buffer, from, length, position), done, ({ bytesRead }) => [
+        bytesRead,
+        buffer,
+      ]),
     write: (_fd: number, buffer: Uint8Array, from: number, length: number, position: unknown, done: Done) =>
-      answered(handle.write(buffer, from, length, position), done, ({ bytesWritten }) => [
+      forwardToCallback(handle.write(buffer, from, length, position), done, ({ bytesWritten }) => [
         bytesWritten,
         buffer,
       ]),
     writev: (_fd: number, buffers: readonly Uint8Array[], position: number, done: Done) =>
-      answered(handle.writev(buffers, position), done, ({ bytesWritten }) => [bytesWritten, buffers]),
+      forwardToCallback(handle.writev(buffers, position), done, ({ bytesWritten }) => [
+        bytesWritten,
+        buffers,
+      ]),
   };
 }

@@ -1,21 +1,21 @@
 import fs from 'node:fs';
 import type { PathLike } from 'node:fs';
 import { promisify } from 'node:util';
-import { refusingAll } from '../unsupported/unsupported.ts';
+import { withUnsupportedStubs } from '../unsupported/unsupported.ts';
 import {
-  coded,
+  withCode,
   expectFunction,
   expectInteger,
   expectObject,
   invalidType,
 } from '../internal/argument-errors.ts';
 import { pathOf, secondsOf } from './arguments.ts';
-import { called, calledAfter } from './callback-api.ts';
+import { toCallbackForm, asyncToCallbackForm } from './callback-api.ts';
 import { calls } from './calls.ts';
 import { copy, expectCopy } from './copy.ts';
 import { exists as isThere } from './exists.ts';
 import { Dir, openFolder, openFolderNow } from './dir.ts';
-import { promised, synced } from './async-calls.ts';
+import { toPromiseForm, fsyncAsync } from './async-calls.ts';
 import { promises } from './promises.ts';
 import { Dirent, Stats } from './stats.ts';
 import { streamsFor } from './streams.ts';
@@ -33,9 +33,9 @@ type Pair = readonly [name: string, other: string];
  */
 function withBuffer<A extends unknown[]>(call: (...given: A) => () => number, [name, other]: Pair): unknown {
   const form = { after: 2, isCheckedLast };
-  const callback = called(call, form, (count = 0, [, buffer]) => [count, buffer]);
+  const callback = toCallbackForm(call, form, (count = 0, [, buffer]) => [count, buffer]);
   const value = async (...given: A): Promise<object> => ({
-    [name]: await promised(call)(...given),
+    [name]: await toPromiseForm(call)(...given),
     [other]: given[1],
   });
   return Object.defineProperty(callback, promisify.custom, { value });
@@ -49,12 +49,12 @@ function exists(path: unknown, done: unknown): void {
     done(false);
     return;
   }
-  const look = called(() => isThere(path), { after: 0 });
-  look((_error: unknown, found: boolean) => done(found));
+  const checkExists = toCallbackForm(() => isThere(path), { after: 0 });
+  checkExists((_error: unknown, found: boolean) => done(found));
 }
 
 Object.defineProperty(exists, promisify.custom, {
-  value: promised(isThere),
+  value: toPromiseForm(isThere),
 });
 
 /** `fs.read`, which also accepts one options object with an optional buffer. */
@@ -81,7 +81,7 @@ function openAsBlob(path: unknown, options: unknown = {}): Promise<Blob> {
   try {
     return Promise.resolve(new Blob([read()], { type }));
   } catch {
-    throw coded(new TypeError('Unable to open file as blob'), 'ERR_INVALID_ARG_VALUE');
+    throw withCode(new TypeError('Unable to open file as blob'), 'ERR_INVALID_ARG_VALUE');
   }
 }
 
@@ -100,51 +100,51 @@ const ONE_OR_TWO = { after: 1, most: 2 };
 
 /** The functions with callbacks. */
 const callbacks = {
-  access: called(calls.access, { ...ONE_OR_TWO, isCheckedLast }),
-  appendFile: calledAfter(appendWhole, calls.writeFile, { after: 2 }),
-  chmod: called(calls.chmod, { ...TWO, isCheckedLast }),
-  chown: called(calls.chown, THREE),
+  access: toCallbackForm(calls.access, { ...ONE_OR_TWO, isCheckedLast }),
+  appendFile: asyncToCallbackForm(appendWhole, calls.writeFile, { after: 2 }),
+  chmod: toCallbackForm(calls.chmod, { ...TWO, isCheckedLast }),
+  chown: toCallbackForm(calls.chown, THREE),
   close: (...given: unknown[]): void => {
     const [descriptor, done = () => undefined] = given;
-    called(calls.close, ONE)(descriptor, done);
+    toCallbackForm(calls.close, ONE)(descriptor, done);
   },
-  copyFile: called(calls.copyFile, { after: 2, most: 3, isCheckedLast }),
-  cp: calledAfter(copy, expectCopy, { after: 2, most: 3 }),
+  copyFile: toCallbackForm(calls.copyFile, { after: 2, most: 3, isCheckedLast }),
+  cp: asyncToCallbackForm(copy, expectCopy, { after: 2, most: 3 }),
   exists,
-  fchmod: called(calls.fchmod, { ...TWO, isCheckedLast }),
-  fchown: called(calls.fchown, { ...THREE, isCheckedLast }),
-  fdatasync: calledAfter(synced, calls.fsync, ONE),
-  fstat: called(calls.fstat, ONE_OR_TWO),
-  fsync: calledAfter(synced, calls.fsync, ONE),
-  ftruncate: called(calls.ftruncate, { ...ONE_OR_TWO, isCheckedLast }),
-  futimes: called(calls.futimes, { ...THREE, isCheckedLast }),
-  lchown: called(calls.lchown, THREE),
-  link: called(calls.link, TWO),
-  lstat: called(calls.lstat, ONE_OR_TWO),
-  lutimes: called(calls.lutimes, THREE),
-  mkdir: called(calls.mkdir, ONE_OR_TWO),
-  mkdtemp: called(calls.mkdtemp, ONE_OR_TWO),
-  open: called(calls.open, { after: 1, most: 3, isCheckedLast }),
-  opendir: called(openFolder, { ...ONE_OR_TWO, name: 'callback' }),
+  fchmod: toCallbackForm(calls.fchmod, { ...TWO, isCheckedLast }),
+  fchown: toCallbackForm(calls.fchown, { ...THREE, isCheckedLast }),
+  fdatasync: asyncToCallbackForm(fsyncAsync, calls.fsync, ONE),
+  fstat: toCallbackForm(calls.fstat, ONE_OR_TWO),
+  fsync: asyncToCallbackForm(fsyncAsync, calls.fsync, ONE),
+  ftruncate: toCallbackForm(calls.ftruncate, { ...ONE_OR_TWO, isCheckedLast }),
+  futimes: toCallbackForm(calls.futimes, { ...THREE, isCheckedLast }),
+  lchown: toCallbackForm(calls.lchown, THREE),
+  link: toCallbackForm(calls.link, TWO),
+  lstat: toCallbackForm(calls.lstat, ONE_OR_TWO),
+  lutimes: toCallbackForm(calls.lutimes, THREE),
+  mkdir: toCallbackForm(calls.mkdir, ONE_OR_TWO),
+  mkdtemp: toCallbackForm(calls.mkdtemp, ONE_OR_TWO),
+  open: toCallbackForm(calls.open, { after: 1, most: 3, isCheckedLast }),
+  opendir: toCallbackForm(openFolder, { ...ONE_OR_TWO, name: 'callback' }),
   read,
-  readFile: calledAfter(readWhole, calls.readFile, { after: 1 }),
-  readdir: called(calls.readdir, ONE_OR_TWO),
-  readlink: called(calls.readlink, ONE_OR_TWO),
+  readFile: asyncToCallbackForm(readWhole, calls.readFile, { after: 1 }),
+  readdir: toCallbackForm(calls.readdir, ONE_OR_TWO),
+  readlink: toCallbackForm(calls.readlink, ONE_OR_TWO),
   readv: withBuffer(calls.readv, ['bytesRead', 'buffers']),
-  realpath: Object.assign(called(calls.realpath, ONE_OR_TWO), {
-    native: called(calls.nativeRealpath, { after: 1 }),
+  realpath: Object.assign(toCallbackForm(calls.realpath, ONE_OR_TWO), {
+    native: toCallbackForm(calls.nativeRealpath, { after: 1 }),
   }),
-  rename: called(calls.rename, TWO),
-  rm: called(calls.rm, { ...ONE_OR_TWO, isCheckedLast }),
-  rmdir: called(calls.rmdir, ONE_OR_TWO),
-  stat: called(calls.stat, ONE_OR_TWO),
-  statfs: called(calls.statfs, ONE_OR_TWO),
-  symlink: called(calls.symlink, { after: 0 }),
-  truncate: called(truncate, { ...ONE_OR_TWO, isCheckedLast }),
-  unlink: called(calls.unlink, ONE),
-  utimes: called(calls.utimes, THREE),
+  rename: toCallbackForm(calls.rename, TWO),
+  rm: toCallbackForm(calls.rm, { ...ONE_OR_TWO, isCheckedLast }),
+  rmdir: toCallbackForm(calls.rmdir, ONE_OR_TWO),
+  stat: toCallbackForm(calls.stat, ONE_OR_TWO),
+  statfs: toCallbackForm(calls.statfs, ONE_OR_TWO),
+  symlink: toCallbackForm(calls.symlink, { after: 0 }),
+  truncate: toCallbackForm(truncate, { ...ONE_OR_TWO, isCheckedLast }),
+  unlink: toCallbackForm(calls.unlink, ONE),
+  utimes: toCallbackForm(calls.utimes, THREE),
   write: withBuffer(calls.write, ['bytesWritten', 'buffer']),
-  writeFile: calledAfter(writeWhole, calls.writeFile, { after: 2 }),
+  writeFile: asyncToCallbackForm(writeWhole, calls.writeFile, { after: 2 }),
   writev: withBuffer(calls.writev, ['bytesWritten', 'buffer']),
 };
 
@@ -177,8 +177,11 @@ export function fsModule(): object {
     },
     openAsBlob,
     opendirSync: openFolderNow,
-    promises: refusingAll('fs.promises', fs.promises, HINT, promises),
+    promises: withUnsupportedStubs('fs.promises', fs.promises, HINT, promises),
     watch,
   };
-  return Object.defineProperties(module, Object.getOwnPropertyDescriptors(refusingAll('fs', fs, HINT, own)));
+  return Object.defineProperties(
+    module,
+    Object.getOwnPropertyDescriptors(withUnsupportedStubs('fs', fs, HINT, own)),
+  );
 }

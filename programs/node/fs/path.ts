@@ -1,14 +1,14 @@
 import path from 'node:path';
 import type { PlatformPath } from 'node:path';
 import url from 'node:url';
-import { running } from '../../runtime/current.ts';
+import { currentProgramOrNull } from '../../runtime/current.ts';
 import { warnOnce } from '../internal/deprecation.ts';
 
 /** The working directory of the program. */
-const directory = (): string => running()?.files.directory ?? '/';
+const directory = (): string => currentProgramOrNull()?.files.directory ?? '/';
 
 /** `node:path` resolves relative paths against the real working directory. This copy uses the program's. */
-function inProgram(paths: PlatformPath): PlatformPath {
+function withProgramCwd(paths: PlatformPath): PlatformPath {
   const isValid = (part: unknown): boolean => typeof part === 'string';
   // Node throws for invalid arguments before it reads the working directory.
   const resolve = (...parts: string[]): string =>
@@ -21,8 +21,8 @@ function inProgram(paths: PlatformPath): PlatformPath {
   };
 }
 
-const posix = inProgram(path.posix);
-const win32 = inProgram(path.win32);
+const posix = withProgramCwd(path.posix);
+const win32 = withProgramCwd(path.win32);
 /** `posix` and `win32` each expose both. */
 export const simulatedPath: PlatformPath = Object.assign(posix, {
   posix,
@@ -30,7 +30,7 @@ export const simulatedPath: PlatformPath = Object.assign(posix, {
 });
 
 /** Matches a URL with a non-numeric port, which Node parses as part of the path. */
-const WRONG_PORT = /^\s*[a-z][a-z\d+.-]*:\/\/(?:[^/?#]*@)?[^/?#@:[]+:\d*[^\d/?#@]/i;
+const INVALID_PORT = /^\s*[a-z][a-z\d+.-]*:\/\/(?:[^/?#]*@)?[^/?#@:[]+:\d*[^\d/?#@]/i;
 
 const parse = Reflect.get(url, 'parse') as (...given: unknown[]) => url.Url;
 
@@ -38,7 +38,7 @@ const parse = Reflect.get(url, 'parse') as (...given: unknown[]) => url.Url;
 function parsed(...given: unknown[]): url.Url {
   const result = parse(...given);
   const text = String(given[0]);
-  if (result.pathname?.startsWith('/:') === true && WRONG_PORT.test(text))
+  if (result.pathname?.startsWith('/:') === true && INVALID_PORT.test(text))
     warnOnce(`The URL ${text} is invalid. Future versions of Node.js will throw an error.`, 'DEP0170');
   return result;
 }

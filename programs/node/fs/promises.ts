@@ -1,68 +1,74 @@
 import { constants } from 'node:fs';
-import { coded } from '../internal/argument-errors.ts';
+import { withCode } from '../internal/argument-errors.ts';
 import { optionsOf, pathOf } from './arguments.ts';
 import { calls } from './calls.ts';
 import { copy } from './copy.ts';
 import { FileHandle } from './file-handle.ts';
 import { openFolder } from './dir.ts';
-import { later, promised } from './async-calls.ts';
+import { callAsync, toPromiseForm } from './async-calls.ts';
 import { watched } from './watch.ts';
-import { appending, readWhole, writeWhole } from './whole-files.ts';
+import { appendOptions, readWhole, writeWhole } from './whole-files.ts';
 
 async function open(path: unknown, flags?: unknown, mode?: unknown): Promise<FileHandle> {
-  return new FileHandle(await later(calls.open(path, flags, mode)));
+  return new FileHandle(await callAsync(calls.open(path, flags, mode)));
 }
 
 async function readFile(file: unknown, given?: unknown): Promise<string | Buffer> {
-  return file instanceof FileHandle ? file.readFile(given) : readWhole(pathAfter(given, file), given);
+  return file instanceof FileHandle
+    ? file.readFile(given)
+    : readWhole(validateOptionsAndPath(given, file), given);
 }
 
 async function writeFile(file: unknown, data: unknown, given?: unknown): Promise<void> {
   return file instanceof FileHandle
     ? file.writeFile(data, given)
-    : writeWhole(pathAfter(given, file), data, given);
+    : writeWhole(validateOptionsAndPath(given, file), data, given);
 }
 
 /** Validates the options before the path. A file descriptor is not accepted as a path here. */
-function pathAfter(options: unknown, path: unknown): unknown {
+function validateOptionsAndPath(options: unknown, path: unknown): unknown {
   optionsOf(options);
   return typeof path === 'number' ? pathOf(path) : path;
 }
 
 /** `fs/promises`. */
 export const promises = {
-  access: promised(calls.access),
+  access: toPromiseForm(calls.access),
   appendFile: async (file: unknown, data: unknown, options?: unknown): Promise<void> =>
-    writeFile(file, data, appending(options)),
-  chmod: promised(calls.chmod),
-  chown: promised(calls.chown),
+    writeFile(file, data, appendOptions(options)),
+  chmod: toPromiseForm(calls.chmod),
+  chown: toPromiseForm(calls.chown),
   constants,
-  copyFile: promised(calls.copyFile),
+  copyFile: toPromiseForm(calls.copyFile),
   cp: copy,
   // Not implemented on Linux.
   lchmod: (): Promise<never> =>
-    Promise.reject(coded(new Error('The lchmod() method is not implemented'), 'ERR_METHOD_NOT_IMPLEMENTED')),
-  lchown: promised(calls.lchown),
-  link: promised(calls.link),
-  lstat: promised(calls.lstat),
-  lutimes: promised(calls.lutimes),
-  mkdir: promised(calls.mkdir),
-  mkdtemp: promised(calls.mkdtemp),
+    Promise.reject(
+      withCode(new Error('The lchmod() method is not implemented'), 'ERR_METHOD_NOT_IMPLEMENTED'),
+    ),
+  lchown: toPromiseForm(calls.lchown),
+  link: toPromiseForm(calls.link),
+  lstat: toPromiseForm(calls.lstat),
+  lutimes: toPromiseForm(calls.lutimes),
+  mkdir: toPromiseForm(calls.mkdir),
+  mkdtemp: toPromiseForm(calls.mkdtemp),
   open,
-  opendir: promised(openFolder),
+  opendir: toPromiseForm(openFolder),
   readFile,
-  readdir: promised(calls.readdir),
-  readlink: promised(calls.readlink),
-  realpath: promised(calls.nativeRealpath),
-  rename: promised(calls.rename),
-  rm: promised(calls.rm),
-  rmdir: promised(calls.rmdir),
-  stat: promised(calls.stat),
-  statfs: promised(calls.statfs),
-  symlink: promised(calls.symlink),
-  truncate: promised((path: unknown, size?: unknown) => calls.truncate(pathAfter(undefined, path), size)),
-  unlink: promised(calls.unlink),
-  utimes: promised(calls.utimes),
+  readdir: toPromiseForm(calls.readdir),
+  readlink: toPromiseForm(calls.readlink),
+  realpath: toPromiseForm(calls.nativeRealpath),
+  rename: toPromiseForm(calls.rename),
+  rm: toPromiseForm(calls.rm),
+  rmdir: toPromiseForm(calls.rmdir),
+  stat: toPromiseForm(calls.stat),
+  statfs: toPromiseForm(calls.statfs),
+  symlink: toPromiseForm(calls.symlink),
+  truncate: toPromiseForm((path: unknown, size?: unknown) =>
+    calls.truncate(validateOptionsAndPath(undefined, path), size),
+  ),
+  unlink: toPromiseForm(calls.unlink),
+  utimes: toPromiseForm(calls.utimes),
   watch: watched,
   writeFile,
 };

@@ -1,17 +1,17 @@
 import { log } from '../process/console.ts';
 
 /** Whether a descriptor is stdout or stderr. Fast loggers write to these with `node:fs`. */
-export const isStandard = (descriptor: number): boolean => descriptor === 1 || descriptor === 2;
+export const isStdoutOrStderr = (descriptor: number): boolean => descriptor === 1 || descriptor === 2;
 
 /** Logs a write to stdout or stderr. Returns the number of bytes. */
-export function logged(descriptor: number, data: Uint8Array): number {
+export function writeToLog(descriptor: number, data: Uint8Array): number {
   log(descriptor === 1 ? 'info' : 'error', Buffer.from(data).toString().replace(/\n$/, ''));
   return data.length;
 }
 
 /** A write to stdout or stderr is logged in the current event, even if its callback comes later. */
 export function atOnceIfLogged(descriptor: number, write: () => number): () => number {
-  if (!isStandard(descriptor)) return write;
+  if (!isStdoutOrStderr(descriptor)) return write;
   const count = write();
   return () => count;
 }

@@ -1,12 +1,16 @@
 import { constants } from 'node:fs';
-import type { Node } from '../../os/disk/volume.ts';
+import type { Inode } from '../../os/disk/volume.ts';
 
 const BLOCK = 512;
 const BLOCK_SIZE = 4096;
 const OWNER = 1000;
 const { S_IFDIR, S_IFLNK, S_IFMT, S_IFREG, S_IFSOCK } = constants;
 
-const KINDS: Readonly<Record<Node['kind'], number>> = { file: S_IFREG, folder: S_IFDIR, link: S_IFLNK };
+const FILE_TYPE_BITS: Readonly<Record<Inode['kind'], number>> = {
+  file: S_IFREG,
+  folder: S_IFDIR,
+  link: S_IFLNK,
+};
 
 /** The file type predicates. */
 abstract class Kind {
@@ -41,7 +45,7 @@ abstract class Kind {
   }
 }
 
-const NUMBERS = [
+const NUMERIC_FIELDS = [
   'dev',
   'mode',
   'nlink',
@@ -82,7 +86,7 @@ export class Stats extends Kind {
 
   constructor(...numbers: readonly number[]) {
     super();
-    for (const [at, name] of NUMBERS.entries()) Reflect.set(this, name, numbers[at]);
+    for (const [at, name] of NUMERIC_FIELDS.entries()) Reflect.set(this, name, numbers[at]);
     for (const name of TIMES) Reflect.set(this, name, new Date(this[`${name}Ms`]));
   }
 
@@ -95,7 +99,7 @@ export class Stats extends Kind {
 export class BigIntStats extends Kind {
   constructor(stats: Stats) {
     super();
-    for (const name of NUMBERS) Reflect.set(this, name, BigInt(Math.floor(stats[name])));
+    for (const name of NUMERIC_FIELDS) Reflect.set(this, name, BigInt(Math.floor(stats[name])));
     for (const name of TIMES)
       Reflect.set(this, `${name}Ns`, BigInt(Math.round(stats[`${name}Ms`] * 1000)) * 1000n);
     for (const name of TIMES) Reflect.set(this, name, stats[name]);
@@ -109,20 +113,20 @@ export class BigIntStats extends Kind {
 /** The result of `stat`, with or without `bigint`. */
 export type AnyStats = Stats | BigIntStats;
 
-function modeOf({ kind, mode }: Node): number {
+function modeOf({ kind, mode }: Inode): number {
   // A socket's mode already has its file type bits.
-  return (mode & S_IFMT) === 0 ? mode | KINDS[kind] : mode;
+  return (mode & S_IFMT) === 0 ? mode | FILE_TYPE_BITS[kind] : mode;
 }
 
-/** The `stat` result of an inode. `names` is its link count. */
-export function statsOf(node: Node, names: number, areLarge = false): AnyStats {
+/** The `stat` result of an inode. `linkCount` is its link count. */
+export function statsOf(node: Inode, linkCount: number, isBigInt = false): AnyStats {
   const size = node.kind === 'file' ? node.size : node.kind === 'link' ? node.target.length : BLOCK_SIZE;
   const times = [node.accessed, node.modified, node.changed, node.created];
   const blocks = Math.ceil(size / BLOCK);
   const stats = new Stats(
     1,
     modeOf(node),
-    names,
+    linkCount,
     OWNER,
     OWNER,
     0,
@@ -132,7 +136,7 @@ export function statsOf(node: Node, names: number, areLarge = false): AnyStats {
     blocks,
     ...times,
   );
-  return areLarge ? new BigIntStats(stats) : stats;
+  return isBigInt ? new BigIntStats(stats) : stats;
 }
 
 class StatFs {
@@ -153,10 +157,10 @@ const FILE_SYSTEM = {
 };
 
 /** The result of `statfs`. */
-export function fileSystemStats(areLarge: boolean): object {
+export function fileSystemStats(isBigInt: boolean): object {
   const entries = Object.entries(FILE_SYSTEM);
   return new StatFs(
-    areLarge ? Object.fromEntries(entries.map(([name, value]) => [name, BigInt(value)])) : FILE_SYSTEM,
+    isBigInt ? Object.fromEntries(entries.map(([name, value]) => [name, BigInt(value)])) : FILE_SYSTEM,
   );
 }
 
@@ -167,7 +171,7 @@ export class Dirent extends Kind {
   readonly path: string;
   readonly #kind: number;
 
-  constructor(name: string, parentPath: string, node: Node) {
+  constructor(name: string, parentPath: string, node: Inode) {
     super();
     this.name = name;
     this.parentPath = parentPath;

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import type { PathLike, ReadStream, WriteStream } from 'node:fs';
-import { callable } from '../internal/callable-class.ts';
+import { makeCallable } from '../internal/callable-class.ts';
 import { optionsOf } from './arguments.ts';
 import { FileHandle, callsOn } from './file-handle.ts';
 
@@ -19,14 +19,14 @@ export function streamsFor(own: object): {
   const RealReadStream = Reflect.get(fs, 'ReadStream') as StreamClass<ReadStream>;
   const RealWriteStream = Reflect.get(fs, 'WriteStream') as StreamClass<WriteStream>;
   return {
-    ReadStream: callable(
+    ReadStream: makeCallable(
       class ReadStream extends RealReadStream {
         constructor(path: PathLike, options?: unknown) {
           super(path, withCalls(options));
         }
       },
     ),
-    WriteStream: callable(
+    WriteStream: makeCallable(
       class WriteStream extends RealWriteStream {
         constructor(path: PathLike, options?: unknown) {
           super(path, withCalls(options));

@@ -22,14 +22,14 @@ export interface SystemCall<R> {
 export type Outcome<R> = { readonly result: R } | { readonly error: unknown };
 
 /** Node writes a whole file in chunks of this size. */
-const PIECE_BYTES = 512 * 1024;
+const CHUNK_BYTES = 512 * 1024;
 
 /** Synchronous calls per step after which a program counts as busy-waiting. */
 const MAX_CALLS = 100_000;
 
 /** The next chunk to write after `written` bytes. */
-export function pieceOf(data: Uint8Array, written: number): Uint8Array {
-  return data.subarray(written, written + PIECE_BYTES);
+export function nextChunk(data: Uint8Array, written: number): Uint8Array {
+  return data.subarray(written, written + CHUNK_BYTES);
 }
 
 /** Runs a system call synchronously, blocking the program. */
@@ -39,14 +39,14 @@ export function callNow<R>(call: SystemCall<R>): R {
   if (kernel.isObserved || isLogged(call)) return call();
   const store = storeFor(call);
   expectProgress(store, kernel);
-  kernel.spend(store.wayMicros() + callMicros(useOf(call), store.latency, kernel.diskRandom));
-  kernel.spend(waitFor(call, store));
+  kernel.spend(store.oneWayMicros() + callMicros(useOf(call), store.latency, kernel.diskRandom));
+  kernel.spend(contentionDelay(call, store));
   if (!store.isReachedBy(kernel)) kernel.waitUntil(() => store.isReachedBy(kernel));
   const outcome = outcomeOf(() => files.inCall(store, call));
   // The program crashed during the call. Its next call throws instead: a loop that retries this one on any error
   // would never end.
   if (outcome === null) return undefined as R;
-  kernel.spend(restOf(store));
+  kernel.spend(completionDelay(store));
   if ('error' in outcome) throw outcome.error;
   return outcome.result;
 }
@@ -63,17 +63,17 @@ export function callLater<R>(
     kernel.after(delay, () => (store.isReachedBy(kernel) ? action() : after(RETRY_MICROS, action)), owner);
   };
   const act = (hasWaited = false): void => {
-    const wait = waitFor(call, store);
+    const wait = contentionDelay(call, store);
     if (wait > 0 && !hasWaited) return after(wait, () => act(true));
     // No second deferral, or a program that is always ahead would starve this call.
     kernel.spend(wait);
     const outcome = outcomeOf(() => files.inCall(store, call));
     if (outcome === null) return;
-    const rest = restOf(store);
+    const rest = completionDelay(store);
     if (rest === 0) done(outcome);
     else after(rest, () => done(outcome));
   };
-  after(store.wayMicros() + callMicros(useOf(call), store.latency, kernel.diskRandom), act);
+  after(store.oneWayMicros() + callMicros(useOf(call), store.latency, kernel.diskRandom), act);
 }
 
 const isLogged = ({ target }: SystemCall<unknown>): boolean => target === 1 || target === 2;
@@ -88,14 +88,14 @@ function storeFor({ target }: SystemCall<unknown>): FileStore {
 }
 
 /** How long a call has to wait for another program, which is in the middle of synchronous calls. */
-function waitFor(call: SystemCall<unknown>, store: FileStore): Micros {
+function contentionDelay(call: SystemCall<unknown>, store: FileStore): Micros {
   return useOf(call) === 'change' ? (store.timeline?.waitAt(store.clock) ?? 0) : 0;
 }
 
 /** The delay from a call's effect until the program gets its result. */
-function restOf(store: FileStore): Micros {
+function completionDelay(store: FileStore): Micros {
   const { files, kernel } = program();
-  return transferMicros(files.takeTransferred(), store.latency, kernel.diskRandom) + store.wayMicros();
+  return transferMicros(files.takeTransferred(), store.latency, kernel.diskRandom) + store.oneWayMicros();
 }
 
 /** Ends the run if the program busy-waits for another one, which then cannot run. */

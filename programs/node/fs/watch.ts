@@ -5,9 +5,9 @@ import { program } from '../../runtime/current.ts';
 import type { FileAction } from '../../os/disk/file-action.ts';
 import { abortError } from '../internal/abort-error.ts';
 import { expectFunction, expectInteger } from '../internal/argument-errors.ts';
-import { clearInterval, inContextOf, setInterval } from '../timers/timers.ts';
+import { clearInterval, captureContext, setInterval } from '../timers/timers.ts';
 import type { Timeout } from '../timers/timers.ts';
-import { namedAs, optionsOf, pathOf } from './arguments.ts';
+import { encodeName, optionsOf, pathOf } from './arguments.ts';
 import type { FileOptions } from './arguments.ts';
 import { calls } from './calls.ts';
 import { exists } from './exists.ts';
@@ -44,12 +44,12 @@ export class FSWatcher extends EventEmitter {
 
   constructor(path: string, options: WatchOptions) {
     super();
-    const inSocketContext = inContextOf('FSEVENTWRAP');
+    const inWatcherContext = captureContext('FSEVENTWRAP');
     const { recursive = false, persistent = true, signal } = options;
     const owner = program();
     const { files, kernel } = owner;
     const { watchers } = kernel.host;
-    const top = files.resolved(path);
+    const top = files.absolutePath(path);
     const isFolder = files.find('watch', path).kind === 'folder';
     const nameOf = (changed: string): string | null => {
       if (changed === top) return posix.basename(top);
@@ -57,8 +57,8 @@ export class FSWatcher extends EventEmitter {
         isFolder && changed.startsWith(top === '/' ? top : `${top}/`) ? posix.relative(top, changed) : null;
       return inside === null || (!recursive && inside.includes('/')) ? null : inside;
     };
-    const told = (kind: FileAction['kind'], ...paths: (string | undefined)[]): void => {
-      if (owner.isGone) watchers.delete(told);
+    const onFileChange = (kind: FileAction['kind'], ...paths: (string | undefined)[]): void => {
+      if (owner.isGone) watchers.delete(onFileChange);
       const event = owner.isGone ? undefined : EVENTS[kind];
       // For a link, only the new name has changed.
       const changed = kind === 'link' ? paths.slice(1) : paths;
@@ -68,21 +68,22 @@ export class FSWatcher extends EventEmitter {
           notify(
             owner,
             () => {
-              if (!this.isClosed) inSocketContext(() => this.emit('change', event, namedAs(name, options)));
+              if (!this.isClosed)
+                inWatcherContext(() => this.emit('change', event, encodeName(name, options)));
             },
             NOTIFY_MICROS,
           );
       }
     };
-    watchers.add(told);
+    watchers.add(onFileChange);
     this.isReferenced = persistent;
-    const waiting = kernel.after(FOR_EVER, () => undefined, {
+    const keepAliveTimer = kernel.after(FOR_EVER, () => undefined, {
       hasRef: () => this.isReferenced,
       resource: 'FSEventWrap',
     });
     this.stop = () => {
-      watchers.delete(told);
-      waiting.callback = null;
+      watchers.delete(onFileChange);
+      keepAliveTimer.callback = null;
     };
     if (signal?.aborted === true) process.nextTick(() => this.close());
     else signal?.addEventListener('abort', () => this.close(), { once: true });
@@ -139,12 +140,12 @@ export async function* watched(path: unknown, given?: unknown): AsyncGenerator<o
   }
 }
 
-const USUAL_INTERVAL_MS = 5007;
+const DEFAULT_INTERVAL_MS = 5007;
 /** The stats of a missing file. */
-const NOTHING = Array.from({ length: 14 }, () => 0);
+const ZERO_STATS = Array.from({ length: 14 }, () => 0);
 
 /** The fields that indicate a change. */
-const TELLING = ['ino', 'mtimeMs', 'ctimeMs'];
+const CHANGE_FIELDS = ['ino', 'mtimeMs', 'ctimeMs'];
 
 /** `fs.StatWatcher`: polls a file. */
 export class StatWatcher extends EventEmitter {
@@ -152,19 +153,19 @@ export class StatWatcher extends EventEmitter {
 
   constructor(path: string, interval: number, isPersistent: boolean, bigint = false) {
     super();
-    const inSocketContext = inContextOf('STATWATCHER');
-    const none = new Stats(...NOTHING);
-    const look = (): AnyStats =>
+    const inWatcherContext = captureContext('STATWATCHER');
+    const none = new Stats(...ZERO_STATS);
+    const readStats = (): AnyStats =>
       (exists(path)() ? calls.stat(path, { bigint })() : undefined) ??
       (bigint ? new BigIntStats(none) : none);
-    let before = look();
+    let before = readStats();
     if (Number(Reflect.get(before, 'ino')) === 0) process.nextTick(() => this.emit('change', before, before));
     this.timer = setInterval(() => {
-      const now = look();
+      const now = readStats();
       const last = before;
       before = now;
-      if (TELLING.some((name) => Reflect.get(now, name) !== Reflect.get(last, name)))
-        inSocketContext(() => this.emit('change', now, last));
+      if (CHANGE_FIELDS.some((name) => Reflect.get(now, name) !== Reflect.get(last, name)))
+        inWatcherContext(() => this.emit('change', now, last));
     }, interval);
     if (!isPersistent) this.timer.unref();
   }
@@ -194,7 +195,7 @@ export function fileWatchers(): {
   const watchers = new Map<string, StatWatcher>();
   return {
     watchFile(file, ...given) {
-      const path = program().files.resolved(pathOf(file));
+      const path = program().files.absolutePath(pathOf(file));
       const listener = given.at(-1);
       expectFunction('listener', listener);
       const options = (given.length > 1 ? (given[0] ?? {}) : {}) as {
@@ -202,14 +203,14 @@ export function fileWatchers(): {
         persistent?: boolean;
         bigint?: boolean;
       };
-      const { interval = USUAL_INTERVAL_MS, persistent = true, bigint = false } = options;
+      const { interval = DEFAULT_INTERVAL_MS, persistent = true, bigint = false } = options;
       expectInteger('interval', interval, 0);
       const watcher = watchers.get(path) ?? new StatWatcher(path, interval, persistent, bigint);
       watchers.set(path, watcher);
       return watcher.on('change', listener);
     },
     unwatchFile(file, listener) {
-      const path = program().files.resolved(pathOf(file));
+      const path = program().files.absolutePath(pathOf(file));
       const watcher = watchers.get(path);
       if (watcher === undefined) return;
       if (typeof listener === 'function') watcher.removeListener('change', listener as () => void);

@@ -3,48 +3,48 @@ import { abortError } from '../internal/abort-error.ts';
 import { bytesOf, isDescriptor, optionsOf } from './arguments.ts';
 import type { FileOptions } from './arguments.ts';
 import { calls } from './calls.ts';
-import { later, synced } from './async-calls.ts';
-import { pieceOf } from './system-call.ts';
+import { callAsync, fsyncAsync } from './async-calls.ts';
+import { nextChunk } from './system-call.ts';
 
 /** @throws if the signal is aborted */
-function expectWanted({ signal }: FileOptions): void {
+function throwIfAborted({ signal }: FileOptions): void {
   if (signal?.aborted === true) throw abortError(signal);
 }
 
 /** Reads a whole file, by path or descriptor. */
 export async function readWhole(file: unknown, given?: unknown): Promise<string | Buffer> {
   const options = optionsOf(given);
-  expectWanted(options);
-  const data = await later(calls.readFile(file, given));
-  expectWanted(options);
+  throwIfAborted(options);
+  const data = await callAsync(calls.readFile(file, given));
+  throwIfAborted(options);
   return data;
 }
 
 /** Opens and truncates the file first, and writes later, as Node does: a crash or a reader may come in between. */
 export async function writeWhole(file: unknown, data: unknown, given?: unknown): Promise<void> {
   const options = optionsOf(given);
-  const parts = partsOf(data);
+  const parts = chunksOf(data);
   calls.writeFile(file, parts === null ? data : '', given);
-  expectWanted(options);
+  throwIfAborted(options);
   const descriptor = isDescriptor(file)
     ? file
-    : await later(calls.open(file, options.flag || 'w', options.mode));
+    : await callAsync(calls.open(file, options.flag || 'w', options.mode));
   try {
-    await writeParts(descriptor, parts ?? [data], options);
-    if (options.flush === true) await synced(descriptor);
+    await writeChunks(descriptor, parts ?? [data], options);
+    if (options.flush === true) await fsyncAsync(descriptor);
   } finally {
     if (descriptor !== file) program().files.close(descriptor);
   }
 }
 
 /** Writes to a file that is open. */
-export async function writeToOpen(descriptor: number, data: unknown, given?: unknown): Promise<void> {
-  const parts = partsOf(data);
+export async function writeToDescriptor(descriptor: number, data: unknown, given?: unknown): Promise<void> {
+  const parts = chunksOf(data);
   calls.writeFile(descriptor, parts === null ? data : '', given);
-  await writeParts(descriptor, parts ?? [data], optionsOf(given));
+  await writeChunks(descriptor, parts ?? [data], optionsOf(given));
 }
 
-async function writeParts(
+async function writeChunks(
   descriptor: number,
   parts: Iterable<unknown> | AsyncIterable<unknown>,
   options: FileOptions,
@@ -53,25 +53,25 @@ async function writeParts(
     const bytes = bytesOf(part, options.encoding, 'buffer');
     let count = 0;
     do {
-      expectWanted(options);
-      count += await later(calls.write(descriptor, pieceOf(bytes, count)));
+      throwIfAborted(options);
+      count += await callAsync(calls.write(descriptor, nextChunk(bytes, count)));
     } while (count < bytes.length);
   }
 }
 
 /** Writes at the end of a file. */
 export async function appendWhole(file: unknown, data: unknown, given?: unknown): Promise<void> {
-  return writeWhole(file, data, appending(given));
+  return writeWhole(file, data, appendOptions(given));
 }
 
 /** Options of a function that appends. */
-export function appending(given: unknown): FileOptions {
+export function appendOptions(given: unknown): FileOptions {
   const options = optionsOf(given);
   return { ...options, flag: options.flag || 'a' };
 }
 
 /** The chunks of data given as a stream or other iterable; null for any other data. */
-function partsOf(data: unknown): Iterable<unknown> | AsyncIterable<unknown> | null {
+function chunksOf(data: unknown): Iterable<unknown> | AsyncIterable<unknown> | null {
   const isWhole = typeof data !== 'object' || data === null || ArrayBuffer.isView(data);
   return isWhole || !(Symbol.iterator in data || Symbol.asyncIterator in data)
     ? null

@@ -2,7 +2,7 @@ import { compileFunction } from 'node:vm';
 import { program } from '../../runtime/current.ts';
 import { allGlobalNames, globalsMentioned } from '../../runtime/modules/compile/global-names.ts';
 import { CONTEXT } from '../../runtime/modules/compile/transformed-module.ts';
-import { rewrittenCode } from '../../runtime/modules/module-context.ts';
+import { rewriteGeneratedCode } from '../../runtime/modules/module-context.ts';
 import { defineConstructor } from '../../runtime/patches/constructor-property.ts';
 
 /** The keyword of a generated function: `function`, `async function` … */
@@ -20,7 +20,7 @@ function runWithGlobals(body: string, ...args: unknown[]): unknown {
   if (known === undefined) {
     if (compiled.size >= MAX_COMPILED) compiled.clear();
     const globals = /\beval\b/.test(body) ? allGlobalNames() : globalsMentioned(body);
-    known = { globals, run: compileFunction(rewrittenCode(body), [CONTEXT, ...globals]) as Compiled };
+    known = { globals, run: compileFunction(rewriteGeneratedCode(body), [CONTEXT, ...globals]) as Compiled };
     compiled.set(body, known);
   }
   const { loader, global } = program();

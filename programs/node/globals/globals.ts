@@ -1,5 +1,5 @@
 import { program } from '../../runtime/current.ts';
-import { refusing, refusingAll, unsupported } from '../unsupported/unsupported.ts';
+import { unsupportedFunction, withUnsupportedStubs, unsupported } from '../unsupported/unsupported.ts';
 import { BroadcastChannel } from '../children/broadcast-channel.ts';
 import { CompressionStream, DecompressionStream } from '../zlib/compression-streams.ts';
 import { webCrypto } from '../crypto/crypto.ts';
@@ -9,7 +9,7 @@ import { SimulatedAbortSignal, fetch } from '../http/fetch.ts';
 import { SimulatedFunction, simulatedEval } from './generated-code.ts';
 import { watchInEveryRun } from '../../runtime/isolation/builtin-changes.ts';
 import { withFreeNames } from '../../runtime/isolation/free-names.ts';
-import { likeOwn } from '../internal/function-details.ts';
+import { descriptorLike } from '../internal/function-details.ts';
 import { SimulatedFinalizationRegistry, SimulatedWeakRef } from './weak-references.ts';
 import { simulatedClone } from '../children/message-copies.ts';
 import { MessageChannel, MessagePort } from '../children/message-ports.ts';
@@ -31,8 +31,8 @@ import {
 } from '../timers/timers.ts';
 import { SimulatedWebAssembly } from './web-assembly.ts';
 
-const WAITING = 'Await a promise or a timer: a program that blocks stops the whole simulation.';
-const STORAGE = 'Keep the values in a variable, or in a file.';
+const BLOCKING_HINT = 'Await a promise or a timer: a program that blocks stops the whole simulation.';
+const STORAGE_HINT = 'Keep the values in a variable, or in a file.';
 
 const navigator = {
   hardwareConcurrency: 1,
@@ -49,7 +49,7 @@ const navigator = {
 /** `Atomics.wait`, as programs use it for a blocking sleep. No other thread can notify it. */
 function waitInVain(cells: Int32Array, at: number, value: number, ms = Infinity): string {
   if (Atomics.load(cells, at) !== value) return 'not-equal';
-  if (!Number.isFinite(Number(ms))) return unsupported('Atomics.wait', WAITING, waitInVain);
+  if (!Number.isFinite(Number(ms))) return unsupported('Atomics.wait', BLOCKING_HINT, waitInVain);
   program().kernel.spend(Math.max(0, Number(ms)) * 1000);
   return 'timed-out';
 }
@@ -59,7 +59,7 @@ function storage(api: string): object {
     ['getItem', 'setItem', 'removeItem', 'clear', 'key'].map((key) => [key, null]),
   );
   for (const key of Object.keys(methods))
-    Object.assign(methods, { [key]: refusing(`${api}.${key}`, STORAGE) });
+    Object.assign(methods, { [key]: unsupportedFunction(`${api}.${key}`, STORAGE_HINT) });
   return methods;
 }
 
@@ -67,21 +67,25 @@ function storage(api: string): object {
 function simulatedTemporal(): object | undefined {
   const real = Reflect.get(globalThis, 'Temporal') as { readonly Now: object } | undefined;
   const now =
-    real && refusingAll('Temporal.Now', real.Now, 'Use Date.now(), and Temporal to calculate with it.');
+    real &&
+    withUnsupportedStubs('Temporal.Now', real.Now, 'Use Date.now(), and Temporal to calculate with it.');
   return real && (Object.create(real, { Now: { value: now } }) as object);
 }
 
-const STAND_INS = {
+const REPLACEMENTS = {
   AbortSignal: SimulatedAbortSignal,
   Atomics: Object.create(Atomics, {
     wait: { value: waitInVain },
-    waitAsync: { value: refusing('Atomics.waitAsync', WAITING) },
+    waitAsync: { value: unsupportedFunction('Atomics.waitAsync', BLOCKING_HINT) },
   }) as typeof Atomics,
   BroadcastChannel,
   CompressionStream,
   Date: SimulatedDate,
   DecompressionStream,
-  EventSource: refusing('EventSource', 'Read the body of a fetch, or use the package eventsource.'),
+  EventSource: unsupportedFunction(
+    'EventSource',
+    'Read the body of a fetch, or use the package eventsource.',
+  ),
   File: SimulatedFile,
   FinalizationRegistry: SimulatedFinalizationRegistry,
   Function: SimulatedFunction,
@@ -97,7 +101,7 @@ const STAND_INS = {
   Temporal: simulatedTemporal(),
   WeakRef: SimulatedWeakRef,
   WebAssembly: SimulatedWebAssembly,
-  WebSocket: refusing('WebSocket', 'Use the package ws.'),
+  WebSocket: unsupportedFunction('WebSocket', 'Use the package ws.'),
   clearImmediate,
   clearInterval,
   clearTimeout,
@@ -116,7 +120,7 @@ const STAND_INS = {
 
 /** The simulated globals, limited to those of this Node version, because packages feature-detect them. */
 const GLOBALS: Readonly<Record<string, unknown>> = Object.fromEntries(
-  Object.entries(STAND_INS).filter(([name]) => name in globalThis),
+  Object.entries(REPLACEMENTS).filter(([name]) => name in globalThis),
 );
 
 /** The globals that programs share with the simulator's process: they do not access the real machine. */
@@ -134,19 +138,19 @@ const SHARED =
   DisposableStack AsyncDisposableStack`.split(/\s+/);
 
 /** Globals that Node defines as accessors. */
-const READ = ['process', 'Buffer', 'performance', 'localStorage', 'sessionStorage'];
+const ACCESSOR_GLOBALS = ['process', 'Buffer', 'performance', 'localStorage', 'sessionStorage'];
 
 /** A global with its property descriptor as in Node; null if each start needs its own. */
-interface GlobalForm {
+interface GlobalProperty {
   readonly name: string;
   readonly value: unknown;
   readonly form: PropertyDescriptor | null;
 }
 
 /** Cached, in Node's order: they never change, and programs start often. */
-let forms: readonly GlobalForm[] | undefined;
+let globalProperties: readonly GlobalProperty[] | undefined;
 
-function formsOfGlobals(own: readonly string[]): readonly GlobalForm[] {
+function describeGlobals(own: readonly string[]): readonly GlobalProperty[] {
   const shared: Record<string, unknown> = {};
   for (const name of SHARED) if (name in globalThis) shared[name] = Reflect.get(globalThis, name);
   const values: Record<string, unknown> = { ...shared, ...GLOBALS };
@@ -154,8 +158,8 @@ function formsOfGlobals(own: readonly string[]): readonly GlobalForm[] {
     .filter((name) => name in values || own.includes(name))
     .map((name) => {
       const value = values[name];
-      const hasOwn = own.includes(name) || READ.includes(name);
-      return { name, value, form: hasOwn ? null : likeOwn(globalThis, name, value) };
+      const hasOwn = own.includes(name) || ACCESSOR_GLOBALS.includes(name);
+      return { name, value, form: hasOwn ? null : descriptorLike(globalThis, name, value) };
     });
 }
 
@@ -186,18 +190,19 @@ export function globalObject(process: unknown, console: object, changed: (name: 
     JSON: Object.create(Object.prototype, Object.getOwnPropertyDescriptors(JSON)),
     Reflect: Object.create(Object.prototype, Object.getOwnPropertyDescriptors(Reflect)),
   };
-  if (forms === undefined) {
-    forms = formsOfGlobals(Object.keys(own));
+  if (globalProperties === undefined) {
+    globalProperties = describeGlobals(Object.keys(own));
     watchInEveryRun([
-      ...forms.flatMap(({ name, value }) => (name in own ? [] : [value])),
+      ...globalProperties.flatMap(({ name, value }) => (name in own ? [] : [value])),
       ...nestedBuiltins(),
     ]);
   }
-  for (const { name, value, form } of forms)
+  for (const { name, value, form } of globalProperties)
     Object.defineProperty(
       global,
       name,
-      form ?? likeOwn(globalThis, name, name in own ? own[name] : value, READ.includes(name)),
+      form ??
+        descriptorLike(globalThis, name, name in own ? own[name] : value, ACCESSOR_GLOBALS.includes(name)),
     );
   Object.defineProperty(global, Symbol.toStringTag, { value: 'global', configurable: true });
   return withFreeNames(global, changed);

@@ -1,11 +1,11 @@
 import real from 'node:vm';
 import type { Context, RunningCodeOptions } from 'node:vm';
 import { program } from '../../runtime/current.ts';
-import { refusing, unsupported } from '../unsupported/unsupported.ts';
+import { unsupportedFunction, unsupported } from '../unsupported/unsupported.ts';
 import { SimulatedFunction, simulatedEval } from './generated-code.ts';
 
 /** ECMAScript globals that access or depend on the real machine: contexts get the program's versions. */
-const OF_PROGRAM = [
+const PROGRAM_GLOBALS = [
   'Atomics',
   'Date',
   'FinalizationRegistry',
@@ -33,7 +33,7 @@ function createContext(given?: unknown, options?: object): Context {
   );
   const scope = program().global;
   const global = real.runInContext('globalThis', context) as object;
-  for (const name of OF_PROGRAM)
+  for (const name of PROGRAM_GLOBALS)
     if (name in scope && !Object.hasOwn(context, name))
       Object.defineProperty(global, name, {
         value: Reflect.get(scope, name) as unknown,
@@ -49,18 +49,18 @@ function createContext(given?: unknown, options?: object): Context {
  * Min real timeout: Node measures it on the real clock. Code that terminates at all is assumed to do so by then, on
  * any machine.
  */
-const ENDLESS_MS = 5000;
+const MIN_REAL_TIMEOUT_MS = 5000;
 
-interface Limited {
+interface TimeoutOptions {
   readonly timeout?: number;
 }
 
 /** Runs code with an optional `timeout`. */
-function limited(options: unknown, run: (options: unknown) => unknown): unknown {
-  const { timeout } = (typeof options === 'object' && options !== null ? options : {}) as Limited;
+function runWithTimeout(options: unknown, run: (options: unknown) => unknown): unknown {
+  const { timeout } = (typeof options === 'object' && options !== null ? options : {}) as TimeoutOptions;
   if (typeof timeout !== 'number' || !(timeout > 0)) return run(options);
   try {
-    return run({ ...(options as object), timeout: Math.max(timeout, ENDLESS_MS) });
+    return run({ ...(options as object), timeout: Math.max(timeout, MIN_REAL_TIMEOUT_MS) });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
     program().kernel.spend(timeout * 1000);
@@ -70,7 +70,7 @@ function limited(options: unknown, run: (options: unknown) => unknown): unknown 
 }
 
 /** An empty script, with which Node validates run options. */
-const NOTHING = new real.Script('0');
+const EMPTY_SCRIPT = new real.Script('0');
 
 /** `vm.Script`. */
 class Script {
@@ -85,12 +85,14 @@ class Script {
   }
 
   runInThisContext(options?: unknown): unknown {
-    if (options !== undefined) NOTHING.runInThisContext(options as RunningCodeOptions);
+    if (options !== undefined) EMPTY_SCRIPT.runInThisContext(options as RunningCodeOptions);
     return simulatedEval(this.#code);
   }
 
   runInContext(context: Context, options?: RunningCodeOptions): unknown {
-    return limited(options, (given) => this.#script.runInContext(context, given as RunningCodeOptions));
+    return runWithTimeout(options, (given) =>
+      this.#script.runInContext(context, given as RunningCodeOptions),
+    );
   }
 
   runInNewContext(given?: object, options?: RunningCodeOptions): unknown {
@@ -118,7 +120,7 @@ function compileFunction(
   return options.parsingContext === undefined ? SimulatedFunction(...parameters, code) : compiled;
 }
 
-const MEMORY = 'Measure the real program, outside the simulation.';
+const MEMORY_HINT = 'Measure the real program, outside the simulation.';
 
 /** `node:vm`. */
 export const vm = {
@@ -128,11 +130,13 @@ export const vm = {
   createContext,
   createScript: (code: string, options?: object): Script => new Script(code, options),
   isContext: real.isContext,
-  measureMemory: refusing('vm.measureMemory', MEMORY),
+  measureMemory: unsupportedFunction('vm.measureMemory', MEMORY_HINT),
   runInContext: (code: string, context: Context, options?: RunningCodeOptions | string): unknown =>
-    limited(options, (given) => real.runInContext(code, context, given as RunningCodeOptions)),
+    runWithTimeout(options, (given) => real.runInContext(code, context, given as RunningCodeOptions)),
   runInNewContext: (code: string, given?: object, options?: RunningCodeOptions | string): unknown =>
-    limited(options, (all) => real.runInContext(code, createContext(given), all as RunningCodeOptions)),
+    runWithTimeout(options, (all) =>
+      real.runInContext(code, createContext(given), all as RunningCodeOptions),
+    ),
   runInThisContext: (code: string, options?: RunningCodeOptions | string): unknown =>
     new Script(code, options).runInThisContext(typeof options === 'string' ? undefined : options),
 };

@@ -1,4 +1,4 @@
-import { refusing } from '../unsupported/unsupported.ts';
+import { unsupportedFunction } from '../unsupported/unsupported.ts';
 
 type Bytes = ArrayBuffer | NodeJS.ArrayBufferView;
 
@@ -10,7 +10,7 @@ interface Synchronous {
 
 const real = Reflect.get(globalThis, 'WebAssembly') as Synchronous;
 
-const STREAMING = 'Read the file, and use WebAssembly.compile.';
+const STREAMING_HINT = 'Read the file, and use WebAssembly.compile.';
 
 async function compile(bytes: Bytes): Promise<object> {
   await Promise.resolve();
@@ -27,6 +27,6 @@ async function instantiate(source: Bytes | object, imports?: object): Promise<ob
 export const SimulatedWebAssembly = Object.create(real, {
   compile: { value: compile },
   instantiate: { value: instantiate },
-  compileStreaming: { value: refusing('WebAssembly.compileStreaming', STREAMING) },
-  instantiateStreaming: { value: refusing('WebAssembly.instantiateStreaming', STREAMING) },
+  compileStreaming: { value: unsupportedFunction('WebAssembly.compileStreaming', STREAMING_HINT) },
+  instantiateStreaming: { value: unsupportedFunction('WebAssembly.instantiateStreaming', STREAMING_HINT) },
 }) as object;

@@ -7,8 +7,8 @@ import { newSecureAgent } from './https.ts';
 /** The connections of a program's HTTP clients: those of `node:http`, and those of `fetch`. */
 export class Agents {
   readonly fetch: ClientPool;
-  private own: Agent | null = null;
-  private ownSecure: Agent | null = null;
+  private httpAgent: Agent | null = null;
+  private httpsAgent: Agent | null = null;
 
   constructor(kernel: Kernel) {
     this.fetch = new ClientPool(kernel);
@@ -16,19 +16,19 @@ export class Agents {
 
   /** `http.globalAgent`. */
   get global(): Agent {
-    return (this.own ??= newAgent());
+    return (this.httpAgent ??= newAgent());
   }
 
   set global(agent: Agent) {
-    this.own = agent;
+    this.httpAgent = agent;
   }
 
   /** `https.globalAgent`. */
   get secure(): Agent {
-    return (this.ownSecure ??= newSecureAgent());
+    return (this.httpsAgent ??= newSecureAgent());
   }
 
   set secure(agent: Agent) {
-    this.ownSecure = agent;
+    this.httpsAgent = agent;
   }
 }

@@ -58,7 +58,7 @@ export class FetchResponse implements Response {
 
   get body(): ReadableStream<Uint8Array<ArrayBuffer>> | null {
     if (WITHOUT_BODY.has(this.status)) return null;
-    this.stream ??= streamOf(decoded(this.response));
+    this.stream ??= streamOf(decodeBody(this.response));
     return this.stream as ReadableStream<Uint8Array<ArrayBuffer>>;
   }
 
@@ -103,11 +103,11 @@ export class FetchResponse implements Response {
     if (WITHOUT_BODY.has(this.status)) return new Uint8Array();
     if (this.stream !== null) return new Uint8Array(await new Response(this.stream).arrayBuffer());
     const isPlain = headerOf(this.response.headers, 'content-encoding') === undefined;
-    return isPlain ? this.response.body.whole() : all(decoded(this.response));
+    return isPlain ? this.response.body.whole() : readAll(decodeBody(this.response));
   }
 }
 
-function decoded({ headers, body }: ClientResponse): Readable {
+function decodeBody({ headers, body }: ClientResponse): Readable {
   const encoding = headerOf(headers, 'content-encoding');
   const source = body.stream();
   if (encoding === undefined) return source;
@@ -116,7 +116,7 @@ function decoded({ headers, body }: ClientResponse): Readable {
   return source.pipe(decoder);
 }
 
-function all(source: Readable): Promise<Uint8Array> {
+function readAll(source: Readable): Promise<Uint8Array> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     source.on('data', (chunk: Buffer) => chunks.push(chunk));

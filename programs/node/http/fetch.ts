@@ -5,14 +5,14 @@ import type { ClientResponse } from './client/client-connection.ts';
 import type { Bytes } from '../../os/tcp/connection.ts';
 import { headerOf } from './client/header-of.ts';
 import { FetchResponse } from './fetch-response.ts';
-import { rememberResponse, timeOfRequest } from '../diagnostics/resource-timing.ts';
+import { recordFetchTiming, timeOfRequest } from '../diagnostics/resource-timing.ts';
 import { setTimeout } from '../timers/timers.ts';
 import type { CookieJar } from '../../runtime/requests/cookie-jar.ts';
 
 type Options = RequestInit & { readonly signal?: AbortSignal | null };
 
 /** An outgoing request. */
-interface Sent {
+interface OutgoingRequest {
   readonly url: URL;
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
@@ -30,8 +30,8 @@ const HEADERS = {
 const HEADERS_WITH_TEXT = { ...HEADERS, 'content-type': 'text/plain;charset=UTF-8' };
 
 /** The default headers, already serialized: only a program's own headers need validation. */
-const USUAL_LINES: ReadonlyMap<object, string> = new Map(
-  [HEADERS, HEADERS_WITH_TEXT].map((headers) => [headers, linesOf(headers)]),
+const DEFAULT_HEADER_LINES: ReadonlyMap<object, string> = new Map(
+  [HEADERS, HEADERS_WITH_TEXT].map((headers) => [headers, serializeHeaders(headers)]),
 );
 
 /** `fetch`, over the simulated network. */
@@ -49,23 +49,23 @@ export async function fetchWithCookies(
   signal?.throwIfAborted();
   const redirect = options.redirect ?? (input instanceof Request ? input.redirect : 'follow');
   let sent = simpleRequest(input, options) ?? (await anyRequest(input, options));
-  check(sent);
+  validateRequest(sent);
   for (let redirects = 0; ; redirects += 1) {
     signal?.throwIfAborted();
-    const response = await answered(jar === null ? sent : withCookies(sent, jar), signal);
+    const response = await sendRequest(jar === null ? sent : withCookies(sent, jar), signal);
     const { status, headers } = response;
     if (jar !== null) storeCookies(jar, headers, sent.url);
     const location = REDIRECTS.has(status) ? headerOf(headers, 'location') : undefined;
     if (location === undefined || redirect === 'manual')
       return new FetchResponse(response, { url: sent.url.href, redirected: redirects > 0 });
     response.body.discard();
-    if (redirect === 'error') throw failed(new Error('unexpected redirect'));
-    if (redirects === MAX_REDIRECTS) throw failed(new Error('redirect count exceeded'));
-    sent = redirected(sent, status, new URL(location, sent.url));
+    if (redirect === 'error') throw fetchError(new Error('unexpected redirect'));
+    if (redirects === MAX_REDIRECTS) throw fetchError(new Error('redirect count exceeded'));
+    sent = redirectRequest(sent, status, new URL(location, sent.url));
   }
 }
 
-function withCookies(sent: Sent, jar: CookieJar): Sent {
+function withCookies(sent: OutgoingRequest, jar: CookieJar): OutgoingRequest {
   const url = new URL(sent.url);
   // The request stands for one that a TLS proxy has forwarded, so it carries `Secure` cookies.
   if (sent.headers['x-forwarded-proto'] === 'https') url.protocol = 'https:';
@@ -80,23 +80,26 @@ function storeCookies(jar: CookieJar, headers: readonly string[], url: URL): voi
 }
 
 /** The request, if it is given in one of the forms that need no conversion: most are. Null otherwise. */
-function simpleRequest(input: string | URL | Request, options: Options): Sent | null {
+function simpleRequest(input: string | URL | Request, options: Options): OutgoingRequest | null {
   const { method = 'GET', headers, body = null } = options;
   if (input instanceof Request || !(body === null || typeof body === 'string')) return null;
   if (!(headers === undefined || Object.getPrototypeOf(headers) === Object.prototype)) return null;
-  const usual = body === null ? HEADERS : HEADERS_WITH_TEXT;
-  const all = headers === undefined ? usual : withOwn(usual, headers);
+  const defaults = body === null ? HEADERS : HEADERS_WITH_TEXT;
+  const all = headers === undefined ? defaults : mergeHeaders(defaults, headers);
   return { url: urlOf(input), method: method.toUpperCase(), headers: all, body };
 }
 
-function withOwn(usual: Readonly<Record<string, string>>, own: object): Readonly<Record<string, string>> {
-  const all = { ...usual };
+function mergeHeaders(
+  defaults: Readonly<Record<string, string>>,
+  own: object,
+): Readonly<Record<string, string>> {
+  const all = { ...defaults };
   for (const [name, value] of Object.entries(own)) all[name.toLowerCase()] = String(value);
   return all;
 }
 
 /** The validation of the `Request` constructor, which most requests bypass. */
-function check({ url, method, body }: Sent): void {
+function validateRequest({ url, method, body }: OutgoingRequest): void {
   if (url.username !== '' || url.password !== '')
     throw new TypeError(`Request cannot be constructed from a URL that includes credentials: ${url.href}`);
   if (body !== null && (method === 'GET' || method === 'HEAD'))
@@ -109,16 +112,16 @@ const MAX_URLS = 256;
 
 function urlOf(input: string | URL): URL {
   if (input instanceof URL) return input;
-  if (typeof input !== 'string') return parsed(input);
+  if (typeof input !== 'string') return parseUrl(input);
   const known = urls.get(input);
   if (known !== undefined) return known;
-  const url = parsed(input);
+  const url = parseUrl(input);
   if (urls.size === MAX_URLS) urls.clear();
   urls.set(input, url);
   return url;
 }
 
-function parsed(input: string): URL {
+function parseUrl(input: string): URL {
   try {
     return new URL(input);
   } catch (error) {
@@ -127,7 +130,7 @@ function parsed(input: string): URL {
 }
 
 /** The request, from any form of arguments. The signal is left out: `Request` would attach its own to it. */
-async function anyRequest(input: string | URL | Request, options: Options): Promise<Sent> {
+async function anyRequest(input: string | URL | Request, options: Options): Promise<OutgoingRequest> {
   const request = new Request(input, { ...options, signal: null });
   const body = request.body === null ? null : Buffer.from(await request.arrayBuffer());
   const headers: Record<string, string> = { ...HEADERS };
@@ -135,13 +138,16 @@ async function anyRequest(input: string | URL | Request, options: Options): Prom
     headers[name] = value;
   });
   const sent = { url: new URL(request.url), method: request.method, headers, body };
-  return body === null ? sent : { ...sent, ...withOwnBoundary(headers, body) };
+  return body === null ? sent : { ...sent, ...withSeededBoundary(headers, body) };
 }
 
 /** Matches the multipart boundary, whose last digits Node draws from the real random generator. */
 const BOUNDARY = /(?<=^multipart\/form-data; boundary=)----formdata-undici-\d{12}$/;
 
-function withOwnBoundary(headers: Sent['headers'], body: Buffer): Pick<Sent, 'headers' | 'body'> {
+function withSeededBoundary(
+  headers: OutgoingRequest['headers'],
+  body: Buffer,
+): Pick<OutgoingRequest, 'headers' | 'body'> {
   const type = headers['content-type'] ?? '';
   const [drawn] = BOUNDARY.exec(type) ?? [];
   if (drawn === undefined) return { headers, body };
@@ -153,17 +159,17 @@ function withOwnBoundary(headers: Sent['headers'], body: Buffer): Pick<Sent, 'he
   };
 }
 
-function redirected(sent: Sent, status: number, url: URL): Sent {
+function redirectRequest(sent: OutgoingRequest, status: number, url: URL): OutgoingRequest {
   const becomesGet = status === 303 || (status < 303 && sent.method === 'POST');
   if (!becomesGet) return { ...sent, url };
   const headers = Object.entries(sent.headers).filter(([name]) => name !== 'content-type');
   return { url, method: 'GET', headers: Object.fromEntries(headers), body: null };
 }
 
-function answered(sent: Sent, signal: AbortSignal | null): Promise<ClientResponse> {
+function sendRequest(sent: OutgoingRequest, signal: AbortSignal | null): Promise<ClientResponse> {
   return new Promise((resolve, reject) => {
     const { url, method } = sent;
-    if (!/^https?:$/.test(url.protocol)) throw failed(new Error(`unknown scheme ${url.protocol}`));
+    if (!/^https?:$/.test(url.protocol)) throw fetchError(new Error(`unknown scheme ${url.protocol}`));
     let response: ClientResponse | null = null;
     const start = timeOfRequest();
     const abort = (): void => {
@@ -174,15 +180,15 @@ function answered(sent: Sent, signal: AbortSignal | null): Promise<ClientRespons
     };
     const connection = program().agents.fetch.send(url, {
       method,
-      bytes: bytesOf(sent),
+      bytes: serializeRequest(sent),
       responded(begun) {
         response = begun;
         resolve(begun);
       },
-      failed: (error) => reject(failed(error)),
+      failed: (error) => reject(fetchError(error)),
       ended() {
         signal?.removeEventListener('abort', abort);
-        if (response !== null) rememberResponse(url.href, start, response.body.bytes);
+        if (response !== null) recordFetchTiming(url.href, start, response.body.bytes);
       },
     });
     signal?.addEventListener('abort', abort, { once: true });
@@ -193,8 +199,8 @@ function answered(sent: Sent, signal: AbortSignal | null): Promise<ClientRespons
 const WITH_BODY: ReadonlySet<string> = new Set(['POST', 'PUT', 'PATCH']);
 
 /** Serializes a request. */
-function bytesOf({ url, method, headers, body }: Sent): Bytes {
-  const lines = USUAL_LINES.get(headers) ?? linesOf(headers);
+function serializeRequest({ url, method, headers, body }: OutgoingRequest): Bytes {
+  const lines = DEFAULT_HEADER_LINES.get(headers) ?? serializeHeaders(headers);
   const head = `${method} ${url.pathname}${url.search} HTTP/1.1\r\nhost: ${url.host}\r\n${lines}`;
   if (body === null) return `${head}${WITH_BODY.has(method) ? 'content-length: 0\r\n' : ''}\r\n`;
   const length = Buffer.byteLength(body);
@@ -205,7 +211,7 @@ function bytesOf({ url, method, headers, body }: Sent): Bytes {
 }
 
 /** @throws {TypeError} if a header name or value is invalid */
-function linesOf(headers: Readonly<Record<string, string>>): string {
+function serializeHeaders(headers: Readonly<Record<string, string>>): string {
   let lines = '';
   for (const [name, value] of Object.entries(headers)) {
     validateHeaderName(name);
@@ -215,7 +221,7 @@ function linesOf(headers: Readonly<Record<string, string>>): string {
   return lines;
 }
 
-function failed(cause: Error): TypeError {
+function fetchError(cause: Error): TypeError {
   return new TypeError('fetch failed', { cause });
 }
 

@@ -1,11 +1,11 @@
 import http from 'node:http';
 import type { ClientRequest, IncomingMessage, RequestOptions, ServerOptions } from 'node:http';
 import { program } from '../../runtime/current.ts';
-import { refusing } from '../unsupported/unsupported.ts';
+import { unsupportedFunction } from '../unsupported/unsupported.ts';
 import { expectServerOptions } from '../internal/argument-errors.ts';
 import { Listener } from '../net/listener.ts';
 import { connect } from '../net/net.ts';
-import { callable } from '../internal/callable-class.ts';
+import { makeCallable } from '../internal/callable-class.ts';
 import { RequestLimits, whenClosed } from './request-limits.ts';
 import type { ServedSocket } from './request-limits.ts';
 
@@ -76,13 +76,13 @@ interface ConnectionsList {
   idle(): readonly { readonly socket: ServedSocket }[];
 }
 
-type AnsweredSocket = ServedSocket & { readonly _httpMessage?: ServerResponse | null };
+type SocketWithResponse = ServedSocket & { readonly _httpMessage?: ServerResponse | null };
 
 /** `http.Server`, on the simulated network. */
 export class Server extends http.Server {
   readonly #listener = new Listener(this);
   /** The connections, the oldest first. */
-  readonly #served = new Set<AnsweredSocket>();
+  readonly #connections = new Set<SocketWithResponse>();
 
   constructor(...given: unknown[]) {
     expectServerOptions(given[0]);
@@ -93,22 +93,22 @@ export class Server extends http.Server {
       this,
       Reflect.get(this, 'connectionsCheckingInterval') as number | undefined,
     );
-    this.#after('listening', () => {
-      const interval = this.#hidden(REAL_INTERVAL) as NodeJS.Timeout;
+    this.#extendListener('listening', () => {
+      const interval = this.#readSymbolProperty(REAL_INTERVAL) as NodeJS.Timeout;
       clearInterval(interval);
       // Node clears it again when the server closes, which programs can observe.
       Object.assign(interval, { _destroyed: false, _onTimeout: () => undefined });
       limits.begin();
     });
-    this.#after('connection', (socket: AnsweredSocket) => {
-      this.#served.add(socket);
+    this.#extendListener('connection', (socket: SocketWithResponse) => {
+      this.#connections.add(socket);
       limits.watch(socket);
-      whenClosed(socket, () => this.#served.delete(socket));
+      whenClosed(socket, () => this.#connections.delete(socket));
     });
   }
 
   /** Runs `action` after Node's listener for an event, within the same listener: programs can count listeners. */
-  #after(event: string, action: (...given: never[]) => void): void {
+  #extendListener(event: string, action: (...given: never[]) => void): void {
     const own = this.listeners(event)[0] as (...given: unknown[]) => void;
     this.removeListener(event, own);
     const both = function (this: Server, ...given: unknown[]): void {
@@ -124,18 +124,18 @@ export class Server extends http.Server {
   }
 
   override closeAllConnections(): void {
-    for (const socket of [...this.#served]) socket.destroy();
+    for (const socket of [...this.#connections]) socket.destroy();
   }
 
   override closeIdleConnections(): void {
-    const list = this.#hidden(CONNECTIONS) as ConnectionsList | undefined;
+    const list = this.#readSymbolProperty(CONNECTIONS) as ConnectionsList | undefined;
     const idle = new Set(list?.idle().map(({ socket }) => socket));
-    for (const socket of [...this.#served])
+    for (const socket of [...this.#connections])
       if (idle.has(socket) && socket._httpMessage?.writableEnded !== false) socket.destroy();
   }
 
   /** Reads a property that Node stores under a private symbol. */
-  #hidden(name: string): unknown {
+  #readSymbolProperty(name: string): unknown {
     const key = Object.getOwnPropertySymbols(this).find((symbol) => String(symbol) === name);
     return key === undefined ? undefined : Reflect.get(this, key);
   }
@@ -184,9 +184,9 @@ export function newAgent(): http.Agent {
   return new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5000 });
 }
 
-const SimulatedAgent = callable(Agent);
-const SimulatedResponse = callable(ServerResponse);
-const SimulatedServer = callable(Server);
+const SimulatedAgent = makeCallable(Agent);
+const SimulatedResponse = makeCallable(ServerResponse);
+const SimulatedServer = makeCallable(Server);
 
 /** Unsupported exports, only where this Node version has them: packages feature-detect them. */
 const NOT_SIMULATED = Object.fromEntries(
@@ -195,7 +195,7 @@ const NOT_SIMULATED = Object.fromEntries(
     WebSocket: 'Use the package ws.',
   })
     .filter(([name]) => name in http)
-    .map(([name, hint]) => [name, refusing(`http.${name}`, hint)]),
+    .map(([name, hint]) => [name, unsupportedFunction(`http.${name}`, hint)]),
 );
 
 /** `node:http`: Node's own, on the simulated network. Created per program, which may modify it. */

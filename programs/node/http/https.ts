@@ -2,9 +2,9 @@ import type { Agent as AnyAgent, ClientRequest } from 'node:http';
 import https from 'node:https';
 import { program } from '../../runtime/current.ts';
 import { Server as PlainServer, requestWith } from './http.ts';
-import { callable } from '../internal/callable-class.ts';
-import { asReplaced } from '../internal/replaced-functions.ts';
-import { makeSecure, secureMethods } from '../tls/secure-server.ts';
+import { makeCallable } from '../internal/callable-class.ts';
+import { patchedFunction } from '../internal/replaced-functions.ts';
+import { initTlsServer, secureMethods } from '../tls/secure-server.ts';
 import type { SecureServerOptions } from '../tls/secure-server.ts';
 import type { TLSSocket } from '../tls/tls-socket.ts';
 import { connect as usualConnect } from '../tls/tls.ts';
@@ -25,7 +25,7 @@ class Agent extends https.Agent {
       ...(typeof port === 'number' && { port }),
       ...(typeof host === 'string' && { host }),
     };
-    const connect = asReplaced('tls', 'connect', usualConnect);
+    const connect = patchedFunction('tls', 'connect', usualConnect);
     const { _agentKey: key } = options as { readonly _agentKey?: string };
     if (key === undefined) return connect(options);
     const socket = connect({ session: sessions._getSession?.call(this, key), ...options });
@@ -53,7 +53,7 @@ class Server extends PlainServer {
     const serve = this.listeners('connection');
     this.removeAllListeners('connection');
     for (const each of serve) this.on('secureConnection', each as () => void);
-    makeSecure(this, { ...(!isChosen && { ALPNProtocols: ['http/1.1'] }), ...options });
+    initTlsServer(this, { ...(!isChosen && { ALPNProtocols: ['http/1.1'] }), ...options });
     this.on('tlsClientError', (error: Error, socket: TLSSocket) => {
       if (!this.emit('clientError', error, socket)) socket.destroy(error);
     });
@@ -61,15 +61,15 @@ class Server extends PlainServer {
 }
 Object.defineProperties(Server.prototype, Object.getOwnPropertyDescriptors(secureMethods));
 
-const SimulatedAgent = callable(Agent);
-const SimulatedServer = callable(Server, PlainServer);
+const SimulatedAgent = makeCallable(Agent);
+const SimulatedServer = makeCallable(Server, PlainServer);
 
 const request = (...given: unknown[]): ClientRequest => requestWith(program().agents.secure, given);
 
 function get(...given: unknown[]): ClientRequest {
-  const made = request(...given);
-  made.end();
-  return made;
+  const clientRequest = request(...given);
+  clientRequest.end();
+  return clientRequest;
 }
 
 /** `node:https`. Created per program, which may modify it. */

@@ -3,7 +3,7 @@ import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { subscribeTo } from '../diagnostics/diagnostics-channel.ts';
 import { elapsed } from '../diagnostics/event-loop-load.ts';
-import { observed } from '../diagnostics/performance-entries.ts';
+import { emitEntry } from '../diagnostics/performance-entries.ts';
 import type { Socket } from '../net/socket.ts';
 
 /** The entry types being measured, by program. */
@@ -15,12 +15,12 @@ interface Exchange {
   readonly response: IncomingMessage & ServerResponse;
 }
 
-const requestOf = ({ method, url, headers }: IncomingMessage): object => ({ method, url, headers });
-const sentBy = (request: ClientRequest): object => {
+const serverRequestDetail = ({ method, url, headers }: IncomingMessage): object => ({ method, url, headers });
+const clientRequestDetail = (request: ClientRequest): object => {
   const { method, protocol, host, path } = request;
   return { method, url: `${protocol}//${host}${path}`, headers: request.getHeaders() };
 };
-const answerOf = (
+const responseDetail = (
   { statusCode, statusMessage }: IncomingMessage | ServerResponse,
   headers: object,
 ): object => ({
@@ -31,21 +31,21 @@ const answerOf = (
 const MEASURES: Readonly<Record<string, () => void>> = {
   http() {
     const starts = new WeakMap<object, readonly [time: number, request: object]>();
-    const end = (name: string, key: object, answer: object): void => {
+    const end = (name: string, key: object, responseInfo: object): void => {
       const [start, req] = starts.get(key) ?? [elapsed(), {}];
-      observed('http', name, start, { req, res: answer });
+      emitEntry('http', name, start, { req, res: responseInfo });
     };
     subscribeTo('http.client.request.start', ({ request }: Exchange) =>
-      starts.set(request, [elapsed(), sentBy(request)]),
+      starts.set(request, [elapsed(), clientRequestDetail(request)]),
     );
     subscribeTo('http.server.request.start', ({ request }: Exchange) =>
-      starts.set(request, [elapsed(), requestOf(request)]),
+      starts.set(request, [elapsed(), serverRequestDetail(request)]),
     );
     subscribeTo('http.client.response.finish', ({ request, response }: Exchange) =>
-      end('HttpClient', request, answerOf(response, response.headers)),
+      end('HttpClient', request, responseDetail(response, response.headers)),
     );
     subscribeTo('http.server.response.finish', ({ request, response }: Exchange) =>
-      end('HttpRequest', request, answerOf(response, response.getHeaders())),
+      end('HttpRequest', request, responseDetail(response, response.getHeaders())),
     );
   },
   net() {
@@ -53,7 +53,7 @@ const MEASURES: Readonly<Record<string, () => void>> = {
       const start = elapsed();
       socket.prependOnceListener('connect', () => {
         const { remoteAddress: host, remotePort: port } = socket;
-        if (port !== undefined) observed('net', 'connect', start, { host, port });
+        if (port !== undefined) emitEntry('net', 'connect', start, { host, port });
       });
     });
   },

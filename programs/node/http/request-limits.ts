@@ -15,7 +15,7 @@ interface Limits {
   readonly listening: boolean;
 }
 
-type Part = Exclude<keyof Limits, 'listening'>;
+type TimeoutKind = Exclude<keyof Limits, 'listening'>;
 
 /** A connection, as Node's http sees it. */
 export type ServedSocket = Socket & {
@@ -28,7 +28,7 @@ export type ServedSocket = Socket & {
 };
 
 /** Node's default `connectionsCheckingInterval`. */
-const USUAL_INTERVAL_MS = 30_000;
+const DEFAULT_INTERVAL_MS = 30_000;
 
 /** Enforces `headersTimeout` and `requestTimeout` instead of Node, which would use the real clock. */
 export class RequestLimits {
@@ -37,7 +37,7 @@ export class RequestLimits {
   /** When the server started listening. */
   private since: Micros = 0;
 
-  constructor(limits: Limits, intervalMs = USUAL_INTERVAL_MS) {
+  constructor(limits: Limits, intervalMs = DEFAULT_INTERVAL_MS) {
     this.limits = limits;
     this.interval = intervalMs * 1000;
   }
@@ -50,19 +50,19 @@ export class RequestLimits {
   watch(socket: ServedSocket): void {
     if (this.interval <= 0) return;
     const { kernel } = program();
-    let part: Part | null = 'headersTimeout';
+    let part: TimeoutKind | null = 'headersTimeout';
     let last: IncomingMessage | null = null;
     let startedAt = kernel.now;
     let timer: Timer | null = null;
-    const wait = (next: Part | null): void => {
+    const wait = (next: TimeoutKind | null): void => {
       part = next;
       if (timer !== null) timer.callback = null;
       timer = null;
       const { headersTimeout, requestTimeout } = this.limits;
       const limit = next === 'headersTimeout' && headersTimeout > 0 ? headersTimeout : requestTimeout;
       if (next === null || limit <= 0) return;
-      timer = kernel.after(this.nextLook(startedAt + limit * 1000) - kernel.now, () => {
-        if (this.limits.listening) timedOut(socket);
+      timer = kernel.after(this.nextCheckAt(startedAt + limit * 1000) - kernel.now, () => {
+        if (this.limits.listening) raiseRequestTimeout(socket);
       });
     };
     wait(part);
@@ -82,13 +82,13 @@ export class RequestLimits {
   }
 
   /** The time of Node's first periodic check at or after `time`. */
-  private nextLook(time: Micros): Micros {
+  private nextCheckAt(time: Micros): Micros {
     return this.since + Math.ceil((time - this.since) / this.interval) * this.interval;
   }
 }
 
 /** Passes the timeout to Node's socket error handler, which responds with 408. */
-function timedOut(socket: ServedSocket): void {
+function raiseRequestTimeout(socket: ServedSocket): void {
   const error = Object.assign(new Error('Request timeout'), { code: 'ERR_HTTP_REQUEST_TIMEOUT' });
   const handle = socket.listeners('error').find(({ name }) => name === 'socketOnError');
   if (handle !== undefined && !socket.destroyed) Reflect.apply(handle, socket, [error]);

@@ -1,10 +1,10 @@
 import { http2Error } from './protocol/errors.ts';
 import { PREFACE } from './protocol/frames.ts';
-import { OF_REQUESTS, fieldsOf, listedHeaders } from './protocol/headers.ts';
+import { REQUEST_PSEUDO_HEADERS, fieldsOf, headersFromList } from './protocol/headers.ts';
 import type { Headers } from './protocol/headers.ts';
 import { expectBoolean, expectObjectIfGiven } from '../internal/argument-errors.ts';
 import { Http2Session } from './session.ts';
-import type { Carrier, SessionOptions } from './session.ts';
+import type { SessionSocket, SessionOptions } from './session.ts';
 import { ClientHttp2Stream } from './stream.ts';
 import type { RequestOptions } from './stream.ts';
 
@@ -22,7 +22,7 @@ export class ClientHttp2Session extends Http2Session {
 
   /** @param place the default `:authority` and `:scheme` of requests */
   constructor(
-    carrier: Carrier,
+    carrier: SessionSocket,
     options: SessionOptions,
     place: { readonly authority: string; readonly scheme: string },
   ) {
@@ -44,7 +44,7 @@ export class ClientHttp2Session extends Http2Session {
     expectObjectIfGiven('options', options);
     const headers = Object.assign(
       Object.create(null) as Headers,
-      Array.isArray(given) ? listedHeaders(given) : given,
+      Array.isArray(given) ? headersFromList(given) : given,
     );
     headers[':method'] ??= 'GET';
     if (headers[':method'] !== 'CONNECT' || headers[':protocol'] !== undefined) {
@@ -57,7 +57,7 @@ export class ClientHttp2Session extends Http2Session {
       if (headers[':path'] !== undefined) throw http2Error('ERR_HTTP2_CONNECT_PATH');
     }
     if (options.endStream !== undefined) expectBoolean('options.endStream', options.endStream);
-    const stream = new ClientHttp2Stream(this, headers, fieldsOf(headers, OF_REQUESTS), options);
+    const stream = new ClientHttp2Stream(this, headers, fieldsOf(headers, REQUEST_PSEUDO_HEADERS), options);
     this.waiting.add(stream);
     if (!this.connecting) this.openWaiting();
     return stream;
@@ -92,9 +92,9 @@ export class ClientHttp2Session extends Http2Session {
   /** Opens queued streams, up to the server's concurrency limit. */
   private openWaiting(): void {
     if (this.connecting || this.destroyed) return;
-    const most = this.isSettled ? this.remoteSettings.maxConcurrentStreams : this.mostBefore;
+    const maxStreams = this.isSettled ? this.remoteSettings.maxConcurrentStreams : this.mostBefore;
     for (const stream of this.waiting) {
-      if (this.streams.size >= most) return;
+      if (this.streams.size >= maxStreams) return;
       this.waiting.delete(stream);
       this.streams.set(this.next, stream);
       this.next += 2;

@@ -1,27 +1,32 @@
 import { isIP } from 'node:net';
 import { promisify } from 'node:util';
 import { nodeHttp2 } from './protocol/node-http2.ts';
-import { refusingAll } from '../unsupported/unsupported.ts';
-import { coded, expectObjectIfGiven } from '../internal/argument-errors.ts';
+import { withUnsupportedStubs } from '../unsupported/unsupported.ts';
+import { withCode, expectObjectIfGiven } from '../internal/argument-errors.ts';
 import { ClientHttp2Session } from './client-session.ts';
 import { Http2ServerRequest, Http2ServerResponse } from './messages.ts';
 import { Http2SecureServer, Http2Server, expectCustomSettings } from './server.ts';
 import { ServerHttp2Session } from './server-session.ts';
-import type { Carrier, SessionOptions } from './session.ts';
+import type { SessionSocket, SessionOptions } from './session.ts';
 import { connect as connectPlain } from '../net/net.ts';
 import { connect as connectSecure } from '../tls/tls.ts';
 
 interface ConnectOptions extends SessionOptions {
   readonly protocol?: string;
   readonly servername?: string;
-  readonly createConnection?: (authority: URL, options: ConnectOptions) => Carrier;
+  readonly createConnection?: (authority: URL, options: ConnectOptions) => SessionSocket;
 }
 
-function connectionTo(protocol: string, host: string, port: number, options: ConnectOptions): Carrier {
+function openConnection(
+  protocol: string,
+  host: string,
+  port: number,
+  options: ConnectOptions,
+): SessionSocket {
   if (protocol === 'http:') return connectPlain({ port, host, ...options });
   const name = isIP(host) === 0 ? { servername: host } : {};
   if (protocol === 'https:') return connectSecure({ port, host, ALPNProtocols: ['h2'], ...name, ...options });
-  throw coded(new Error(`protocol "${protocol}" is unsupported.`), 'ERR_HTTP2_UNSUPPORTED_PROTOCOL');
+  throw withCode(new Error(`protocol "${protocol}" is unsupported.`), 'ERR_HTTP2_UNSUPPORTED_PROTOCOL');
 }
 
 /** `http2.connect`. */
@@ -37,7 +42,7 @@ function connect(to: string | URL, ...given: unknown[]): ClientHttp2Session {
   const port = Number(authority.port || (protocol === 'http:' ? 80 : 443));
   const host = (authority.hostname || authority.host || 'localhost').replace(/^\[(.*)\]$/, '$1');
   const carrier =
-    options.createConnection?.(authority, options) ?? connectionTo(protocol, host, port, options);
+    options.createConnection?.(authority, options) ?? openConnection(protocol, host, port, options);
   const session = new ClientHttp2Session(carrier, options, {
     authority: `${options.servername ?? host}:${port}`,
     scheme: protocol.slice(0, -1),
@@ -61,7 +66,7 @@ Object.defineProperty(connect, promisify.custom, {
 /** `node:http2`. */
 export function http2Module(): object {
   const { getDefaultSettings, getPackedSettings, getUnpackedSettings } = nodeHttp2();
-  return refusingAll('http2', nodeHttp2(), 'Use http2.connect and http2.createServer.', {
+  return withUnsupportedStubs('http2', nodeHttp2(), 'Use http2.connect and http2.createServer.', {
     Http2ServerRequest,
     Http2ServerResponse,
     connect,
@@ -70,7 +75,7 @@ export function http2Module(): object {
     getDefaultSettings,
     getPackedSettings,
     getUnpackedSettings,
-    performServerHandshake: (carrier: Carrier, options: SessionOptions = {}) =>
+    performServerHandshake: (carrier: SessionSocket, options: SessionOptions = {}) =>
       new ServerHttp2Session(carrier, options),
   });
 }

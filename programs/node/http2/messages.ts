@@ -1,9 +1,9 @@
 import { Readable, Stream } from 'node:stream';
 import { http2Error } from './protocol/errors.ts';
 import type { Headers } from './protocol/headers.ts';
-import { refusing } from '../unsupported/unsupported.ts';
-import { coded } from '../internal/argument-errors.ts';
-import { socketOf } from './socket.ts';
+import { unsupportedFunction } from '../unsupported/unsupported.ts';
+import { withCode } from '../internal/argument-errors.ts';
+import { createStreamSocketProxy } from './socket.ts';
 import type { ServerHttp2Stream } from './server-stream.ts';
 
 type Done = () => void;
@@ -28,7 +28,7 @@ export class Http2ServerRequest extends Readable {
     this.stream = stream;
     this.headers = headers;
     this.rawHeaders = rawHeaders;
-    this.socket = socketOf(stream);
+    this.socket = createStreamSocketProxy(stream);
     stream.on('trailers', (trailers: Headers, _flags: number, raw: readonly string[]) => {
       Object.assign(this.trailers, trailers);
       this.rawTrailers.push(...raw);
@@ -105,7 +105,7 @@ export class Http2ServerResponse extends Stream {
   writable = true;
   sendDate = true;
   statusMessage = '';
-  readonly createPushResponse = refusing(
+  readonly createPushResponse = unsupportedFunction(
     'http2.Http2ServerResponse.createPushResponse',
     'Let the client ask for it.',
   );
@@ -133,7 +133,7 @@ export class Http2ServerResponse extends Stream {
   }
 
   get socket(): object | undefined {
-    return this.isClosed ? undefined : (this.guardedSocket ??= socketOf(this.stream));
+    return this.isClosed ? undefined : (this.guardedSocket ??= createStreamSocketProxy(this.stream));
   }
 
   get connection(): object | undefined {
@@ -183,18 +183,18 @@ export class Http2ServerResponse extends Stream {
 
   set statusCode(code: number) {
     if (code >= 100 && code < 200)
-      throw coded(
+      throw withCode(
         new RangeError('Informational status codes cannot be used'),
         'ERR_HTTP2_INFO_STATUS_NOT_ALLOWED',
       );
     if (!(code >= 200 && code <= 599))
-      throw coded(new RangeError(`Invalid status code: ${code}`), 'ERR_HTTP2_STATUS_INVALID');
+      throw withCode(new RangeError(`Invalid status code: ${code}`), 'ERR_HTTP2_STATUS_INVALID');
     this.status = Math.trunc(code);
   }
 
   setHeader(name: string, value: unknown): void {
     this.expectUnsent();
-    const key = nameOf(name, value);
+    const key = validateHeader(name, value);
     // HTTP/2 has no `connection` header.
     if (key !== 'connection') this.headers[key] = value;
   }
@@ -228,7 +228,7 @@ export class Http2ServerResponse extends Stream {
   }
 
   setTrailer(name: string, value: unknown): void {
-    this.trailers[nameOf(name, value)] = value;
+    this.trailers[validateHeader(name, value)] = value;
   }
 
   addTrailers(trailers: Headers): void {
@@ -330,12 +330,12 @@ function pairsOf(list: readonly unknown[]): readonly (readonly [string, unknown]
 }
 
 /** Validates a header, and returns its normalized name. */
-function nameOf(name: string, value: unknown): string {
+function validateHeader(name: string, value: unknown): string {
   const key = name.trim().toLowerCase();
   if (key.startsWith(':'))
-    throw coded(new TypeError('Cannot set HTTP/2 pseudo-headers'), 'ERR_HTTP2_PSEUDOHEADER_NOT_ALLOWED');
+    throw withCode(new TypeError('Cannot set HTTP/2 pseudo-headers'), 'ERR_HTTP2_PSEUDOHEADER_NOT_ALLOWED');
   if (value === undefined || value === null)
-    throw coded(
+    throw withCode(
       new TypeError(`Invalid value "${String(value)}" for header "${name}"`),
       'ERR_HTTP2_INVALID_HEADER_VALUE',
     );

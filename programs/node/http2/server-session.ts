@@ -3,23 +3,23 @@ import { CODE, protocolError } from './protocol/errors.ts';
 import { END_STREAM, FRAME, PREFACE } from './protocol/frames.ts';
 import type { Field } from './protocol/header-block.ts';
 import { headersOf, rawHeadersOf } from './protocol/headers.ts';
-import { refusing } from '../unsupported/unsupported.ts';
+import { unsupportedFunction } from '../unsupported/unsupported.ts';
 import { ServerHttp2Stream } from './server-stream.ts';
 import { Http2Session } from './session.ts';
-import type { Carrier, SessionOptions } from './session.ts';
+import type { SessionSocket, SessionOptions } from './session.ts';
 
-const UNUSED = 'Leave it out: clients go where their programs tell them to.';
+const UNSUPPORTED_HINT = 'Leave it out: clients go where their programs tell them to.';
 
 /** `ServerHttp2Session`. */
 export class ServerHttp2Session extends Http2Session {
   readonly type = 0;
-  readonly altsvc = refusing('http2.ServerHttp2Session.altsvc', UNUSED);
-  readonly origin = refusing('http2.ServerHttp2Session.origin', UNUSED);
+  readonly altsvc = unsupportedFunction('http2.ServerHttp2Session.altsvc', UNSUPPORTED_HINT);
+  readonly origin = unsupportedFunction('http2.ServerHttp2Session.origin', UNSUPPORTED_HINT);
   readonly server: EventEmitter | undefined;
   /** The part of the client preface that is still expected. */
   private awaited = PREFACE;
 
-  constructor(carrier: Carrier, options: SessionOptions, server?: EventEmitter) {
+  constructor(carrier: SessionSocket, options: SessionOptions, server?: EventEmitter) {
     super(carrier, options);
     this.server = server;
   }

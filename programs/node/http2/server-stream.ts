@@ -1,10 +1,10 @@
 import { http2Error } from './protocol/errors.ts';
 import { END_STREAM } from './protocol/frames.ts';
-import { fieldsOf, listedHeaders } from './protocol/headers.ts';
+import { fieldsOf, headersFromList } from './protocol/headers.ts';
 import type { Headers } from './protocol/headers.ts';
 import type { Field } from './protocol/header-block.ts';
-import { refusing } from '../unsupported/unsupported.ts';
-import { coded, expectObjectIfGiven } from '../internal/argument-errors.ts';
+import { unsupportedFunction } from '../unsupported/unsupported.ts';
+import { withCode, expectObjectIfGiven } from '../internal/argument-errors.ts';
 import { dateHeader } from '../http/http.ts';
 import type { Http2Session } from './session.ts';
 import { Http2Stream } from './stream.ts';
@@ -17,16 +17,19 @@ export interface ResponseOptions {
 }
 
 /** Status codes without a body. */
-const EMPTY: readonly number[] = [204, 205, 304];
+const BODYLESS_STATUSES: readonly number[] = [204, 205, 304];
 
-const FILES = 'Send the file as a stream: fs.createReadStream(path).pipe(stream).';
+const SEND_FILE_HINT = 'Send the file as a stream: fs.createReadStream(path).pipe(stream).';
 
 /** `ServerHttp2Stream`. */
 export class ServerHttp2Stream extends Http2Stream {
   readonly pushAllowed = false;
-  readonly pushStream = refusing('http2.ServerHttp2Stream.pushStream', 'Let the client ask for it.');
-  readonly respondWithFD = refusing('http2.ServerHttp2Stream.respondWithFD', FILES);
-  readonly respondWithFile = refusing('http2.ServerHttp2Stream.respondWithFile', FILES);
+  readonly pushStream = unsupportedFunction(
+    'http2.ServerHttp2Stream.pushStream',
+    'Let the client ask for it.',
+  );
+  readonly respondWithFD = unsupportedFunction('http2.ServerHttp2Stream.respondWithFD', SEND_FILE_HINT);
+  readonly respondWithFile = unsupportedFunction('http2.ServerHttp2Stream.respondWithFile', SEND_FILE_HINT);
   readonly sentInfoHeaders: Headers[] = [];
 
   constructor(session: Http2Session, id: number, headers: Headers) {
@@ -40,14 +43,14 @@ export class ServerHttp2Stream extends Http2Stream {
     if (this.headersSent) throw http2Error('ERR_HTTP2_HEADERS_SENT');
     expectObjectIfGiven('options', options);
     expectObjectIfGiven('headers', given);
-    const headers = { ...(Array.isArray(given) ? listedHeaders(given) : (given as Headers)) };
+    const headers = { ...(Array.isArray(given) ? headersFromList(given) : (given as Headers)) };
     const status = Number(headers[':status'] ?? 200);
     if (!(status >= 200 && status <= 599))
-      throw coded(new RangeError(`Invalid status code: ${status}`), 'ERR_HTTP2_STATUS_INVALID');
+      throw withCode(new RangeError(`Invalid status code: ${status}`), 'ERR_HTTP2_STATUS_INVALID');
     headers[':status'] = status;
     if (options.sendDate !== false) headers['date'] ??= dateHeader();
     const fields = fieldsOf(headers, [':status']);
-    const isEmpty = options.endStream === true || EMPTY.includes(status) || this.headRequest;
+    const isEmpty = options.endStream === true || BODYLESS_STATUSES.includes(status) || this.headRequest;
     this.headersSent = true;
     this.sentHeaders = headers;
     this.waitsForTrailers = options.waitForTrailers === true;
@@ -66,7 +69,7 @@ export class ServerHttp2Stream extends Http2Stream {
       const status = Math.trunc(Number(given)) || 0;
       if (status === 101) throw http2Error('ERR_HTTP2_STATUS_101');
       if (status < 100 || status >= 200)
-        throw coded(
+        throw withCode(
           new RangeError(`Invalid informational status code: ${status}`),
           'ERR_HTTP2_INVALID_INFO_STATUS',
         );

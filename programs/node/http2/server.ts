@@ -2,13 +2,13 @@ import type { EventEmitter } from 'node:events';
 import { http2Error } from './protocol/errors.ts';
 import type { Headers } from './protocol/headers.ts';
 import type { Settings } from './protocol/settings.ts';
-import { packedSettings } from './protocol/settings.ts';
+import { packSettings } from './protocol/settings.ts';
 import { expectInteger, expectObjectIfGiven, invalidType } from '../internal/argument-errors.ts';
 import { Server as HttpServer } from '../http/http.ts';
 import { Http2ServerRequest, Http2ServerResponse } from './messages.ts';
 import type { ServerHttp2Stream } from './server-stream.ts';
 import { ServerHttp2Session } from './server-session.ts';
-import type { Carrier, SessionOptions } from './session.ts';
+import type { SessionSocket, SessionOptions } from './session.ts';
 import { Server as PlainServer } from '../net/net.ts';
 import { Timeout } from '../timers/timers.ts';
 import { Server as TlsServer } from '../tls/tls.ts';
@@ -21,7 +21,7 @@ interface ServerOptions extends SessionOptions {
   readonly Http2ServerResponse?: typeof Http2ServerResponse;
 }
 
-type Served = EventEmitter & { timeout: number };
+type SessionServer = EventEmitter & { timeout: number };
 
 const UNKNOWN_PROTOCOL_MS = 10_000;
 
@@ -38,7 +38,7 @@ export function expectCustomSettings(options: object): void {
   if (given.length > MAX_CUSTOM_SETTINGS) throw http2Error('ERR_HTTP2_TOO_MANY_CUSTOM_SETTINGS');
 }
 
-const COUNTS = ['maxSessionInvalidFrames', 'maxSessionRejectedStreams', 'unknownProtocolTimeout'];
+const UINT32_OPTIONS = ['maxSessionInvalidFrames', 'maxSessionRejectedStreams', 'unknownProtocolTimeout'];
 
 /** @throws if the server options are invalid */
 function expectOptions(given: unknown): void {
@@ -47,7 +47,7 @@ function expectOptions(given: unknown): void {
   const options = (given ?? {}) as Readonly<Record<string, unknown>>;
   expectObjectIfGiven('options.settings', options['settings']);
   expectCustomSettings(options);
-  for (const name of COUNTS)
+  for (const name of UINT32_OPTIONS)
     if (options[name] !== undefined) expectInteger(name, options[name], 0, 2 ** 32 - 1);
 }
 
@@ -55,14 +55,14 @@ const isOptions = (value: unknown): value is ServerOptions => typeof value === '
 
 /** The sessions of a server. */
 class Sessions {
-  private readonly server: Served;
+  private readonly server: SessionServer;
   private readonly options: ServerOptions;
   private readonly open = new Set<ServerHttp2Session>();
   private settings: Partial<Settings>;
   /** Serves HTTP/1 clients. */
   private older: HttpServer | null = null;
 
-  constructor(server: Served, given: readonly unknown[]) {
+  constructor(server: SessionServer, given: readonly unknown[]) {
     this.server = server;
     this.options = given.find(isOptions) ?? {};
     this.settings = this.options.settings ?? {};
@@ -71,11 +71,11 @@ class Sessions {
   }
 
   update(settings: Partial<Settings>): void {
-    packedSettings(settings);
+    packSettings(settings);
     this.settings = { ...this.settings, ...settings };
   }
 
-  accept(carrier: Carrier): void {
+  accept(carrier: SessionSocket): void {
     const { server, options, settings } = this;
     if (carrier.alpnProtocol === false || carrier.alpnProtocol === 'http/1.1') {
       this.acceptOlder(carrier);
@@ -119,7 +119,7 @@ class Sessions {
     server.emit('request', request, response);
   }
 
-  private acceptOlder(carrier: Carrier): void {
+  private acceptOlder(carrier: SessionSocket): void {
     const { server, options } = this;
     if (options.allowHTTP1 === true) {
       this.older ??= new HttpServer((...given: unknown[]) => server.emit('request', ...given));
@@ -137,7 +137,7 @@ class Sessions {
 type ServerClass = new (...given: unknown[]) => PlainServer;
 
 /** The members that an HTTP/2 server adds to its base class. */
-interface Serving {
+interface Http2ServerMembers {
   timeout: number;
   setTimeout(ms: number, listener?: () => void): this;
   updateSettings(settings: Partial<Settings>): void;
@@ -147,12 +147,12 @@ interface Serving {
  * Creates a server class that starts an HTTP/2 session on each `event`. `optionsOf` returns the options of the base
  * class.
  */
-function speaking(
+function createHttp2ServerClass(
   Base: ServerClass,
   event: 'connection' | 'secureConnection',
   optionsOf: (given: ServerOptions) => object,
-): new (...given: unknown[]) => PlainServer & Serving {
-  return class extends Base implements Serving {
+): new (...given: unknown[]) => PlainServer & Http2ServerMembers {
+  return class extends Base implements Http2ServerMembers {
     timeout = 0;
     private readonly sessions: Sessions;
 
@@ -160,7 +160,7 @@ function speaking(
       expectOptions(given[0]);
       super(optionsOf(given.find(isOptions) ?? {}));
       this.sessions = new Sessions(this, given);
-      this.on(event, (carrier: Carrier) => this.sessions.accept(carrier));
+      this.on(event, (carrier: SessionSocket) => this.sessions.accept(carrier));
     }
 
     setTimeout(ms: number, listener?: () => void): this {
@@ -182,10 +182,10 @@ function speaking(
 }
 
 /** `Http2Server`, over plain TCP. */
-export class Http2Server extends speaking(PlainServer, 'connection', (options) => options) {}
+export class Http2Server extends createHttp2ServerClass(PlainServer, 'connection', (options) => options) {}
 
 /** `Http2SecureServer`, over TLS. */
-export class Http2SecureServer extends speaking(TlsServer, 'secureConnection', (options) => ({
+export class Http2SecureServer extends createHttp2ServerClass(TlsServer, 'secureConnection', (options) => ({
   ...options,
   ...(!('ALPNCallback' in options) && {
     ALPNProtocols: options.allowHTTP1 === true ? ['h2', 'http/1.1'] : ['h2'],

@@ -2,24 +2,24 @@ import { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 import { program } from '../../runtime/current.ts';
 import { ReceiveWindow } from './protocol/receive-window.ts';
-import { CODE, canceled, http2Error, protocolError, sessionError } from './protocol/errors.ts';
+import { CODE, streamCancelError, http2Error, protocolError, sessionError } from './protocol/errors.ts';
 import {
-  ACKNOWLEDGED,
+  ACK,
   END_STREAM,
   FRAME,
   FrameReader,
-  encodedFrame,
+  encodeFrame,
   hasValidLength,
   headerFrames,
 } from './protocol/frames.ts';
 import type { Frame } from './protocol/frames.ts';
-import { decodedFields, encodedFields } from './protocol/header-block.ts';
+import { decodeFields, encodeFields } from './protocol/header-block.ts';
 import type { Field } from './protocol/header-block.ts';
-import { FIRST_SETTINGS, settingsIn, packedSettings } from './protocol/settings.ts';
+import { INITIAL_SETTINGS, applySettings, packSettings } from './protocol/settings.ts';
 import type { Settings } from './protocol/settings.ts';
 import { TaskQueue } from './protocol/task-queue.ts';
 import {
-  coded,
+  withCode,
   expectBuffer,
   expectFunction,
   expectInteger,
@@ -27,12 +27,12 @@ import {
   expectObjectIfGiven,
 } from '../internal/argument-errors.ts';
 import type { Http2Stream } from './stream.ts';
-import { guarded } from './socket.ts';
+import { createSessionSocketProxy } from './socket.ts';
 import { IdleTimeout } from '../net/idle-timeout.ts';
 import { setImmediate } from '../timers/timers.ts';
 
 /** The transport of a session: a socket, or another duplex stream. */
-export interface Carrier extends Duplex {
+export interface SessionSocket extends Duplex {
   readonly alpnProtocol?: string | false | null;
   readonly connecting?: boolean;
   readonly encrypted?: boolean;
@@ -54,7 +54,7 @@ export interface SessionOptions {
 type PingDone = (error: Error | null, duration: number, payload: Buffer) => void;
 type SettingsDone = (error: Error | null, settings?: Settings, duration?: number) => void;
 
-const FIRST_WINDOW = 65_535;
+const INITIAL_WINDOW_SIZE = 65_535;
 const MAX_PINGS = 10;
 
 /** `Http2Session`: one end of a connection. */
@@ -68,12 +68,12 @@ export abstract class Http2Session extends EventEmitter {
   destroyed = false;
   goawayCode = 0;
   goawayLastStreamID = 0;
-  localSettings = FIRST_SETTINGS;
-  remoteSettings = FIRST_SETTINGS;
+  localSettings = INITIAL_SETTINGS;
+  remoteSettings = INITIAL_SETTINGS;
   /** The connection-level send window, in bytes. */
-  window = FIRST_WINDOW;
+  window = INITIAL_WINDOW_SIZE;
   protected readonly streams = new Map<number, Http2Stream>();
-  readonly carrier: Carrier;
+  readonly carrier: SessionSocket;
   /** The id of the last stream that the peer opened. */
   protected lastStream = 0;
   private readonly options: SessionOptions;
@@ -81,7 +81,7 @@ export abstract class Http2Session extends EventEmitter {
   private readonly reader = new FrameReader();
   private readonly turns = new TaskQueue();
   private readonly idle = new IdleTimeout(this);
-  private readonly allowance = new ReceiveWindow(FIRST_WINDOW);
+  private readonly allowance = new ReceiveWindow(INITIAL_WINDOW_SIZE);
   private readonly pings: { payload: Buffer; since: number; done: PingDone }[] = [];
   private readonly unsettled: {
     settings: Partial<Settings>;
@@ -91,13 +91,13 @@ export abstract class Http2Session extends EventEmitter {
   private destroyCode: number = CODE.none;
   private isCorked = false;
 
-  constructor(carrier: Carrier, options: SessionOptions) {
+  constructor(carrier: SessionSocket, options: SessionOptions) {
     super();
     // Validates the settings before anything is sent.
-    packedSettings({ ...options.settings });
+    packSettings({ ...options.settings });
     this.carrier = carrier;
     this.options = options;
-    this.guardedSocket = guarded(carrier, this);
+    this.guardedSocket = createSessionSocketProxy(carrier, this);
     carrier.on('error', (error: NodeJS.ErrnoException) => {
       // A reset is expected after the peer's GOAWAY.
       const isExpected = error.code === 'ECONNRESET' && this.goawayLastStreamID > 0;
@@ -163,7 +163,7 @@ export abstract class Http2Session extends EventEmitter {
     if (this.destroyed) throw http2Error('ERR_HTTP2_INVALID_SESSION');
     expectObjectIfGiven('settings', settings);
     if (Boolean(done)) expectFunction('callback', done);
-    const payload = packedSettings(settings);
+    const payload = packSettings(settings);
     this.unsettled.push({ settings, since: program().kernel.now, done });
     if (this.connecting) this.once('connect', () => this.send(FRAME.settings, 0, 0, payload));
     else this.send(FRAME.settings, 0, 0, payload);
@@ -176,7 +176,7 @@ export abstract class Http2Session extends EventEmitter {
     if (Boolean(data)) expectBuffer('payload', data);
     const payload = data instanceof Uint8Array ? Buffer.from(data) : Buffer.alloc(8);
     if (payload.length !== 8)
-      throw coded(new RangeError('HTTP2 ping payload must be 8 bytes'), 'ERR_HTTP2_PING_LENGTH');
+      throw withCode(new RangeError('HTTP2 ping payload must be 8 bytes'), 'ERR_HTTP2_PING_LENGTH');
     expectFunction('callback', done);
     const { now } = program().kernel;
     if (this.connecting || this.closed || this.pings.length >= MAX_PINGS) {
@@ -216,7 +216,7 @@ export abstract class Http2Session extends EventEmitter {
     this.destroyed = true;
     this.idle.stop();
     this.removeAllListeners('timeout');
-    this.cancelWaiting(canceled(error));
+    this.cancelWaiting(streamCancelError(error));
     for (const stream of [...this.streams.values()]) stream.destroy(error);
     for (const { done, payload } of this.pings.splice(0))
       done(http2Error('ERR_HTTP2_PING_CANCEL'), 0, payload);
@@ -233,7 +233,7 @@ export abstract class Http2Session extends EventEmitter {
   }
 
   send(type: number, flags: number, stream: number, payload: Buffer): void {
-    this.write(encodedFrame({ type, flags, stream, payload }));
+    this.write(encodeFrame({ type, flags, stream, payload }));
   }
 
   /** Writes within one tick are sent together. */
@@ -253,7 +253,7 @@ export abstract class Http2Session extends EventEmitter {
 
   sendHeaders(id: number, fields: readonly Field[], isLast: boolean): void {
     const flags = isLast ? END_STREAM : 0;
-    for (const frame of headerFrames(id, flags, encodedFields(fields), this.remoteSettings.maxFrameSize))
+    for (const frame of headerFrames(id, flags, encodeFields(fields), this.remoteSettings.maxFrameSize))
       this.send(frame.type, frame.flags, id, frame.payload);
   }
 
@@ -318,7 +318,7 @@ export abstract class Http2Session extends EventEmitter {
     const { type, flags, stream: id, payload } = frame;
     this.touch();
     const stream = this.streams.get(id);
-    const isAnswer = (flags & ACKNOWLEDGED) !== 0;
+    const isAck = (flags & ACK) !== 0;
     switch (type) {
       case FRAME.data: {
         const granted = this.allowance.take(payload.length);
@@ -327,7 +327,7 @@ export abstract class Http2Session extends EventEmitter {
         break;
       }
       case FRAME.headers: {
-        const fields = decodedFields(payload);
+        const fields = decodeFields(payload);
         if (fields === null) this.destroy(protocolError(), CODE.compression);
         else if (stream === undefined) this.takeNew(id, fields, flags);
         else stream.within(() => stream.receivedHeaders(fields, flags));
@@ -337,13 +337,13 @@ export abstract class Http2Session extends EventEmitter {
         stream?.within(() => stream.resetByOther(payload.readUInt32BE()));
         break;
       case FRAME.settings:
-        if (isAnswer) this.settled();
+        if (isAck) this.settled();
         else this.takeSettings(payload);
         break;
       case FRAME.ping:
-        if (isAnswer) this.answered(payload);
+        if (isAck) this.answered(payload);
         else {
-          this.send(FRAME.ping, ACKNOWLEDGED, 0, payload);
+          this.send(FRAME.ping, ACK, 0, payload);
           this.emit('ping', payload);
         }
         break;
@@ -369,10 +369,10 @@ export abstract class Http2Session extends EventEmitter {
 
   private takeSettings(payload: Buffer): void {
     const before = this.remoteSettings.initialWindowSize;
-    this.remoteSettings = settingsIn(payload, this.remoteSettings);
+    this.remoteSettings = applySettings(payload, this.remoteSettings);
     const more = this.remoteSettings.initialWindowSize - before;
     for (const stream of this.streams.values()) stream.window += more;
-    this.send(FRAME.settings, ACKNOWLEDGED, 0, Buffer.alloc(0));
+    this.send(FRAME.settings, ACK, 0, Buffer.alloc(0));
     this.emit('remoteSettings', this.remoteSettings);
     this.transmit();
   }
@@ -381,7 +381,7 @@ export abstract class Http2Session extends EventEmitter {
   private settled(): void {
     const taken = this.unsettled.shift();
     if (taken === undefined) return;
-    this.localSettings = settingsIn(packedSettings(taken.settings), this.localSettings);
+    this.localSettings = applySettings(packSettings(taken.settings), this.localSettings);
     taken.done?.(null, this.localSettings, (program().kernel.now - taken.since) / 1000);
     this.emit('localSettings', this.localSettings);
   }
@@ -429,15 +429,15 @@ export abstract class Http2Session extends EventEmitter {
   /** Closes the connection, then emits any `error` and `close`. */
   private finish(error: Error | undefined): void {
     const { carrier } = this;
-    const say = (): void => {
+    const emitClose = (): void => {
       if (error !== undefined) this.emit('error', error);
       this.emit('close');
     };
     if (carrier.destroyed) {
-      process.nextTick(say);
+      process.nextTick(emitClose);
       return;
     }
-    carrier.once('close', say);
+    carrier.once('close', emitClose);
     carrier.resume();
     carrier.end(() => {
       if (!this.closed) setImmediate(() => carrier.destroy(error));

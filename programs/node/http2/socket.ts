@@ -1,9 +1,9 @@
 import { http2Error } from './protocol/errors.ts';
-import type { Carrier, Http2Session } from './session.ts';
+import type { SessionSocket, Http2Session } from './session.ts';
 import type { Http2Stream } from './stream.ts';
 
 /** Socket methods that are forwarded to the session. */
-const OF_SESSION: readonly PropertyKey[] = ['ref', 'setTimeout', 'unref'];
+const SESSION_METHODS: readonly PropertyKey[] = ['ref', 'setTimeout', 'unref'];
 
 /** Socket methods that would interfere with the session. */
 const FORBIDDEN: readonly PropertyKey[] = [
@@ -20,10 +20,10 @@ const FORBIDDEN: readonly PropertyKey[] = [
 ];
 
 /** The proxy for `session.socket`, which forbids reading and writing. */
-export function guarded(carrier: Carrier, session: Http2Session): object {
+export function createSessionSocketProxy(carrier: SessionSocket, session: Http2Session): object {
   const ownerOf = (name: PropertyKey): object => {
     if (FORBIDDEN.includes(name)) throw http2Error('ERR_HTTP2_NO_SOCKET_MANIPULATION');
-    return OF_SESSION.includes(name) ? session : carrier;
+    return SESSION_METHODS.includes(name) ? session : carrier;
   };
   return new Proxy(carrier, {
     get(_carrier, name) {
@@ -36,7 +36,7 @@ export function guarded(carrier: Carrier, session: Http2Session): object {
 }
 
 /** Properties of a request's socket that are forwarded to the stream. */
-const OF_STREAM: readonly PropertyKey[] = [
+const STREAM_PROPERTIES: readonly PropertyKey[] = [
   'destroy',
   'destroyed',
   'emit',
@@ -49,11 +49,11 @@ const OF_STREAM: readonly PropertyKey[] = [
 const FORBIDDEN_FOR_STREAMS: readonly PropertyKey[] = ['pause', 'read', 'resume', 'write'];
 
 /** The proxy for `request.socket` and `response.socket` in the compatibility API. */
-export function socketOf(stream: Http2Stream): object {
+export function createStreamSocketProxy(stream: Http2Stream): object {
   const ownerOf = (name: PropertyKey): object => {
     if (FORBIDDEN_FOR_STREAMS.includes(name)) throw http2Error('ERR_HTTP2_NO_SOCKET_MANIPULATION');
     const { session } = stream;
-    if (session === undefined || OF_STREAM.includes(name)) return stream;
+    if (session === undefined || STREAM_PROPERTIES.includes(name)) return stream;
     return name === 'setTimeout' ? session : session.carrier;
   };
   return new Proxy(stream, {

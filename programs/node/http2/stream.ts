@@ -8,17 +8,17 @@ import { ReceiveWindow } from './protocol/receive-window.ts';
 import { expectFunction, expectInteger, invalidType } from '../internal/argument-errors.ts';
 import type { Http2Session } from './session.ts';
 import { IdleTimeout } from '../net/idle-timeout.ts';
-import { inContextOf } from '../timers/timers.ts';
+import { captureContext } from '../timers/timers.ts';
 
 type Done = (error?: Error | null) => void;
 
 /** Fixed, because Node's default differs between versions. */
-const BUFFERED_BYTES = 65_536;
+const HIGH_WATER_MARK = 65_536;
 
-const NOTHING = Buffer.alloc(0);
+const EMPTY_BUFFER = Buffer.alloc(0);
 
 /** Written data that has not been sent yet. */
-interface Unsent {
+interface PendingWrite {
   readonly data: Buffer;
   readonly done: Done;
 }
@@ -47,10 +47,10 @@ export abstract class Http2Stream extends Duplex {
   private readonly allowance: ReceiveWindow;
   /** Received bytes that the program has not read yet. */
   private unread = 0;
-  private unsent: Unsent | null = null;
+  private unsent: PendingWrite | null = null;
 
   constructor(session: Http2Session) {
-    super({ allowHalfOpen: true, autoDestroy: false, highWaterMark: BUFFERED_BYTES });
+    super({ allowHalfOpen: true, autoDestroy: false, highWaterMark: HIGH_WATER_MARK });
     this.session = session;
     this.allowance = new ReceiveWindow(session.localSettings.initialWindowSize);
     this.on('finish', () => this.destroyIfOver());
@@ -240,7 +240,7 @@ export abstract class Http2Stream extends Duplex {
   }
 
   private sendEnd(): void {
-    this.session?.send(FRAME.data, END_STREAM, this.id ?? 0, NOTHING);
+    this.session?.send(FRAME.data, END_STREAM, this.id ?? 0, EMPTY_BUFFER);
     this.sentEnd();
   }
 
@@ -313,7 +313,7 @@ export interface RequestOptions {
 export class ClientHttp2Stream extends Http2Stream {
   private readonly fields: readonly Field[];
   private readonly isEmpty: boolean;
-  private readonly inOwnContext = inContextOf('HTTP2STREAM');
+  private readonly inOwnContext = captureContext('HTTP2STREAM');
   private hasResponse = false;
 
   constructor(session: Http2Session, headers: Headers, fields: readonly Field[], options: RequestOptions) {

@@ -3,11 +3,11 @@ import { inspect } from 'node:util';
 const MAX_CHARACTERS = 28;
 const CUT_AT = 25;
 
-const shortened = (text: string): string =>
+const truncate = (text: string): string =>
   text.length > MAX_CHARACTERS ? `${text.slice(0, CUT_AT)}...` : text;
 
 /** Describes a value as Node's errors do: `type number (5)`. */
-export function received(value: unknown): string {
+export function describeValue(value: unknown): string {
   if (value === null || value === undefined) return String(value);
   if (typeof value === 'function') return `function ${value.name}`;
   if (typeof value === 'object') {
@@ -15,14 +15,14 @@ export function received(value: unknown): string {
     return name === '' ? inspect(value, { depth: -1 }) : `an instance of ${name}`;
   }
   if (typeof value === 'string') {
-    const text = shortened(value);
+    const text = truncate(value);
     return `type string (${text.includes("'") ? JSON.stringify(text) : `'${text}'`})`;
   }
   return `type ${typeof value} (${inspect(value, { colors: false })})`;
 }
 
 /** Adds a code to an error, and to its stack. */
-export function coded<E extends Error>(error: E, code: string): E {
+export function withCode<E extends Error>(error: E, code: string): E {
   const { name } = error;
   Object.defineProperty(error, 'name', { value: `${name} [${code}]`, configurable: true });
   // The stack is written when it is first read.
@@ -39,8 +39,8 @@ export function coded<E extends Error>(error: E, code: string): E {
 /** `ERR_INVALID_ARG_TYPE`. A `name` with a dot is a property, otherwise an argument. */
 export function invalidType(name: string, expected: string, value: unknown): TypeError {
   const kind = name.includes('.') ? 'property' : 'argument';
-  const message = `The "${name}" ${kind} must be ${expected}. Received ${received(value)}`;
-  return coded(new TypeError(message), 'ERR_INVALID_ARG_TYPE');
+  const message = `The "${name}" ${kind} must be ${expected}. Received ${describeValue(value)}`;
+  return withCode(new TypeError(message), 'ERR_INVALID_ARG_TYPE');
 }
 
 /** `ERR_INVALID_ARG_VALUE`. */
@@ -48,7 +48,7 @@ export function invalidValue(name: string, value: unknown, reason = 'is invalid'
   const kind = name.includes('.') ? 'property' : 'argument';
   const text = inspect(value);
   const message = `The ${kind} '${name}' ${reason}. Received ${text.length > 128 ? `${text.slice(0, 128)}...` : text}`;
-  return coded(new TypeError(message), 'ERR_INVALID_ARG_VALUE');
+  return withCode(new TypeError(message), 'ERR_INVALID_ARG_VALUE');
 }
 
 /** `ERR_OUT_OF_RANGE`. */
@@ -59,12 +59,12 @@ export function outOfRange(name: string, range: string, value: unknown): RangeEr
       ? `${String(value).replace(/\B(?=(\d{3})+$)/g, '_')}${typeof value === 'bigint' ? 'n' : ''}`
       : inspect(value);
   const message = `The value of "${name}" is out of range. It must be ${range}. Received ${digits}`;
-  return coded(new RangeError(message), 'ERR_OUT_OF_RANGE');
+  return withCode(new RangeError(message), 'ERR_OUT_OF_RANGE');
 }
 
 /** `ERR_UNKNOWN_SIGNAL`. */
 export function unknownSignal(signal: unknown): TypeError {
-  return coded(new TypeError(`Unknown signal: ${String(signal)}`), 'ERR_UNKNOWN_SIGNAL');
+  return withCode(new TypeError(`Unknown signal: ${String(signal)}`), 'ERR_UNKNOWN_SIGNAL');
 }
 
 /** @throws if the value is not a function */
@@ -115,12 +115,12 @@ export function expectServerOptions(first: unknown = {}): void {
 export function expectInteger(
   name: string,
   value: unknown,
-  least = Number.MIN_SAFE_INTEGER,
-  most = Number.MAX_SAFE_INTEGER,
+  min = Number.MIN_SAFE_INTEGER,
+  max = Number.MAX_SAFE_INTEGER,
 ): asserts value is number {
   if (typeof value !== 'number') throw invalidType(name, 'of type number', value);
   if (!Number.isInteger(value)) throw outOfRange(name, 'an integer', value);
-  if (value < least || value > most) throw outOfRange(name, `>= ${least} && <= ${most}`, value);
+  if (value < min || value > max) throw outOfRange(name, `>= ${min} && <= ${max}`, value);
 }
 
 /** The max delay of Node's timers, in milliseconds. */

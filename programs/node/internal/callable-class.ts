@@ -5,8 +5,8 @@ type Class = abstract new (...given: never[]) => object;
  * after `util.inherits`. `lowest` is the ancestor that directly extends a Node constructor, a plain function that can
  * initialize such an object.
  */
-export function callable<C extends Class>(made: C, lowest: Class = made): C {
-  const simulated = new Proxy(made, {
+export function makeCallable<C extends Class>(wrapped: C, lowest: Class = wrapped): C {
+  const simulated = new Proxy(wrapped, {
     apply(target, self: unknown, given) {
       if (self instanceof target) {
         const real = Object.getPrototypeOf(lowest) as () => void;
@@ -21,7 +21,7 @@ export function callable<C extends Class>(made: C, lowest: Class = made): C {
       return Reflect.construct(target, given) as unknown;
     },
   });
-  Object.defineProperty(made.prototype, 'constructor', {
+  Object.defineProperty(wrapped.prototype, 'constructor', {
     value: simulated,
     writable: true,
     configurable: true,

@@ -2,14 +2,14 @@ import { expectFunction } from './argument-errors.ts';
 import { afterTurn } from '../timers/timers.ts';
 
 /** Whether an error comes from the operation, rather than from argument validation. */
-const isOfWork = (error: unknown): boolean =>
+const isOperationError = (error: unknown): boolean =>
   !(error instanceof TypeError && !('code' in error)) &&
   /^(?!ERR_)|^ERR_(?:OSSL|SSL|CRYPTO_OPERATION_FAILED|BUFFER_TOO_LARGE)/.test(
     String((error as NodeJS.ErrnoException).code),
   );
 
 /** Node's async resource type for each function. */
-const TYPES: Readonly<Record<string, string>> = {
+const RESOURCE_TYPES: Readonly<Record<string, string>> = {
   checkPrime: 'CHECKPRIMEREQUEST',
   generateKey: 'KEYGENREQUEST',
   generateKeyPair: 'KEYPAIRGENREQUEST',
@@ -22,7 +22,8 @@ const TYPES: Readonly<Record<string, string>> = {
   verifyOneShot: 'SIGNREQUEST',
 };
 
-const typeOf = (real: unknown): string => TYPES[(real as { readonly name: string }).name] ?? 'ZLIB';
+const resourceTypeOf = (real: unknown): string =>
+  RESOURCE_TYPES[(real as { readonly name: string }).name] ?? 'ZLIB';
 
 type Call = (...given: unknown[]) => unknown;
 
@@ -45,9 +46,9 @@ export function callbackify<R>(
     try {
       outcome = [noError.is, ...resultsOf(Reflect.apply(work, undefined, given) as R)];
     } catch (error) {
-      if (!isOfWork(error)) throw error;
+      if (!isOperationError(error)) throw error;
       outcome = [error];
     }
-    afterTurn(typeOf(real), () => done(...outcome));
+    afterTurn(resourceTypeOf(real), () => done(...outcome));
   };
 }

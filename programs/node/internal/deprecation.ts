@@ -1,20 +1,24 @@
-import { program, running } from '../../runtime/current.ts';
+import { program, currentProgramOrNull } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { invalidType } from './argument-errors.ts';
 
 /** Node's warning for `fs.truncate` with a descriptor. */
-export const TRUNCATE =
+export const TRUNCATE_WARNING =
   'Using fs.truncate with a file descriptor is deprecated. Please use fs.ftruncate with a file descriptor instead.';
 
 /** Node's warning for a recursive `fs.rmdir`. */
-export const RMDIR =
+export const RMDIR_WARNING =
   'In future versions of Node.js, fs.rmdir(path, { recursive: true }) will be removed. Use fs.rm(path, { recursive: true }) instead';
 
 /** The warnings emitted in each start of a program: by code, or by function if there is no code. */
 const warned = new WeakMap<RunningProgram, Set<unknown>>();
 
 /** Emits a deprecation warning in the program. */
-export function warnOfDeprecated(message: string, code: string | undefined, what: unknown = code): void {
+export function emitDeprecationWarning(
+  message: string,
+  code: string | undefined,
+  what: unknown = code,
+): void {
   const own = program();
   const before = warned.get(own) ?? new Set();
   warned.set(own, before.add(code ?? what));
@@ -23,10 +27,10 @@ export function warnOfDeprecated(message: string, code: string | undefined, what
 
 /** Emits a deprecation warning once per program, unless `noDeprecation` is set. Does nothing outside programs. */
 export function warnOnce(message: string, code: string | undefined, what: unknown = code): void {
-  const own = running();
+  const own = currentProgramOrNull();
   if (own === null || warned.get(own)?.has(code ?? what) === true) return;
   const { noDeprecation } = own.process as { readonly noDeprecation?: boolean };
-  if (noDeprecation !== true) warnOfDeprecated(message, code, what);
+  if (noDeprecation !== true) emitDeprecationWarning(message, code, what);
 }
 
 /** `util.deprecate`: the same function, which warns at its first call. */
@@ -42,9 +46,9 @@ export function deprecate<F extends (...given: never[]) => unknown>(
       warn();
       return Reflect.apply(target, self, given) as unknown;
     },
-    construct(target, given, made) {
+    construct(target, given, newTarget) {
       warn();
-      return Reflect.construct(target, given, made) as object;
+      return Reflect.construct(target, given, newTarget) as object;
     },
   });
 }

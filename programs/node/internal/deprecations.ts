@@ -11,7 +11,12 @@ type Deprecation = readonly [
 ];
 
 /** `base`: the class that Node names. */
-const ofPrototype = (type: string, code: string, names: readonly string[], base = type): Deprecation[] =>
+const prototypeDeprecations = (
+  type: string,
+  code: string,
+  names: readonly string[],
+  base = type,
+): Deprecation[] =>
   names.map((name) => [
     `${type}.prototype.${name.replace('()', '')}`,
     code,
@@ -40,11 +45,17 @@ const DEPRECATIONS: Readonly<Record<string, readonly Deprecation[]>> = {
     ['createDecipher', 'DEP0106', 'crypto.createDecipher is deprecated.'],
   ],
   dgram: [
-    ...ofPrototype('Socket', 'DEP0112', ['_handle', '_receiving', '_bindState', '_queue', '_reuseAddr']),
-    ...ofPrototype('Socket', 'DEP0112', ['_healthCheck()', '_stopReceiving()']),
+    ...prototypeDeprecations('Socket', 'DEP0112', [
+      '_handle',
+      '_receiving',
+      '_bindState',
+      '_queue',
+      '_reuseAddr',
+    ]),
+    ...prototypeDeprecations('Socket', 'DEP0112', ['_healthCheck()', '_stopReceiving()']),
   ],
   http: ['ServerResponse', 'ClientRequest'].flatMap((type) =>
-    ofPrototype(type, 'DEP0066', HEADERS, 'OutgoingMessage'),
+    prototypeDeprecations(type, 'DEP0066', HEADERS, 'OutgoingMessage'),
   ),
   timers: [
     ['enroll', 'DEP0095', 'timers.enroll() is deprecated. Please use setTimeout instead.'],
@@ -88,18 +99,18 @@ const SINCE_22: Readonly<Record<string, readonly Deprecation[]>> = {
 };
 
 /** Modules that warn when they are loaded. */
-const OLD_MODULES: Readonly<Record<string, readonly [code: string, text: string]>> = {
+const DEPRECATED_MODULES: Readonly<Record<string, readonly [code: string, text: string]>> = {
   sys: ['DEP0025', 'sys is deprecated. Use util instead.'],
 };
 
 type Callable = (...given: unknown[]) => unknown;
 
 /** Functions that are already wrapped: classes are shared by all programs. */
-const warning = new WeakSet<object>();
+const wrappers = new WeakSet<object>();
 
 /** Wraps a module's deprecated members, so that each warns once per program. */
 export function withDeprecations<M>(name: string, module: M): M {
-  const [moduleCode, moduleText = ''] = OLD_MODULES[name] ?? [];
+  const [moduleCode, moduleText = ''] = DEPRECATED_MODULES[name] ?? [];
   if (moduleCode !== undefined) warnOnce(moduleText, moduleCode);
   const later = NODE_VERSION >= 22 ? (SINCE_22[name] ?? []) : [];
   for (const [place, code, text, from = 0] of [...(DEPRECATIONS[name] ?? []), ...later]) {
@@ -110,7 +121,7 @@ export function withDeprecations<M>(name: string, module: M): M {
       module,
     );
     if (owner !== undefined)
-      haveWarn(owner as object, key, (given) => {
+      warnOnUse(owner as object, key, (given) => {
         if (given.length >= from) warnOnce(text, code);
       });
   }
@@ -120,25 +131,25 @@ export function withDeprecations<M>(name: string, module: M): M {
 type Warn = (given: readonly unknown[]) => void;
 
 /** Makes a property warn on use. If it is non-configurable on a Node prototype, `owner` gets its own copy. */
-function haveWarn(owner: object, key: string, warn: Warn): void {
+function warnOnUse(owner: object, key: string, warn: Warn): void {
   let holder: object | null = owner;
   while (holder !== null && !Object.hasOwn(holder, key))
     holder = Object.getPrototypeOf(holder) as object | null;
   if (holder === null) return;
-  const form = Object.getOwnPropertyDescriptor(holder, key) as PropertyDescriptor;
-  if (holder === owner && form.configurable !== true) return;
+  const descriptor = Object.getOwnPropertyDescriptor(holder, key) as PropertyDescriptor;
+  if (holder === owner && descriptor.configurable !== true) return;
   for (const part of ['value', 'get', 'set'] as const) {
-    const callee: unknown = Reflect.get(form, part);
+    const callee: unknown = Reflect.get(descriptor, part);
     if (typeof callee !== 'function') continue;
-    if (warning.has(callee)) return;
-    form[part] = warningFirst(callee as Callable, warn);
+    if (wrappers.has(callee)) return;
+    descriptor[part] = withWarning(callee as Callable, warn);
   }
-  Object.defineProperty(form.configurable === true ? holder : owner, key, form);
+  Object.defineProperty(descriptor.configurable === true ? holder : owner, key, descriptor);
 }
 
 /** The same function, which warns before each call. */
-function warningFirst(callee: Callable, warn: Warn): Callable {
-  const made = new Proxy(callee, {
+function withWarning(callee: Callable, warn: Warn): Callable {
+  const wrapper = new Proxy(callee, {
     apply(target, self, given) {
       warn(given);
       return Reflect.apply(target, self, given);
@@ -148,6 +159,6 @@ function warningFirst(callee: Callable, warn: Warn): Callable {
       return Reflect.construct(target, given, type) as object;
     },
   });
-  warning.add(made);
-  return made;
+  wrappers.add(wrapper);
+  return wrapper;
 }

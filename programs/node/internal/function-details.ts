@@ -2,7 +2,7 @@
 const { defineProperty } = Reflect;
 
 /** Functions that are already processed: most are shared by all programs. */
-const detailed = new WeakSet<object>();
+const processed = new WeakSet<object>();
 
 /**
  * Copies `name`, `length` and enumerability from Node's functions, classes and methods to those of a simulated
@@ -13,13 +13,15 @@ export function withDetailsOf<M>(own: unknown, simulated: M): M {
   if ('promises' in simulated) withDetailsOf(Reflect.get(own, 'promises'), simulated.promises);
   for (const key of Reflect.ownKeys(simulated)) {
     const [real, made] = [own, simulated].map((module) => valueOf(module, key));
-    const isFree = Reflect.getOwnPropertyDescriptor(simulated, key)?.configurable === true;
-    if (made !== undefined && isFree && key in own) defineProperty(simulated, key, likeOwn(own, key, made));
+    const isConfigurable = Reflect.getOwnPropertyDescriptor(simulated, key)?.configurable === true;
+    if (made !== undefined && isConfigurable && key in own)
+      defineProperty(simulated, key, descriptorLike(own, key, made));
     if (typeof real !== 'function' || typeof made !== 'function') continue;
-    if (real === made || detailed.has(made)) continue;
-    detailed.add(made);
-    describe(made, real);
-    if (isObject(real.prototype) && isObject(made.prototype)) describeMethods(made.prototype, real.prototype);
+    if (real === made || processed.has(made)) continue;
+    processed.add(made);
+    copyNameAndLength(made, real);
+    if (isObject(real.prototype) && isObject(made.prototype))
+      copyMethodDetails(made.prototype, real.prototype);
   }
   return simulated;
 }
@@ -29,19 +31,19 @@ export function withDetailsOf<M>(own: unknown, simulated: M): M {
  * `isReplaceable`, a getter with a setter stays an accessor; otherwise it becomes a data property, as Node's lazy
  * ones do when first read.
  */
-export function likeOwn(
+export function descriptorLike(
   own: object,
   key: PropertyKey,
   value: unknown,
   isReplaceable = false,
 ): PropertyDescriptor {
-  const form = Reflect.getOwnPropertyDescriptor(own, key);
-  const { enumerable = false, configurable = true } = form ?? {};
-  const isRead = form?.get !== undefined && (form.set === undefined || isReplaceable);
-  if (!isRead) return { value, writable: form?.writable ?? true, enumerable, configurable };
+  const descriptor = Reflect.getOwnPropertyDescriptor(own, key);
+  const { enumerable = false, configurable = true } = descriptor ?? {};
+  const isAccessor = descriptor?.get !== undefined && (descriptor.set === undefined || isReplaceable);
+  if (!isAccessor) return { value, writable: descriptor?.writable ?? true, enumerable, configurable };
   let current = value;
-  const get = Object.defineProperty(() => current, 'name', { value: form.get?.name });
-  if (form.set === undefined) return { get, enumerable, configurable };
+  const get = Object.defineProperty(() => current, 'name', { value: descriptor.get?.name });
+  if (descriptor.set === undefined) return { get, enumerable, configurable };
   const set = (next: unknown): void => {
     current = next;
   };
@@ -57,7 +59,7 @@ function valueOf(owner: object, key: PropertyKey): unknown {
   return Reflect.getOwnPropertyDescriptor(owner, key)?.value;
 }
 
-function describe(made: object, real: object): void {
+function copyNameAndLength(made: object, real: object): void {
   for (const key of ['name', 'length']) {
     const value = valueOf(real, key);
     // Keeps the name where Node's function is anonymous: stack traces use it, and Node's show an inferred one.
@@ -65,13 +67,13 @@ function describe(made: object, real: object): void {
   }
 }
 
-function describeMethods(made: object, real: object): void {
+function copyMethodDetails(made: object, real: object): void {
   for (const key of Reflect.ownKeys(made)) {
     const property = Reflect.getOwnPropertyDescriptor(real, key);
     if (property === undefined || key === 'constructor') continue;
     const [method, own] = [valueOf(made, key), property.value as unknown];
     if (method === own) continue;
     defineProperty(made, key, { enumerable: property.enumerable === true });
-    if (typeof method === 'function' && typeof own === 'function') describe(method, own);
+    if (typeof method === 'function' && typeof own === 'function') copyNameAndLength(method, own);
   }
 }

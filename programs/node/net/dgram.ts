@@ -1,6 +1,6 @@
 import real from 'node:dgram';
 import { lookup } from '../dns/dns.ts';
-import { refusingAll, unsupported } from '../unsupported/unsupported.ts';
+import { withUnsupportedStubs, unsupported } from '../unsupported/unsupported.ts';
 import { UdpHandle } from './udp-handle.ts';
 
 /** The internal state of Node's socket, stored under a symbol. */
@@ -13,7 +13,7 @@ type Given = object & { readonly lookup?: unknown };
 type RealSocket = new (options: Given, listener?: unknown) => real.Socket;
 
 /** Finds one of Node's private symbols by its description. */
-function inside(owner: object, description: string): symbol | undefined {
+function findSymbol(owner: object, description: string): symbol | undefined {
   return Object.getOwnPropertySymbols(owner).find((each) => each.description === description);
 }
 
@@ -22,12 +22,12 @@ export class Socket extends (Reflect.get(real, 'Socket') as RealSocket) {
   constructor(given: unknown, listener?: unknown) {
     const options = (typeof given === 'object' && given !== null ? given : { type: given }) as Given;
     super(options.lookup === undefined ? { ...options, lookup } : options, listener);
-    const state = Reflect.get(this, inside(this, 'state symbol') ?? '') as State;
+    const state = Reflect.get(this, findSymbol(this, 'state symbol') ?? '') as State;
     // The real async id would differ between runs.
-    Reflect.set(this, inside(this, 'async_id_symbol') ?? '', 1);
+    Reflect.set(this, findSymbol(this, 'async_id_symbol') ?? '', 1);
     const { handle } = state;
     if (handle === null) return;
-    state.handle = Object.assign(new UdpHandle(), ownOf(handle));
+    state.handle = Object.assign(new UdpHandle(), nodePropertiesOf(handle));
     (handle as { close(): void }).close();
   }
 
@@ -43,24 +43,24 @@ export class Socket extends (Reflect.get(real, 'Socket') as RealSocket) {
   }
 }
 
-const ofReal = Object.entries(Object.getOwnPropertyDescriptors(real.Socket.prototype));
+const realDescriptors = Object.entries(Object.getOwnPropertyDescriptors(real.Socket.prototype));
 
 // Programs look up methods on this prototype, and may patch them.
 Object.defineProperties(Socket.prototype, {
-  ...Object.fromEntries(ofReal.map(([name, form]) => [name, { ...form, configurable: true }])),
+  ...Object.fromEntries(realDescriptors.map(([name, form]) => [name, { ...form, configurable: true }])),
   ...Object.getOwnPropertyDescriptors(Socket.prototype),
 });
 
 /** The properties that Node has set on a socket's handle. */
-function ownOf(handle: object): object {
-  const noted = [...Object.getOwnPropertySymbols(handle), 'lookup'];
-  return Object.fromEntries(noted.map((name) => [name, Reflect.get(handle, name) as unknown]));
+function nodePropertiesOf(handle: object): object {
+  const keys = [...Object.getOwnPropertySymbols(handle), 'lookup'];
+  return Object.fromEntries(keys.map((name) => [name, Reflect.get(handle, name) as unknown]));
 }
 
 const HINT = 'Programs can send datagrams to each other. Use these functions.';
 
 /** `node:dgram`, on the simulated network. */
-export const dgram = refusingAll('dgram', real, HINT, {
+export const dgram = withUnsupportedStubs('dgram', real, HINT, {
   Socket,
   createSocket: (...given: ConstructorParameters<typeof Socket>) => new Socket(...given),
 });

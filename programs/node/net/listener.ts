@@ -4,15 +4,15 @@ import type { Server } from 'node:net';
 import { nodeOf } from '../../os/tcp/addresses.ts';
 import { program } from '../../runtime/current.ts';
 import type { Connection } from '../../os/tcp/connection.ts';
-import { coded, invalidType, invalidValue } from '../internal/argument-errors.ts';
-import { inContextOf } from '../timers/timers.ts';
-import { member } from '../children/cluster-member.ts';
+import { withCode, invalidType, invalidValue } from '../internal/argument-errors.ts';
+import { captureContext } from '../timers/timers.ts';
+import { currentMember } from '../children/cluster-member.ts';
 import { publishTo } from '../diagnostics/diagnostics-channel.ts';
 import { Socket } from './socket.ts';
-import { endsOf } from './socket-ends.ts';
-import { normalised } from './socket-options.ts';
+import { endpointsOf } from './socket-ends.ts';
+import { normalizeArgs } from './socket-options.ts';
 import { expectHost, expectPort, isOwnAddress } from './socket-target.ts';
-import { claimPath, pathIn, portAt, releasePath } from './unix-socket.ts';
+import { createSocketFile, pathIn, portAt, removeSocketFile } from './unix-socket.ts';
 
 /** A dummy file descriptor, for packages that check whether the server is open. */
 const DESCRIPTOR = 19;
@@ -30,13 +30,13 @@ interface ListenOptions {
   readonly _handle?: unknown;
 }
 
-function noSocket(): Error {
+function notASocketError(): Error {
   const details = { errno: -22, code: 'EINVAL', syscall: 'listen' };
   return Object.assign(new Error('listen EINVAL: invalid argument'), details);
 }
 
 /** The error for listening on a host; null if the host is the program's own machine. */
-function unownedHost(host: string, port: number): Error | null {
+function listenHostError(host: string, port: number): Error | null {
   if (isOwnAddress(host)) return null;
   const isKnown = isIP(host) !== 0 || nodeOf(program().kernel, host) !== null;
   const details = isKnown
@@ -55,7 +55,7 @@ function portOf([first]: readonly unknown[]): number {
 }
 
 /** @throws if the arguments of `listen` do not specify a valid address */
-function expectPlace([first, second]: readonly unknown[]): void {
+function expectListenAddress([first, second]: readonly unknown[]): void {
   if (first === undefined || first === null || typeof first === 'function' || pathIn(first) !== null) return;
   if (first instanceof ServerHandle) return;
   const options = (
@@ -79,13 +79,13 @@ type Accept = (connection: Connection, inContext: (action: () => void) => void) 
 
 /** Handles each connection in the async context of the `listen` call. */
 function inServersContext(accept: Accept, hasPath: boolean): (connection: Connection) => void {
-  const inServers = inContextOf(hasPath ? 'PIPESERVERWRAP' : 'TCPSERVERWRAP');
-  return (connection, inOwn = inContextOf(hasPath ? 'PIPEWRAP' : 'TCPWRAP')) =>
+  const inServers = captureContext(hasPath ? 'PIPESERVERWRAP' : 'TCPSERVERWRAP');
+  return (connection, inOwn = captureContext(hasPath ? 'PIPEWRAP' : 'TCPWRAP')) =>
     inServers(() => accept(connection, inOwn));
 }
 
 /** The internal fields of a server, which Node's own methods read. */
-interface Noted extends EventEmitter {
+interface ServerInternals extends EventEmitter {
   _handle: ServerHandle | null;
   _connections: number;
   readonly _unref: boolean;
@@ -110,16 +110,16 @@ interface Noted extends EventEmitter {
 class ServerHandle {
   readonly port: number | string;
   readonly host: string;
-  readonly #closed: () => void;
+  readonly #onClose: () => void;
   #isReferenced = true;
   readonly fd = DESCRIPTOR;
   /** Absent for a Unix domain socket. */
   getsockname?: (address: object) => number;
 
-  constructor(port: number | string, host: string, closed: () => void) {
+  constructor(port: number | string, host: string, onClose: () => void) {
     this.port = port;
     this.host = host;
-    this.#closed = closed;
+    this.#onClose = onClose;
     if (typeof port === 'number')
       this.getsockname = (address) => {
         Object.assign(address, { address: host, family: isIPv4(host) ? 'IPv4' : 'IPv6', port });
@@ -136,46 +136,46 @@ class ServerHandle {
   }
 
   ref(): void {
-    this.#refer(true);
+    this.#setReferenced(true);
   }
 
   unref(): void {
-    this.#refer(false);
+    this.#setReferenced(false);
   }
 
   close(done?: () => void): void {
-    this.#closed();
+    this.#onClose();
     if (done !== undefined) process.nextTick(done);
   }
 
   /** Sets whether the server keeps the program alive. */
-  #refer(isReferenced: boolean): void {
+  #setReferenced(isReferenced: boolean): void {
     this.#isReferenced = isReferenced;
-    program().kernel.ports.awaitPort(this.port, isReferenced);
+    program().kernel.ports.setPortRef(this.port, isReferenced);
   }
 }
 
 /** Implements `listen` for a `net.Server`, whose other methods are Node's own. */
 export class Listener {
-  private readonly server: Noted;
+  private readonly server: ServerInternals;
   /** 0: the default. */
   private backlog = 0;
 
   constructor(server: EventEmitter) {
-    this.server = server as Noted;
+    this.server = server as ServerInternals;
   }
 
   listen(given: readonly unknown[]): void {
     const { server } = this;
     if (server._handle !== null)
-      throw coded(
+      throw withCode(
         new Error('Listen method has been called more than once without closing.'),
         'ERR_SERVER_ALREADY_LISTEN',
       );
-    expectPlace(given);
+    expectListenAddress(given);
     const [first, second] = given;
     const options = (typeof first === 'object' && first !== null ? first : {}) as ListenOptions;
-    publishTo('tracing:net.server.listen:asyncStart', { server, options: normalised(given)[0] });
+    publishTo('tracing:net.server.listen:asyncStart', { server, options: normalizeArgs(given)[0] });
     const listener = given.find((value) => typeof value === 'function');
     if (listener !== undefined) server.once('listening', listener as () => void);
     this.backlog = options.backlog ?? given.slice(1, 3).find((value) => typeof value === 'number') ?? 0;
@@ -190,36 +190,36 @@ export class Listener {
     if (open instanceof ServerHandle) {
       program().kernel.ports.stopListening(open.port);
       this.begin(open.port, open.host);
-    } else if (path !== null) this.begin(portAt(path), path, claimPath(path, options));
-    else if (options.fd !== undefined) this.begin(0, '', noSocket());
+    } else if (path !== null) this.begin(portAt(path), path, createSocketFile(path, options));
+    else if (options.fd !== undefined) this.begin(0, '', notASocketError());
     else if (host === undefined || host === '') this.begin(portOf(given), '0.0.0.0');
     // Node resolves the host first.
     else
       process.nextTick(() => {
         if (Object.is(attempt, server._listeningId))
-          this.begin(portOf(given), host, unownedHost(host, portOf(given)));
+          this.begin(portOf(given), host, listenHostError(host, portOf(given)));
       });
   }
 
-  private begin(wanted: number | string, host: string, refusal: Error | null = null): void {
+  private begin(requestedPort: number | string, host: string, listenError: Error | null = null): void {
     const { server } = this;
-    const isAsGiven = isIP(host) !== 0 || typeof wanted === 'string';
+    const isAsGiven = isIP(host) !== 0 || typeof requestedPort === 'string';
     const address = isAsGiven ? host : host === 'localhost' ? '127.0.0.1' : '0.0.0.0';
-    const port = refusal === null ? this.open(wanted) : null;
+    const port = listenError === null ? this.open(requestedPort) : null;
     if (port === null) {
-      const error = refusal ?? portTaken(address, wanted);
+      const error = listenError ?? addressInUseError(address, requestedPort);
       publishTo('tracing:net.server.listen:error', { server, error });
       process.nextTick(() => server.emit('error', error));
       return;
     }
     program().kernel.ports.setBacklog(port, this.backlog);
-    server._handle = new ServerHandle(port, address, () => this.closed(port));
+    server._handle = new ServerHandle(port, address, () => this.stopListening(port));
     if (typeof port === 'string') server._pipeName = host;
-    else server._connectionKey = `${isIP(address)}:${address}:${Number(wanted)}`;
+    else server._connectionKey = `${isIP(address)}:${address}:${Number(requestedPort)}`;
     if (server._unref) server._handle.unref();
     publishTo('tracing:net.server.listen:asyncEnd', { server });
     program().servers.add(server);
-    const worker = member();
+    const worker = currentMember();
     worker?.servers.add(server);
     if (worker !== undefined) server.once('listening', () => worker.listening(server.address()));
     process.nextTick(() => {
@@ -229,12 +229,15 @@ export class Listener {
   }
 
   /** Workers of a cluster share their ports. */
-  private open(wanted: number | string): number | string | null {
-    const worker = member();
-    const isAny = worker !== undefined && wanted === 0;
+  private open(requestedPort: number | string): number | string | null {
+    const worker = currentMember();
+    const isAny = worker !== undefined && requestedPort === 0;
     const shared = isAny ? worker.anyPorts[worker.asked] : undefined;
-    const accept = inServersContext((each, inOwn) => this.accept(each, inOwn), typeof wanted === 'string');
-    const port = program().kernel.ports.listen(shared ?? wanted, accept, worker !== undefined);
+    const accept = inServersContext(
+      (each, inOwn) => this.accept(each, inOwn),
+      typeof requestedPort === 'string',
+    );
+    const port = program().kernel.ports.listen(shared ?? requestedPort, accept, worker !== undefined);
     if (port === null || !isAny) return port;
     if (shared === undefined) worker.anyPorts.push(Number(port));
     worker.asked += 1;
@@ -246,7 +249,7 @@ export class Listener {
     const { allowHalfOpen, pauseOnConnect, highWaterMark, maxConnections, noDelay, keepAlive } = server;
     const host = server._handle?.host;
     if (typeof maxConnections === 'number' && server._connections >= maxConnections) {
-      const { own, peer } = endsOf(program().kernel, connection, host);
+      const { own, peer } = endpointsOf(program().kernel, connection, host);
       connection.close();
       server.emit('drop', {
         ...{ localAddress: own.address, localPort: own.port, localFamily: own.family },
@@ -273,16 +276,16 @@ export class Listener {
   }
 
   /** Stops accepting connections. Existing ones stay open. */
-  private closed(port: number | string): void {
+  private stopListening(port: number | string): void {
     const { server } = this;
     program().kernel.ports.stopListening(port);
-    if (typeof port === 'string') releasePath(port);
+    if (typeof port === 'string') removeSocketFile(port);
     program().servers.delete(server);
-    member()?.servers.delete(server);
+    currentMember()?.servers.delete(server);
   }
 }
 
-function portTaken(address: string, port: number | string): Error {
+function addressInUseError(address: string, port: number | string): Error {
   const details = { code: 'EADDRINUSE', errno: -98, syscall: 'listen', address, port };
   return Object.assign(new Error(`listen EADDRINUSE: address already in use ${address}:${port}`), details);
 }

@@ -29,21 +29,21 @@ const REAL: Readonly<Record<number, string>> = {
 };
 
 /** The hint for an unknown host. `port` is absent for a plain DNS query. */
-export function missingHost(host: string, port?: number): string {
+export function missingHostHint(host: string, port?: number): string {
   if (host.includes('.') && (port === 443 || port === 80))
     return `no node has this name: add a stand-in for that service, nodes: { api: httpService({ host: '${host}', … }) }`;
   const key = /^\w+$/.test(host) ? host : `'${host}'`;
-  return `no node has this name: ${added(port, key, host)}`;
+  return `no node has this name: ${addServerHint(port, key, host)}`;
 }
 
 /** The hint for a port without a listener; empty unless the port is a well-known one. */
-export function missingServer(port: number): string {
+export function missingServerHint(port: number): string {
   return port in SERVERS
-    ? `: ${added(port, 'db', SERVERS[port] === 'SMTP' ? 'mail' : 'db')}, and connect to it by name`
+    ? `: ${addServerHint(port, 'db', SERVERS[port] === 'SMTP' ? 'mail' : 'db')}, and connect to it by name`
     : '';
 }
 
-function added(port: number | undefined, key: string, host: string): string {
+function addServerHint(port: number | undefined, key: string, host: string): string {
   const server = SERVERS[port ?? 0] ?? 'that server';
   if (server === 'SMTP') return `add a mock SMTP server, nodes: { mail: smtpService({ host: '${host}' }) }`;
   const real = REAL[port ?? 0];

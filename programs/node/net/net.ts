@@ -2,12 +2,12 @@ import real, { BlockList, SocketAddress, isIP, isIPv4, isIPv6 } from 'node:net';
 import { program } from '../../runtime/current.ts';
 import { deprecate } from '../internal/deprecation.ts';
 import { Listener } from './listener.ts';
-import { callable } from '../internal/callable-class.ts';
+import { makeCallable } from '../internal/callable-class.ts';
 import { settingOf } from '../internal/settings.ts';
 import { Socket } from './socket.ts';
 import { SocketDetails } from './socket-details.ts';
 import { familySettings } from './socket-target.ts';
-import { normalised } from './socket-options.ts';
+import { normalizeArgs } from './socket-options.ts';
 
 /** `net.Server`, on the simulated network. */
 export class Server extends real.Server {
@@ -33,14 +33,14 @@ export class Server extends real.Server {
 
 /** `net.connect`. */
 export function connect(...given: unknown[]): Socket {
-  const all = normalised(given);
+  const all = normalizeArgs(given);
   const [options] = all;
   const socket = new Socket(options);
   if (options.timeout) socket.setTimeout(options.timeout);
   return socket.connect(all);
 }
 
-const SimulatedSocket = callable(Socket, SocketDetails);
+const SimulatedSocket = makeCallable(Socket, SocketDetails);
 
 /** `node:net`, with settings of the program's own. */
 export function netModule(): object {
@@ -76,7 +76,7 @@ const net = {
   _normalizeArgs: Reflect.get(real, '_normalizeArgs') as unknown,
   Socket: SimulatedSocket,
   Stream: SimulatedSocket,
-  Server: callable(Server),
+  Server: makeCallable(Server),
   createServer: (...given: unknown[]): Server => new Server(...given),
   connect,
   createConnection: connect,

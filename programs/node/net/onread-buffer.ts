@@ -6,14 +6,14 @@ export interface OnRead {
   readonly callback: (size: number, buffer: Uint8Array) => unknown;
 }
 
-const NOTHING = Buffer.alloc(0);
+const EMPTY_BUFFER = Buffer.alloc(0);
 
 /** Delivers a socket's data through the program's `onread` buffer, in as many chunks as needed. */
 export class OnReadBuffer {
   private readonly socket: Socket;
   private readonly given: OnRead;
   private next: Uint8Array;
-  private rest: Buffer = NOTHING;
+  private rest: Buffer = EMPTY_BUFFER;
   private isPaused = false;
   /** Called once all data is delivered. */
   private whenEmpty: (() => void) | null = null;
@@ -48,7 +48,7 @@ export class OnReadBuffer {
     if (!this.isPaused) return;
     this.isPaused = false;
     process.nextTick(() => {
-      if (this.take(NOTHING)) this.socket._read();
+      if (this.take(EMPTY_BUFFER)) this.socket._read();
     });
   }
 

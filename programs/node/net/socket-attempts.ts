@@ -4,15 +4,15 @@ import { program } from '../../runtime/current.ts';
 import { hostNotFound, systemFailure } from '../../os/tcp/failures.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import type { Socket } from './socket.ts';
-import { familySettings, findTarget } from './socket-target.ts';
+import { familySettings, resolveTarget } from './socket-target.ts';
 import type { Target } from './socket-target.ts';
-import { portAt, unreachedPath } from './unix-socket.ts';
+import { portAt, pathConnectError } from './unix-socket.ts';
 
 /** Node's min timeout per address. */
-const MIN_MS = 10;
+const MIN_ATTEMPT_TIMEOUT_MS = 10;
 
 /** Connects a socket: tries a host's addresses in turn until one accepts. */
-export class Attempts {
+export class ConnectionAttempts {
   private readonly socket: Socket;
   private readonly target: Target;
   private addresses: readonly string[] = [];
@@ -33,13 +33,13 @@ export class Attempts {
     const { socket, target } = this;
     if (path !== null) {
       this.current = [path, undefined, undefined];
-      const failure = unreachedPath(path);
+      const failure = pathConnectError(path);
       if (failure === null) socket.open(program().kernel.self, portAt(path), target);
-      else process.nextTick(() => this.failed(failure));
+      else process.nextTick(() => this.onAttemptFailed(failure));
       return;
     }
     if (isIP(target.host ?? '') === 0) socket._host = target.host || 'localhost';
-    findTarget(socket, target, (failure, addresses) => {
+    resolveTarget(socket, target, (failure, addresses) => {
       if (this.isOver) return;
       this.addresses = addresses;
       if (addresses.length > 1) Object.assign(socket, { autoSelectFamilyAttemptedAddresses: this.tried });
@@ -49,7 +49,7 @@ export class Attempts {
   }
 
   /** Handles the failure of the current attempt. */
-  failed(error: Error): void {
+  onAttemptFailed(error: Error): void {
     this.socket.emit('connectionAttemptFailed', ...this.current, error);
     this.tryNext(error);
   }
@@ -73,7 +73,7 @@ export class Attempts {
     socket.open(peer, port, target, address);
     // The last attempt has only the system's connect timeout.
     if (tried.length < addresses.length)
-      this.timer = kernel.after(this.patienceMs * 1000, () => {
+      this.timer = kernel.after(this.attemptTimeoutMs * 1000, () => {
         socket.emit('connectionAttemptTimeout', ...this.current);
         this.tryNext(systemFailure('ETIMEDOUT', true, address, port));
       });
@@ -81,9 +81,10 @@ export class Attempts {
     socket.emit('connectionAttempt', ...this.current);
   }
 
-  private get patienceMs(): number {
-    const usual = familySettings.get(program())?.attemptTimeout ?? getDefaultAutoSelectFamilyAttemptTimeout;
-    return Math.max(MIN_MS, this.target.autoSelectFamilyAttemptTimeout ?? usual());
+  private get attemptTimeoutMs(): number {
+    const defaultTimeout =
+      familySettings.get(program())?.attemptTimeout ?? getDefaultAutoSelectFamilyAttemptTimeout;
+    return Math.max(MIN_ATTEMPT_TIMEOUT_MS, this.target.autoSelectFamilyAttemptTimeout ?? defaultTimeout());
   }
 
   private tryNext(error: Error): void {

@@ -1,23 +1,23 @@
 import type { User } from '../../os/tcp/connection.ts';
 import { program } from '../../runtime/current.ts';
-import { inContextOf } from '../timers/timers.ts';
+import { captureContext } from '../timers/timers.ts';
 
 /** Runs a socket's connection callbacks in the current async context, or in the `given` one, as Node does. */
 export function inSocketContext(user: User, type: string, given?: (action: () => void) => void): User {
   if (!program().keepsContext) return user;
-  const tell = given ?? inContextOf(type);
+  const runInContext = given ?? captureContext(type);
   return {
-    connected: () => tell(() => user.connected()),
+    connected: () => runInContext(() => user.connected()),
     received(data) {
       let hasRoom = true;
-      tell(() => {
+      runInContext(() => {
         hasRoom = user.received(data);
       });
       return hasRoom;
     },
-    ended: () => tell(() => user.ended()),
-    drained: () => tell(() => user.drained()),
-    failed: (code) => tell(() => user.failed(code)),
+    ended: () => runInContext(() => user.ended()),
+    drained: () => runInContext(() => user.drained()),
+    failed: (code) => runInContext(() => user.failed(code)),
     hasRef: () => user.hasRef(),
   };
 }

@@ -1,6 +1,6 @@
 import { Duplex } from 'node:stream';
-import { NOWHERE } from './socket-ends.ts';
-import type { End, Ends } from './socket-ends.ts';
+import { NO_ADDRESS } from './socket-ends.ts';
+import type { Endpoint, Endpoints } from './socket-ends.ts';
 import type { Handle } from './socket-handle.ts';
 import type { SocketOptions } from './socket-options.ts';
 
@@ -14,9 +14,9 @@ export class SocketDetails extends Duplex {
   _parent: object | null = null;
   _server: object | null = null;
   server: object | null | undefined = null;
-  #ends: Ends | null = null;
+  #ends: Endpoints | null = null;
   /** The peer's address, cached once the program has read it. */
-  #knownPeer: End | undefined;
+  #knownPeer: Endpoint | undefined;
   #hasNoDelay: boolean;
   #keepsAlive: boolean;
   #keepAliveSeconds: number;
@@ -30,11 +30,11 @@ export class SocketDetails extends Duplex {
   }
 
   /** The addresses of both ends, while there is a connection. */
-  get ends(): Ends | null {
+  get ends(): Endpoints | null {
     return this.#ends;
   }
 
-  set ends(ends: Ends | null) {
+  set ends(ends: Endpoints | null) {
     this.#ends = ends;
   }
 
@@ -42,9 +42,9 @@ export class SocketDetails extends Duplex {
     return this.connecting;
   }
 
-  private get peer(): End {
+  private get peer(): Endpoint {
     if (!this.connecting) this.#knownPeer ??= this.#ends?.peer;
-    return this.#knownPeer ?? NOWHERE;
+    return this.#knownPeer ?? NO_ADDRESS;
   }
 
   get remoteAddress(): string | undefined {
@@ -71,30 +71,30 @@ export class SocketDetails extends Duplex {
     return this.#ends?.own.port;
   }
 
-  address(): End {
+  address(): Endpoint {
     return this.#ends?.own ?? {};
   }
 
-  _getpeername(): End {
+  _getpeername(): Endpoint {
     return this.peer;
   }
 
-  _getsockname(): End {
+  _getsockname(): Endpoint {
     return this.address();
   }
 
   setNoDelay(given: unknown = true): this {
-    const isWanted = Boolean(given);
-    if (isWanted !== this.#hasNoDelay) this._handle?.setNoDelay?.(isWanted);
-    this.#hasNoDelay = isWanted;
+    const enable = Boolean(given);
+    if (enable !== this.#hasNoDelay) this._handle?.setNoDelay?.(enable);
+    this.#hasNoDelay = enable;
     return this;
   }
 
   setKeepAlive(given?: unknown, delayMs = 0): this {
-    const [isWanted, seconds] = [Boolean(given), Math.trunc(delayMs / 1000)];
-    const isNew = isWanted !== this.#keepsAlive || (isWanted && seconds !== this.#keepAliveSeconds);
-    if (isNew) this._handle?.setKeepAlive?.(isWanted, seconds);
-    this.#keepsAlive = isWanted;
+    const [enable, seconds] = [Boolean(given), Math.trunc(delayMs / 1000)];
+    const isNew = enable !== this.#keepsAlive || (enable && seconds !== this.#keepAliveSeconds);
+    if (isNew) this._handle?.setKeepAlive?.(enable, seconds);
+    this.#keepsAlive = enable;
     this.#keepAliveSeconds = seconds;
     return this;
   }

@@ -8,11 +8,11 @@ const DESCRIPTOR = 20;
 export class Handle {
   readonly fd = DESCRIPTOR;
   readonly #socket: Socket;
-  readonly #closed: () => void;
+  readonly #onClose: () => void;
 
-  constructor(socket: Socket, closed: () => void) {
+  constructor(socket: Socket, onClose: () => void) {
     this.#socket = socket;
-    this.#closed = closed;
+    this.#onClose = onClose;
   }
 
   get owner(): Socket {
@@ -39,7 +39,7 @@ export class Handle {
   }
 
   close(done?: () => void): void {
-    this.#closed();
+    this.#onClose();
     if (done !== undefined) process.nextTick(done);
   }
 
@@ -76,7 +76,7 @@ export class Handle {
   /** A no-op: Nagle's algorithm is not simulated. */
   setNoDelay(_isWanted: boolean): void {}
 
-  setKeepAlive(isWanted: boolean, seconds: number): void {
-    this.#socket._keepAlive(isWanted ? nodeKeepAlive(seconds) : null);
+  setKeepAlive(enable: boolean, seconds: number): void {
+    this.#socket._keepAlive(enable ? nodeKeepAlive(seconds) : null);
   }
 }

@@ -25,15 +25,15 @@ export interface SocketOptions extends DuplexOptions, Pick<ConnectOptions, 'onre
  * Node's parser for the arguments of `connect` and `listen`. Packages that wrap those receive its result, and pass it
  * on.
  */
-export const normalised = Reflect.get(net, '_normalizeArgs') as (
+export const normalizeArgs = Reflect.get(net, '_normalizeArgs') as (
   given: readonly unknown[],
 ) => readonly [options: ConnectOptions, listener: (() => void) | null];
 
 /** The arguments of `connect`, which may already be normalized. */
-export function connectArguments(given: readonly unknown[]): ReturnType<typeof normalised> {
+export function connectArguments(given: readonly unknown[]): ReturnType<typeof normalizeArgs> {
   const [first] = given;
-  const isRead = Array.isArray(first) && Object.getOwnPropertySymbols(first).length > 0;
-  return isRead ? [first[0] as ConnectOptions, first[1] as (() => void) | null] : normalised(given);
+  const isNormalized = Array.isArray(first) && Object.getOwnPropertySymbols(first).length > 0;
+  return isNormalized ? [first[0] as ConnectOptions, first[1] as (() => void) | null] : normalizeArgs(given);
 }
 
 /** Sockets carry bytes. */

@@ -7,7 +7,7 @@ import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { dnsFailure, hostNotFound } from '../../os/tcp/failures.ts';
 import {
-  coded,
+  withCode,
   expectBoolean,
   expectFunction,
   expectInteger,
@@ -15,10 +15,10 @@ import {
   expectString,
   invalidType,
   invalidValue,
-  received,
+  describeValue,
 } from '../internal/argument-errors.ts';
 import { lookup as usualLookup } from '../dns/dns.ts';
-import { asReplaced } from '../internal/replaced-functions.ts';
+import { patchedFunction } from '../internal/replaced-functions.ts';
 import { afterTurn } from '../timers/timers.ts';
 
 const MAX_PORTS = 65_536;
@@ -48,8 +48,8 @@ export function expectPort(name: string, port: unknown): void {
     Number(port) >= 0 &&
     Number(port) < MAX_PORTS;
   if (isValid) return;
-  const message = `${name} should be >= 0 and < 65536. Received ${received(port)}.`;
-  throw coded(new RangeError(message), 'ERR_SOCKET_BAD_PORT');
+  const message = `${name} should be >= 0 and < 65536. Received ${describeValue(port)}.`;
+  throw withCode(new RangeError(message), 'ERR_SOCKET_BAD_PORT');
 }
 
 /** @throws if the host is not a string */
@@ -65,7 +65,7 @@ export function expectTarget(target: Target): void {
       code: 'ERR_MISSING_ARGS',
     });
   if (Boolean(localAddress) && isIP(localAddress ?? '') === 0)
-    throw coded(new TypeError(`Invalid IP address: ${localAddress}`), 'ERR_INVALID_IP_ADDRESS');
+    throw withCode(new TypeError(`Invalid IP address: ${localAddress}`), 'ERR_INVALID_IP_ADDRESS');
   if (Boolean(localPort)) expectNumber('options.localPort', localPort);
   if (typeof port !== 'number' && typeof port !== 'string')
     throw invalidType('options.port', 'one of type number or string', port);
@@ -90,37 +90,37 @@ function expectLookup({ host, lookup, family, hints }: Target): void {
 }
 
 /** Callback with the lookup error, or the addresses to try. */
-type Found = (failure: Error | null, addresses: readonly string[]) => void;
+type ResolveCallback = (failure: Error | null, addresses: readonly string[]) => void;
 
 /**
  * Resolves the addresses that a socket connects to, and emits `lookup`. Calls `found` in the next tick, in the next
  * event loop iteration if the lookup fails, or when the program's own `lookup` has responded.
  */
-export function findTarget(socket: EventEmitter, target: Target, found: Found): void {
+export function resolveTarget(socket: EventEmitter, target: Target, found: ResolveCallback): void {
   const own = program();
   const host = target.host || 'localhost';
   const port = Number(target.port);
-  const taken = takenAddress(target);
+  const taken = bindError(target);
   if (taken !== null || isIP(host) !== 0) {
     process.nextTick(found, taken, [host]);
     return;
   }
-  const lookup = target.lookup ?? asReplaced<LookupFunction>('dns', 'lookup', usualLookup);
+  const lookup = target.lookup ?? patchedFunction<LookupFunction>('dns', 'lookup', usualLookup);
   if (lookup !== usualLookup) {
-    lookUp(socket, { ...target, host, port, lookup }, found);
+    customLookup(socket, { ...target, host, port, lookup }, found);
     return;
   }
   const peer = nodeOf(own.kernel, host);
   process.nextTick(() => {
     const failure = dnsFailure(own.kernel, host) ?? (peer === null ? hostNotFound(host, port) : null);
     const address = peer === null || failure !== null ? undefined : addressOf(own.kernel, peer);
-    const answer = (): void => {
+    const emitResult = (): void => {
       socket.emit('lookup', failure, address, address === undefined ? undefined : 4, host);
       found(failure, address === undefined ? [] : [address]);
     };
     // `getaddrinfo` runs in the thread pool, so clients may add their `error` listener in a promise callback.
-    if (failure === null) answer();
-    else afterTurn('GETADDRINFOREQWRAP', answer);
+    if (failure === null) emitResult();
+    else afterTurn('GETADDRINFOREQWRAP', emitResult);
   });
 }
 
@@ -137,28 +137,28 @@ const selectsFamily = (): boolean =>
   (familySettings.get(program())?.selectsFamily ?? getDefaultAutoSelectFamily)();
 
 /** Resolves the host with the program's own `lookup`. */
-function lookUp(
+function customLookup(
   socket: EventEmitter,
   target: Target & { readonly host: string; readonly port: number; readonly lookup: LookupFunction },
-  found: Found,
+  found: ResolveCallback,
 ): void {
   const { host, port, lookup, family, hints = 0 } = target;
   const isEither = family !== 4 && family !== 6;
   const { localAddress, autoSelectFamily } = target;
   const triesAll = isEither && !localAddress && (autoSelectFamily ?? selectsFamily());
-  const wanted = {
+  const lookupOptions = {
     family,
     hints: isEither && !hints ? ADDRCONFIG : hints,
     ...(triesAll && { all: true }),
   };
-  lookup(host, wanted, (error, response, given) => {
+  lookup(host, lookupOptions, (error, response, given) => {
     const all =
       triesAll && Array.isArray(response) ? response : [{ address: response as string, family: given }];
     for (const each of all) socket.emit('lookup', error, each.address, each.family, host);
     const valid = all.filter((each) => isAddress(each.address) && [4, 6].includes(each.family ?? 0));
     const [first] = all;
     if (error) process.nextTick(found, error, []);
-    else if (valid.length > 0) found(null, inTurns(valid.map(({ address }) => address)));
+    else if (valid.length > 0) found(null, interleaveFamilies(valid.map(({ address }) => address)));
     else if (isAddress(first?.address)) process.nextTick(found, invalidFamily(first.family, host, port), []);
     else process.nextTick(found, invalidAddress(first?.address), []);
   });
@@ -167,7 +167,7 @@ function lookUp(
 const isAddress = (value: unknown): value is string => typeof value === 'string' && isIP(value) !== 0;
 
 /** Removes duplicate addresses, and alternates IPv4 and IPv6. */
-function inTurns(addresses: readonly string[]): readonly string[] {
+function interleaveFamilies(addresses: readonly string[]): readonly string[] {
   const all = [...new Set(addresses)];
   const first = all.filter((each) => isIP(each) === isIP(all[0] ?? ''));
   const others = all.filter((each) => !first.includes(each));
@@ -179,7 +179,7 @@ export const isOwnAddress = (host: string): boolean =>
   OWN_ADDRESS.test(host) || nodeOf(program().kernel, host) === program().kernel.self;
 
 /** The bind error for `localAddress` and `localPort`; null if they are available. */
-function takenAddress(target: Target): Error | null {
+function bindError(target: Target): Error | null {
   // Some packages give null.
   const [localAddress, localPort] = [target.localAddress ?? undefined, target.localPort ?? undefined];
   if (localAddress === undefined && localPort === undefined) return null;
@@ -204,5 +204,5 @@ function invalidFamily(family: unknown, host: string, port: number): Error {
 /** The error for an invalid address from the program's `lookup`. */
 function invalidAddress(address: unknown): Error {
   const error = new TypeError(`Invalid IP address: ${String(address)}`);
-  return coded(error, 'ERR_INVALID_IP_ADDRESS');
+  return withCode(error, 'ERR_INVALID_IP_ADDRESS');
 }

@@ -5,23 +5,23 @@ import type { Connection, FailureCode, Transport, User } from '../../os/tcp/conn
 import type { Reader } from '../../os/tcp/receiver.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { systemFailure } from '../../os/tcp/failures.ts';
-import { LOOP_TURN_MICROS, inContextOf } from '../timers/timers.ts';
+import { LOOP_TURN_MICROS, captureContext } from '../timers/timers.ts';
 import { publishTo } from '../diagnostics/diagnostics-channel.ts';
 import { IdleTimeout } from './idle-timeout.ts';
 import { expectString } from '../internal/argument-errors.ts';
 import { inSocketContext } from './socket-context.ts';
 import { OnReadBuffer } from './onread-buffer.ts';
-import { Attempts } from './socket-attempts.ts';
+import { ConnectionAttempts } from './socket-attempts.ts';
 import { SocketDetails } from './socket-details.ts';
-import { NOWHERE, endAt, endsOf } from './socket-ends.ts';
+import { NO_ADDRESS, endpointAt, endpointsOf } from './socket-ends.ts';
 import { Handle } from './socket-handle.ts';
 import {
-  brokenPipe,
-  closedEarly,
-  connectedTwice,
-  notOpen,
-  notResettable,
-  writeFailure,
+  brokenPipeError,
+  closedBeforeConnectionError,
+  alreadyConnectedError,
+  socketClosedError,
+  invalidHandleTypeError,
+  writeError,
 } from './socket-errors.ts';
 import { connectArguments, socketOptions } from './socket-options.ts';
 import type { SocketOptions } from './socket-options.ts';
@@ -38,7 +38,7 @@ type Done = (error?: Error | null) => void;
 export class Socket extends SocketDetails implements User {
   bytesRead = 0;
   /** The event in which data last arrived. */
-  #readIn = 0;
+  #lastReadEvent = 0;
   /** Bytes passed to the connection, and (`#waitingBytes`) bytes written while connecting. */
   #sentBytes = 0;
   #waitingBytes = 0;
@@ -49,20 +49,20 @@ export class Socket extends SocketDetails implements User {
   /** Reading has stopped: the socket was paused before its first read, or its buffer is full. */
   #isHeld = false;
   /** Whether the stream has ever called `_read`. */
-  #isAsked = false;
+  #wasReadCalled = false;
   readonly #program: RunningProgram;
   #connection: Transport | null = null;
   /** The callback of a write that is blocked by backpressure. */
-  #waiting: Done | null = null;
+  #pendingWriteCallback: Done | null = null;
   readonly #idle = new IdleTimeout(this);
   #referenced = true;
   #hasSeenEnd = false;
   /** The peer has reset the connection after its FIN: writes fail with `EPIPE`. */
   #isBroken = false;
-  #hasRead: (() => void) | null = null;
+  #afterRead: (() => void) | null = null;
   /** Receives data instead of the stream; see `divertTo`. */
   #reader: Reader | null = null;
-  #attempts: Attempts | null = null;
+  #attempts: ConnectionAttempts | null = null;
   #hasPath = false;
   /** The size of the write queue at the last check, to detect progress. */
   #lastQueued = 0;
@@ -95,7 +95,7 @@ export class Socket extends SocketDetails implements User {
 
   /** Called after received data has been delivered. */
   set hasRead(action: () => void) {
-    this.#hasRead = action;
+    this.#afterRead = action;
   }
 
   get _bytesDispatched(): number {
@@ -104,7 +104,7 @@ export class Socket extends SocketDetails implements User {
 
   /** Bytes blocked by backpressure. */
   get queued(): number {
-    return this.#waiting === null ? 0 : (this.#connection?.queued ?? 0);
+    return this.#pendingWriteCallback === null ? 0 : (this.#connection?.queued ?? 0);
   }
 
   get isReading(): boolean {
@@ -197,7 +197,7 @@ export class Socket extends SocketDetails implements User {
     if (this.destroyed) this.reopen();
     if (listener !== null) this.once('connect', listener);
     if (this.#connection !== null || this.connecting) {
-      const failure = connectedTwice(this.connecting);
+      const failure = alreadyConnectedError(this.connecting);
       process.nextTick(() => this.destroy(failure));
       return this;
     }
@@ -205,7 +205,7 @@ export class Socket extends SocketDetails implements User {
     this.#hasPath = path !== null;
     this._handle = this.newHandle();
     publishTo('net.client.socket', { socket: this });
-    this.#attempts = new Attempts(this, target);
+    this.#attempts = new ConnectionAttempts(this, target);
     this.#attempts.begin(path);
     return this;
   }
@@ -215,7 +215,7 @@ export class Socket extends SocketDetails implements User {
     (Reflect.get(this, '_undestroy') as () => void).call(this);
     this.#program.sockets.add(this);
     this.#hasSeenEnd = false;
-    this.#isAsked = false;
+    this.#wasReadCalled = false;
     this.#sentBytes = 0;
     this.#waitingBytes = 0;
     this.bytesRead = 0;
@@ -233,14 +233,14 @@ export class Socket extends SocketDetails implements User {
   open(peer: NodeIndex, port: number | string, target: Target, address?: string): void {
     const { kernel } = program();
     const { localAddress = '', localPort } = target;
-    inContextOf(typeof port === 'string' ? 'PIPECONNECTWRAP' : 'TCPCONNECTWRAP');
+    captureContext(typeof port === 'string' ? 'PIPECONNECTWRAP' : 'TCPCONNECTWRAP');
     this.#connection?.close();
     watchPools(this.#program, port);
     const connection = kernel.ports.connect(peer, port, localPort ?? undefined);
     this.#connection = connection;
-    const ends = endsOf(kernel, connection, address);
+    const ends = endpointsOf(kernel, connection, address);
     const isBound = kernel.host.has(peer) && /^127\./.test(localAddress);
-    this.ends = isBound ? { ...ends, own: endAt(localAddress, connection.sender) } : ends;
+    this.ends = isBound ? { ...ends, own: endpointAt(localAddress, connection.sender) } : ends;
     connection.use(inSocketContext(this, 'TCPWRAP'));
   }
 
@@ -256,11 +256,11 @@ export class Socket extends SocketDetails implements User {
 
   received(data: Buffer): boolean {
     this.bytesRead += data.length;
-    this.#readIn = program().kernel.event;
+    this.#lastReadEvent = program().kernel.event;
     this._unrefTimer();
     const hasRoom = this.#reader?.received(data) ?? this.#ownBuffer?.take(data) ?? this.push(data);
     if (!hasRoom) this.#isHeld = true;
-    this.#hasRead?.();
+    this.#afterRead?.();
     return hasRoom;
   }
 
@@ -270,7 +270,7 @@ export class Socket extends SocketDetails implements User {
       this.read(0);
       return;
     }
-    if (this.#isAsked || this.#connection?.hold === undefined) return;
+    if (this.#wasReadCalled || this.#connection?.hold === undefined) return;
     this.#isHeld = true;
     this.#connection.hold();
   }
@@ -278,7 +278,7 @@ export class Socket extends SocketDetails implements User {
   ended(): void {
     const { kernel } = program();
     // Node reads EOF separately, after the program has handled the preceding data.
-    if (this.#readIn === kernel.event) kernel.after(LOOP_TURN_MICROS, () => this.readEnd(), this);
+    if (this.#lastReadEvent === kernel.event) kernel.after(LOOP_TURN_MICROS, () => this.readEnd(), this);
     else this.readEnd();
   }
 
@@ -306,13 +306,13 @@ export class Socket extends SocketDetails implements User {
   }
 
   drained(): void {
-    this.#written(null);
+    this.#completeWrite(null);
   }
 
   /** Completes the blocked write: the buffer has drained, or the connection has failed. */
-  #written(error: Error | null): void {
-    const waiting = this.#waiting;
-    this.#waiting = null;
+  #completeWrite(error: Error | null): void {
+    const waiting = this.#pendingWriteCallback;
+    this.#pendingWriteCallback = null;
     if (waiting !== null) this._unrefTimer();
     waiting?.(error);
   }
@@ -322,12 +322,12 @@ export class Socket extends SocketDetails implements User {
     if (this.#hasSeenEnd && code === 'ECONNRESET') {
       // Reading has ended, so only a write reports the reset.
       this.#isBroken = true;
-      this.#written(brokenPipe());
+      this.#completeWrite(brokenPipeError());
       return;
     }
-    const { address, port } = this.ends?.peer ?? NOWHERE;
+    const { address, port } = this.ends?.peer ?? NO_ADDRESS;
     const error = systemFailure(code, this.connecting, address, port);
-    if (this.connecting) this.#attempts?.failed(error);
+    if (this.connecting) this.#attempts?.onAttemptFailed(error);
     else this.destroy(error);
   }
 
@@ -367,7 +367,7 @@ export class Socket extends SocketDetails implements User {
   }
 
   resetAndDestroy(): this {
-    if (this._handle !== null && (this.#hasPath || 'encrypted' in this)) throw notResettable();
+    if (this._handle !== null && (this.#hasPath || 'encrypted' in this)) throw invalidHandleTypeError();
     return this._reset();
   }
 
@@ -378,7 +378,7 @@ export class Socket extends SocketDetails implements User {
 
   _reset(): this {
     if (this.connecting) this.once('connect', () => this._reset());
-    else if (this._handle === null) this.destroy(notOpen());
+    else if (this._handle === null) this.destroy(socketClosedError());
     else {
       this.#connection?.reset();
       this.#connection = null;
@@ -388,7 +388,7 @@ export class Socket extends SocketDetails implements User {
   }
 
   override _read(): void {
-    this.#isAsked = true;
+    this.#wasReadCalled = true;
     this.#isHeld = false;
     this.#connection?.resume();
   }
@@ -396,7 +396,7 @@ export class Socket extends SocketDetails implements User {
   override _write(chunk: Buffer | string, encoding: BufferEncoding, done: Done): void {
     if (this.connecting) {
       this.#waitingBytes = typeof chunk === 'string' ? Buffer.byteLength(chunk, encoding) : chunk.length;
-      const failed = (): void => done(closedEarly());
+      const failed = (): void => done(closedBeforeConnectionError());
       this.once('close', failed);
       this.once('connect', () => {
         this.off('close', failed);
@@ -406,8 +406,8 @@ export class Socket extends SocketDetails implements User {
       return;
     }
     if (this.#connection === null || this._handle === null) {
-      const failure = this.#isBroken ? brokenPipe() : writeFailure('EBADF', -9);
-      done(this._handle === null ? notOpen() : failure);
+      const failure = this.#isBroken ? brokenPipeError() : writeError('EBADF', -9);
+      done(this._handle === null ? socketClosedError() : failure);
       return;
     }
     const data = bytesOf(chunk, encoding);
@@ -417,7 +417,7 @@ export class Socket extends SocketDetails implements User {
       done();
       return;
     }
-    this.#waiting = done;
+    this.#pendingWriteCallback = done;
     this.#lastQueued = this.queued;
   }
 
@@ -435,16 +435,16 @@ export class Socket extends SocketDetails implements User {
       this.once('connect', () => this._final(done));
       return;
     }
-    inContextOf('SHUTDOWNWRAP');
+    captureContext('SHUTDOWNWRAP');
     this.#connection?.end();
-    afterTurn(done);
+    afterMicrotasks(done);
   }
 
   override _destroy(error: Error | null, done: Done): void {
-    const waiting = this.#waiting;
+    const waiting = this.#pendingWriteCallback;
     // Data in flight still arrives, and its callback is called.
     if (waiting !== null) process.nextTick(waiting);
-    this.#waiting = null;
+    this.#pendingWriteCallback = null;
     const wasOpened = this._handle !== null;
     this.#program.sockets.delete(this);
     this.connecting = false;
@@ -456,7 +456,7 @@ export class Socket extends SocketDetails implements User {
     this.ends = null;
     done(error);
     for (const each of this.#whenClosed.splice(0)) each();
-    if (wasOpened) afterTurn(() => this.emit('close', error !== null));
+    if (wasOpened) afterMicrotasks(() => this.emit('close', error !== null));
     else process.nextTick(() => this.emit('close'));
   }
 
@@ -469,7 +469,7 @@ export class Socket extends SocketDetails implements User {
     this.#connection = transport;
     this._handle = this.newHandle();
     this.#hasPath = typeof connection.port === 'string';
-    this.ends = endsOf(program().kernel, connection, host);
+    this.ends = endpointsOf(program().kernel, connection, host);
     transport.use(inSocketContext(this, 'TCPWRAP', inContext));
     this.tune();
     this.begin();
@@ -494,6 +494,6 @@ export class Socket extends SocketDetails implements User {
  * Calls back after the pending ticks and microtasks, as Node reports completed operations at the end of a loop
  * iteration.
  */
-function afterTurn(tell: () => void): void {
-  void Promise.resolve().then(() => process.nextTick(tell));
+function afterMicrotasks(callback: () => void): void {
+  void Promise.resolve().then(() => process.nextTick(callback));
 }

@@ -4,32 +4,32 @@ import { addressOf, nodeOf } from '../../os/tcp/addresses.ts';
 import { program } from '../../runtime/current.ts';
 import type { Datagram } from '../../os/tcp/segment.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
-import { inContextOf } from '../timers/timers.ts';
+import { captureContext } from '../timers/timers.ts';
 
 /** libuv error numbers: EBADF, EINVAL, EADDRINUSE, EADDRNOTAVAIL, EMSGSIZE. */
 const [NOT_OPEN, INVALID, TAKEN, NO_SUCH_ADDRESS, TOO_LONG] = [-9, -22, -98, -99, -90];
 /** Max payload of a datagram. */
 const MAX_BYTES = 65_507;
 const FOR_EVER = 1e13;
-const USUAL_BUFFER = 212_992;
+const DEFAULT_BUFFER_SIZE = 212_992;
 const MAX_BUFFER = 2 ** 22;
 /** Min sizes of the receive and send buffers. */
 const MIN_BUFFERS = [2304, 4608];
-const MAX_HOPS = 255;
+const MAX_TTL = 255;
 
-interface Place {
+interface Endpoint {
   readonly address: string;
   readonly port: number;
 }
 
-interface Sender extends Place {
+interface Sender extends Endpoint {
   readonly family: string;
 }
 
-const isGroup = (address: unknown): boolean =>
+const isMulticast = (address: unknown): boolean =>
   /^(?:22[4-9]|23\d)\.|^ff/i.test(String(address)) && isIP(String(address)) !== 0;
 
-const placeOf = ({ address, port }: Place): Sender => ({
+const withFamily = ({ address, port }: Endpoint): Sender => ({
   address,
   family: isIPv4(address) ? 'IPv4' : 'IPv6',
   port,
@@ -41,21 +41,21 @@ export class UdpHandle {
   onmessage?: (bytes: number, handle: UdpHandle, message: Buffer, from: Sender) => void;
   readonly #owner = program();
   readonly #groups = new Set<string>();
-  readonly #buffers = [USUAL_BUFFER, USUAL_BUFFER];
-  #place: Place | null = null;
-  #remote: Place | null = null;
-  #waiting: Timer | null = null;
+  readonly #bufferSizes = [DEFAULT_BUFFER_SIZE, DEFAULT_BUFFER_SIZE];
+  #local: Endpoint | null = null;
+  #remote: Endpoint | null = null;
+  #keepAliveTimer: Timer | null = null;
   #isReferenced = true;
-  #hearsItself = true;
-  readonly #inOwnContext = inContextOf('UDPWRAP');
+  #multicastLoopback = true;
+  readonly #inOwnContext = captureContext('UDPWRAP');
 
   bind(address: string, port: unknown): number {
-    if (this.#place !== null) return INVALID;
+    if (this.#local !== null) return INVALID;
     const receive = (from: NodeIndex, message: Datagram): void =>
       this.#inOwnContext(() => this.#receive(from, message));
     const chosen = this.#owner.kernel.ports.listenForDatagrams(Number(port), receive);
     if (chosen === null) return TAKEN;
-    this.#place = { address, port: chosen };
+    this.#local = { address, port: chosen };
     return 0;
   }
 
@@ -77,20 +77,20 @@ export class UdpHandle {
     if (message.length > MAX_BYTES) return TOO_LONG;
     const { kernel } = this.#owner;
     const data = message.toString('latin1');
-    const sender = this.#place?.port ?? 0;
+    const sender = this.#local?.port ?? 0;
     const peer = to === null ? null : nodeOf(kernel, to.address);
     const segment = { kind: 'datagram', connection: 'udp', port: to?.port ?? 0, sender, data } as const;
     if (peer !== null) kernel.ports.send(peer, segment);
-    else if (to !== null && isGroup(to.address))
+    else if (to !== null && isMulticast(to.address))
       for (const node of kernel.nodes.keys())
-        if (node !== kernel.self || this.#hearsItself)
+        if (node !== kernel.self || this.#multicastLoopback)
           kernel.ports.send(node, { ...segment, group: to.address });
     return message.length + 1;
   }
 
   recvStart(): number {
     const hasRef = (): boolean => this.#isReferenced;
-    this.#waiting = this.#owner.kernel.after(FOR_EVER, () => undefined, {
+    this.#keepAliveTimer = this.#owner.kernel.after(FOR_EVER, () => undefined, {
       hasRef,
       resource: 'UDPWrap',
     });
@@ -98,24 +98,24 @@ export class UdpHandle {
   }
 
   recvStop(): number {
-    if (this.#waiting !== null) this.#waiting.callback = null;
+    if (this.#keepAliveTimer !== null) this.#keepAliveTimer.callback = null;
     return 0;
   }
 
   close(): void {
-    if (this.#place !== null) this.#owner.kernel.ports.stopDatagrams(this.#place.port);
-    this.#place = null;
+    if (this.#local !== null) this.#owner.kernel.ports.stopDatagrams(this.#local.port);
+    this.#local = null;
   }
 
   getsockname(out: object): number {
-    if (this.#place === null) return NOT_OPEN;
-    Object.assign(out, placeOf(this.#place));
+    if (this.#local === null) return NOT_OPEN;
+    Object.assign(out, withFamily(this.#local));
     return 0;
   }
 
   getpeername(out: object): number {
     if (this.#remote === null) return NOT_OPEN;
-    Object.assign(out, placeOf(this.#remote));
+    Object.assign(out, withFamily(this.#remote));
     return 0;
   }
 
@@ -134,23 +134,23 @@ export class UdpHandle {
   /** Sets the size of the receive (`isReceived`) or send buffer; a size of 0 only reads it. */
   bufferSize(size: number, isReceived: boolean, failure: object): number | undefined {
     const which = isReceived ? 0 : 1;
-    if (this.#place === null) {
+    if (this.#local === null) {
       const syscall = `uv_${isReceived ? 'recv' : 'send'}_buffer_size`;
       Object.assign(failure, { errno: NOT_OPEN, code: 'EBADF', message: 'bad file descriptor', syscall });
       return undefined;
     }
     // Linux doubles the requested size.
     const doubled = Math.max(2 * Math.min(size, MAX_BUFFER), MIN_BUFFERS[which] ?? 0);
-    if (size > 0) this.#buffers[which] = doubled;
-    return this.#buffers[which];
+    if (size > 0) this.#bufferSizes[which] = doubled;
+    return this.#bufferSizes[which];
   }
 
-  setTTL(hops: number): number {
-    return this.#set(hops >= 1 && hops <= MAX_HOPS);
+  setTTL(ttl: number): number {
+    return this.#set(ttl >= 1 && ttl <= MAX_TTL);
   }
 
-  setMulticastTTL(hops: number): number {
-    return this.#set(hops >= 0 && hops <= MAX_HOPS);
+  setMulticastTTL(ttl: number): number {
+    return this.#set(ttl >= 0 && ttl <= MAX_TTL);
   }
 
   setBroadcast(): number {
@@ -158,7 +158,7 @@ export class UdpHandle {
   }
 
   setMulticastLoopback(isOn: number): number {
-    this.#hearsItself = isOn !== 0;
+    this.#multicastLoopback = isOn !== 0;
     return this.#set(true);
   }
 
@@ -167,7 +167,7 @@ export class UdpHandle {
   }
 
   addMembership(group: unknown, at?: unknown): number {
-    if (!this.#canJoin(group, at) || !isGroup(group)) return INVALID;
+    if (!this.#canJoin(group, at) || !isMulticast(group)) return INVALID;
     if (this.#groups.has(String(group))) return TAKEN;
     this.#groups.add(String(group));
     return 0;
@@ -183,7 +183,7 @@ export class UdpHandle {
   }
 
   dropSourceSpecificMembership(_source: string, group: string, at?: string): number {
-    return isGroup(group) ? this.dropMembership(group, at) : INVALID;
+    return isMulticast(group) ? this.dropMembership(group, at) : INVALID;
   }
 
   getSendQueueSize(): number {
@@ -196,13 +196,13 @@ export class UdpHandle {
 
   #set(isValid: boolean): number {
     if (!isValid) return INVALID;
-    return this.#place === null ? NOT_OPEN : 0;
+    return this.#local === null ? NOT_OPEN : 0;
   }
 
   /** Validates a multicast membership, and binds an unbound socket as the system does. */
   #canJoin(group: unknown, at: unknown): boolean {
     if (isIP(String(group)) === 0) return false;
-    if (this.#place === null) this.bind(isIPv4(String(group)) ? '0.0.0.0' : '::', 0);
+    if (this.#local === null) this.bind(isIPv4(String(group)) ? '0.0.0.0' : '::', 0);
     return at === undefined || (typeof at === 'string' && isIP(at) !== 0);
   }
 
@@ -217,13 +217,13 @@ export class UdpHandle {
       return;
     const message = Buffer.from(data, 'latin1');
     const address = addressOf(kernel, from);
-    const isSix = this.#place !== null && !isIPv4(this.#place.address);
+    const isIPv6Socket = this.#local !== null && !isIPv4(this.#local.address);
     const own = from === kernel.self ? '::1' : `::ffff:${address}`;
     this.onmessage?.(
       message.length,
       this,
       message,
-      placeOf({ address: isSix ? own : address, port: sender }),
+      withFamily({ address: isIPv6Socket ? own : address, port: sender }),
     );
   }
 

@@ -13,10 +13,10 @@ export function pathIn(where: unknown): string | null {
 
 /** The key of a socket path in the machine's port table. */
 export function portAt(path: string): string {
-  return path.startsWith('\0') ? path : program().files.resolved(path);
+  return path.startsWith('\0') ? path : program().files.absolutePath(path);
 }
 
-function failure(code: string, errno: number, path: string): Error {
+function connectError(code: string, errno: number, path: string): Error {
   return Object.assign(new Error(`connect ${code} ${path}`), {
     errno,
     code,
@@ -25,25 +25,25 @@ function failure(code: string, errno: number, path: string): Error {
   });
 }
 
-function refusal(code: string, errno: number, text: string, path: string): Error {
+function listenError(code: string, errno: number, text: string, path: string): Error {
   const details = { code, errno, syscall: 'listen', address: path, port: -1 };
   return Object.assign(new Error(`listen ${code}: ${text} ${path}`), details);
 }
 
 /** The error for connecting to a path; null if a server listens there. */
-export function unreachedPath(path: string): Error | null {
+export function pathConnectError(path: string): Error | null {
   const { files, kernel } = program();
   if (kernel.ports.isTaken(portAt(path))) return null;
   try {
     files.find('connect', path);
   } catch {
-    return failure('ENOENT', -2, path);
+    return connectError('ENOENT', -2, path);
   }
-  return failure('ECONNREFUSED', -111, path);
+  return connectError('ECONNREFUSED', -111, path);
 }
 
 /** Creates the socket file. Returns the error, or null on success. */
-export function claimPath(
+export function createSocketFile(
   path: string,
   access: Partial<Record<'readableAll' | 'writableAll', boolean>>,
 ): Error | null {
@@ -59,15 +59,15 @@ export function claimPath(
   } catch (error) {
     // A stale socket file from an earlier start blocks the path, as on a real machine.
     return (error as NodeJS.ErrnoException).code === 'EEXIST'
-      ? refusal('EADDRINUSE', -98, 'address already in use', path)
-      : refusal('EACCES', -13, 'permission denied', path);
+      ? listenError('EADDRINUSE', -98, 'address already in use', path)
+      : listenError('EACCES', -13, 'permission denied', path);
   } finally {
     files.withheld = withheld;
   }
 }
 
 /** Removes the socket file. */
-export function releasePath(path: string): void {
+export function removeSocketFile(path: string): void {
   try {
     program().files.unlink(path);
   } catch {

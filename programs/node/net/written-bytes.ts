@@ -1,5 +1,5 @@
 import type { Bytes } from '../../os/tcp/connection.ts';
-import { coded } from '../internal/argument-errors.ts';
+import { withCode } from '../internal/argument-errors.ts';
 
 /** In these encodings, a character of ASCII is one byte. */
 const PLAIN: ReadonlySet<string> = new Set(['utf8', 'utf-8', 'latin1', 'ascii', 'binary']);
@@ -8,7 +8,7 @@ const PLAIN: ReadonlySet<string> = new Set(['utf8', 'utf-8', 'latin1', 'ascii', 
 export function bytesOf(chunk: Buffer | string, encoding: BufferEncoding | 'buffer'): Bytes {
   if (typeof chunk !== 'string') return chunk;
   if (encoding === 'buffer')
-    throw coded(new TypeError('Second argument must be a buffer'), 'ERR_INVALID_ARG_TYPE');
+    throw withCode(new TypeError('Second argument must be a buffer'), 'ERR_INVALID_ARG_TYPE');
   const isPlain = PLAIN.has(encoding) && Buffer.byteLength(chunk) === chunk.length;
   return isPlain ? chunk : Buffer.from(chunk, encoding);
 }

@@ -1,5 +1,5 @@
 import { program } from '../../runtime/current.ts';
-import { Immediate, Timeout, isTimerCalled } from '../timers/timers.ts';
+import { Immediate, Timeout, isRefedTimerRunning } from '../timers/timers.ts';
 
 /** `process.getActiveResourcesInfo`: Node's names for the resources that keep the program alive. */
 export function getActiveResourcesInfo(): string[] {
@@ -13,7 +13,7 @@ export function getActiveResourcesInfo(): string[] {
     ...new Array<string>(ports.openPorts).fill('TCPServerWrap'),
     ...new Array<string>(connections).fill('TCPSocketWrap'),
     ...waiting.filter((name) => name !== 'Immediate'),
-    ...(isTimerCalled() ? ['Timeout'] : []),
+    ...(isRefedTimerRunning() ? ['Timeout'] : []),
     ...waiting.filter((name) => name === 'Immediate'),
   ];
 }

@@ -1,7 +1,7 @@
 import { Console } from 'node:console';
 import type { Writable } from 'node:stream';
 import { program } from '../../runtime/current.ts';
-import { entriesIn } from '../../runtime/labels/log-lines.ts';
+import { splitLogEntries } from '../../runtime/labels/log-lines.ts';
 
 /** A line that a program has written. */
 export interface LogNote {
@@ -19,8 +19,8 @@ let current: LogNote['level'] | null = null;
 /** Writes a line to the trace. */
 export function log(level: LogNote['level'], text: string): void {
   const { kernel, places } = program();
-  for (const [own, entry] of entriesIn(text, current ?? level))
-    kernel.note({ kind: 'log', level: own, text: places?.inLog(entry) ?? entry } satisfies LogNote);
+  for (const [own, entry] of splitLogEntries(text, current ?? level))
+    kernel.note({ kind: 'log', level: own, text: places?.mapLoggedStacks(entry) ?? entry } satisfies LogNote);
 }
 
 /** Runs `write`, logging its output at this level. */
@@ -41,12 +41,12 @@ export function logWarning(stderr: Writable, warning: Error): void {
 const SECOND_MS = 1000;
 
 /** `console`, for one start of a program: Node's own, on the program's streams and its clock. */
-export function consoleOn(stdout: Writable, stderr: Writable): Console {
-  const made = new Console({ stdout, stderr });
+export function createConsole(stdout: Writable, stderr: Writable): Console {
+  const instance = new Console({ stdout, stderr });
   for (const [name, level] of Object.entries(LEVELS) as [keyof typeof LEVELS, LogNote['level']][]) {
-    const write = Reflect.get(made, name) as (...values: unknown[]) => void;
+    const write = Reflect.get(instance, name) as (...values: unknown[]) => void;
     const leveled = (...values: unknown[]): void => writeAs(level, () => write(...values));
-    made[name] = Object.defineProperty(leveled, 'name', { value: name });
+    instance[name] = Object.defineProperty(leveled, 'name', { value: name });
   }
   const started = new Map<string, number>();
   const counts = new Map<string, number>();
@@ -59,15 +59,15 @@ export function consoleOn(stdout: Writable, stderr: Writable): Console {
     }
     const ms = program().kernel.read() / 1000 - from;
     const text = ms < SECOND_MS ? `${Number(ms.toFixed(3))}ms` : `${(ms / SECOND_MS).toFixed(3)}s`;
-    made.log(`${String(label)}: ${text}`, ...values);
+    instance.log(`${String(label)}: ${text}`, ...values);
   };
-  return likeGlobal(
-    Object.assign(made, {
+  return shapeLikeGlobalConsole(
+    Object.assign(instance, {
       Console,
       count(given: unknown = 'default') {
         const label = `${given as string}`;
         counts.set(label, (counts.get(label) ?? 0) + 1);
-        made.log(`${label}: ${counts.get(label)}`);
+        instance.log(`${label}: ${counts.get(label)}`);
       },
       countReset(given: unknown = 'default') {
         const label = `${given as string}`;
@@ -88,17 +88,17 @@ export function consoleOn(stdout: Writable, stderr: Writable): Console {
 }
 
 /** Inspector-only methods, as no-ops. */
-const INSPECTED = {
+const INSPECTOR_METHODS = {
   profile() {},
   profileEnd() {},
   timeStamp() {},
-  context: (): object => ({ ...INSPECTED }),
+  context: (): object => ({ ...INSPECTOR_METHODS }),
   createTask: () => ({ run: <R>(action: () => R): R => action() }),
 };
 
 /** Like the global `console`, makes the class's symbol methods and the inspector methods own properties. */
-function likeGlobal(made: Console): Console {
+function shapeLikeGlobalConsole(instance: Console): Console {
   for (const key of Object.getOwnPropertySymbols(Console.prototype))
-    Object.defineProperty(made, key, Object.getOwnPropertyDescriptor(Console.prototype, key) ?? {});
-  return Object.assign(Object.setPrototypeOf(made, {}) as Console, INSPECTED);
+    Object.defineProperty(instance, key, Object.getOwnPropertyDescriptor(Console.prototype, key) ?? {});
+  return Object.assign(Object.setPrototypeOf(instance, {}) as Console, INSPECTOR_METHODS);
 }

@@ -31,9 +31,9 @@ function setPriority(...given: unknown[]): void {
 
 /** `os.userInfo`; with encoding `buffer`, strings are returned as buffers. */
 function userInfo({ encoding }: { readonly encoding?: unknown } = {}): object {
-  const told = (value: string | number): unknown =>
+  const encode = (value: string | number): unknown =>
     encoding === 'buffer' && typeof value === 'string' ? Buffer.from(value) : value;
-  return Object.fromEntries(Object.entries(USER).map(([name, value]) => [name, told(value)]));
+  return Object.fromEntries(Object.entries(USER).map(([name, value]) => [name, encode(value)]));
 }
 
 /** `node:os`: all machines are identical except for their names and addresses. */

@@ -1,4 +1,4 @@
-import { refusingAll } from '../unsupported/unsupported.ts';
+import { withUnsupportedStubs } from '../unsupported/unsupported.ts';
 
 type Binding = (name: unknown) => object;
 
@@ -11,5 +11,5 @@ const HINT = 'Use the module of Node that has the same.';
 export function binding(name: unknown): object {
   const real = (Reflect.get(process, 'binding') as Binding).call(process, name);
   const part = String(name);
-  return HARMLESS.includes(part) ? real : refusingAll(`process.binding('${part}')`, real, HINT);
+  return HARMLESS.includes(part) ? real : withUnsupportedStubs(`process.binding('${part}')`, real, HINT);
 }

@@ -3,8 +3,13 @@ import { format, parseEnv } from 'node:util';
 import { notify } from '../../os/processes/notify.ts';
 import { ExitError, program } from '../../runtime/current.ts';
 import { loadAddon } from '../../runtime/addons/load-addon.ts';
-import { HARMLESS, SIGNAL_NUMBERS, STOPPING, signalNamed } from '../../runtime/signals.ts';
-import { refusing, unsupported } from '../unsupported/unsupported.ts';
+import {
+  NON_TERMINATING_SIGNALS,
+  SIGNAL_NUMBERS,
+  STOP_SIGNALS,
+  toSignalName,
+} from '../../runtime/signals.ts';
+import { unsupportedFunction, unsupported } from '../unsupported/unsupported.ts';
 import { systemError } from '../../os/disk/system-error.ts';
 import { expectBoolean, invalidType, unknownSignal } from '../internal/argument-errors.ts';
 import { log, logWarning } from './console.ts';
@@ -13,10 +18,10 @@ import { getActiveHandles, getActiveResourcesInfo } from './active-resources.ts'
 import { withDetailsOf } from '../internal/function-details.ts';
 import { binding } from './process-bindings.ts';
 import { processUsers } from './process-users.ts';
-import { bitsOf, pathOf } from '../fs/arguments.ts';
+import { parseFileMode, pathOf } from '../fs/arguments.ts';
 import { sync } from '../fs/sync.ts';
 
-const REFUSED: Readonly<Record<string, string>> = {
+const UNSUPPORTED_HINTS: Readonly<Record<string, string>> = {
   abort: 'Use process.exit.',
   execve: "Start the other program as a node of its own: program('./other.ts').",
 };
@@ -27,7 +32,7 @@ const [NO_SUCH_PROCESS, INVALID] = [-3, -22];
 
 /** `process._kill`: sends a signal by number to this program or another on its machine. Returns 0 or an errno. */
 function sendSignal(pid: number, number: number): number {
-  const signal = number === 0 ? null : signalNamed(number);
+  const signal = number === 0 ? null : toSignalName(number);
   if (signal === undefined) return INVALID;
   const own = program();
   // Pid 0 is the caller's process group.
@@ -38,10 +43,10 @@ function sendSignal(pid: number, number: number): number {
     return NO_SUCH_PROCESS;
   }
   if (signal === null) return 0;
-  if (STOPPING.includes(signal))
+  if (STOP_SIGNALS.includes(signal))
     return unsupported(`process.kill with ${signal}`, 'Use SIGTERM or SIGKILL.', kill);
   const end = (): void => found.termination.signal(found.process, signal);
-  if (found === own && own.process.listenerCount(signal) === 0 && !HARMLESS.includes(signal)) {
+  if (found === own && own.process.listenerCount(signal) === 0 && !NON_TERMINATING_SIGNALS.includes(signal)) {
     end();
     throw new ExitError();
   }
@@ -54,7 +59,7 @@ function kill(this: unknown, pid: unknown, given?: unknown): true {
   const isNumber = pid !== null && Number(pid) === (Number(pid) | 0);
   if (!isNumber) throw invalidType('pid', 'of type number', pid);
   const isCode = typeof given === 'number';
-  const name = isCode ? undefined : signalNamed(given || 'SIGTERM');
+  const name = isCode ? undefined : toSignalName(given || 'SIGTERM');
   if (!isCode && name === undefined) throw unknownSignal(given);
   const send = Reflect.get(program().process, '_kill') as typeof sendSignal;
   const errno = send(Number(pid), isCode ? given : (SIGNAL_NUMBERS[name ?? ''] ?? 0));
@@ -72,7 +77,7 @@ export function loadEnvFile(path: unknown = '.env'): void {
 
 function dlopen(module: { exports: unknown }, filename: string): void {
   const { loader, files } = program();
-  const path = files.resolved(filename);
+  const path = files.absolutePath(filename);
   module.exports = loadAddon({
     path,
     realPath: loader?.realPath(path) ?? null,
@@ -86,7 +91,7 @@ function chdir(directory: unknown): void {
   const kind = sync.statSync(directory, { throwIfNoEntry: false })?.isDirectory();
   if (kind !== true)
     throw systemError(kind === undefined ? 'ENOENT' : 'ENOTDIR', 'chdir', files.directory, directory);
-  files.directory = files.resolved(directory);
+  files.directory = files.absolutePath(directory);
 }
 
 const ALL_PERMISSIONS = 0o777;
@@ -94,7 +99,7 @@ const ALL_PERMISSIONS = 0o777;
 function umask(mask?: unknown): number {
   const { files } = program();
   const before = files.withheld;
-  if (mask !== undefined) files.withheld = bitsOf(mask, 'mask') & ALL_PERMISSIONS;
+  if (mask !== undefined) files.withheld = parseFileMode(mask, 'mask') & ALL_PERMISSIONS;
   return before;
 }
 
@@ -130,25 +135,25 @@ function emitWarning(warning: unknown, ...given: unknown[]): void {
     if (value !== undefined && typeof value !== 'string') throw invalidType(name, 'of type string', value);
   if (typeof warning !== 'string' && !(warning instanceof Error))
     throw invalidType('warning', 'of type string or an instance of Error', warning);
-  const made = typeof warning === 'string' ? new Error(warning) : warning;
+  const error = typeof warning === 'string' ? new Error(warning) : warning;
   if (typeof warning === 'string') {
-    made.name = (type as string | undefined) || 'Warning';
-    if (code !== undefined) Object.assign(made, { code });
-    if (typeof detail === 'string') Object.assign(made, { detail });
-    Error.captureStackTrace(made, isFunction(ctor) ? ctor : emitWarning);
+    error.name = (type as string | undefined) || 'Warning';
+    if (code !== undefined) Object.assign(error, { code });
+    if (typeof detail === 'string') Object.assign(error, { detail });
+    Error.captureStackTrace(error, isFunction(ctor) ? ctor : emitWarning);
   }
-  if (made.name === 'DeprecationWarning') {
+  if (error.name === 'DeprecationWarning') {
     if (noDeprecation) return;
     if (throwDeprecation) {
       process.nextTick(() => {
-        throw made;
+        throw error;
       });
       return;
     }
   }
   process.nextTick(() => {
-    if (own.env['NODE_NO_WARNINGS'] !== '1') logWarning(own.stderr, made);
-    own.emit('warning', made);
+    if (own.env['NODE_NO_WARNINGS'] !== '1') logWarning(own.stderr, error);
+    own.emit('warning', error);
   });
 }
 
@@ -182,9 +187,9 @@ const NO_USAGE = Object.fromEntries(
 export const processCalls = withDetailsOf(process, {
   ...processUsers,
   ...Object.fromEntries(
-    Object.entries(REFUSED)
+    Object.entries(UNSUPPORTED_HINTS)
       .filter(([name]) => name in process)
-      .map(([name, hint]) => [name, refusing(`process.${name}`, hint)]),
+      .map(([name, hint]) => [name, unsupportedFunction(`process.${name}`, hint)]),
   ),
   assert: deprecate(
     assert,

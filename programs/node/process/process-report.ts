@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { program } from '../../runtime/current.ts';
-import { signalNamed } from '../../runtime/signals.ts';
+import { toSignalName } from '../../runtime/signals.ts';
 import {
   expectBoolean,
   expectObjectIfGiven,
@@ -11,7 +11,7 @@ import { sync } from '../fs/sync.ts';
 
 const expectSignal = (name: string, value: unknown): void => {
   expectString(name, value);
-  if (signalNamed(value) === undefined) throw unknownSignal(value);
+  if (toSignalName(value) === undefined) throw unknownSignal(value);
 };
 
 /** The settings: name, default, validator, and the name in Node's error messages. */
@@ -85,8 +85,8 @@ export function processReport(): object {
         .toISOString()
         .replace(/[-:]|\..*/g, '')
         .replace('T', '.');
-      const usual = `report.${time}.${own.pid}.0.${String(written).padStart(3, '0')}.json`;
-      const name = (isError ? '' : file) || String(settings.get('filename')) || usual;
+      const defaultName = `report.${time}.${own.pid}.0.${String(written).padStart(3, '0')}.json`;
+      const name = (isError ? '' : file) || String(settings.get('filename')) || defaultName;
       try {
         const text = JSON.stringify(reportOf('API', name, error), null, 2);
         sync.writeFileSync(join(String(settings.get('directory')), name), text);

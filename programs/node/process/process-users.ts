@@ -1,4 +1,4 @@
-import { coded, expectInteger, invalidType } from '../internal/argument-errors.ts';
+import { withCode, expectInteger, invalidType } from '../internal/argument-errors.ts';
 
 /** The user of all programs, whose group has the same id. */
 export const USER_ID = 1000;
@@ -18,20 +18,20 @@ function idOf(name: string, kind: 'User' | 'Group', given: unknown): number {
   expectId(name, given);
   const id = typeof given === 'string' ? IDS[given] : Number(given);
   if (id !== undefined) return id;
-  throw coded(new Error(`${kind} identifier does not exist: ${String(given)}`), 'ERR_UNKNOWN_CREDENTIAL');
+  throw withCode(new Error(`${kind} identifier does not exist: ${String(given)}`), 'ERR_UNKNOWN_CREDENTIAL');
 }
 
 /** Throws `EPERM` unless the id is the current one: an unprivileged user cannot change it. */
-function remain(syscall: string, id: number): void {
+function expectCurrentId(syscall: string, id: number): void {
   if (id === USER_ID) return;
   const details = { errno: -1, code: 'EPERM', syscall };
   throw Object.assign(new Error('EPERM, Operation not permitted'), details);
 }
 
-const setting =
+const idSetter =
   (syscall: string, kind: 'User' | 'Group') =>
   (id: unknown): void =>
-    remain(syscall, idOf('id', kind, id));
+    expectCurrentId(syscall, idOf('id', kind, id));
 
 /** The functions of `process` that get and set the user and groups. */
 export const processUsers = {
@@ -40,19 +40,19 @@ export const processUsers = {
   getgid: (): number => USER_ID,
   getegid: (): number => USER_ID,
   getgroups: (): number[] => [USER_ID],
-  setuid: setting('setuid', 'User'),
-  seteuid: setting('seteuid', 'User'),
-  setgid: setting('setgid', 'Group'),
-  setegid: setting('setegid', 'Group'),
+  setuid: idSetter('setuid', 'User'),
+  seteuid: idSetter('seteuid', 'User'),
+  setgid: idSetter('setgid', 'Group'),
+  setegid: idSetter('setegid', 'Group'),
   setgroups(groups: unknown): void {
     if (!Array.isArray(groups)) throw invalidType('groups', 'an instance of Array', groups);
     const ids = groups.map((each, at) => idOf(`groups[${at}]`, 'Group', each));
-    for (const id of [...ids, 0]) remain('setgroups', id);
+    for (const id of [...ids, 0]) expectCurrentId('setgroups', id);
   },
   initgroups(user: unknown, extraGroup: unknown): void {
     expectId('user', user);
     const group = idOf('extraGroup', 'Group', extraGroup);
     const ids = [idOf('user', 'User', user), group];
-    for (const id of [...ids, 0]) remain('initgroups', id);
+    for (const id of [...ids, 0]) expectCurrentId('initgroups', id);
   },
 };

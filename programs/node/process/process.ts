@@ -6,9 +6,15 @@ import type { InitialFiles } from '../../os/disk/initial-files.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import type { Restart } from '../../runtime/restart.ts';
 import type { Termination } from '../../runtime/termination.ts';
-import { coded, expectObject, invalidType, invalidValue, outOfRange } from '../internal/argument-errors.ts';
+import {
+  withCode,
+  expectObject,
+  invalidType,
+  invalidValue,
+  outOfRange,
+} from '../internal/argument-errors.ts';
 import { log } from './console.ts';
-import { likeOwn } from '../internal/function-details.ts';
+import { descriptorLike } from '../internal/function-details.ts';
 import type { LogNote } from './console.ts';
 import { processReport } from './process-report.ts';
 import { emptyInput, itself, processCalls } from './process-calls.ts';
@@ -65,9 +71,9 @@ function environmentOf(variables: Readonly<Record<string, string>>): Record<stri
       const { configurable, writable, enumerable } = property;
       const value: unknown = property.value;
       if (property.get !== undefined || property.set !== undefined)
-        throw coded(new TypeError(NO_ACCESSOR), 'ERR_INVALID_OBJECT_DEFINE_PROPERTY');
+        throw withCode(new TypeError(NO_ACCESSOR), 'ERR_INVALID_OBJECT_DEFINE_PROPERTY');
       const isPlain = configurable === true && writable === true && enumerable === true;
-      if (!isPlain) throw coded(new TypeError(ONLY_PLAIN), 'ERR_INVALID_OBJECT_DEFINE_PROPERTY');
+      if (!isPlain) throw withCode(new TypeError(ONLY_PLAIN), 'ERR_INVALID_OBJECT_DEFINE_PROPERTY');
       return Reflect.defineProperty(env, name, { ...property, value: `${value as string}` });
     },
   });
@@ -88,7 +94,7 @@ function cpuUsage(before?: unknown): object {
       const value: unknown = Reflect.get(before, name);
       if (typeof value !== 'number') throw invalidType(`prevValue.${name}`, 'of type number', value);
       if (!(value >= 0 && value <= Number.MAX_SAFE_INTEGER))
-        throw coded(
+        throw withCode(
           new RangeError(invalidValue(`prevValue.${name}`, value).message),
           'ERR_INVALID_ARG_VALUE',
         );
@@ -98,7 +104,7 @@ function cpuUsage(before?: unknown): object {
 }
 
 /** Normalizes an exit code with Node's setter. @throws if it is invalid */
-function exitCodeIn(code: unknown): unknown {
+function normalizeExitCode(code: unknown): unknown {
   const before = process.exitCode;
   try {
     Reflect.set(process, 'exitCode', code);
@@ -114,7 +120,7 @@ function ownExitCode(): PropertyDescriptor {
   return {
     get: () => current,
     set(code) {
-      current = exitCodeIn(code);
+      current = normalizeExitCode(code);
     },
     enumerable: true,
   };
@@ -155,13 +161,13 @@ function endsNever(this: Writable): void {
 }
 
 /** Whether a property of Node's `process` is writable, enumerable and configurable. */
-function isUsual(name: string): boolean {
+function isPlainProperty(name: string): boolean {
   const { writable, enumerable, configurable } = Reflect.getOwnPropertyDescriptor(process, name) ?? {};
   return writable === true && enumerable === true && configurable === true;
 }
 
 /** Cached names of the other properties: they never change, and programs start often. */
-let unusual: readonly string[] | undefined;
+let specialProperties: readonly string[] | undefined;
 
 /** `process`, for one start of a program. */
 export function processOf(
@@ -227,7 +233,7 @@ export function processOf(
       memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
       cpuUsage,
       exit(code?: number): never {
-        exitCodeIn(code);
+        normalizeExitCode(code);
         // Packages that clean up at the end replace `reallyExit`.
         termination.exit(simulated, code, (last) => simulated.reallyExit(last));
         throw new ExitError();
@@ -243,12 +249,12 @@ export function processOf(
     exitCode: ownExitCode(),
     title: ownTitle(),
   };
-  unusual ??= Object.keys(simulated).filter(
-    (name) => name in process && !name.startsWith('_') && !isUsual(name),
+  specialProperties ??= Object.keys(simulated).filter(
+    (name) => name in process && !name.startsWith('_') && !isPlainProperty(name),
   );
-  for (const name of unusual) {
+  for (const name of specialProperties) {
     const value: unknown = Reflect.get(simulated, name);
-    Object.defineProperty(simulated, name, checked[name] ?? likeOwn(process, name, value));
+    Object.defineProperty(simulated, name, checked[name] ?? descriptorLike(process, name, value));
   }
   // Packages use this to distinguish Node from a browser.
   return Object.defineProperty(simulated, Symbol.toStringTag, { value: 'process', configurable: true });

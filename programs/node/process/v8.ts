@@ -1,6 +1,6 @@
 import real from 'node:v8';
 import { program } from '../../runtime/current.ts';
-import { refusingAll } from '../unsupported/unsupported.ts';
+import { withUnsupportedStubs } from '../unsupported/unsupported.ts';
 
 const MIB = 2 ** 20;
 const HEAP = {
@@ -54,16 +54,16 @@ class GCProfiler {
 }
 
 /** Passes an invalid argument to Node's function, which then only throws its validation error. */
-function expectFor(
+function validateWithNode(
   name: 'setFlagsFromString' | 'setHeapSnapshotNearHeapLimit',
-  isRight: boolean,
+  isValid: boolean,
   given: unknown,
 ): void {
-  if (!isRight) (real[name] as (value: unknown) => void)(given);
+  if (!isValid) (real[name] as (value: unknown) => void)(given);
 }
 
 /** `node:v8`: real serialization, and constant heap statistics. */
-export const v8 = refusingAll('v8', real, 'Measure the real program, outside the simulation.', {
+export const v8 = withUnsupportedStubs('v8', real, 'Measure the real program, outside the simulation.', {
   DefaultDeserializer: real.DefaultDeserializer,
   DefaultSerializer: real.DefaultSerializer,
   Deserializer: real.Deserializer,
@@ -75,8 +75,9 @@ export const v8 = refusingAll('v8', real, 'Measure the real program, outside the
   getHeapSpaceStatistics: () => SPACES,
   getHeapStatistics: () => HEAP,
   serialize: real.serialize,
-  setFlagsFromString: (flags: unknown) => expectFor('setFlagsFromString', typeof flags === 'string', flags),
+  setFlagsFromString: (flags: unknown) =>
+    validateWithNode('setFlagsFromString', typeof flags === 'string', flags),
   setHeapSnapshotNearHeapLimit: (count: unknown) =>
-    expectFor('setHeapSnapshotNearHeapLimit', Number.isInteger(count) && Number(count) > 0, count),
+    validateWithNode('setHeapSnapshotNearHeapLimit', Number.isInteger(count) && Number(count) > 0, count),
   startupSnapshot: real.startupSnapshot,
 });

@@ -1,21 +1,21 @@
 import real from 'node:perf_hooks';
-import { program, running } from '../../runtime/current.ts';
-import { coded } from '../internal/argument-errors.ts';
+import { program, currentProgramOrNull } from '../../runtime/current.ts';
+import { withCode } from '../internal/argument-errors.ts';
 import { BOOT_MS, elapsed, eventLoopUtilization, nodeTiming } from '../diagnostics/event-loop-load.ts';
-import { PerformanceMark, newMeasure, timed } from '../diagnostics/performance-entries.ts';
-import type { Measured } from '../diagnostics/performance-entries.ts';
-import { remember, setCount, setLimit } from '../diagnostics/resource-timing.ts';
-import { dateWith } from '../../os/locale/locale-date.ts';
+import { PerformanceMark, newMeasure, timerify } from '../diagnostics/performance-entries.ts';
+import type { EntryFields } from '../diagnostics/performance-entries.ts';
+import { bufferEntry, setCount, setLimit } from '../diagnostics/resource-timing.ts';
+import { createDateClass } from '../../os/locale/locale-date.ts';
 
 /** Each program's patches to `Date`, such as its own `now`. */
 const dateChanges = new WeakMap<object, object>();
 
 /** `Date`, on the clock of the program's machine. Shared by all programs, like the `constructor` of dates. */
 export const SimulatedDate: DateConstructor = new Proxy(
-  dateWith(() => Math.floor(program().kernel.readMilliseconds())),
+  createDateClass(() => Math.floor(program().kernel.readMilliseconds())),
   {
     get(shared, key) {
-      const changes = dateChanges.get(running() ?? shared);
+      const changes = dateChanges.get(currentProgramOrNull() ?? shared);
       return Reflect.get(changes !== undefined && key in changes ? changes : shared, key) as unknown;
     },
     // Assignments also reach this trap.
@@ -30,7 +30,7 @@ export const SimulatedDate: DateConstructor = new Proxy(
 type Call = (...given: unknown[]) => unknown;
 
 /** An entry of the performance timeline. */
-export type Entry = Measured;
+export type Entry = EntryFields;
 
 /** The options of `mark` and `measure`. */
 export interface EntryOptions {
@@ -73,11 +73,11 @@ function measure(...given: [name: string, from?: string | EntryOptions, to?: str
   const end = timeOf(until);
   const before = duration === undefined || options.end === undefined ? 0 : end - duration;
   const startTime = start === undefined ? before : timeOf(start);
-  return entered(newMeasure(name, startTime, end - startTime, detail));
+  return addEntry(newMeasure(name, startTime, end - startTime, detail));
 }
 
-const missing = (name: string): Error =>
-  coded(new TypeError(`The "${name}" argument must be specified`), 'ERR_MISSING_ARGS');
+const missingArgument = (name: string): Error =>
+  withCode(new TypeError(`The "${name}" argument must be specified`), 'ERR_MISSING_ARGS');
 
 /** The entries, sorted by start time. */
 const entries = (): Entry[] => [...program().measured].sort((a, b) => a.startTime - b.startTime);
@@ -102,17 +102,17 @@ const methods = {
   },
   now: elapsed,
   mark(...given: [name: string, options?: EntryOptions]): Entry {
-    return entered(new PerformanceMark(...given));
+    return addEntry(new PerformanceMark(...given));
   },
   measure,
   getEntries: entries,
   getEntriesByName(...given: [name: string, type?: string]): readonly Entry[] {
-    if ((given.length as number) === 0) throw missing('name');
+    if ((given.length as number) === 0) throw missingArgument('name');
     const [name, type = null] = given;
     return entries().filter((entry) => entry.name === name && (type === null || entry.entryType === type));
   },
   getEntriesByType(...given: [type: string]): readonly Entry[] {
-    if ((given.length as number) === 0) throw missing('type');
+    if ((given.length as number) === 0) throw missingArgument('type');
     return entries().filter(({ entryType }) => entryType === given[0]);
   },
   clearMarks: (name?: string): void => clear('mark', name),
@@ -124,19 +124,21 @@ const methods = {
   /** Node creates the entry and buffers it; its buffer is cleared again. */
   markResourceTiming(...given: unknown[]): Entry {
     const make = Reflect.get(real.performance, 'markResourceTiming') as Call;
-    const made = Reflect.apply(make, real.performance, given) as Entry;
+    const entry = Reflect.apply(make, real.performance, given) as Entry;
     real.performance.clearResourceTimings();
-    remember(made, () => target().dispatchEvent(new Event('resourcetimingbufferfull')));
-    return made;
+    bufferEntry(entry, () => target().dispatchEvent(new Event('resourcetimingbufferfull')));
+    return entry;
   },
   eventLoopUtilization,
   nodeTiming,
   setResourceTimingBufferSize(...given: [limit: number]): void {
-    if ((given.length as number) === 0) throw missing('maxSize');
+    if ((given.length as number) === 0) throw missingArgument('maxSize');
     setLimit(given[0]);
   },
-  timerify: (callee: unknown, options?: Parameters<typeof timed>[2]): ((...values: unknown[]) => unknown) =>
-    timed(callee, elapsed, options),
+  timerify: (
+    callee: unknown,
+    options?: Parameters<typeof timerify>[2],
+  ): ((...values: unknown[]) => unknown) => timerify(callee, elapsed, options),
   toJSON: (): object => ({
     nodeTiming,
     timeOrigin: timeOrigin(),
@@ -160,7 +162,7 @@ export const performance = Object.create(
   ) as object,
 ) as typeof methods;
 
-function entered(entry: Entry): Entry {
+function addEntry(entry: Entry): Entry {
   const { measured, observers } = program();
   measured.push(entry);
   for (const each of observers) each.notice(entry);
@@ -189,5 +191,5 @@ function clear(type: Entry['entryType'], given?: unknown): void {
 
 /** `Math`, with the random numbers of the program. */
 export const SimulatedMath: typeof Math = Object.create(Math, {
-  random: { value: () => program().kernel.fraction(), writable: true, configurable: true },
+  random: { value: () => program().kernel.randomFraction(), writable: true, configurable: true },
 }) as typeof Math;

@@ -23,7 +23,7 @@ export class TimerLists {
   }
 
   /** The actual delay of a timer that is set now. */
-  waitFor(delay: number): Micros {
+  nextDelay(delay: number): Micros {
     const { now, random } = this.kernel;
     const due = Math.max(this.last.get(delay) ?? 0, now + delay * 1000 + random.int(0, MAX_LATE_MICROS));
     this.last.set(delay, due);

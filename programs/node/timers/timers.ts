@@ -1,10 +1,10 @@
 import { inspect, promisify } from 'node:util';
 import type { Micros } from '../../../sim/index.ts';
 import { program } from '../../runtime/current.ts';
-import { CALL } from '../../runtime/timer-queue.ts';
+import { CALLBACK_CALL_OWNER } from '../../runtime/timer-queue.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { abortError } from '../internal/abort-error.ts';
-import { coded, expectBoolean, expectObject, invalidType } from '../internal/argument-errors.ts';
+import { withCode, expectBoolean, expectObject, invalidType } from '../internal/argument-errors.ts';
 import { isEnrolled, unenroll } from './legacy-timers.ts';
 import { LaterResource } from '../diagnostics/resources.ts';
 
@@ -16,19 +16,19 @@ const REFED = Symbol('refed');
 const NO_VALUES: readonly unknown[] = [];
 
 /** The longest delay that Node allows; a longer one becomes 1 ms there. */
-const MAX_MS = 2 ** 31 - 1;
+const TIMEOUT_MAX_MS = 2 ** 31 - 1;
 /** Duration of an event loop iteration. With 0, a program that keeps waiting for the next one would stop the clock. */
 export const LOOP_TURN_MICROS = 5;
 
 /** The timer that is being called now. */
-let called: Timeout | null = null;
+let runningTimer: Timeout | null = null;
 
-function setCalled(timer: Timeout | null): void {
-  called = timer;
+function setRunningTimer(timer: Timeout | null): void {
+  runningTimer = timer;
 }
 
 /** Whether the running timer is referenced and not cancelled: it counts as active until its callback returns. */
-export const isTimerCalled = (): boolean => called?.hasRef() === true && !called._destroyed;
+export const isRefedTimerRunning = (): boolean => runningTimer?.hasRef() === true && !runningTimer._destroyed;
 
 /** The result of `setTimeout` and `setInterval`. Packages read the underscore fields. */
 export class Timeout {
@@ -46,9 +46,9 @@ export class Timeout {
   constructor(callback: Callback, delay: unknown, values: readonly unknown[], repeats: boolean) {
     if (typeof callback !== 'function') throw invalidCallback(callback);
     const ms = (delay as number) * 1;
-    this._idleTimeout = ms >= 1 && ms <= MAX_MS ? ms : 1;
-    if (ms > MAX_MS) warnOfOverflow(ms);
-    this._onTimeout = inContext(callback, 'Timeout', repeats, this);
+    this._idleTimeout = ms >= 1 && ms <= TIMEOUT_MAX_MS ? ms : 1;
+    if (ms > TIMEOUT_MAX_MS) warnOfOverflow(ms);
+    this._onTimeout = bindToContext(callback, 'Timeout', repeats, this);
     this._timerArgs = values.length === 0 ? undefined : values;
     this._repeat = repeats ? this._idleTimeout : null;
     this.refresh();
@@ -71,11 +71,11 @@ export class Timeout {
     this.#timer = null;
     const { kernel } = program();
     const start = kernel.now;
-    setCalled(this);
+    setRunningTimer(this);
     try {
       if (this._onTimeout) Reflect.apply(this._onTimeout, this, this._timerArgs ?? NO_VALUES);
     } finally {
-      setCalled(null);
+      setRunningTimer(null);
       if (this._repeat && this._idleTimeout !== -1) {
         this._idleTimeout = this._repeat;
         this.begin(kernel.now - start);
@@ -133,7 +133,7 @@ export class Timeout {
 
   /** The actual delay until the timer fires. */
   protected wait(): Micros {
-    return program().timerLists.waitFor(Math.trunc(this._idleTimeout));
+    return program().timerLists.nextDelay(Math.trunc(this._idleTimeout));
   }
 
   [Symbol.dispose](): void {
@@ -141,14 +141,14 @@ export class Timeout {
   }
 
   /** Shows the fields of Node's `Timeout`. */
-  [inspect.custom](_depth: number, options: object, show: typeof inspect): string {
+  [inspect.custom](_depth: number, options: object, inspectValue: typeof inspect): string {
     const { _idleTimeout, _idleStart, _onTimeout, _timerArgs, _repeat, _destroyed } = this;
     const near = this.#timer === null ? null : new TimersList();
-    const seen = {
+    const fields = {
       ...{ _idleTimeout, _idlePrev: near, _idleNext: near, _idleStart },
       ...{ _onTimeout, _timerArgs, _repeat, _destroyed, [REFED]: this[REFED] },
     };
-    return shownAs('Timeout', seen, options, show);
+    return inspectAs('Timeout', fields, options, inspectValue);
   }
 }
 
@@ -158,10 +158,10 @@ function warnOfOverflow(ms: number): void {
 }
 
 /** Classes with Node's names, for `inspect`. */
-const SHOWN = { Timeout: shownClass('Timeout'), Immediate: shownClass('Immediate') };
+const INSPECT_CLASSES = { Timeout: namedClass('Timeout'), Immediate: namedClass('Immediate') };
 
 /** Names a class at run time: a bundler would rename one of two classes with the same name. */
-function shownClass(name: string): new () => object {
+function namedClass(name: string): new () => object {
   return Object.defineProperty(class {}, 'name', { value: name });
 }
 
@@ -169,8 +169,13 @@ class TimersList {
   readonly priorityQueuePosition = 1;
 }
 
-function shownAs(name: keyof typeof SHOWN, seen: object, options: object, show: typeof inspect): string {
-  return show(Object.assign(new SHOWN[name](), seen), { ...options, depth: 0 });
+function inspectAs(
+  name: keyof typeof INSPECT_CLASSES,
+  fields: object,
+  options: object,
+  inspectValue: typeof inspect,
+): string {
+  return inspectValue(Object.assign(new INSPECT_CLASSES[name](), fields), { ...options, depth: 0 });
 }
 
 /** The result of `setImmediate`. */
@@ -182,7 +187,7 @@ export class Immediate {
 
   constructor(callback: Callback, values: readonly unknown[]) {
     if (typeof callback !== 'function') throw invalidCallback(callback);
-    this._onImmediate = inContext(callback, 'Immediate', false, this);
+    this._onImmediate = bindToContext(callback, 'Immediate', false, this);
     this._argv = values.length === 0 ? undefined : values;
     this.#timer = program().kernel.after(LOOP_TURN_MICROS, () => this.call(), this);
   }
@@ -225,30 +230,35 @@ export class Immediate {
   }
 
   /** Shows the fields of Node's `Immediate`. */
-  [inspect.custom](_depth: number, options: object, show: typeof inspect): string {
+  [inspect.custom](_depth: number, options: object, inspectValue: typeof inspect): string {
     const { _onImmediate, _argv, _destroyed } = this;
-    const seen = { _idleNext: null, _idlePrev: null, _onImmediate, _argv, _destroyed };
-    return shownAs('Immediate', { ...seen, [REFED]: _destroyed ? null : this[REFED] }, options, show);
+    const fields = { _idleNext: null, _idlePrev: null, _onImmediate, _argv, _destroyed };
+    return inspectAs(
+      'Immediate',
+      { ...fields, [REFED]: _destroyed ? null : this[REFED] },
+      options,
+      inspectValue,
+    );
   }
 }
 
 /**
- * Binds a callback to the current async context. `type` is Node's resource type; `shown` is the resource object that
+ * Binds a callback to the current async context. `type` is Node's resource type; `publicResource` is the resource object that
  * programs see, if it is one of theirs.
  */
-export function inContext(
+export function bindToContext(
   callback: Callback,
   type = 'FSREQCALLBACK',
   repeats = false,
-  shown?: object,
+  publicResource?: object,
 ): Callback {
   const { keepsContext, inDomain } = program();
   if (!keepsContext) return callback;
-  const resource = new LaterResource(type, repeats, shown);
-  const called = inDomain?.(callback) ?? callback;
+  const resource = new LaterResource(type, repeats, publicResource);
+  const domainBound = inDomain?.(callback) ?? callback;
   const guarded = function (this: unknown, ...values: unknown[]): void {
     try {
-      Reflect.apply(called, this, values);
+      Reflect.apply(domainBound, this, values);
     } catch (error) {
       program().failHere(error);
       throw error;
@@ -260,8 +270,8 @@ export function inContext(
 }
 
 /** Returns a function that runs actions in the current async context, as callbacks of one resource of this type. */
-export function inContextOf(type: string): (action: () => void) => void {
-  return inContext((action) => (action as () => void)(), type, true);
+export function captureContext(type: string): (action: () => void) => void {
+  return bindToContext((action) => (action as () => void)(), type, true);
 }
 
 /**
@@ -274,7 +284,7 @@ export function afterTurn(type: string, callback: Callback): void {
 
 /** Like `afterTurn`, for thread pool work that takes `micros`. */
 export function afterWork(type: string, micros: number, callback: Callback): void {
-  program().kernel.after(micros, inContext(callback, type), CALL);
+  program().kernel.after(micros, bindToContext(callback, type), CALLBACK_CALL_OWNER);
 }
 
 function invalidCallback(callback: unknown): TypeError {
@@ -314,13 +324,13 @@ export function clearImmediate(immediate: unknown): void {
 
 export { active, active as _unrefActive, enroll, unenroll } from './legacy-timers.ts';
 
-interface WaitOptions {
+interface TimerOptions {
   readonly signal?: AbortSignal;
   readonly ref?: boolean;
 }
 
 /** @throws Node's errors for invalid options or an invalid delay */
-function expectWait(options: unknown, delay?: unknown): asserts options is WaitOptions {
+function expectTimerOptions(options: unknown, delay?: unknown): asserts options is TimerOptions {
   if (delay !== undefined && typeof delay !== 'number') throw invalidType('delay', 'of type number', delay);
   expectObject('options', options);
   const { signal, ref } = options as Record<string, unknown>;
@@ -330,14 +340,14 @@ function expectWait(options: unknown, delay?: unknown): asserts options is WaitO
 }
 
 /** A promise for the timer that `start` creates. */
-function waited<V>(
+function timerPromise<V>(
   start: (done: () => void) => Timeout | Immediate,
   value: V,
   options: unknown = {},
   delay?: unknown,
 ): Promise<V> {
   return new Promise((resolve, reject) => {
-    expectWait(options, delay);
+    expectTimerOptions(options, delay);
     const { signal, ref = true } = options;
     if (signal?.aborted === true) {
       reject(abortError(signal));
@@ -358,7 +368,7 @@ function waited<V>(
 
 /** `setInterval` of `timers/promises`: ticks that occur while the consumer is busy are yielded later. */
 async function* intervals<V>(delay?: number, value?: V, options: unknown = {}): AsyncGenerator<V> {
-  expectWait(options, delay);
+  expectTimerOptions(options, delay);
   const { signal, ref = true } = options;
   if (signal?.aborted === true) throw abortError(signal);
   let count = 0;
@@ -391,16 +401,16 @@ async function* intervals<V>(delay?: number, value?: V, options: unknown = {}): 
 
 function expectScheduler(self: unknown): void {
   if (!(self instanceof Scheduler))
-    throw coded(new TypeError('Value of "this" must be of type Scheduler'), 'ERR_INVALID_THIS');
+    throw withCode(new TypeError('Value of "this" must be of type Scheduler'), 'ERR_INVALID_THIS');
 }
 
 /** `timers.promises.scheduler`. */
 class Scheduler {
   constructor() {
-    throw coded(new TypeError('Illegal constructor'), 'ERR_ILLEGAL_CONSTRUCTOR');
+    throw withCode(new TypeError('Illegal constructor'), 'ERR_ILLEGAL_CONSTRUCTOR');
   }
 
-  wait(delay: number, options?: WaitOptions): Promise<void> {
+  wait(delay: number, options?: TimerOptions): Promise<void> {
     expectScheduler(this);
     return promises.setTimeout(delay, undefined, options);
   }
@@ -413,10 +423,10 @@ class Scheduler {
 
 /** `timers/promises`. */
 export const promises = {
-  setTimeout: <V>(delay?: number, value?: V, options?: WaitOptions): Promise<V> =>
-    waited((done) => setTimeout(done, delay), value as V, options, delay),
-  setImmediate: <V>(value?: V, options?: WaitOptions): Promise<V> =>
-    waited((done) => setImmediate(done), value as V, options),
+  setTimeout: <V>(delay?: number, value?: V, options?: TimerOptions): Promise<V> =>
+    timerPromise((done) => setTimeout(done, delay), value as V, options, delay),
+  setImmediate: <V>(value?: V, options?: TimerOptions): Promise<V> =>
+    timerPromise((done) => setImmediate(done), value as V, options),
   setInterval: intervals,
   scheduler: Object.create(Scheduler.prototype) as Scheduler,
 };

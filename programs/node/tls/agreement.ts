@@ -3,7 +3,7 @@ import type { SecureVersion } from 'node:tls';
 import type { KeyExchange } from './key-exchange.ts';
 
 /** The negotiated parameters of a TLS connection, at one end. */
-export interface Agreement {
+export interface NegotiatedParameters {
   readonly version: SecureVersion;
   readonly cipher: string;
   readonly isContinued: boolean;
@@ -29,9 +29,9 @@ export interface Agreement {
 export interface SecureEnd {
   readonly destroyed: boolean;
   /** Called when the handshake completes. The socket may reject the peer, and destroy itself. */
-  secured(agreement: Agreement): void;
+  secured(agreement: NegotiatedParameters): void;
   /** Called on a client before TLS 1.3 once the server hello is processed, before the client responds. */
-  agreed?(agreement: Agreement): void;
+  agreed?(agreement: NegotiatedParameters): void;
   /** Called on a server with the requested name (SNI). */
   asked?(servername: string): void;
   /** Called on a client with its session tickets. */

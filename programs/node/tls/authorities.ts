@@ -3,7 +3,7 @@ import { program } from '../../runtime/current.ts';
 import { log } from '../process/console.ts';
 import { sync } from '../fs/sync.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
-import { certificatesIn } from './certificate-chain.ts';
+import { parsePemCertificates } from './certificate-chain.ts';
 
 /** Each program's default CA certificates. */
 const trusted = new WeakMap<RunningProgram, readonly X509Certificate[]>();
@@ -23,14 +23,14 @@ export function machineAuthorities(): readonly X509Certificate[] {
 }
 
 /** `tls.setDefaultCACertificates`. */
-export function trustByDefault(authorities: readonly X509Certificate[]): void {
+export function setDefaultAuthorities(authorities: readonly X509Certificate[]): void {
   trusted.set(program(), authorities);
 }
 
 function extraAuthorities(file: string | undefined): readonly X509Certificate[] {
   if (file === undefined || file === '') return [];
   try {
-    return certificatesIn(String(sync.readFileSync(file)));
+    return parsePemCertificates(String(sync.readFileSync(file)));
   } catch (error) {
     log('warn', `Warning: Ignoring extra certs from \`${file}\`, load failed: ${String(error)}`);
     return [];

@@ -3,7 +3,7 @@ import { revocationProblem } from './revocation.ts';
 import type { RevocationList } from './revocation.ts';
 
 /** OpenSSL's certificate verification errors, by code. */
-const PROBLEMS = {
+const VERIFY_ERRORS = {
   CERT_HAS_EXPIRED: 'certificate has expired',
   CERT_NOT_YET_VALID: 'certificate is not yet valid',
   CERT_REVOKED: 'certificate revoked',
@@ -19,7 +19,7 @@ const PROBLEMS = {
 } as const;
 
 /** The code of a verification error. */
-export type ChainProblem = keyof typeof PROBLEMS;
+export type ChainProblem = keyof typeof VERIFY_ERRORS;
 
 /** The extended key usage that a certificate is checked for. */
 export type Purpose = 'server' | 'client';
@@ -31,30 +31,30 @@ const PURPOSES: Readonly<Record<Purpose, string>> = {
 
 /** Node's error for a verification failure. */
 export function chainError(code: ChainProblem, hint = ''): Error {
-  return Object.assign(new Error(`${PROBLEMS[code]}${hint}`), { code });
+  return Object.assign(new Error(`${VERIFY_ERRORS[code]}${hint}`), { code });
 }
 
 /**
  * Cache of certificates by base64 DER. Parsing one takes longer than the rest of a handshake, and runs use the same
  * ones.
  */
-const known = new Map<string, X509Certificate>();
-const MAX_KNOWN = 1000;
+const certificateCache = new Map<string, X509Certificate>();
+const MAX_CACHED_CERTIFICATES = 1000;
 
 /** Parses a certificate from base64 DER. */
-export function sentCertificate(der: string): X509Certificate {
-  const before = known.get(der);
+export function parseCertificate(der: string): X509Certificate {
+  const before = certificateCache.get(der);
   if (before !== undefined) return before;
   const certificate = new X509Certificate(Buffer.from(der, 'base64'));
-  if (known.size === MAX_KNOWN) known.clear();
-  known.set(der, certificate);
+  if (certificateCache.size === MAX_CACHED_CERTIFICATES) certificateCache.clear();
+  certificateCache.set(der, certificate);
   return certificate;
 }
 
 /** All certificates in a PEM string. */
-export function certificatesIn(pem: string): readonly X509Certificate[] {
+export function parsePemCertificates(pem: string): readonly X509Certificate[] {
   const blocks = pem.matchAll(/-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----([^-]*)-----END /g);
-  return [...blocks].map(([, content = '']) => sentCertificate(content.replace(/\s+/g, '')));
+  return [...blocks].map(([, content = '']) => parseCertificate(content.replace(/\s+/g, '')));
 }
 
 /** A certificate as `getPeerCertificate` returns it, with those of its issuers. */
@@ -94,18 +94,18 @@ export function chainProblem(
   purpose: Purpose,
   now: number,
 ): ChainProblem | null {
-  const { chain, problem } = chainOf(sent, trusted);
+  const { chain, problem } = buildChain(sent, trusted);
   const [own] = chain;
   // Without extended key usage, which Node calls `keyUsage`, a certificate is valid for any purpose.
   const uses = own.keyUsage as readonly string[] | undefined;
-  const isMeant = uses === undefined || uses.includes(PURPOSES[purpose]);
+  const hasPurpose = uses === undefined || uses.includes(PURPOSES[purpose]);
   const hasInvalidIssuer = chain.some((each, at) => at > 0 && !each.ca);
   const content = contentProblem(chain, now);
   if (content !== null) return content;
   if (problem === 'UNABLE_TO_GET_ISSUER_CERT_LOCALLY' && chain.length === 1)
     return 'UNABLE_TO_VERIFY_LEAF_SIGNATURE';
   if (hasInvalidIssuer) return 'INVALID_CA';
-  return isMeant ? (problem ?? revocationProblem(chain, revocations)) : 'INVALID_PURPOSE';
+  return hasPurpose ? (problem ?? revocationProblem(chain, revocations)) : 'INVALID_PURPOSE';
 }
 
 interface Chain {
@@ -114,7 +114,7 @@ interface Chain {
 }
 
 /** Builds the chain from the leaf to a self-signed certificate, as far as the issuers are known. */
-function chainOf(
+function buildChain(
   [own, ...others]: readonly [X509Certificate, ...X509Certificate[]],
   authorities: readonly X509Certificate[],
 ): Chain {

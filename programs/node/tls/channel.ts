@@ -1,7 +1,7 @@
 import type { Duplex } from 'node:stream';
 import { Socket } from '../net/socket.ts';
 import type { Bytes, Transport, User } from '../../os/tcp/connection.ts';
-import { decoded, encoded, isHandshake } from './handshake.ts';
+import { decodeHandshake, encodeHandshake, isHandshake } from './handshake.ts';
 import type { Handshake } from './handshake.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 
@@ -12,7 +12,7 @@ export interface Negotiator {
   foreign(data: Buffer, channel: Channel): void;
 }
 
-const NOTHING = Buffer.alloc(0);
+const EMPTY_BUFFER = Buffer.alloc(0);
 
 /** Simulated TLS over a stream: handshake messages first, then the application data unencrypted. */
 export class Channel implements Transport {
@@ -21,7 +21,7 @@ export class Channel implements Transport {
   private negotiator: Negotiator | null = null;
   private user: User | null = null;
   /** A partially received handshake message. */
-  private part: Buffer = NOTHING;
+  private part: Buffer = EMPTY_BUFFER;
   /** Incoming bytes are application data. */
   private isOpen = false;
   /** Application data can be sent. */
@@ -32,8 +32,8 @@ export class Channel implements Transport {
   /** Data written before the handshake completed. */
   private waiting: Buffer | null = null;
 
-  /** @param lost is called when the stream has failed, or is closed before its end */
-  constructor(stream: Duplex, lost: (error?: Error) => void) {
+  /** @param onLost is called when the stream has failed, or is closed before its end */
+  constructor(stream: Duplex, onLost: (error?: Error) => void) {
     this.stream = stream;
     // The TLS socket decides when the writable side ends.
     stream.allowHalfOpen = true;
@@ -49,10 +49,10 @@ export class Channel implements Transport {
     }
     stream.on('drain', () => this.user?.drained());
     stream.on('error', (error) => {
-      if (this.user !== null) lost(error);
+      if (this.user !== null) onLost(error);
     });
     stream.on('close', () => {
-      if (this.user !== null && !hasEnded) lost();
+      if (this.user !== null && !hasEnded) onLost();
     });
   }
 
@@ -76,16 +76,16 @@ export class Channel implements Transport {
   /** Starts the handshake. */
   begin(negotiator: Negotiator): void {
     this.negotiator = negotiator;
-    if (this.part.length > 0) process.nextTick(() => this.isOpen || this.take(NOTHING));
+    if (this.part.length > 0) process.nextTick(() => this.isOpen || this.take(EMPTY_BUFFER));
   }
 
   send(message: Handshake): void {
-    this.stream.write(encoded(message));
+    this.stream.write(encodeHandshake(message));
   }
 
   /** Defers the last handshake message. It is not sent if this end closes first. */
-  saysLast(say: () => void): void {
-    this.last = say;
+  deferFinished(sendFinished: () => void): void {
+    this.last = sendFinished;
   }
 
   /** Sends the deferred handshake message and any waiting data, and allows writes. */
@@ -150,13 +150,13 @@ export class Channel implements Transport {
     while (!this.isOpen && this.user !== null && this.negotiator !== null) {
       if (!isHandshake(this.part)) {
         this.negotiator.foreign(this.part, this);
-        return NOTHING;
+        return EMPTY_BUFFER;
       }
-      const next = decoded(this.part);
-      if (next === null) return NOTHING;
+      const next = decodeHandshake(this.part);
+      if (next === null) return EMPTY_BUFFER;
       this.part = next.rest;
       this.negotiator.take(next.message, this);
     }
-    return this.isOpen ? this.part : NOTHING;
+    return this.isOpen ? this.part : EMPTY_BUFFER;
   }
 }

@@ -1,8 +1,8 @@
 import type { CipherNameAndProtocol, SecureVersion } from 'node:tls';
 
-/** Default server cipher preference for TLS 1.3, and (`OLDER`) for earlier versions. */
-const NEWEST = ['TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256', 'TLS_AES_128_GCM_SHA256'];
-const OLDER = [
+/** Default server cipher preference for TLS 1.3, and (`PRE_TLS13_CIPHERS`) for earlier versions. */
+const TLS13_CIPHERS = ['TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256', 'TLS_AES_128_GCM_SHA256'];
+const PRE_TLS13_CIPHERS = [
   'ECDHE-RSA-AES128-GCM-SHA256',
   'ECDHE-ECDSA-AES128-GCM-SHA256',
   'ECDHE-RSA-AES256-GCM-SHA384',
@@ -26,23 +26,23 @@ const GROUPS: readonly (readonly [word: RegExp, names: RegExp])[] = [
   [/^SHA1?$/, /-SHA$/],
 ];
 
-const isNewest = (name: string): boolean => name.startsWith('TLS_');
+const isTls13Cipher = (name: string): boolean => name.startsWith('TLS_');
 
 /** The ciphers that a name or an expression such as `ECDHE+AESGCM` selects. */
-function ciphersCalled(words: string): readonly string[] {
-  if (/[-_]/.test(words)) return [words];
+function expandCipherExpression(expression: string): readonly string[] {
+  if (/[-_]/.test(expression)) return [expression];
   const isIn = (name: string, word: string): boolean =>
     GROUPS.find(([known]) => known.test(word))?.[1].test(name) ?? name.includes(word);
-  return OLDER.filter((name) => words.split('+').every((word) => isIn(name, word)));
+  return PRE_TLS13_CIPHERS.filter((name) => expression.split('+').every((word) => isIn(name, word)));
 }
 
 /** Ciphers by their names, in the order of preference, from a list such as `HIGH:!kRSA`. Null: all. */
-export function ciphersIn(given: string | null | undefined): readonly string[] | null {
+export function parseCipherList(given: string | null | undefined): readonly string[] | null {
   if (!given) return null;
   const found = new Set<string>();
   const banned = new Set<string>();
-  for (const [, sign, words = ''] of given.replace(/@[^:, ]*/g, '').matchAll(/([!+-]?)([^:, ]+)/g))
-    for (const name of ciphersCalled(words)) {
+  for (const [, sign, expression = ''] of given.replace(/@[^:, ]*/g, '').matchAll(/([!+-]?)([^:, ]+)/g))
+    for (const name of expandCipherExpression(expression)) {
       if (sign === '') found.add(name);
       else if (sign === '!') banned.add(name);
       else if (found.delete(name) && sign === '+') found.add(name);
@@ -51,13 +51,13 @@ export function ciphersIn(given: string | null | undefined): readonly string[] |
 }
 
 /** Whether a cipher can be used with a certificate of this key type. */
-export function suits(cipher: string, keyType: string | undefined): boolean {
-  if (isNewest(cipher)) return true;
+export function supportsKeyType(cipher: string, keyType: string | undefined): boolean {
+  if (isTls13Cipher(cipher)) return true;
   return cipher.includes('ECDSA') === (keyType !== 'rsa' && keyType !== 'rsa-pss');
 }
 
 /** A server's cipher settings. */
-interface Choice {
+interface CipherSettings {
   readonly ciphers: readonly string[] | null;
   readonly hasOwnOrder: boolean;
   readonly primeBits: number;
@@ -69,32 +69,32 @@ interface Choice {
  */
 export function commonCipher(
   version: SecureVersion,
-  { ciphers: server, hasOwnOrder, primeBits }: Choice,
+  { ciphers: server, hasOwnOrder, primeBits }: CipherSettings,
   client: readonly string[] | null,
   keyTypes: readonly (string | undefined)[],
   hasCurve: boolean,
 ): string | null {
   const ofVersion = (names: readonly string[] | null): readonly string[] | null => {
-    const found = names?.filter((name) => isNewest(name) === (version === 'TLSv1.3')) ?? [];
+    const found = names?.filter((name) => isTls13Cipher(name) === (version === 'TLSv1.3')) ?? [];
     // The TLS 1.3 ciphers are a separate list, which restricts nothing unless it has entries.
     return found.length > 0 || (names !== null && version !== 'TLSv1.3') ? found : null;
   };
   const [own, offered] = [ofVersion(server), ofVersion(client)];
-  const usual = version === 'TLSv1.3' ? NEWEST : OLDER;
+  const defaultOrder = version === 'TLSv1.3' ? TLS13_CIPHERS : PRE_TLS13_CIPHERS;
   const isPossible = (name: string): boolean =>
     (offered ?? [name]).includes(name) &&
     (own ?? [name]).includes(name) &&
     (version === 'TLSv1.3' || version === 'TLSv1.2' || name.endsWith('-SHA')) &&
     (hasCurve || !name.startsWith('ECDHE-')) &&
     (primeBits > 0 || !name.startsWith('DHE-')) &&
-    keyTypes.some((keyType) => suits(name, keyType));
-  const byServer = own ?? [...usual, ...(offered ?? [])];
+    keyTypes.some((keyType) => supportsKeyType(name, keyType));
+  const byServer = own ?? [...defaultOrder, ...(offered ?? [])];
   return (hasOwnOrder ? byServer : (offered ?? byServer)).find(isPossible) ?? null;
 }
 
 /** The IANA name of a cipher such as `AES128-SHA256`. */
 function standardName(name: string): string {
-  if (isNewest(name)) return name;
+  if (isTls13Cipher(name)) return name;
   const [, exchange = 'RSA', rest = ''] = /^((?:ECDHE|DHE)-(?:RSA|ECDSA|DSS|PSK))?-?(.*)$/.exec(name) ?? [];
   const cipher = rest
     .replace(/^(AES|CAMELLIA|ARIA)(\d+)/, '$1-$2')
@@ -104,9 +104,9 @@ function standardName(name: string): string {
 }
 
 /** A cipher as `getCipher` describes it. */
-export function describedCipher(name: string): CipherNameAndProtocol {
+export function describeCipher(name: string): CipherNameAndProtocol {
   const isOld = name.endsWith('-SHA');
-  const version = isNewest(name)
+  const version = isTls13Cipher(name)
     ? 'TLSv1.3'
     : isOld
       ? name.includes('ECDHE')

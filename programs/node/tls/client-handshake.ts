@@ -1,13 +1,13 @@
 import type { X509Certificate } from 'node:crypto';
 import { program } from '../../runtime/current.ts';
-import type { Agreement, SecureEnd } from './agreement.ts';
+import type { NegotiatedParameters, SecureEnd } from './agreement.ts';
 import { TRUST_HINT } from './authorities.ts';
-import { chainError, chainProblem, sentCertificate } from './certificate-chain.ts';
+import { chainError, chainProblem, parseCertificate } from './certificate-chain.ts';
 import type { Channel, Negotiator } from './channel.ts';
 import { sslError, writeError } from './errors.ts';
-import type { Handshake, SharedKey } from './handshake.ts';
+import type { Handshake, PskProof } from './handshake.ts';
 import { PROVIDED_CERTIFICATE } from './provided-certificate.ts';
-import { NEWEST, sentCertificates } from './secure-context.ts';
+import { MAX_VERSION_INDEX, chainToSend } from './secure-context.ts';
 import type { SecureContext } from './secure-context.ts';
 
 type ServerHello = Handshake & { readonly kind: 'server-hello' };
@@ -21,7 +21,7 @@ export interface ClientOptions {
   readonly session: Buffer | null;
   readonly wantsStatus: boolean;
   /** Returns the pre-shared key (PSK); null if there is none, or the callback failed. */
-  readonly sharedKey: ((hint: string | null) => SharedKey | null) | null;
+  readonly sharedKey: ((hint: string | null) => PskProof | null) | null;
 }
 
 /** The client's part of a handshake. */
@@ -30,7 +30,7 @@ export class ClientHandshake implements Negotiator {
   private readonly context: SecureContext;
   private readonly options: ClientOptions;
   /** The negotiated parameters, kept until the server's Finished message. */
-  private agreement: Agreement | null = null;
+  private agreement: NegotiatedParameters | null = null;
 
   constructor(end: SecureEnd, context: SecureContext, options: ClientOptions) {
     this.end = end;
@@ -38,11 +38,11 @@ export class ClientHandshake implements Negotiator {
     this.options = options;
   }
 
-  greet(channel: Channel): void {
+  sendClientHello(channel: Channel): void {
     const { servername, protocols, session, wantsStatus, sharedKey } = this.options;
     const { versions, ciphers, curves } = this.context;
     const ticket = session === null ? null : session.toString('base64');
-    const shared = versions[1] === NEWEST && sharedKey !== null ? sharedKey(null) : null;
+    const shared = versions[1] === MAX_VERSION_INDEX && sharedKey !== null ? sharedKey(null) : null;
     if (this.end.destroyed) return;
     if (versions[0] > versions[1]) {
       this.end.refused(sslError('no protocols available'));
@@ -62,14 +62,14 @@ export class ClientHandshake implements Negotiator {
         this.end.refused(sslError('psk identity not found'));
         return;
       }
-      const certificates = message.wantsCertificate ? sentCertificates(this.context) : [];
-      const response = (): void => channel.send({ kind: 'client-finished', certificates, shared });
+      const certificates = message.wantsCertificate ? chainToSend(this.context) : [];
+      const sendFinished = (): void => channel.send({ kind: 'client-finished', certificates, shared });
       this.agreement = agreement;
       // In TLS 1.3 the client's handshake is complete here. A server rejects a client certificate only later.
-      if (message.version === 'TLSv1.3') this.secure(agreement, channel, response);
+      if (message.version === 'TLSv1.3') this.secure(agreement, channel, sendFinished);
       else {
         this.end.agreed?.(agreement);
-        if (!this.end.destroyed) response();
+        if (!this.end.destroyed) sendFinished();
       }
     } else if (message.kind === 'server-finished') {
       channel.open();
@@ -87,15 +87,15 @@ export class ClientHandshake implements Negotiator {
   }
 
   /** If the client rejects the connection, the server only sees it close. */
-  private secure(agreement: Agreement, channel: Channel, response: () => void): void {
-    channel.saysLast(response);
+  private secure(agreement: NegotiatedParameters, channel: Channel, sendFinished: () => void): void {
+    channel.deferFinished(sendFinished);
     this.end.secured(agreement);
     if (!this.end.destroyed) channel.secure();
   }
 
-  private agreementOn(hello: ServerHello): Agreement {
+  private agreementOn(hello: ServerHello): NegotiatedParameters {
     const { version, cipher, keyExchange, isContinued, text, protocol, status, wantsShared } = hello;
-    const certificates = hello.certificates.map(sentCertificate);
+    const certificates = hello.certificates.map(parseCertificate);
     const isProvided = hello.certificates[0] === PROVIDED_CERTIFICATE;
     const isKnown = isProvided || wantsShared || (isContinued && certificates.length === 0);
     return {
@@ -103,11 +103,11 @@ export class ClientHandshake implements Negotiator {
       servername: this.options.servername ?? false,
       protocol: protocol ?? false,
       status: status === null ? null : Buffer.from(status, 'base64'),
-      problem: isKnown ? null : this.problemOf(certificates),
+      problem: isKnown ? null : this.verifyChain(certificates),
     };
   }
 
-  private problemOf([own, ...issuers]: readonly X509Certificate[]): Error | null {
+  private verifyChain([own, ...issuers]: readonly X509Certificate[]): Error | null {
     if (own === undefined) return chainError('UNABLE_TO_GET_ISSUER_CERT');
     const problem = chainProblem([own, ...issuers], this.context, 'server', program().kernel.milliseconds);
     return problem === null ? null : chainError(problem, this.context.trusted.length === 0 ? TRUST_HINT : '');

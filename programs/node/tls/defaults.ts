@@ -7,16 +7,16 @@ type Name = 'DEFAULT_CIPHERS' | 'DEFAULT_ECDH_CURVE' | 'DEFAULT_MAX_VERSION' | '
 /** The TLS defaults, which a program can change as properties of `node:tls`. */
 export type Defaults = Record<Name, unknown>;
 
-const changed = new WeakMap<RunningProgram, Defaults>();
+const defaultsByProgram = new WeakMap<RunningProgram, Defaults>();
 
 /** The current program's defaults. */
 export function defaults(): Defaults {
   const own = program();
-  const before = changed.get(own);
+  const before = defaultsByProgram.get(own);
   if (before !== undefined) return before;
   const { DEFAULT_CIPHERS, DEFAULT_ECDH_CURVE, DEFAULT_MAX_VERSION, DEFAULT_MIN_VERSION } = tls;
   const first = { DEFAULT_CIPHERS, DEFAULT_ECDH_CURVE, DEFAULT_MAX_VERSION, DEFAULT_MIN_VERSION };
-  changed.set(own, first);
+  defaultsByProgram.set(own, first);
   return first;
 }
 

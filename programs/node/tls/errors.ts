@@ -47,6 +47,6 @@ export function writeError(reason: Reason): Error {
 }
 
 /** The error for a peer that disconnects during the handshake. */
-export function disconnected(message: string): Error {
+export function connResetError(message: string): Error {
   return Object.assign(new Error(message), { code: 'ECONNRESET' });
 }

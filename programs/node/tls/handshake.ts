@@ -23,7 +23,7 @@ export type Handshake =
       /** Whether the client requests OCSP stapling. */
       readonly wantsStatus: boolean;
       /** The client's pre-shared key; null for none. */
-      readonly shared: SharedKey | null;
+      readonly shared: PskProof | null;
     }
   | {
       readonly kind: 'server-hello';
@@ -48,14 +48,14 @@ export type Handshake =
   | {
       readonly kind: 'client-finished';
       readonly certificates: readonly string[];
-      readonly shared: SharedKey | null;
+      readonly shared: PskProof | null;
     }
   /** The server accepts the client and issues session tickets. Application data follows. */
   | { readonly kind: 'server-finished'; readonly tickets: readonly string[] }
   | { readonly kind: 'alert'; readonly alert: Alert };
 
 /** Proof of a pre-shared key (PSK). */
-export interface SharedKey {
+export interface PskProof {
   readonly identity: string;
   /** A hash of the key. */
   readonly proof: string;
@@ -65,35 +65,37 @@ export interface SharedKey {
 export type Alert = Extract<Reason, `${string} alert ${string}`>;
 
 /** The start of a handshake record since TLS 1.0, so that non-TLS servers reject it. */
-const MARK = Buffer.from([22, 3, 1]);
-const HEAD = MARK.length + 4;
+const RECORD_PREFIX = Buffer.from([22, 3, 1]);
+const HEADER_BYTES = RECORD_PREFIX.length + 4;
 
 /** Serializes a handshake message. */
-export function encoded(message: Handshake): Buffer {
+export function encodeHandshake(message: Handshake): Buffer {
   const body = Buffer.from(JSON.stringify(message));
   const length = Buffer.alloc(4);
   length.writeUInt32BE(body.length);
-  return Buffer.concat([MARK, length, body]);
+  return Buffer.concat([RECORD_PREFIX, length, body]);
 }
 
 /** Parses the first message, and returns it with the remaining bytes. Null if it is incomplete. */
-export function decoded(data: Buffer): { readonly message: Handshake; readonly rest: Buffer } | null {
-  if (data.length < HEAD) return null;
-  const end = HEAD + data.readUInt32BE(MARK.length);
+export function decodeHandshake(data: Buffer): { readonly message: Handshake; readonly rest: Buffer } | null {
+  if (data.length < HEADER_BYTES) return null;
+  const end = HEADER_BYTES + data.readUInt32BE(RECORD_PREFIX.length);
   if (data.length < end) return null;
   return {
-    message: JSON.parse(data.toString('utf8', HEAD, end)) as Handshake,
+    message: JSON.parse(data.toString('utf8', HEADER_BYTES, end)) as Handshake,
     rest: data.subarray(end),
   };
 }
 
 /** Whether the bytes so far look like a TLS handshake. */
 export function isHandshake(data: Buffer): boolean {
-  const seen = data.subarray(0, MARK.length);
-  return seen.equals(MARK.subarray(0, seen.length));
+  const seen = data.subarray(0, RECORD_PREFIX.length);
+  return seen.equals(RECORD_PREFIX.subarray(0, seen.length));
 }
 
 /** The bytes after the first handshake message; empty if that is incomplete. */
 export function afterHandshake(data: Buffer): Buffer {
-  return data.subarray(data.length < HEAD ? data.length : HEAD + data.readUInt32BE(MARK.length));
+  return data.subarray(
+    data.length < HEADER_BYTES ? data.length : HEADER_BYTES + data.readUInt32BE(RECORD_PREFIX.length),
+  );
 }

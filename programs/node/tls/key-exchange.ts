@@ -11,18 +11,18 @@ const SIZES: Readonly<Record<string, number>> = {
   secp521r1: 521,
   secp384r1: 384,
 };
-const USUAL = Object.keys(SIZES);
+const DEFAULT_CURVES = Object.keys(SIZES);
 
 /** The NIST aliases of the curves. */
-const CALLED: Readonly<Record<string, string>> = {
+const NIST_ALIASES: Readonly<Record<string, string>> = {
   'P-256': 'prime256v1',
   'P-384': 'secp384r1',
   'P-521': 'secp521r1',
 };
 
 /** The curves of a list such as `P-384:P-256`, by preference. Null: all. */
-export function curvesIn(given: string): readonly string[] | null {
-  return given === 'auto' ? null : given.split(':').map((name) => CALLED[name] ?? name);
+export function parseCurveList(given: string): readonly string[] | null {
+  return given === 'auto' ? null : given.split(':').map((name) => NIST_ALIASES[name] ?? name);
 }
 
 /** The curve that a server chooses. Null: the two ends have none in common. */
@@ -30,17 +30,17 @@ export function commonCurve(
   server: readonly string[] | null,
   client: readonly string[] | null,
 ): KeyExchange | null {
-  const name = (server ?? client ?? USUAL).find((each) => (client ?? [each]).includes(each));
+  const name = (server ?? client ?? DEFAULT_CURVES).find((each) => (client ?? [each]).includes(each));
   return name === undefined ? null : { type: 'ECDH', name, size: SIZES[name] ?? 0 };
 }
 
 /** Bits of the prime for `dhparam: 'auto'`. */
-const CHOSEN_BITS = 2048;
+const AUTO_PRIME_BITS = 2048;
 
 /** Bits of the prime in `dhparam`, the first INTEGER of its DER SEQUENCE; 0 for none. */
 export function bitsOfPrime(given: unknown): number {
   if (given === undefined || given === null) return 0;
-  if (given === 'auto') return CHOSEN_BITS;
+  if (given === 'auto') return AUTO_PRIME_BITS;
   const pem = typeof given === 'string' ? given : Buffer.from(given as Uint8Array).toString('latin1');
   const [, content = ''] = /-----BEGIN DH PARAMETERS-----([^-]*)/.exec(pem) ?? [];
   const der = Buffer.from(content, 'base64');

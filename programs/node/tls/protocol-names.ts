@@ -6,7 +6,7 @@ type Convert = (names: unknown, out: { ALPNProtocols?: unknown }) => void;
 export const convertALPNProtocols = Reflect.get(tls, 'convertALPNProtocols') as Convert;
 
 /** Parses ALPN protocol names from their length-prefixed wire format. */
-export function namesIn(given: unknown): readonly string[] {
+export function parseAlpnProtocols(given: unknown): readonly string[] {
   const names = [];
   if (given instanceof Uint8Array)
     for (let at = 0; at < given.length; at += 1 + (given[at] ?? 0))

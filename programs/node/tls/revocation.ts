@@ -1,5 +1,5 @@
 import type { X509Certificate } from 'node:crypto';
-import { SEQUENCE, elementAt, elementsIn } from '../crypto/der.ts';
+import { SEQUENCE, elementAt, parseElements } from '../crypto/der.ts';
 
 /** A certificate revocation list (CRL). */
 export interface RevocationList {
@@ -9,13 +9,13 @@ export interface RevocationList {
 }
 
 /** Parses the `crl` option, which Node has validated. */
-export function revocationListsIn(given: unknown): readonly RevocationList[] {
+export function parseRevocationLists(given: unknown): readonly RevocationList[] {
   return [given].flat().map((each) => {
     const pem = typeof each === 'string' ? each : Buffer.from(each as Uint8Array).toString();
     const [, content = ''] = /-----BEGIN X509 CRL-----([^-]*)/.exec(pem) ?? [];
-    const fields = elementsIn(elementAt(Buffer.from(content, 'base64'), 0, 0).content);
+    const fields = parseElements(elementAt(Buffer.from(content, 'base64'), 0, 0).content);
     const [, issuer, revoked] = fields.filter(({ tag }) => tag === SEQUENCE);
-    const entries = revoked === undefined ? [] : elementsIn(revoked.content);
+    const entries = revoked === undefined ? [] : parseElements(revoked.content);
     return {
       issuer: issuer?.whole ?? Buffer.alloc(0),
       serialNumbers: entries.map((entry) => elementAt(entry.content, 0).content),
@@ -32,7 +32,9 @@ export function revocationProblem(
   lists: readonly RevocationList[],
 ): 'CERT_REVOKED' | 'UNABLE_TO_GET_CRL' | null {
   const problems = (lists.length === 0 ? [] : chain).map(({ raw }) => {
-    const [serial, , issuer] = elementsIn(elementAt(raw, 0, 0).content).filter(({ tag }) => tag !== VERSION);
+    const [serial, , issuer] = parseElements(elementAt(raw, 0, 0).content).filter(
+      ({ tag }) => tag !== VERSION,
+    );
     const own = lists.filter((list) => issuer?.whole.equals(list.issuer));
     if (own.length === 0) return 'UNABLE_TO_GET_CRL';
     const numbers = own.flatMap(({ serialNumbers }) => serialNumbers);

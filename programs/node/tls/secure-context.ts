@@ -5,21 +5,21 @@ import type { SecureContextOptions, SecureVersion } from 'node:tls';
 import { invalidType } from '../internal/argument-errors.ts';
 import { unsupported } from '../unsupported/unsupported.ts';
 import { machineAuthorities } from './authorities.ts';
-import { certificatesIn, sentCertificate, withIssuers } from './certificate-chain.ts';
-import { ciphersIn } from './ciphers.ts';
+import { parsePemCertificates, parseCertificate, withIssuers } from './certificate-chain.ts';
+import { parseCipherList } from './ciphers.ts';
 import { defaults } from './defaults.ts';
-import { bitsOfPrime, curvesIn } from './key-exchange.ts';
-import { revocationListsIn } from './revocation.ts';
+import { bitsOfPrime, parseCurveList } from './key-exchange.ts';
+import { parseRevocationLists } from './revocation.ts';
 import type { RevocationList } from './revocation.ts';
 
 /** From the oldest to the newest. */
 const VERSIONS = ['TLSv1', 'TLSv1.1', 'TLSv1.2', 'TLSv1.3'] as const satisfies readonly SecureVersion[];
 
 /** The index of the newest version. */
-export const NEWEST = VERSIONS.length - 1;
+export const MAX_VERSION_INDEX = VERSIONS.length - 1;
 
 /** The `secureOptions` flag that disables each version. */
-const FORBIDDING = [
+const VERSION_DISABLE_FLAGS = [
   constants.SSL_OP_NO_TLSv1,
   constants.SSL_OP_NO_TLSv1_1,
   constants.SSL_OP_NO_TLSv1_2,
@@ -70,16 +70,17 @@ export class SecureContext {
   private readonly options: SecureContextOptions;
   private native: Native | null;
 
-  /** @param made Node's own context for these options */
-  constructor(options: SecureContextOptions = {}, made: Native | null = null) {
+  /** @param nativeContext Node's own context for these options */
+  constructor(options: SecureContextOptions = {}, nativeContext: Native | null = null) {
     const { ca, cert, ciphers, ecdhCurve, pfx, sessionTimeout } = options;
     this.options = options;
     for (const [name, hint] of Object.entries(ENGINES))
-      if (typeof Reflect.get(options, name) === 'string' && isNamed(options))
+      if (typeof Reflect.get(options, name) === 'string' && hasEngine(options))
         unsupported(`the option ${name} of tls`, hint, createSecureContext);
     // Node's context validates the options. Creating one is slow, so it is skipped where possible.
-    const isChecked = made !== null || !Object.keys(options).some((name) => isGiven(options, name));
-    this.native = isChecked ? made : nativeOf(options);
+    const isChecked =
+      nativeContext !== null || !Object.keys(options).some((name) => needsNativeValidation(options, name));
+    this.native = isChecked ? nativeContext : createNativeContext(options);
     for (const each of [ca].flat())
       if (Boolean(ca) && typeof each !== 'string' && !ArrayBuffer.isView(each))
         throw invalidType(
@@ -89,18 +90,20 @@ export class SecureContext {
         );
     const given: readonly unknown[] = [pfx ?? cert].flat();
     const [own = [], ...others] = given.map((each) =>
-      pfx === undefined || pfx === null ? givenCertificates(each) : certificatesInPfx(each, options),
+      pfx === undefined || pfx === null ? parseCertificateOption(each) : certificatesInPfx(each, options),
     );
     this.certificates = own;
     this.others = others;
-    const usual = defaults().DEFAULT_CIPHERS;
-    this.ciphers = ciphersIn(ciphers ?? (usual === tls.DEFAULT_CIPHERS ? null : String(usual)));
+    const defaultCiphers = defaults().DEFAULT_CIPHERS;
+    this.ciphers = parseCipherList(
+      ciphers ?? (defaultCiphers === tls.DEFAULT_CIPHERS ? null : String(defaultCiphers)),
+    );
     this.hasOwnOrder = options.honorCipherOrder === true;
-    this.curves = curvesIn(ecdhCurve ?? String(defaults().DEFAULT_ECDH_CURVE));
+    this.curves = parseCurveList(ecdhCurve ?? String(defaults().DEFAULT_ECDH_CURVE));
     this.primeBits = bitsOfPrime(options.dhparam);
-    this.authorities = Boolean(ca) ? givenCertificates(ca) : null;
+    this.authorities = Boolean(ca) ? parseCertificateOption(ca) : null;
     if (Boolean(pfx)) this.trust([own, ...others].flatMap((chain) => chain.slice(1)));
-    this.revocations = Boolean(options.crl) ? revocationListsIn(options.crl) : [];
+    this.revocations = Boolean(options.crl) ? parseRevocationLists(options.crl) : [];
     this.hasTickets = ((options.secureOptions ?? 0) & constants.SSL_OP_NO_TICKET) === 0;
     this.versions = versionsIn(options);
     this.sessionTimeout = sessionTimeout ?? SESSION_TIMEOUT;
@@ -119,12 +122,12 @@ export class SecureContext {
   /** Programs may pass the native context instead of this one, and add CAs to it. */
   private adopt(native: Native): void {
     byNative.set(native, this);
-    native.addCACert = (certificate) => this.trust(givenCertificates(certificate));
+    native.addCACert = (certificate) => this.trust(parseCertificateOption(certificate));
   }
 
   get context(): object {
     if (this.native === null) {
-      this.native = nativeOf(this.options);
+      this.native = createNativeContext(this.options);
       this.adopt(this.native);
     }
     return this.native;
@@ -137,13 +140,13 @@ export class SecureContext {
 }
 
 /** The context for a simulated or native context object; null for any other value. */
-export function givenContext(given: unknown): SecureContext | null {
+export function toSecureContext(given: unknown): SecureContext | null {
   if (given instanceof SecureContext) return given;
   return typeof given === 'object' && given !== null ? (byNative.get(given) ?? null) : null;
 }
 
 /** The options that Node's own context validates. */
-const CHECKED: ReadonlySet<string> = new Set([
+const NATIVE_VALIDATED_OPTIONS: ReadonlySet<string> = new Set([
   'cert',
   'ciphers',
   'clientCertEngine',
@@ -164,27 +167,27 @@ const CHECKED: ReadonlySet<string> = new Set([
   'ticketKeys',
 ]);
 
-function isGiven(options: SecureContextOptions, name: string): boolean {
+function needsNativeValidation(options: SecureContextOptions, name: string): boolean {
   const value: unknown = Reflect.get(options, name);
-  return CHECKED.has(name) && value !== undefined && value !== null;
+  return NATIVE_VALIDATED_OPTIONS.has(name) && value !== undefined && value !== null;
 }
 
 /** Whether an engine is named. Without one, Node rejects `privateKeyIdentifier` itself. */
-function isNamed({ clientCertEngine, privateKeyEngine }: SecureContextOptions): boolean {
+function hasEngine({ clientCertEngine, privateKeyEngine }: SecureContextOptions): boolean {
   return typeof clientCertEngine === 'string' || typeof privateKeyEngine === 'string';
 }
 
 /** Creates Node's native context. An empty `ca` keeps it from loading the real root certificates. */
-function nativeOf(options: SecureContextOptions): Native {
+function createNativeContext(options: SecureContextOptions): Native {
   return tls.createSecureContext({ ...options, ca: [] }).context as Native;
 }
 
 /** The certificate in a PKCS #12 file and its issuer's, as parsed by Node's context. */
 function certificatesInPfx(given: unknown, options: SecureContextOptions): readonly X509Certificate[] {
   const pfx = [given] as NonNullable<SecureContextOptions['pfx']>;
-  const native = nativeOf({ ...options, pfx });
+  const native = createNativeContext({ ...options, pfx });
   return [native.getCertificate(), native.getIssuer()].flatMap((der) =>
-    der === null ? [] : sentCertificate(der.toString('base64')),
+    der === null ? [] : parseCertificate(der.toString('base64')),
   );
 }
 
@@ -210,12 +213,13 @@ function versionsIn({
   }
   const isAny = /^TLS_/.test(secureProtocol ?? '');
   const isOlder = /^SSLv23_/.test(secureProtocol ?? '');
-  const isForbidden = (version: number): boolean => (secureOptions & (FORBIDDING[version] ?? 0)) !== 0;
+  const isForbidden = (version: number): boolean =>
+    (secureOptions & (VERSION_DISABLE_FLAGS[version] ?? 0)) !== 0;
   let oldest = isAny ? 0 : versionOf(minVersion ?? defaults().DEFAULT_MIN_VERSION);
   let newest = isAny
-    ? NEWEST
+    ? MAX_VERSION_INDEX
     : isOlder
-      ? NEWEST - 1
+      ? MAX_VERSION_INDEX - 1
       : versionOf(maxVersion ?? defaults().DEFAULT_MAX_VERSION);
   while (oldest <= newest && isForbidden(oldest)) oldest += 1;
   while (oldest <= newest && isForbidden(newest)) newest -= 1;
@@ -232,18 +236,18 @@ export function commonVersion(
 }
 
 /** Parses PEM certificates from a string, a buffer, or an array of those. */
-export function givenCertificates(given: unknown): readonly X509Certificate[] {
-  if (Array.isArray(given)) return given.flatMap(givenCertificates);
+export function parseCertificateOption(given: unknown): readonly X509Certificate[] {
+  if (Array.isArray(given)) return given.flatMap(parseCertificateOption);
   if (ArrayBuffer.isView(given))
-    return certificatesIn(Buffer.from(given.buffer, given.byteOffset, given.byteLength).toString());
-  return typeof given === 'string' ? certificatesIn(given) : [];
+    return parsePemCertificates(Buffer.from(given.buffer, given.byteOffset, given.byteLength).toString());
+  return typeof given === 'string' ? parsePemCertificates(given) : [];
 }
 
 /**
  * The chain that an endpoint sends, as base64 DER. Like OpenSSL, extends a single certificate with its issuers among
  * the context's CAs.
  */
-export function sentCertificates(
+export function chainToSend(
   { certificates: own, authorities }: SecureContext,
   certificates = own,
 ): readonly string[] {

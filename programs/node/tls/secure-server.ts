@@ -4,11 +4,11 @@ import type { Duplex } from 'node:stream';
 import tls from 'node:tls';
 import type { SecureContextOptions, TlsOptions } from 'node:tls';
 import { program } from '../../runtime/current.ts';
-import { disconnected } from './errors.ts';
+import { connResetError } from './errors.ts';
 import { convertALPNProtocols } from './protocol-names.ts';
 import { SecureContext, createSecureContext } from './secure-context.ts';
-import { secretOf, uniqueText } from './secrets.ts';
-import { coded, expectFunction, expectString, invalidType } from '../internal/argument-errors.ts';
+import { deriveSecret, newNonce } from './secrets.ts';
+import { withCode, expectFunction, expectString, invalidType } from '../internal/argument-errors.ts';
 import { deprecate } from '../internal/deprecation.ts';
 import type { TlsCallbacks } from './tls-callbacks.ts';
 import { TLSSocket } from './tls-socket.ts';
@@ -23,7 +23,7 @@ interface Native {
 }
 
 /** The internal fields of a server, which programs can read and sometimes change. */
-interface Noted extends EventEmitter {
+interface ServerInternals extends EventEmitter {
   ALPNCallback?: TlsCallbacks['ALPNCallback'];
   ALPNProtocols?: unknown;
   requestCert: boolean;
@@ -36,55 +36,55 @@ interface Noted extends EventEmitter {
 }
 
 /** Options that apply only to accepted connections. */
-interface Accepting extends Pick<TlsCallbacks, 'SNICallback' | 'pskCallback' | 'pskIdentityHint'> {
+interface AcceptOptions extends Pick<TlsCallbacks, 'SNICallback' | 'pskCallback' | 'pskIdentityHint'> {
   readonly handshakeTimeout: number;
   readonly enableTrace: boolean | undefined;
 }
 
 const HANDSHAKE_TIMEOUT_MS = 120_000;
 
-const accepting = new WeakMap<object, Accepting>();
+const acceptOptions = new WeakMap<object, AcceptOptions>();
 const contexts = new WeakMap<object, SecureContext>();
 
 /** Initializes a server as the `tls.Server` constructor does. */
-export function makeSecure(server: EventEmitter, options: SecureServerOptions): void {
-  const noted = server as Noted;
+export function initTlsServer(server: EventEmitter, options: SecureServerOptions): void {
+  const internals = server as ServerInternals;
   const { ALPNCallback, ALPNProtocols, SNICallback, pskCallback, pskIdentityHint, enableTrace } = options;
   const handshakeTimeout = options.handshakeTimeout || HANDSHAKE_TIMEOUT_MS;
-  noted._contexts = [];
-  noted.requestCert = options.requestCert === true;
-  noted.rejectUnauthorized = options.rejectUnauthorized !== false;
-  noted.ALPNCallback = ALPNCallback;
+  internals._contexts = [];
+  internals.requestCert = options.requestCert === true;
+  internals.rejectUnauthorized = options.rejectUnauthorized !== false;
+  internals.ALPNCallback = ALPNCallback;
   if (Boolean(ALPNCallback) && Boolean(ALPNProtocols))
-    throw coded(
+    throw withCode(
       new TypeError('The ALPNCallback and ALPNProtocols TLS options are mutually exclusive'),
       'ERR_TLS_ALPN_CALLBACK_WITH_PROTOCOLS',
     );
-  if (Boolean(ALPNProtocols)) convertALPNProtocols(ALPNProtocols, noted);
-  setSecureContext.call(noted, options as SecureContextOptions);
+  if (Boolean(ALPNProtocols)) convertALPNProtocols(ALPNProtocols, internals);
+  setSecureContext.call(internals, options as SecureContextOptions);
   if (typeof handshakeTimeout !== 'number')
     throw invalidType('options.handshakeTimeout', 'of type number', handshakeTimeout);
   if (Boolean(SNICallback)) expectFunction('options.SNICallback', SNICallback);
   if (Boolean(pskCallback)) expectFunction('options.pskCallback', pskCallback);
   if (Boolean(pskIdentityHint)) expectString('options.pskIdentityHint', pskIdentityHint);
-  accepting.set(server, { handshakeTimeout, SNICallback, pskCallback, pskIdentityHint, enableTrace });
-  server.on('connection', (stream: Duplex) => accept(noted, stream));
+  acceptOptions.set(server, { handshakeTimeout, SNICallback, pskCallback, pskIdentityHint, enableTrace });
+  server.on('connection', (stream: Duplex) => accept(internals, stream));
 }
 
 /** Whether a value is any kind of TLS server. */
-export function isSecure(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && accepting.has(value);
+export function isTlsServer(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && acceptOptions.has(value);
 }
 
 /** The default `SNICallback`: finds the context that `addContext` registered for a name. */
 function findAdded(this: TLSSocket, servername: string, done: (error: null, context?: object) => void): void {
-  const { _contexts: added } = this.server as Noted;
+  const { _contexts: added } = this.server as ServerInternals;
   done(null, added.findLast(([pattern]) => pattern.test(servername))?.[1]);
 }
 
 /** Starts TLS on an accepted connection. */
-function accept(server: Noted, stream: Duplex): void {
-  const { SNICallback, ...others } = accepting.get(server) ?? {};
+function accept(server: ServerInternals, stream: Duplex): void {
+  const { SNICallback, ...others } = acceptOptions.get(server) ?? {};
   const socket = new TLSSocket(stream, {
     ...others,
     secureContext: contexts.get(server),
@@ -98,7 +98,7 @@ function accept(server: Noted, stream: Duplex): void {
     pauseOnConnect: server.pauseOnConnect,
     ticketKeys: server._sharedCreds.context.getTicketKeys(),
   });
-  socket.on('secure', () => welcome(server, socket));
+  socket.on('secure', () => onServerSocketSecure(server, socket));
   if (server.listenerCount('keylog') > 0)
     socket.on('keylog', (line: Buffer) => server.emit('keylog', line, socket));
   let hasFailed = false;
@@ -108,14 +108,14 @@ function accept(server: Noted, stream: Duplex): void {
     server.emit('tlsClientError', error, socket);
   };
   socket.on('close', (isFailure: boolean) => {
-    if (!isFailure) fail(disconnected('socket hang up'));
+    if (!isFailure) fail(connResetError('socket hang up'));
   });
   socket.on('_tlsError', fail);
   socket.on('error', fail);
 }
 
 /** After the handshake: checks the client's certificate, and emits `secureConnection`. */
-function welcome(server: Noted, socket: TLSSocket): void {
+function onServerSocketSecure(server: ServerInternals, socket: TLSSocket): void {
   if (socket._requestCert) {
     const { problem } = socket;
     socket.authorized = problem === null;
@@ -134,18 +134,18 @@ type Method = (this: object, ...given: unknown[]) => unknown;
 /** A method of Node's own servers. */
 const real = (name: string): Method => Reflect.get(tls.Server.prototype, name) as Method;
 
-function setSecureContext(this: Noted, options: SecureContextOptions): void {
+function setSecureContext(this: ServerInternals, options: SecureContextOptions): void {
   // An empty `ca` keeps Node from loading the real root certificates.
   const given = typeof options === 'object' && Boolean(options) ? { ...options, ca: [] } : options;
   Reflect.apply(real('setSecureContext'), this, [given]);
   const { context } = this._sharedCreds;
   this.ca = options.ca || undefined;
-  this.sessionIdContext = options.sessionIdContext ?? ownIdentity();
-  if (!options.ticketKeys) context.setTicketKeys(secretOf(uniqueText(), 'ticket keys'));
+  this.sessionIdContext = options.sessionIdContext ?? defaultSessionIdContext();
+  if (!options.ticketKeys) context.setTicketKeys(deriveSecret(newNonce(), 'ticket keys'));
   contexts.set(this, new SecureContext(this as object, context as never));
 }
 
-function setOptions(this: Noted, options: TlsOptions): void {
+function setOptions(this: ServerInternals, options: TlsOptions): void {
   const { ALPNProtocols, requestCert, rejectUnauthorized, ...others } = options;
   this.requestCert = requestCert === true;
   this.rejectUnauthorized = rejectUnauthorized !== false;
@@ -163,9 +163,9 @@ export const secureMethods = {
 
   setOptions: deprecate(setOptions, 'Server.prototype.setOptions() is deprecated', 'DEP0122'),
 
-  addContext(this: Noted, servername: string, given: unknown): void {
+  addContext(this: ServerInternals, servername: string, given: unknown): void {
     if (!servername)
-      throw coded(
+      throw withCode(
         new Error('"servername" is required parameter for Server.addContext'),
         'ERR_TLS_REQUIRED_SERVER_NAME',
       );
@@ -176,6 +176,6 @@ export const secureMethods = {
 };
 
 /** The default `sessionIdContext`: a hash of `process.argv`. */
-function ownIdentity(): string {
+function defaultSessionIdContext(): string {
   return createHash('sha1').update(program().process.argv.join(' ')).digest('hex').slice(0, 32);
 }

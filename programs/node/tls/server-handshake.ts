@@ -2,18 +2,18 @@ import type { X509Certificate } from 'node:crypto';
 import type { SecureVersion } from 'node:tls';
 import { program } from '../../runtime/current.ts';
 import type { SecureEnd } from './agreement.ts';
-import { chainError, chainProblem, sentCertificate } from './certificate-chain.ts';
+import { chainError, chainProblem, parseCertificate } from './certificate-chain.ts';
 import type { Channel, Negotiator } from './channel.ts';
-import { commonCipher, suits } from './ciphers.ts';
+import { commonCipher, supportsKeyType } from './ciphers.ts';
 import { sslError } from './errors.ts';
 import type { Reason } from './errors.ts';
-import type { Alert, Handshake, SharedKey } from './handshake.ts';
+import type { Alert, Handshake, PskProof } from './handshake.ts';
 import { commonCurve } from './key-exchange.ts';
 import type { KeyExchange } from './key-exchange.ts';
-import { proofOf, secretOf, uniqueText } from './secrets.ts';
-import { NEWEST, commonVersion, sentCertificates } from './secure-context.ts';
+import { proofOf, deriveSecret, newNonce } from './secrets.ts';
+import { MAX_VERSION_INDEX, commonVersion, chainToSend } from './secure-context.ts';
 import type { SecureContext } from './secure-context.ts';
-import { isContinued, newTicket } from './tickets.ts';
+import { canResume, newTicket } from './tickets.ts';
 
 type ClientHello = Handshake & { readonly kind: 'client-hello' };
 
@@ -41,7 +41,7 @@ export interface ServerOptions {
 }
 
 /** The parameters negotiated by the time the server waits for the client's Finished message. */
-interface Settled {
+interface Negotiated {
   readonly version: SecureVersion;
   readonly cipher: string;
   readonly keyExchange: KeyExchange | null;
@@ -55,23 +55,23 @@ interface Settled {
 }
 
 /** The ciphers for pre-shared keys. */
-const SHARED = 'ECDHE-PSK-CHACHA20-POLY1305';
-const SHARED_NEWEST = 'TLS_CHACHA20_POLY1305_SHA256';
+const PSK_CIPHER = 'ECDHE-PSK-CHACHA20-POLY1305';
+const PSK_CIPHER_TLS13 = 'TLS_CHACHA20_POLY1305_SHA256';
 
 /** The session id for a ticket. */
-const idOf = (ticket: string): Buffer => secretOf(ticket, 'session id', 32);
+const idOf = (ticket: string): Buffer => deriveSecret(ticket, 'session id', 32);
 
 /** A certificate chain, leaf first. */
 type Chain = readonly X509Certificate[];
 
-const kindOf = ([own]: Chain): string | undefined => own?.publicKey.asymmetricKeyType;
-const isRsa = (chain: Chain): boolean => kindOf(chain)?.startsWith('rsa') === true;
+const keyTypeOf = ([own]: Chain): string | undefined => own?.publicKey.asymmetricKeyType;
+const isRsa = (chain: Chain): boolean => keyTypeOf(chain)?.startsWith('rsa') === true;
 
 const chainsOf = ({ certificates, others }: SecureContext): readonly Chain[] =>
   [certificates, ...others].filter((chain) => chain.length > 0);
 
 /** A handshake failure: the server's own error, and the alert sent to the client. */
-type Refusal = readonly [reason: Reason, alert: Alert];
+type HandshakeFailure = readonly [reason: Reason, alert: Alert];
 
 /** The server's part of a handshake. */
 export class ServerHandshake implements Negotiator {
@@ -80,7 +80,7 @@ export class ServerHandshake implements Negotiator {
   private context: SecureContext;
   /** The available certificate chains, one per key type. */
   private chains: readonly Chain[];
-  private settled: Settled | null = null;
+  private settled: Negotiated | null = null;
 
   constructor(end: SecureEnd, context: SecureContext, options: ServerOptions) {
     this.end = end;
@@ -92,13 +92,14 @@ export class ServerHandshake implements Negotiator {
   take(message: Handshake, channel: Channel): void {
     if (message.kind === 'client-hello') {
       const version = commonVersion(message.versions, this.context.versions);
-      if (version === null) this.refuse(['unsupported protocol', 'tlsv1 alert protocol version'], channel);
+      if (version === null)
+        this.failWithAlert(['unsupported protocol', 'tlsv1 alert protocol version'], channel);
       else
-        this.recall(message, version, (hello) =>
-          this.choose(hello, () => this.answer(hello, version, channel)),
+        this.lookUpSession(message, version, (hello) =>
+          this.selectContext(hello, () => this.sendServerHello(hello, version, channel)),
         );
     } else if (message.kind === 'client-finished' && this.settled !== null) {
-      this.finish(this.settled, message.certificates.map(sentCertificate), message.shared, channel);
+      this.finish(this.settled, message.certificates.map(parseCertificate), message.shared, channel);
     } else if (message.kind === 'alert') {
       this.end.refused(sslError(message.alert));
     }
@@ -113,16 +114,21 @@ export class ServerHandshake implements Negotiator {
    * Looks up the session to resume. Without tickets, only sessions in the program's store resume; it is queried for
    * any id that a client sends.
    */
-  private recall(hello: ClientHello, version: SecureVersion, resume: (hello: ClientHello) => void): void {
+  private lookUpSession(
+    hello: ClientHello,
+    version: SecureVersion,
+    resume: (hello: ClientHello) => void,
+  ): void {
     const { ticket, versions } = hello;
     const { sessions } = this.options;
     const isTicket = ticket !== null && version !== 'TLSv1.3' && this.context.hasTickets;
-    const told = (session: Buffer | null): void => {
+    const onSession = (session: Buffer | null): void => {
       const isKnown = this.context.hasTickets || session?.toString('base64') === ticket;
       resume(isKnown ? hello : { ...hello, ticket: null });
     };
-    if (sessions === null || isTicket || (ticket === null && versions[1] < NEWEST)) told(null);
-    else sessions.find(idOf(ticket ?? uniqueText()), told);
+    if (sessions === null || isTicket || (ticket === null && versions[1] < MAX_VERSION_INDEX))
+      onSession(null);
+    else sessions.find(idOf(ticket ?? newNonce()), onSession);
   }
 
   /** Saves new sessions in the program's store, then calls `resume`. */
@@ -135,65 +141,65 @@ export class ServerHandshake implements Negotiator {
   }
 
   /** Selects the context for the requested server name (SNI). */
-  private choose({ servername }: ClientHello, chosen: () => void): void {
+  private selectContext({ servername }: ClientHello, chosen: () => void): void {
     if (servername === null) {
       chosen();
       return;
     }
     this.end.asked?.(servername);
     this.options.findContext(servername, (context) => {
-      if (context !== null) this.change(context);
+      if (context !== null) this.switchContext(context);
       chosen();
     });
   }
 
   /** Switches the context. Certificates of other key types are kept. */
-  private change(context: SecureContext): void {
+  private switchContext(context: SecureContext): void {
     const found = chainsOf(context);
-    const kinds = new Set(found.map(kindOf));
-    this.chains = [...found, ...this.chains.filter((chain) => !kinds.has(kindOf(chain)))];
+    const kinds = new Set(found.map(keyTypeOf));
+    this.chains = [...found, ...this.chains.filter((chain) => !kinds.has(keyTypeOf(chain)))];
     this.context = context;
   }
 
-  private answer(hello: ClientHello, version: SecureVersion, channel: Channel): void {
+  private sendServerHello(hello: ClientHello, version: SecureVersion, channel: Channel): void {
     const { servername, shared, wantsStatus } = hello;
     const { context, options } = this;
-    const isOlder = version !== 'TLSv1.3';
+    const isBeforeTls13 = version !== 'TLSv1.3';
     // Before TLS 1.3, the PSK is requested later.
-    const isTold = shared !== null && options.keyOf !== null && !isOlder;
-    const key = isTold ? options.keyOf(shared.identity) : null;
+    const hasPskOffer = shared !== null && options.keyOf !== null && !isBeforeTls13;
+    const key = hasPskOffer ? options.keyOf(shared.identity) : null;
     if (this.end.destroyed) return;
     const isProven = shared !== null && key !== null && proofOf(key) === shared.proof;
     if (key !== null && !isProven) {
-      this.refuse(['binder does not verify', 'sslv3 alert illegal parameter'], channel);
+      this.failWithAlert(['binder does not verify', 'sslv3 alert illegal parameter'], channel);
       return;
     }
-    const wantsShared = isOlder && options.keyOf !== null && this.chains.length === 0;
+    const wantsShared = isBeforeTls13 && options.keyOf !== null && this.chains.length === 0;
     // Clients prefer EC keys to RSA.
     const chains = this.chains.toSorted((one, other) => Number(isRsa(one)) - Number(isRsa(other)));
     const isAnonymous = isProven || wantsShared;
-    const keyTypes = chains.map(kindOf);
+    const keyTypes = chains.map(keyTypeOf);
     const chosen = this.chooseCipher(version, hello, keyTypes, isAnonymous);
     if (!('cipher' in chosen)) {
-      this.refuse(chosen, channel);
+      this.failWithAlert(chosen, channel);
       return;
     }
     const protocol =
       hello.protocols.length === 0 ? null : options.chooseProtocol(hello.protocols, servername ?? false);
     if (this.end.destroyed) return;
     if (protocol === undefined) {
-      this.refuse(['no application protocol', 'tlsv1 alert no application protocol'], channel);
+      this.failWithAlert(['no application protocol', 'tlsv1 alert no application protocol'], channel);
       return;
     }
-    const own = chains[keyTypes.findIndex((each) => suits(chosen.cipher, each))];
+    const own = chains[keyTypes.findIndex((each) => supportsKeyType(chosen.cipher, each))];
     const isTicketKnown =
       hello.ticket !== null &&
       options.ticketKeys !== null &&
-      isContinued(hello.ticket, options.ticketKeys, version);
+      canResume(hello.ticket, options.ticketKeys, version);
     const settled = {
       ...{ version, protocol, servername, ...chosen, wantsShared, isAnonymous },
       isContinued: isTicketKnown || isProven,
-      text: uniqueText(),
+      text: newNonce(),
     };
     const send = (status: Buffer | null): void => {
       if (this.end.destroyed) return;
@@ -201,7 +207,7 @@ export class ServerHandshake implements Negotiator {
       channel.send({
         kind: 'server-hello',
         ...settled,
-        certificates: isAnonymous ? [] : sentCertificates(context, own),
+        certificates: isAnonymous ? [] : chainToSend(context, own),
         wantsCertificate: options.requestCert && !isAnonymous,
         status: status?.toString('base64') ?? null,
         hint: options.hint,
@@ -211,7 +217,7 @@ export class ServerHandshake implements Negotiator {
     else send(null);
   }
 
-  private refuse([reason, alert]: Refusal, channel: Channel): void {
+  private failWithAlert([reason, alert]: HandshakeFailure, channel: Channel): void {
     channel.send({ kind: 'alert', alert });
     this.end.refused(sslError(reason));
   }
@@ -221,71 +227,71 @@ export class ServerHandshake implements Negotiator {
     { ciphers, curves }: ClientHello,
     keyTypes: readonly (string | undefined)[],
     isAnonymous: boolean,
-  ): { readonly cipher: string; readonly keyExchange: KeyExchange | null } | Refusal {
+  ): { readonly cipher: string; readonly keyExchange: KeyExchange | null } | HandshakeFailure {
     const { context } = this;
-    const isNewest = version === 'TLSv1.3';
+    const isTls13 = version === 'TLSv1.3';
     const alert = 'sslv3 alert handshake failure';
     if (this.chains.length === 0 && !isAnonymous)
-      return [isNewest ? 'no suitable signature algorithm' : 'no shared cipher', alert];
+      return [isTls13 ? 'no suitable signature algorithm' : 'no shared cipher', alert];
     const curve = commonCurve(context.curves, curves);
-    if (isAnonymous) return { cipher: isNewest ? SHARED_NEWEST : SHARED, keyExchange: curve };
-    if (isNewest && curve === null) return ['no suitable key share', alert];
+    if (isAnonymous) return { cipher: isTls13 ? PSK_CIPHER_TLS13 : PSK_CIPHER, keyExchange: curve };
+    if (isTls13 && curve === null) return ['no suitable key share', alert];
     const cipher = commonCipher(version, context, ciphers, keyTypes, curve !== null);
     if (cipher === null) return ['no shared cipher', alert];
-    const isOverPrime = cipher.startsWith('DHE-');
-    const isExchanged = isNewest || /^(?:EC)?DHE-/.test(cipher);
-    const keyExchange = isOverPrime ? ({ type: 'DH', size: context.primeBits } as const) : curve;
+    const isDhe = cipher.startsWith('DHE-');
+    const isExchanged = isTls13 || /^(?:EC)?DHE-/.test(cipher);
+    const keyExchange = isDhe ? ({ type: 'DH', size: context.primeBits } as const) : curve;
     return { cipher, keyExchange: isExchanged ? keyExchange : null };
   }
 
   private finish(
-    settled: Settled,
+    settled: Negotiated,
     certificates: readonly X509Certificate[],
-    shared: SharedKey | null,
+    shared: PskProof | null,
     channel: Channel,
   ): void {
     const { requestCert, rejectUnauthorized, keyOf } = this.options;
-    const isNewest = settled.version === 'TLSv1.3';
+    const isTls13 = settled.version === 'TLSv1.3';
     if (settled.wantsShared) {
       const key = shared === null ? null : (keyOf?.(shared.identity) ?? null);
       if (this.end.destroyed) return;
       if (key === null) {
-        this.refuse(['psk identity not found', 'tlsv1 alert unknown psk identity'], channel);
+        this.failWithAlert(['psk identity not found', 'tlsv1 alert unknown psk identity'], channel);
         return;
       }
       if (proofOf(key) !== shared?.proof) {
-        this.refuse(['decryption failed or bad record mac', 'sslv3 alert bad record mac'], channel);
+        this.failWithAlert(['decryption failed or bad record mac', 'sslv3 alert bad record mac'], channel);
         return;
       }
     }
     const isChecked = requestCert && !settled.isAnonymous;
     if (isChecked && rejectUnauthorized && certificates.length === 0) {
-      const alert = isNewest ? 'tlsv13 alert certificate required' : 'sslv3 alert handshake failure';
-      this.refuse(['peer did not return a certificate', alert], channel);
+      const alert = isTls13 ? 'tlsv13 alert certificate required' : 'sslv3 alert handshake failure';
+      this.failWithAlert(['peer did not return a certificate', alert], channel);
       return;
     }
     const tickets = this.newTickets(settled);
     const secure = (): void => {
       channel.open();
-      channel.saysLast(() => channel.send({ kind: 'server-finished', tickets }));
+      channel.deferFinished(() => channel.send({ kind: 'server-finished', tickets }));
       this.end.secured({
         ...settled,
         protocol: settled.protocol ?? false,
         servername: settled.servername ?? false,
         certificates,
-        problem: isChecked ? this.problemOf(certificates) : null,
+        problem: isChecked ? this.verifyChain(certificates) : null,
         status: null,
       });
       // A rejected client only sees the connection close.
       if (!this.end.destroyed) channel.secure();
     };
     // In TLS 1.3, the client may already have sent data.
-    if (isNewest) secure();
-    this.keep(tickets, settled.version, isNewest ? () => {} : secure);
+    if (isTls13) secure();
+    this.keep(tickets, settled.version, isTls13 ? () => {} : secure);
   }
 
   /** Issues as many session tickets as OpenSSL does. */
-  private newTickets({ version, isContinued: isKnown }: Settled): readonly string[] {
+  private newTickets({ version, isContinued: isKnown }: Negotiated): readonly string[] {
     const { ticketKeys } = this.options;
     const count = isKnown ? 0 : version === 'TLSv1.3' ? 2 : 1;
     const { sessionTimeout } = this.context;
@@ -294,7 +300,7 @@ export class ServerHandshake implements Negotiator {
       : Array.from({ length: count }, () => newTicket(ticketKeys, version, sessionTimeout));
   }
 
-  private problemOf([own, ...issuers]: readonly X509Certificate[]): Error | null {
+  private verifyChain([own, ...issuers]: readonly X509Certificate[]): Error | null {
     if (own === undefined) return chainError('UNABLE_TO_GET_ISSUER_CERT');
     const problem = chainProblem([own, ...issuers], this.context, 'client', program().kernel.milliseconds);
     return problem === null ? null : chainError(problem);

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { SecureVersion } from 'node:tls';
 import { program } from '../../runtime/current.ts';
-import { uniqueText } from './secrets.ts';
+import { newNonce } from './secrets.ts';
 
 /** A TLS session ticket. Real ones are encrypted with the server's ticket keys. */
 interface Ticket {
@@ -18,12 +18,12 @@ const digestOf = (keys: Buffer): string => createHash('sha256').update(keys).dig
 /** Creates a serialized ticket that is valid for `seconds`. */
 export function newTicket(keys: Buffer, version: SecureVersion, seconds: number): string {
   const until = program().kernel.milliseconds + seconds * 1000;
-  const ticket: Ticket = { keys: digestOf(keys), version, text: uniqueText(), until };
+  const ticket: Ticket = { keys: digestOf(keys), version, text: newNonce(), until };
   return Buffer.from(JSON.stringify(ticket)).toString('base64');
 }
 
 /** Whether a server with these keys resumes the ticket's session. */
-export function isContinued(ticket: string, keys: Buffer, version: SecureVersion): boolean {
+export function canResume(ticket: string, keys: Buffer, version: SecureVersion): boolean {
   try {
     const found = JSON.parse(Buffer.from(ticket, 'base64').toString()) as Partial<Ticket> | null;
     const isOurs = found?.keys === digestOf(keys) && found.version === version;

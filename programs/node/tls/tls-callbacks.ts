@@ -1,13 +1,13 @@
 import type { X509Certificate } from 'node:crypto';
 import type { EventEmitter } from 'node:events';
 import type { SecureEnd } from './agreement.ts';
-import type { SharedKey } from './handshake.ts';
-import { givenContext } from './secure-context.ts';
+import type { PskProof } from './handshake.ts';
+import { toSecureContext } from './secure-context.ts';
 import type { SecureContext } from './secure-context.ts';
 import { proofOf } from './secrets.ts';
 import type { ServerOptions } from './server-handshake.ts';
 import {
-  coded,
+  withCode,
   expectBuffer,
   expectObject,
   expectString,
@@ -28,17 +28,17 @@ export interface TlsCallbacks {
 }
 
 /** Creates a one-shot error-first callback for the program. An error or a second call destroys the socket. */
-function onceFor(socket: Socket, take: (value: unknown) => void): Callback {
-  let isAnswered = false;
+function onceCallback(socket: Socket, take: (value: unknown) => void): Callback {
+  let wasCalled = false;
   return (error, value) => {
-    const problem = isAnswered
-      ? coded(new Error('Callback called multiple times'), 'ERR_MULTIPLE_CALLBACK')
+    const problem = wasCalled
+      ? withCode(new Error('Callback called multiple times'), 'ERR_MULTIPLE_CALLBACK')
       : Boolean(error)
         ? (error as Error)
         : socket._handle === null
-          ? coded(new Error('Socket is closed'), 'ERR_SOCKET_CLOSED')
+          ? withCode(new Error('Socket is closed'), 'ERR_SOCKET_CLOSED')
           : null;
-    isAnswered = true;
+    wasCalled = true;
     if (problem === null) take(value);
     else socket.destroy(problem);
   };
@@ -55,13 +55,13 @@ export function contextFinder(
       return;
     }
     const take = (value: unknown): void => {
-      const context = givenContext(value);
+      const context = toSecureContext(value);
       const isWrong = typeof value === 'object' && value !== null && context === null;
       if (isWrong) socket.refused(new TypeError('Invalid SNI context'));
       else found(context);
     };
     try {
-      Reflect.apply(SNICallback, socket, [servername, onceFor(socket, take)]);
+      Reflect.apply(SNICallback, socket, [servername, onceCallback(socket, take)]);
     } catch (error) {
       socket.destroy(error as Error);
     }
@@ -81,7 +81,7 @@ export function protocolChooser(
       const offer = { servername, protocols: [...protocols] };
       const chosen = Reflect.apply(ALPNCallback, socket, [offer]) as string | undefined;
       if (chosen === undefined || protocols.includes(chosen)) return chosen;
-      throw coded(
+      throw withCode(
         new TypeError(
           `ALPN callback returned a value (${chosen}) that did not match any of the client's offered protocols (${protocols.join(', ')})`,
         ),
@@ -99,7 +99,7 @@ export function statusFinder(socket: Socket, server: EventEmitter | undefined): 
   return (context, found) => {
     const take = (value: unknown): void => found(Boolean(value) ? Buffer.from(value as Uint8Array) : null);
     const [own, issuer] = withIssuer(context);
-    const response = onceFor(socket, take);
+    const response = onceCallback(socket, take);
     if (server?.emit('OCSPRequest', own?.raw ?? null, issuer?.raw ?? null, response) !== true) found(null);
   };
 }
@@ -123,7 +123,7 @@ export function sessionStore(socket: Socket, server: EventEmitter | undefined): 
     },
     find(id, found) {
       const take = (value: unknown): void => found(Buffer.isBuffer(value) ? value : null);
-      if (!server.emit('resumeSession', id, onceFor(socket, take))) found(null);
+      if (!server.emit('resumeSession', id, onceCallback(socket, take))) found(null);
     },
   };
 }
@@ -144,10 +144,10 @@ function expectKey(key: unknown): asserts key is Uint8Array {
 }
 
 /** Gets the client's PSK from its `pskCallback`. An invalid result destroys the socket. */
-export function clientKeys(
+export function clientPskCallback(
   socket: Socket,
   { pskCallback }: TlsCallbacks,
-): ((hint: string | null) => SharedKey | null) | null {
+): ((hint: string | null) => PskProof | null) | null {
   if (pskCallback === undefined) return null;
   return (hint) => {
     try {
@@ -168,7 +168,7 @@ export function clientKeys(
 }
 
 /** Gets a client's PSK from the server's `pskCallback`. */
-export function serverKeys(socket: Socket, { pskCallback }: TlsCallbacks): ServerOptions['keyOf'] {
+export function serverPskCallback(socket: Socket, { pskCallback }: TlsCallbacks): ServerOptions['keyOf'] {
   if (pskCallback === undefined) return null;
   return (identity) => {
     try {

@@ -2,21 +2,21 @@ import type { X509Certificate } from 'node:crypto';
 import type { EventEmitter } from 'node:events';
 import type { Duplex } from 'node:stream';
 import type { PeerCertificate } from 'node:tls';
-import type { Agreement, SecureEnd } from './agreement.ts';
+import type { NegotiatedParameters, SecureEnd } from './agreement.ts';
 import { certificateOf, withIssuers } from './certificate-chain.ts';
 import { Channel } from './channel.ts';
-import { describedCipher } from './ciphers.ts';
+import { describeCipher } from './ciphers.ts';
 import { ClientHandshake } from './client-handshake.ts';
 import { sslError } from './errors.ts';
-import { convertALPNProtocols, namesIn } from './protocol-names.ts';
-import { createSecureContext, givenContext } from './secure-context.ts';
+import { convertALPNProtocols, parseAlpnProtocols } from './protocol-names.ts';
+import { createSecureContext, toSecureContext } from './secure-context.ts';
 import type { SecureContext } from './secure-context.ts';
-import { keyLines, secretOf } from './secrets.ts';
+import { keylogLines, deriveSecret } from './secrets.ts';
 import { ServerHandshake } from './server-handshake.ts';
 import { program } from '../../runtime/current.ts';
 import { unsupported } from '../unsupported/unsupported.ts';
 import {
-  coded,
+  withCode,
   expectBoolean,
   expectBuffer,
   expectFunction,
@@ -28,10 +28,10 @@ import { Socket } from '../net/socket.ts';
 import type { Handle } from '../net/socket-handle.ts';
 import type { ConnectOptions } from '../net/socket-options.ts';
 import {
-  clientKeys,
+  clientPskCallback,
   contextFinder,
   protocolChooser,
-  serverKeys,
+  serverPskCallback,
   sessionStore,
   statusFinder,
 } from './tls-callbacks.ts';
@@ -65,7 +65,12 @@ const MIN_FRAGMENT = 512;
 const MAX_FRAGMENT = 16_384;
 
 /** Events forwarded from the underlying socket. */
-const OF_BOTH = ['lookup', 'connectionAttempt', 'connectionAttemptFailed', 'connectionAttemptTimeout'];
+const FORWARDED_EVENTS = [
+  'lookup',
+  'connectionAttempt',
+  'connectionAttemptFailed',
+  'connectionAttemptTimeout',
+];
 
 /** The result of `getSharedSigalgs` on a server. */
 const SIGNATURES = [
@@ -96,12 +101,12 @@ export class TLSSocket extends Socket implements SecureEnd {
   #context: SecureContext;
   #stream: Duplex | null = null;
   #channel: Channel | null = null;
-  #agreement: Agreement | null = null;
+  #agreement: NegotiatedParameters | null = null;
   /** The server name that the client will request (SNI). */
-  #askedName: string | null = null;
+  #requestedServername: string | null = null;
   #session: Buffer | null = null;
   #ticket: Buffer | undefined;
-  #hasGreeted = false;
+  #hasSentHello = false;
   /** Whether the server is verified; `session` events are held back until then. */
   #isVerified = false;
   #pendingSession: Buffer | null = null;
@@ -112,10 +117,10 @@ export class TLSSocket extends Socket implements SecureEnd {
     const options: Writable = { ...given };
     if (Boolean(options.ALPNProtocols)) convertALPNProtocols(options.ALPNProtocols, options);
     const context = Boolean(secureContext)
-      ? givenContext(secureContext)
+      ? toSecureContext(secureContext)
       : createSecureContext(options as object);
     if (context === null)
-      throw coded(new TypeError('context must be a SecureContext'), 'ERR_TLS_INVALID_CONTEXT');
+      throw withCode(new TypeError('context must be a SecureContext'), 'ERR_TLS_INVALID_CONTEXT');
     super({
       allowHalfOpen: stream?.allowHalfOpen ?? options.allowHalfOpen ?? false,
       ...(highWaterMark !== undefined && { highWaterMark }),
@@ -151,7 +156,7 @@ export class TLSSocket extends Socket implements SecureEnd {
   protected override newHandle(): Handle {
     return Object.assign(super.newHandle(), {
       verifyError: () => this.problem,
-      getServername: () => this.#agreement?.servername ?? this.#askedName ?? false,
+      getServername: () => this.#agreement?.servername ?? this.#requestedServername ?? false,
     });
   }
 
@@ -164,7 +169,8 @@ export class TLSSocket extends Socket implements SecureEnd {
     const socket = new Socket();
     const listener = given.find((value) => typeof value === 'function');
     if (listener !== undefined) this.once('connect', listener as () => void);
-    for (const event of OF_BOTH) socket.on(event, (...values: unknown[]) => this.emit(event, ...values));
+    for (const event of FORWARDED_EVENTS)
+      socket.on(event, (...values: unknown[]) => this.emit(event, ...values));
     socket.connect(...given.filter((value) => typeof value !== 'function'));
     this.connecting = true;
     this._host = socket._host;
@@ -190,7 +196,7 @@ export class TLSSocket extends Socket implements SecureEnd {
     expectString('options.pskIdentityHint', hint);
     if (Buffer.byteLength(hint) > MAX_HINT_BYTES)
       this.refused(
-        coded(new Error('Failed to set PSK identity hint'), 'ERR_TLS_PSK_SET_IDENTIY_HINT_FAILED'),
+        withCode(new Error('Failed to set PSK identity hint'), 'ERR_TLS_PSK_SET_IDENTIY_HINT_FAILED'),
       );
   }
 
@@ -203,29 +209,29 @@ export class TLSSocket extends Socket implements SecureEnd {
   private greet(): void {
     const { _tlsOptions: options } = this;
     const channel = this.#channel;
-    if (channel === null || this.#hasGreeted || this.destroyed || options.isServer === true) return;
-    this.#hasGreeted = true;
+    if (channel === null || this.#hasSentHello || this.destroyed || options.isServer === true) return;
+    this.#hasSentHello = true;
     const client = new ClientHandshake(this, this.#context, {
-      servername: this.#askedName,
-      protocols: namesIn(options.ALPNProtocols),
+      servername: this.#requestedServername,
+      protocols: parseAlpnProtocols(options.ALPNProtocols),
       session: this.#session,
       wantsStatus: options.requestOCSP === true,
-      sharedKey: clientKeys(this, options),
+      sharedKey: clientPskCallback(this, options),
     });
-    client.greet(channel);
+    client.sendClientHello(channel);
     channel.begin(client);
   }
 
-  agreed(agreement: Agreement): void {
+  agreed(agreement: NegotiatedParameters): void {
     this.#agreement = agreement;
   }
 
-  secured(agreement: Agreement): void {
+  secured(agreement: NegotiatedParameters): void {
     const { _tlsOptions: options } = this;
     this.#agreement = agreement;
     if (!agreement.isContinued) this.#session = this.#ticket ?? null;
     if (this.listenerCount('keylog') > 0)
-      for (const line of keyLines(agreement.text, agreement.version)) this.emit('keylog', line);
+      for (const line of keylogLines(agreement.text, agreement.version)) this.emit('keylog', line);
     if (options.requestOCSP === true) this.emit('OCSPResponse', agreement.status);
     this._finishInit();
   }
@@ -281,12 +287,12 @@ export class TLSSocket extends Socket implements SecureEnd {
   }
 
   _handleTimeout(): void {
-    this._emitTLSError(coded(new Error('TLS handshake timeout'), 'ERR_TLS_HANDSHAKE_TIMEOUT'));
+    this._emitTLSError(withCode(new Error('TLS handshake timeout'), 'ERR_TLS_HANDSHAKE_TIMEOUT'));
   }
 
   _emitTLSError(error: Error): void {
-    const told = this._tlsError(error);
-    if (told !== null) this.emit('error', told);
+    const releasedError = this._tlsError(error);
+    if (releasedError !== null) this.emit('error', releasedError);
   }
 
   _tlsError(error: Error): Error | null {
@@ -304,19 +310,19 @@ export class TLSSocket extends Socket implements SecureEnd {
   setServername(name: unknown): void {
     expectString('name', name);
     if (this._tlsOptions.isServer === true)
-      throw coded(new Error('Cannot issue SNI from a TLS server-side socket'), 'ERR_TLS_SNI_FROM_SERVER');
-    this.#askedName = name;
+      throw withCode(new Error('Cannot issue SNI from a TLS server-side socket'), 'ERR_TLS_SNI_FROM_SERVER');
+    this.#requestedServername = name;
   }
 
   setSession(given: unknown): void {
     const session = typeof given === 'string' ? Buffer.from(given, 'latin1') : given;
     if (!ArrayBuffer.isView(session))
-      throw coded(new TypeError('Session must be a buffer'), 'ERR_INVALID_ARG_TYPE');
+      throw withCode(new TypeError('Session must be a buffer'), 'ERR_INVALID_ARG_TYPE');
     this.#session = Buffer.from(session.buffer, session.byteOffset, session.byteLength);
   }
 
   setKeyCert(given: unknown): void {
-    if (this._handle !== null) this.#context = givenContext(given) ?? createSecureContext(given as object);
+    if (this._handle !== null) this.#context = toSecureContext(given) ?? createSecureContext(given as object);
   }
 
   /** Fails as in Node on TLS 1.3, which has no renegotiation; unsupported on older versions. */
@@ -361,7 +367,7 @@ export class TLSSocket extends Socket implements SecureEnd {
 
   getCipher(): object | null | undefined {
     if (this._handle === null) return null;
-    return this.#agreement === null ? undefined : describedCipher(this.#agreement.cipher);
+    return this.#agreement === null ? undefined : describeCipher(this.#agreement.cipher);
   }
 
   getSharedSigalgs(): readonly string[] | null {
@@ -403,7 +409,7 @@ export class TLSSocket extends Socket implements SecureEnd {
     if (this._handle === null) return null;
     if (agreement === null) return undefined;
     const digestBytes = agreement.cipher.endsWith('384') ? 48 : 32;
-    return secretOf(agreement.text, label, agreement.version === 'TLSv1.3' ? digestBytes : 12);
+    return deriveSecret(agreement.text, label, agreement.version === 'TLSv1.3' ? digestBytes : 12);
   }
 
   exportKeyingMaterial(length: unknown, label: unknown, context?: Uint8Array): Buffer {
@@ -411,9 +417,12 @@ export class TLSSocket extends Socket implements SecureEnd {
     expectString('label', label);
     if (context !== undefined) expectBuffer('context', context);
     if (this.#agreement === null || !this._secureEstablished)
-      throw coded(new Error('TLS socket connection must be securely established'), 'ERR_TLS_INVALID_STATE');
+      throw withCode(
+        new Error('TLS socket connection must be securely established'),
+        'ERR_TLS_INVALID_STATE',
+      );
     const text = context === undefined ? undefined : Buffer.from(context).toString('latin1');
-    return secretOf(this.#agreement.text, label, length, text);
+    return deriveSecret(this.#agreement.text, label, length, text);
   }
 
   setMaxSendFragment(size: unknown): boolean {
@@ -479,10 +488,10 @@ export class TLSSocket extends Socket implements SecureEnd {
       rejectUnauthorized: this._rejectUnauthorized,
       hint: options.pskIdentityHint ?? null,
       findContext: contextFinder(this, options),
-      chooseProtocol: protocolChooser(this, options, namesIn(options.ALPNProtocols)),
+      chooseProtocol: protocolChooser(this, options, parseAlpnProtocols(options.ALPNProtocols)),
       findStatus: statusFinder(this, options.server),
       sessions: sessionStore(this, options.server),
-      keyOf: serverKeys(this, options),
+      keyOf: serverPskCallback(this, options),
     });
   }
 }

@@ -3,21 +3,21 @@ import { isIP } from 'node:net';
 import tls from 'node:tls';
 import type { PeerCertificate, SecureContextOptions } from 'node:tls';
 import { program } from '../../runtime/current.ts';
-import { machineAuthorities, trustByDefault } from './authorities.ts';
+import { machineAuthorities, setDefaultAuthorities } from './authorities.ts';
 import { defaultProperties, defaults } from './defaults.ts';
-import { disconnected } from './errors.ts';
+import { connResetError } from './errors.ts';
 import { convertALPNProtocols } from './protocol-names.ts';
-import { SecureContext, createSecureContext, givenCertificates } from './secure-context.ts';
-import { refusingAll } from '../unsupported/unsupported.ts';
-import { coded, expectServerOptions } from '../internal/argument-errors.ts';
-import { warnOfDeprecated } from '../internal/deprecation.ts';
+import { SecureContext, createSecureContext, parseCertificateOption } from './secure-context.ts';
+import { withUnsupportedStubs } from '../unsupported/unsupported.ts';
+import { withCode, expectServerOptions } from '../internal/argument-errors.ts';
+import { emitDeprecationWarning } from '../internal/deprecation.ts';
 import { Server as PlainServer } from '../net/net.ts';
-import { callable } from '../internal/callable-class.ts';
-import { asReplaced } from '../internal/replaced-functions.ts';
-import { isSecure, makeSecure, secureMethods } from './secure-server.ts';
+import { makeCallable } from '../internal/callable-class.ts';
+import { patchedFunction } from '../internal/replaced-functions.ts';
+import { isTlsServer, initTlsServer, secureMethods } from './secure-server.ts';
 import type { SecureServerOptions } from './secure-server.ts';
 import { SocketDetails } from '../net/socket-details.ts';
-import { normalised } from '../net/socket-options.ts';
+import { normalizeArgs } from '../net/socket-options.ts';
 import { TLSSocket } from './tls-socket.ts';
 import type { SecureOptions } from './tls-socket.ts';
 
@@ -34,27 +34,28 @@ interface ConnectOptions extends Omit<SecureContextOptions, keyof SecureOptions>
   readonly minDHSize: number;
 }
 
-const UNFINISHED = 'Client network socket disconnected before secure TLS connection was established';
+const DISCONNECTED_MESSAGE =
+  'Client network socket disconnected before secure TLS connection was established';
 
-const MISUSED =
+const INTERNAL_ASSERTION_MESSAGE =
   'This is caused by either a bug in Node.js or incorrect usage of Node.js internals.\n' +
   'Please open an issue with this stack trace at https://github.com/nodejs/node/issues\n';
 
 const expectTrue = (isTrue: boolean, message = ''): void => {
-  if (!isTrue) throw coded(new Error(message + MISUSED), 'ERR_INTERNAL_ASSERTION');
+  if (!isTrue) throw withCode(new Error(message + INTERNAL_ASSERTION_MESSAGE), 'ERR_INTERNAL_ASSERTION');
 };
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
 /** Normalizes the arguments of `tls.connect` to options and listener. */
-function givenOptions(given: readonly unknown[]): readonly [options: object, listener: unknown] {
-  const [options, listener] = normalised(given);
+function normalizeConnectArgs(given: readonly unknown[]): readonly [options: object, listener: unknown] {
+  const [options, listener] = normalizeArgs(given);
   const more = [given[1], given[2]].find(isObject);
   return [{ ...options, ...more }, listener];
 }
 
 function newContext(options: SecureContextOptions): SecureContext {
-  const create = asReplaced('tls', 'createSecureContext', createSecureContext);
+  const create = patchedFunction('tls', 'createSecureContext', createSecureContext);
   // A cipher list would make Node create a context to validate it, which is slow.
   return create(
     create === createSecureContext ? options : { ciphers: String(defaults().DEFAULT_CIPHERS), ...options },
@@ -63,18 +64,18 @@ function newContext(options: SecureContextOptions): SecureContext {
 
 /** `tls.connect`. */
 export function connect(...given: unknown[]): TLSSocket {
-  const [asked, listener] = givenOptions(given);
+  const [userOptions, listener] = normalizeConnectArgs(given);
   const options = {
-    checkServerIdentity: asReplaced('tls', 'checkServerIdentity', tls.checkServerIdentity),
+    checkServerIdentity: patchedFunction('tls', 'checkServerIdentity', tls.checkServerIdentity),
     minDHSize: 1024,
-    ...asked,
+    ...userOptions,
   } as ConnectOptions;
   const { checkServerIdentity, minDHSize, servername, session, socket: below, timeout } = options;
   expectTrue(typeof checkServerIdentity === 'function');
   expectTrue(typeof minDHSize === 'number', `options.minDHSize is not a number: ${minDHSize}\n`);
   expectTrue(minDHSize > 0, `options.minDHSize is not a positive number: ${minDHSize}\n`);
   const byDefault = program().process.env['NODE_TLS_REJECT_UNAUTHORIZED'] !== '0';
-  const isStrict = 'rejectUnauthorized' in asked ? asked.rejectUnauthorized !== false : byDefault;
+  const isStrict = 'rejectUnauthorized' in userOptions ? userOptions.rejectUnauthorized !== false : byDefault;
   const { allowHalfOpen, ALPNProtocols, requestOCSP, enableTrace, pskCallback } = options;
   const socket = new TLSSocket(below, {
     ...{ allowHalfOpen, ALPNProtocols, requestOCSP, enableTrace, pskCallback, session },
@@ -92,7 +93,7 @@ export function connect(...given: unknown[]): TLSSocket {
   socket._releaseControl();
   if (servername) {
     if (isIP(servername) !== 0)
-      warnOfDeprecated(
+      emitDeprecationWarning(
         'Setting the TLS ServerName to an IP address is not permitted by RFC 6066. This will be ignored in a future version.',
         'DEP0123',
       );
@@ -103,10 +104,10 @@ export function connect(...given: unknown[]): TLSSocket {
     if (socket._hadError) return;
     socket._hadError = true;
     const { path, host, port, localAddress } = options;
-    socket.destroy(Object.assign(disconnected(UNFINISHED), { path, host, port, localAddress }));
+    socket.destroy(Object.assign(connResetError(DISCONNECTED_MESSAGE), { path, host, port, localAddress }));
   };
   socket.on('secure', () => {
-    if (!accept(socket, options, isStrict)) return;
+    if (!verifyServer(socket, options, isStrict)) return;
     socket.secureConnecting = false;
     socket.emit('secureConnect');
     socket.verified();
@@ -117,11 +118,11 @@ export function connect(...given: unknown[]): TLSSocket {
 }
 
 /** Verifies the server after the handshake. Returns whether the connection is accepted. */
-function accept(socket: TLSSocket, options: ConnectOptions, isStrict: boolean): boolean {
+function verifyServer(socket: TLSSocket, options: ConnectOptions, isStrict: boolean): boolean {
   const { type, size = 0 } = (socket.getEphemeralKeyInfo() ?? {}) as { type?: string; size?: number };
   if (type === 'DH' && size < options.minDHSize) {
     const message = `DH parameter size ${size} is less than ${options.minDHSize}`;
-    socket.emit('error', coded(new Error(message), 'ERR_TLS_DH_PARAM_SIZE'));
+    socket.emit('error', withCode(new Error(message), 'ERR_TLS_DH_PARAM_SIZE'));
     socket.destroy();
     return false;
   }
@@ -143,7 +144,7 @@ export class Server extends PlainServer {
   /** HTTPS servers match too. */
   static override [Symbol.hasInstance](value: unknown): boolean {
     const isOne = Function.prototype[Symbol.hasInstance].call(this, value);
-    return isOne || (this.prototype === Server.prototype && isSecure(value));
+    return isOne || (this.prototype === Server.prototype && isTlsServer(value));
   }
 
   constructor(...given: unknown[]) {
@@ -151,7 +152,7 @@ export class Server extends PlainServer {
     const [first, second] = given;
     const options: SecureServerOptions = isObject(first) ? first : {};
     super(options);
-    makeSecure(this, options);
+    initTlsServer(this, options);
     const listener = typeof first === 'function' ? first : second;
     if (Boolean(listener)) this.on('secureConnection', listener as () => void);
   }
@@ -162,11 +163,11 @@ const HINT = 'Use tls.connect and tls.createServer with key, cert and ca.';
 const toPem = (certificates: readonly { toString(): string }[]): readonly string[] =>
   certificates.map(String);
 
-const kept = {
+const supportedExports = {
   CLIENT_RENEG_LIMIT: tls.CLIENT_RENEG_LIMIT,
-  SecureContext: callable(SecureContext),
-  Server: callable(Server, PlainServer),
-  TLSSocket: callable(TLSSocket, SocketDetails),
+  SecureContext: makeCallable(SecureContext),
+  Server: makeCallable(Server, PlainServer),
+  TLSSocket: makeCallable(TLSSocket, SocketDetails),
   checkServerIdentity: tls.checkServerIdentity,
   connect,
   convertALPNProtocols,
@@ -175,13 +176,14 @@ const kept = {
   getCACertificates: (type = 'default') =>
     type === 'default' || type === 'extra' ? toPem(machineAuthorities()) : [],
   getCiphers: tls.getCiphers,
-  setDefaultCACertificates: (certificates: unknown) => trustByDefault(givenCertificates(certificates)),
+  setDefaultCACertificates: (certificates: unknown) =>
+    setDefaultAuthorities(parseCertificateOption(certificates)),
 };
 
 /** `node:tls`. */
-export const simulatedTls = refusingAll(
+export const simulatedTls = withUnsupportedStubs(
   'tls',
   tls,
   HINT,
-  Object.defineProperties(kept, Object.getOwnPropertyDescriptors(defaultProperties)),
+  Object.defineProperties(supportedExports, Object.getOwnPropertyDescriptors(defaultProperties)),
 );

@@ -1,4 +1,4 @@
-import { refusing, refusingAll } from './unsupported.ts';
+import { unsupportedFunction, withUnsupportedStubs } from './unsupported.ts';
 
 interface Unsupported {
   /** A hint for the alternative. */
@@ -9,7 +9,7 @@ interface Unsupported {
   readonly names?: readonly string[];
 }
 
-const TEST = 'Test files run outside the simulation: the program is what a test runs.';
+const TEST_HINT = 'Test files run outside the simulation: the program is what a test runs.';
 
 /** Modules of Node that programs can import, but not use. */
 const UNSUPPORTED: Readonly<Record<string, Unsupported>> = {
@@ -19,7 +19,7 @@ const UNSUPPORTED: Readonly<Record<string, Unsupported>> = {
   },
   repl: { remedy: 'Give the program its input as requests.', names: ['start', 'REPLServer'] },
   test: {
-    remedy: TEST,
+    remedy: TEST_HINT,
     names: ['test', 'it', 'describe', 'suite', 'before', 'after', 'beforeEach', 'afterEach', 'run'],
   },
   trace_events: { remedy: 'Use the trace of the run: --trace.', names: ['createTracing'] },
@@ -31,13 +31,13 @@ export function remedies(): readonly (readonly [module: string, remedy: string])
   return Object.entries(UNSUPPORTED).map(([name, { remedy: hint }]) => [name, hint]);
 }
 
-const OTHER = 'Use one of the modules that docs/compatibility.md lists.';
+const DEFAULT_HINT = 'Use one of the modules that docs/compatibility.md lists.';
 
 /** A module of Node that is not simulated, as programs see it; null if Node has none of this name. */
 export function unsupportedModule(name: string): object | null {
-  const { remedy: hint, kept, names } = UNSUPPORTED[name] ?? { remedy: OTHER };
+  const { remedy: hint, kept, names } = UNSUPPORTED[name] ?? { remedy: DEFAULT_HINT };
   if (names !== undefined)
-    return Object.fromEntries(names.map((each) => [each, refusing(`${name}.${each}`, hint)]));
+    return Object.fromEntries(names.map((each) => [each, unsupportedFunction(`${name}.${each}`, hint)]));
   const real = process.getBuiltinModule(`node:${name}`);
-  return real === undefined ? null : refusingAll(name, real, hint, kept?.());
+  return real === undefined ? null : withUnsupportedStubs(name, real, hint, kept?.());
 }

@@ -16,7 +16,7 @@ const MAX_FRAMES = 60;
  */
 export function unsupported(api: string, hint: string, callee: Callee): never {
   const error = unsupportedError(api, hint, callee);
-  program().termination.refuse(error);
+  program().termination.failRun(error);
   throw error;
 }
 
@@ -54,7 +54,7 @@ export function unsupportedError(api: string, hint: string, callee: Callee): Imp
 }
 
 /** A stub for a function or class that is not simulated. It can be passed around and extended, but not called. */
-export function refusing(api: string, hint: string): Callee {
+export function unsupportedFunction(api: string, hint: string): Callee {
   const callee = function (): never {
     return unsupported(api, hint, callee);
   };
@@ -65,17 +65,17 @@ export function refusing(api: string, hint: string): Callee {
  * A stub for a module or object, in which only the `kept` members can be called. Its constants are the real ones,
  * since libraries read them while loading.
  */
-export function refusingAll(api: string, real: object, hint: string, kept: object = {}): object {
-  const standIn: Record<string, unknown> = {};
+export function withUnsupportedStubs(api: string, real: object, hint: string, kept: object = {}): object {
+  const stub: Record<string, unknown> = {};
   for (const name of Object.getOwnPropertyNames(real)) {
     if (name === 'default' || name in kept) continue;
     const read = (): unknown => {
       const value: unknown = Reflect.get(real, name);
-      return typeof value === 'function' ? refusing(`${api}.${name}`, hint) : value;
+      return typeof value === 'function' ? unsupportedFunction(`${api}.${name}`, hint) : value;
     };
     // Node warns of some when they are read.
-    if (Object.getOwnPropertyDescriptor(real, name)?.get === undefined) standIn[name] = read();
-    else Object.defineProperty(standIn, name, { get: read, enumerable: true, configurable: true });
+    if (Object.getOwnPropertyDescriptor(real, name)?.get === undefined) stub[name] = read();
+    else Object.defineProperty(stub, name, { get: read, enumerable: true, configurable: true });
   }
-  return Object.defineProperties(standIn, Object.getOwnPropertyDescriptors(kept));
+  return Object.defineProperties(stub, Object.getOwnPropertyDescriptors(kept));
 }

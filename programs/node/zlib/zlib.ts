@@ -1,9 +1,9 @@
 import type { Transform } from 'node:stream';
 import zlib from 'node:zlib';
-import { program, running } from '../../runtime/current.ts';
-import { CALL } from '../../runtime/timer-queue.ts';
-import { refusing } from '../unsupported/unsupported.ts';
-import { LOOP_TURN_MICROS, inContextOf } from '../timers/timers.ts';
+import { program, currentProgramOrNull } from '../../runtime/current.ts';
+import { CALLBACK_CALL_OWNER } from '../../runtime/timer-queue.ts';
+import { unsupportedFunction } from '../unsupported/unsupported.ts';
+import { LOOP_TURN_MICROS, captureContext } from '../timers/timers.ts';
 
 type Call = (...given: unknown[]) => unknown;
 
@@ -18,11 +18,11 @@ interface Handle {
 
 /** Whether the streams that Node makes now are a program's. */
 let isForProgram = false;
-let areHandlesWatched = false;
+let areHandlesPatched = false;
 
-/** Makes a handle do its work in the program's next event loop iteration. `written` is Node's completion callback. */
-function workInTurns(handle: Handle, written: Call): void {
-  const inSocketContext = inContextOf('ZLIB');
+/** Makes a handle do its work in the program's next event loop iteration. `onWritten` is Node's completion callback. */
+function workInTurns(handle: Handle, onWritten: Call): void {
+  const inZlibContext = captureContext('ZLIB');
   const { close } = handle;
   let isClosed = false;
   handle.close = () => {
@@ -38,15 +38,15 @@ function workInTurns(handle: Handle, written: Call): void {
     };
     if (!isClosed) handle.writeSync(...given);
     handle.onerror = onerror;
-    if (!hasFailed) written.call(handle);
+    if (!hasFailed) onWritten.call(handle);
   };
   handle.write = (...given) =>
-    program().kernel.after(LOOP_TURN_MICROS, () => inSocketContext(() => work(given)), CALL);
+    program().kernel.after(LOOP_TURN_MICROS, () => inZlibContext(() => work(given)), CALLBACK_CALL_OWNER);
 }
 
 /** Patches `init` of the handles, the only place where Node passes the completion callback. */
-function watchHandles(): void {
-  areHandlesWatched = true;
+function patchHandles(): void {
+  areHandlesPatched = true;
   for (const name of ['Inflate', 'BrotliDecompress', 'ZstdCompress', 'ZstdDecompress', 'BrotliCompress']) {
     const Stream = Reflect.get(zlib, name) as (new () => { _handle: Handle; close(): void }) | undefined;
     if (Stream === undefined) continue;
@@ -62,9 +62,9 @@ function watchHandles(): void {
 }
 
 function forProgram<R>(make: () => R): R {
-  if (!areHandlesWatched) watchHandles();
+  if (!areHandlesPatched) patchHandles();
   const before = isForProgram;
-  isForProgram = running() !== null;
+  isForProgram = currentProgramOrNull() !== null;
   try {
     return make();
   } finally {
@@ -76,8 +76,8 @@ function forProgram<R>(make: () => R): R {
 export function withoutThreads<F extends object>(real: F): F {
   return new Proxy(real, {
     apply: (target, self, given) => forProgram(() => Reflect.apply(target as Call, self, given)),
-    construct: (target, given, made) =>
-      forProgram(() => Reflect.construct(target as Call, given, made) as object),
+    construct: (target, given, newTarget) =>
+      forProgram(() => Reflect.construct(target as Call, given, newTarget) as object),
   });
 }
 
@@ -100,7 +100,7 @@ export function zlibModule(): object {
   for (const [name, property] of Object.entries(properties)) {
     const real: unknown = property.value;
     if (ARCHIVES.includes(name)) {
-      const value = refusing(`zlib.${name}`, 'Use a package in plain JavaScript, such as fflate.');
+      const value = unsupportedFunction(`zlib.${name}`, 'Use a package in plain JavaScript, such as fflate.');
       properties[name] = { value, enumerable: true, configurable: true, writable: true };
     } else if (typeof real === 'function' && !name.endsWith('Sync')) property.value = withoutThreads(real);
   }

@@ -2,16 +2,16 @@ import { streams } from '../../../sim/index.ts';
 import type { Disk as StoredDisk, Micros, MicrosRange, ProcessTypes, Stream } from '../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import type { Host } from '../machines/host.ts';
-import { CALL } from '../../runtime/timer-queue.ts';
+import { CALLBACK_CALL_OWNER } from '../../runtime/timer-queue.ts';
 import { FileStore } from './file-store.ts';
 import type { InitialFiles } from './initial-files.ts';
 import { install } from './install.ts';
-import type { Entry, Image } from './journal.ts';
+import type { JournalEntry, DiskImage } from './journal.ts';
 import { lostNote } from './lost-files.ts';
 import { afterPowerLoss, damage } from './power-loss.ts';
 import type { ProjectFiles } from '../../runtime/modules/project-files.ts';
 import { Volume } from './volume.ts';
-import type { Change, FolderNode, Node } from './volume.ts';
+import type { Change, FolderInode, Inode } from './volume.ts';
 
 /** Delay after which the system writes back dirty data, even without a sync. */
 const WRITE_BACK_MICROS = [5_000_000, 30_000_000] as const;
@@ -28,8 +28,8 @@ export class Disk extends FileStore {
   private readonly random: Stream;
   protected kernel: Kernel;
   /** What the world keeps as the node's durable image. */
-  private kept: Image;
-  private last: Entry | null = null;
+  private kept: DiskImage;
+  private last: JournalEntry | null = null;
   private position = 0;
   /** When the next write-back is due, and the program whose timer triggers it; null if everything is durable. */
   private writeBack: { readonly due: Micros; readonly kernel: Kernel } | null = null;
@@ -86,7 +86,7 @@ export class Disk extends FileStore {
    * Adds a project file or folder on first access, as if it had always been there. `path` returns its absolute path.
    * Undefined if there is none, or the program has removed it.
    */
-  fromProject(folder: FolderNode, name: string, path: () => string): Node | undefined {
+  fromProject(folder: FolderInode, name: string, path: () => string): Inode | undefined {
     if (this.project === null) return undefined;
     const { volume } = this;
     const whole = path();
@@ -94,7 +94,7 @@ export class Disk extends FileStore {
     const found = this.project.at(whole);
     if (found === null) return undefined;
     volume.sought.add(whole);
-    const node = volume.nextNode();
+    const node = volume.nextInodeNumber();
     for (const each of [volume, this.kept.durable]) {
       if (!each.nodes.has(folder.id)) continue;
       const { created } = each.root;
@@ -116,16 +116,16 @@ export class Disk extends FileStore {
       this.writeBackAt(this.clock + this.random.int(...WRITE_BACK_MICROS), this.kernel);
   }
 
-  sync(node: number, done: () => void): void {
+  sync(inode: number, done: () => void): void {
     this.kernel.hasSynced = true;
     const upTo = this.position;
     this.keep('save');
     const finish = (): void => {
-      this.record({ kind: 'synced', node, upTo });
+      this.record({ kind: 'synced', node: inode, upTo });
       this.keep('saved');
       done();
     };
-    this.kernel.after(this.syncMicros(), finish, CALL);
+    this.kernel.after(this.syncMicros(), finish, CALLBACK_CALL_OWNER);
   }
 
   /** How long the next sync takes, in microseconds. */
@@ -133,11 +133,11 @@ export class Disk extends FileStore {
     return Math.max(SYNC_MICROS, this.random.int(...this.latency));
   }
 
-  syncNow(node: number): void {
+  syncNow(inode: number): void {
     const { kernel } = this;
     kernel.hasSynced = true;
     this.keep(kernel.sharesFiles ? 'save' : undefined);
-    this.record({ kind: 'synced', node, upTo: this.position });
+    this.record({ kind: 'synced', node: inode, upTo: this.position });
     // The world holds back the state of a node while it saves. Other programs would see its files earlier, and appear
     // to contradict it.
     if (kernel.sharesFiles) {
@@ -159,7 +159,7 @@ export class Disk extends FileStore {
     if (this.writeBack?.kernel === ended) this.writeBackAt(this.writeBack.due, next);
   }
 
-  private record(change: Entry['change']): void {
+  private record(change: JournalEntry['change']): void {
     this.position += 1;
     this.last = { before: this.last, position: this.position, at: this.now, change };
   }
@@ -186,7 +186,7 @@ export class Disk extends FileStore {
   }
 }
 
-function imageOn(found: StoredDisk<ProcessTypes>): Image | null {
-  if (found.kind === 'durable') return found.durable as Image;
-  return found.kind === 'corrupt' ? ((found.damaged ?? null) as Image | null) : null;
+function imageOn(found: StoredDisk<ProcessTypes>): DiskImage | null {
+  if (found.kind === 'durable') return found.durable as DiskImage;
+  return found.kind === 'corrupt' ? ((found.damaged ?? null) as DiskImage | null) : null;
 }

@@ -1,6 +1,6 @@
 import type { ToldAction } from '../../../sim/index.ts';
 import { duration } from '../../../sim/format/text/number-format.ts';
-import { shortContent } from '../../runtime/labels/short-text.ts';
+import { shortenContent } from '../../runtime/labels/short-text.ts';
 
 /** A file operation, for the trace. Paths are absolute. */
 export interface FileAction {
@@ -36,11 +36,11 @@ export interface FileAction {
 /** Bytes of content kept: more than a report shows, even of shortened JSON. */
 const KEPT_BYTES = 2000;
 
-const READING: ReadonlySet<FileAction['kind']> = new Set(['read', 'look', 'fail']);
+const READ_KINDS: ReadonlySet<FileAction['kind']> = new Set(['read', 'look', 'fail']);
 
 /** Whether an action changes something. */
 export function isChange(kind: FileAction['kind']): boolean {
-  return !READING.has(kind);
+  return !READ_KINDS.has(kind);
 }
 
 /** An action for the trace, with the paths that it reads and changes. `mount`: the mount point of its disk. */
@@ -48,7 +48,7 @@ export function tracedFileAction(did: FileAction, mount = ''): ToldAction {
   const { kind } = did;
   const file = did.file.slice(mount.length);
   const to = did.to?.slice(mount.length);
-  if (READING.has(kind)) return { did, reads: [file] };
+  if (READ_KINDS.has(kind)) return { did, reads: [file] };
   return {
     did,
     changes: to === undefined ? [file] : [file, to],
@@ -62,7 +62,7 @@ export function contentOf(data: Uint8Array): Pick<FileAction, 'text' | 'size'> {
   return { size: data.length, ...(text.includes('\u0000') ? {} : { text }) };
 }
 
-const WORDS: Readonly<Record<Exclude<FileAction['kind'], 'fail'>, string>> = {
+const VERBS: Readonly<Record<Exclude<FileAction['kind'], 'fail'>, string>> = {
   keep: 'still has not changed',
   create: 'creates',
   empty: 'empties',
@@ -85,20 +85,23 @@ const FAILURES: Readonly<Record<string, string>> = {
 /** Describes a file operation, to follow the name of its node. */
 export function formatFileAction(action: FileAction): string {
   const { before } = action;
-  return before === undefined ? inWords(action) : `${inWords(action)} (just before the change by ${before})`;
+  return before === undefined
+    ? describeAction(action)
+    : `${describeAction(action)} (just before the change by ${before})`;
 }
 
-function inWords({ kind, file, to, text, size = 0, age, code = '' }: FileAction): string {
+function describeAction({ kind, file, to, text, size = 0, age, code = '' }: FileAction): string {
   const name = shortPath(file);
   if (kind === 'fail') {
     const known = FAILURES[code];
     return known === undefined ? `fails with ${code} at ${name}` : `${known} ${name}`;
   }
   const other = to === undefined ? '' : ` to ${shortPath(to)}`;
-  const content = text === undefined ? `${size} bytes` : text === '' ? 'nothing' : shortContent(text.trim());
+  const content =
+    text === undefined ? `${size} bytes` : text === '' ? 'nothing' : shortenContent(text.trim());
   const about = kind === 'read' || kind === 'write' ? `: ${content}` : '';
   const since = age === undefined ? '' : ` (changed ${duration(age)} before)`;
-  return `${WORDS[kind]} ${name}${other}${about}${since}`;
+  return `${VERBS[kind]} ${name}${other}${about}${since}`;
 }
 
 /** Abbreviates long path components, such as digests. */

@@ -32,12 +32,12 @@ export abstract class FileStore {
   abstract get now(): number;
 
   /** Syncs an inode asynchronously. */
-  abstract sync(node: number, done: () => void): void;
+  abstract sync(inode: number, done: () => void): void;
   /** Syncs an inode synchronously: no output leaves the program before it is durable. */
-  abstract syncNow(node: number): void;
+  abstract syncNow(inode: number): void;
 
   /** One-way network latency to the store. */
-  wayMicros(): Micros {
+  oneWayMicros(): Micros {
     return 0;
   }
 
@@ -53,7 +53,7 @@ export abstract class FileStore {
   }
 
   /** Records an action in the trace. */
-  tell(action: () => ToldAction): void {
+  trace(action: () => ToldAction): void {
     const { kernel, name } = this;
     if (kernel.isObserved) return;
     kernel.out.tell?.(name === null ? action : () => ({ ...action(), on: name }));

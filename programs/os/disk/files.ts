@@ -8,7 +8,7 @@ import type { FileStore } from './file-store.ts';
 import { crashAt } from './sudden-crash.ts';
 import { systemError } from './system-error.ts';
 import type { ErrorCode } from './system-error.ts';
-import type { Change, FileNode, FolderNode, Node } from './volume.ts';
+import type { Change, FileInode, FolderInode, Inode } from './volume.ts';
 
 const { O_APPEND, O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDONLY, O_RDWR, O_SYNC, O_TRUNC, O_WRONLY } =
   constants;
@@ -18,11 +18,11 @@ const ACCESS = O_RDONLY | O_WRONLY | O_RDWR;
 const FIRST_DESCRIPTOR = 3;
 
 /** A resolved path: a directory entry and its inode, which is null if the entry does not exist. */
-interface Place {
+interface ResolvedPath {
   readonly store: FileStore;
-  readonly folder: FolderNode;
+  readonly folder: FolderInode;
   readonly name: string;
-  readonly node: Node | null;
+  readonly node: Inode | null;
   /** The absolute path, with symlinks resolved. */
   readonly path: string;
 }
@@ -37,14 +37,14 @@ const BLOCK_BYTES = 4096;
 const NAME_AND_PARENT = /^((?:.*?\/)??(?!\.\.?\/)[^/]+)\/+\.\.(?=\/|$)(.*)$/;
 
 /** The path arguments of a call as the program passed them, for error messages. */
-type Said = readonly [path: string, dest?: string];
+type ErrorPaths = readonly [path: string, dest?: string];
 
 /** A file or folder that a program has open. */
 interface OpenFile {
   /** The path that the program opened it with. */
   readonly path: string;
   readonly store: FileStore;
-  readonly node: Node;
+  readonly node: Inode;
   readonly flags: number;
   position: number;
 }
@@ -72,7 +72,7 @@ export class Files {
   private readonly open = new Map<number, OpenFile>();
   private readonly isTold: boolean;
   /** Whether a system call of the program is in progress: a crash can then follow each change. */
-  private isCalled = false;
+  private isInCall = false;
   private transferred = 0;
 
   /** `isTold`: whether operations are recorded in the trace. */
@@ -83,7 +83,7 @@ export class Files {
   }
 
   /** A new instance for the same disks, with no open files. */
-  another(options: { readonly isTold?: boolean } = {}): Files {
+  fork(options: { readonly isTold?: boolean } = {}): Files {
     return new Files(this.disk, this.mounts, options);
   }
 
@@ -91,28 +91,28 @@ export class Files {
   storeAt(target: string | number): FileStore {
     if (this.mounts.size === 0) return this.disk;
     if (typeof target === 'number') return this.open.get(target)?.store ?? this.disk;
-    const whole = `${this.resolved(target)}/`;
+    const whole = `${this.absolutePath(target)}/`;
     for (const [path, store] of this.mounts) if (whole.startsWith(`${path}/`)) return store;
     return this.disk;
   }
 
   /** The disk that an inode is on. */
-  storeOf(node: Node): FileStore {
+  storeOf(node: Inode): FileStore {
     for (const store of this.mounts.values()) if (store.volume.nodes.get(node.id) === node) return store;
     return this.disk;
   }
 
   /** Runs a system call of the program, on the disk's state as of the program's time. */
   inCall<R>(store: FileStore, call: () => R): R {
-    const before = this.isCalled;
-    this.isCalled = true;
+    const before = this.isInCall;
+    this.isInCall = true;
     try {
       const { timeline, volume } = store;
       if (timeline === null) return call();
       const { clock } = store;
       return timeline.callAt(volume, clock, clock - program().kernel.spent, call);
     } finally {
-      this.isCalled = before;
+      this.isInCall = before;
     }
   }
 
@@ -130,9 +130,9 @@ export class Files {
     const ofProject = (flags & O_CREAT) === 0;
     const isNew = (flags & O_CREAT) !== 0 && (flags & O_EXCL) !== 0;
     const last = isNew || (flags & O_NOFOLLOW) !== 0 ? 'link' : 'target';
-    const place = this.place(call, path, { ofProject, last });
-    const { store, node } = place;
-    if (isWritten) this.written.add(this.resolved(path));
+    const location = this.lookUp(call, path, { ofProject, last });
+    const { store, node } = location;
+    if (isWritten) this.written.add(this.absolutePath(path));
     if (node !== null && isNew) throw this.failure('EEXIST', call, path);
     if (node?.kind === 'link') throw systemError('ELOOP', call, path);
     if (node?.kind === 'folder' && ((flags & ACCESS) !== O_RDONLY || (flags & O_CREAT) !== 0))
@@ -140,11 +140,11 @@ export class Files {
     if (node?.kind === 'file' && (flags & O_DIRECTORY) !== 0) throw systemError('ENOTDIR', call, path);
     if (node === null && (flags & O_CREAT) === 0) throw this.failure('ENOENT', call, path);
     if (node === null && path.endsWith('/')) throw systemError('EISDIR', call, path);
-    const opened = node ?? this.create(place, 'file', mode);
-    if (node === null) this.tell('create', path);
+    const opened = node ?? this.create(location, 'file', mode);
+    if (node === null) this.report('create', path);
     if (opened.kind === 'file' && (flags & O_TRUNC) !== 0 && opened.size > 0) {
       store.change({ kind: 'truncate', node: opened.id, size: 0 });
-      this.tell('empty', path);
+      this.report('empty', path);
     }
     let descriptor = FIRST_DESCRIPTOR;
     while (this.open.has(descriptor)) descriptor += 1;
@@ -158,16 +158,16 @@ export class Files {
 
   /** Reads into a buffer. A null position means the current file position. Returns the number of bytes. */
   read(descriptor: number, into: Uint8Array, position: number | null): number {
-    const file = this.opened('read', descriptor);
+    const file = this.getOpenFile('read', descriptor);
     if ((file.flags & ACCESS) === O_WRONLY) throw systemError('EBADF', 'read');
     const { data, size } = fileOf('read', file.node);
     const from = position ?? file.position;
     const found = data.subarray(Math.min(from, size), Math.min(from + into.length, size));
     into.set(found);
-    if (this.isCalled) this.transferred += found.length;
+    if (this.isInCall) this.transferred += found.length;
     if (position === null) file.position += found.length;
     // The final empty read at EOF is not traced.
-    if (found.length > 0 || size === 0) this.tell('read', file.path, () => contentOf(found));
+    if (found.length > 0 || size === 0) this.report('read', file.path, () => contentOf(found));
     return found.length;
   }
 
@@ -177,7 +177,7 @@ export class Files {
    */
   writePart(descriptor: number, data: Uint8Array, position: number | null): number {
     if (!this.storeAt(descriptor).isFull) return this.write(descriptor, data, position);
-    const { node, flags, position: next } = this.opened('write', descriptor);
+    const { node, flags, position: next } = this.getOpenFile('write', descriptor);
     const size = node.kind === 'file' ? node.size : 0;
     const at = (flags & O_APPEND) !== 0 ? size : (position ?? next);
     const end = at + data.length;
@@ -188,38 +188,38 @@ export class Files {
 
   /** Writes all or nothing. `fits`: whether even a full disk has room for it. */
   write(descriptor: number, data: Uint8Array, position: number | null, { fits = false } = {}): number {
-    const file = this.opened('write', descriptor);
+    const file = this.getOpenFile('write', descriptor);
     if ((file.flags & ACCESS) === O_RDONLY) throw systemError('EBADF', 'write');
     const node = fileOf('write', file.node);
     const at = (file.flags & O_APPEND) !== 0 ? node.size : (position ?? file.position);
     if (at + data.length > node.size && file.store.isFull && !fits) {
-      this.tell('fail', file.path, () => ({ code: 'ENOSPC' }));
+      this.report('fail', file.path, () => ({ code: 'ENOSPC' }));
       throw systemError('ENOSPC', 'write');
     }
     // Copied, because the program may reuse its buffer.
     if (data.length > 0)
       file.store.change({ kind: 'write', node: node.id, position: at, data: Buffer.from(data) });
     if (position === null) file.position = at + data.length;
-    if (this.isCalled) this.transferred += data.length;
-    this.tell('write', file.path, () => contentOf(data));
+    if (this.isInCall) this.transferred += data.length;
+    this.report('write', file.path, () => contentOf(data));
     return data.length;
   }
 
   truncate(descriptor: number, size: number): void {
-    const { store, node, flags, path } = this.opened('ftruncate', descriptor);
+    const { store, node, flags, path } = this.getOpenFile('ftruncate', descriptor);
     if ((flags & ACCESS) === O_RDONLY || size < 0) throw systemError('EINVAL', 'ftruncate');
     store.change({ kind: 'truncate', node: fileOf('ftruncate', node).id, size });
-    this.tell('resize', path);
+    this.report('resize', path);
   }
 
   /** Changes the mode or the times of an inode. */
-  touch(path: string, node: Node, to: Omit<Change & { kind: 'attributes' }, 'kind' | 'node'>): void {
+  touch(path: string, node: Inode, to: Omit<Change & { kind: 'attributes' }, 'kind' | 'node'>): void {
     this.storeOf(node).change({ kind: 'attributes', node: node.id, ...to });
-    this.tell('touch', path);
+    this.report('touch', path);
   }
 
   /** Syncs an inode, blocking the program. */
-  syncNow(file: string, node: Node): void {
+  syncNow(file: string, node: Inode): void {
     const { kernel } = program();
     if (this.isTold) kernel.note({ kind: 'fsync', file } satisfies SyncNote);
     this.storeOf(node).syncNow(node.id);
@@ -230,24 +230,24 @@ export class Files {
 
   /** Whether the file was opened with `O_SYNC`. */
   isSynchronous(descriptor: number): boolean {
-    return (this.opened('write', descriptor).flags & O_SYNC) !== 0;
+    return (this.getOpenFile('write', descriptor).flags & O_SYNC) !== 0;
   }
 
   /** The inode of a descriptor. */
-  nodeOf(call: string, descriptor: number): Node {
-    return this.opened(call, descriptor).node;
+  inodeOf(call: string, descriptor: number): Inode {
+    return this.getOpenFile(call, descriptor).node;
   }
 
   /** The path with which a descriptor was opened. */
   pathOf(call: string, descriptor: number): string {
-    return this.opened(call, descriptor).path;
+    return this.getOpenFile(call, descriptor).path;
   }
 
   /** The inode at a path. */
-  find(call: string, path: string, last: Last = 'target'): Node {
-    const { store, node } = this.place(call, path, { last });
+  find(call: string, path: string, last: Last = 'target'): Inode {
+    const { store, node } = this.lookUp(call, path, { last });
     if (node === null) throw this.failure('ENOENT', call, path);
-    this.tell('look', path, () => {
+    this.report('look', path, () => {
       // A program can set a file's time to the future.
       const age = store.now - node.modified;
       return age < 0 ? {} : { age };
@@ -255,62 +255,62 @@ export class Files {
     return node;
   }
 
-  entriesOf(path: string): readonly (readonly [name: string, node: Node])[] {
+  entriesOf(path: string): readonly (readonly [name: string, node: Inode])[] {
     const folder = this.find('scandir', path);
     if (folder.kind !== 'folder') throw systemError('ENOTDIR', 'scandir', path);
     const store = this.storeOf(folder);
     const { nodes } = store.volume;
     // A relative listing of `/` omits project files: programs list their working directory to find their own output.
-    const isOwn = this.resolved(path) === '/' && !path.startsWith('/');
+    const isOwn = this.absolutePath(path) === '/' && !path.startsWith('/');
     for (const name of isOwn || store !== this.disk
       ? []
-      : (this.disk.project?.namesIn(this.resolved(path)) ?? []))
-      this.place('scandir', posix.join(this.resolved(path), name));
+      : (this.disk.project?.namesIn(this.absolutePath(path)) ?? []))
+      this.lookUp('scandir', posix.join(this.absolutePath(path), name));
     return [...folder.entries]
-      .map(([name, id]) => [name, nodes.get(id) as Node] as const)
+      .map(([name, id]) => [name, nodes.get(id) as Inode] as const)
       .sort(([a], [b]) => (a < b ? -1 : 1));
   }
 
   /** The absolute path, with symlinks resolved. */
   realPath(path: string): string {
     this.find('realpath', path);
-    return this.place('realpath', path).path;
+    return this.lookUp('realpath', path).path;
   }
 
   /** Creates a symlink, which may dangle. */
   makeLink(target: string, path: string): void {
     const said = [target, path] as const;
     if (target === '') throw systemError('ENOENT', 'symlink', ...said);
-    const place = this.place('symlink', path, { said, last: 'link' });
-    if (place.node !== null) throw this.failure('EEXIST', 'symlink', ...said);
-    this.create(place, 'link', 0o777, target);
-    this.tell('link', target, () => ({ to: this.resolved(path) }));
+    const location = this.lookUp('symlink', path, { said, last: 'link' });
+    if (location.node !== null) throw this.failure('EEXIST', 'symlink', ...said);
+    this.create(location, 'link', 0o777, target);
+    this.report('link', target, () => ({ to: this.absolutePath(path) }));
   }
 
   makeFolder(path: string, mode: number): void {
-    const place = this.place('mkdir', path, { last: 'link' });
-    if (place.node !== null) throw this.failure('EEXIST', 'mkdir', path);
-    this.create(place, 'folder', mode);
-    this.tell('folder', path);
+    const location = this.lookUp('mkdir', path, { last: 'link' });
+    if (location.node !== null) throw this.failure('EEXIST', 'mkdir', path);
+    this.create(location, 'folder', mode);
+    this.report('folder', path);
   }
 
   removeFolder(path: string): void {
-    const place = this.place('rmdir', path, { last: 'link' });
-    const { node } = place;
+    const location = this.lookUp('rmdir', path, { last: 'link' });
+    const { node } = location;
     if (node === null) throw this.failure('ENOENT', 'rmdir', path);
     if (node.kind !== 'folder') throw systemError('ENOTDIR', 'rmdir', path);
-    if (this.mounts.has(place.path)) throw systemError('EBUSY', 'rmdir', path);
+    if (this.mounts.has(location.path)) throw systemError('EBUSY', 'rmdir', path);
     if (node.entries.size > 0) throw systemError('ENOTEMPTY', 'rmdir', path);
-    place.store.change({ kind: 'unlink', ...entryOf(place) });
-    this.tell('remove', path);
+    location.store.change({ kind: 'unlink', ...entryOf(location) });
+    this.report('remove', path);
   }
 
   unlink(path: string): void {
-    const place = this.place('unlink', path, { last: 'link' });
-    if (place.node === null) throw this.failure('ENOENT', 'unlink', path);
-    if (place.node.kind === 'folder') throw systemError('EISDIR', 'unlink', path);
-    place.store.change({ kind: 'unlink', ...entryOf(place) });
-    this.tell('remove', path);
+    const location = this.lookUp('unlink', path, { last: 'link' });
+    if (location.node === null) throw this.failure('ENOENT', 'unlink', path);
+    if (location.node.kind === 'folder') throw systemError('EISDIR', 'unlink', path);
+    location.store.change({ kind: 'unlink', ...entryOf(location) });
+    this.report('remove', path);
   }
 
   rename(path: string, dest: string): void {
@@ -318,7 +318,7 @@ export class Files {
       throw this.failure(code, 'rename', path, dest);
     };
     const how = { said: [path, dest], last: 'link' } as const;
-    const [from, to] = [this.place('rename', path, how), this.place('rename', dest, how)];
+    const [from, to] = [this.lookUp('rename', path, how), this.lookUp('rename', dest, how)];
     if (from.node === null) return fail('ENOENT');
     if (this.mounts.has(from.path) || this.mounts.has(to.path)) fail('EBUSY');
     if (from.store !== to.store) fail('EXDEV');
@@ -326,45 +326,45 @@ export class Files {
     if (from.node.kind === 'folder') {
       if (to.node !== null && to.node.kind !== 'folder') fail('ENOTDIR');
       if (to.node?.kind === 'folder' && to.node.entries.size > 0) fail('ENOTEMPTY');
-      if (this.resolved(dest).startsWith(`${this.resolved(path)}/`)) fail('EINVAL');
+      if (this.absolutePath(dest).startsWith(`${this.absolutePath(path)}/`)) fail('EINVAL');
     } else if (to.node?.kind === 'folder') fail('EISDIR');
     else if (to.node === null && dest.endsWith('/')) fail('ENOTDIR');
     to.store.change({ kind: 'rename', from: entryOf(from), to: entryOf(to) });
-    this.written.add(this.resolved(dest));
-    this.tell('rename', path, () => ({ to: this.resolved(dest) }));
+    this.written.add(this.absolutePath(dest));
+    this.report('rename', path, () => ({ to: this.absolutePath(dest) }));
   }
 
   link(path: string, dest: string): void {
     const how = { said: [path, dest], last: 'link' } as const;
-    const [{ store, node }, to] = [this.place('link', path, how), this.place('link', dest, how)];
+    const [{ store, node }, to] = [this.lookUp('link', path, how), this.lookUp('link', dest, how)];
     if (node === null) throw this.failure('ENOENT', 'link', path, dest);
     if (to.node !== null) throw this.failure('EEXIST', 'link', path, dest);
     if (node.kind === 'folder') throw systemError('EPERM', 'link', path, dest);
     if (store !== to.store) throw this.failure('EXDEV', 'link', path, dest);
     store.change({ kind: 'link', ...entryOf(to), node: node.id });
-    this.tell('link', path, () => ({ to: this.resolved(dest) }));
+    this.report('link', path, () => ({ to: this.absolutePath(dest) }));
   }
 
   /** The absolute path. */
-  resolved(path: string): string {
+  absolutePath(path: string): string {
     return posix.resolve(this.directory, path);
   }
 
   /** Reports an operation to the watchers and the trace. After a change, a pending crash may strike. */
-  private tell(kind: FileAction['kind'], path: string, more: () => Partial<FileAction> = () => ({})): void {
+  private report(kind: FileAction['kind'], path: string, more: () => Partial<FileAction> = () => ({})): void {
     const { watchers } = this.disk.host;
-    if (watchers.size > 0) for (const each of watchers) each(kind, this.resolved(path), more().to);
+    if (watchers.size > 0) for (const each of watchers) each(kind, this.absolutePath(path), more().to);
     const store = this.storeAt(path);
     if (this.isTold)
-      store.tell(() => {
+      store.trace(() => {
         const before = store.timeline?.unseen ?? null;
         const [mount] = [...this.mounts].find(([, each]) => each === store) ?? [];
         return tracedFileAction(
-          { kind, file: this.resolved(path), ...more(), ...(before !== null && { before }) },
+          { kind, file: this.absolutePath(path), ...more(), ...(before !== null && { before }) },
           mount,
         );
       });
-    if (!this.isCalled || !isChange(kind)) return;
+    if (!this.isInCall || !isChange(kind)) return;
     const { kernel } = program();
     kernel.hasChanged = true;
     this.disk.settle();
@@ -374,23 +374,28 @@ export class Files {
 
   /** Traces a failed call, and returns its error. */
   private failure(code: ErrorCode, call: string, path: string, dest?: string): Error {
-    this.tell('fail', path, () => ({ code }));
+    this.report('fail', path, () => ({ code }));
     return systemError(code, call, path, dest);
   }
 
-  private create({ store, folder, name }: Place, kind: Node['kind'], mode: number, target = ''): Node {
+  private create(
+    { store, folder, name }: ResolvedPath,
+    kind: Inode['kind'],
+    mode: number,
+    target = '',
+  ): Inode {
     const { volume } = store;
-    const node = volume.nextNode();
+    const node = volume.nextInodeNumber();
     store.change({ kind: 'link', folder: folder.id, name, node, creates: { kind, mode, target } });
-    return volume.nodes.get(node) as Node;
+    return volume.nodes.get(node) as Inode;
   }
 
   /** Resolves a path. `ofProject`: whether a project file can be its last component. */
-  private place(
+  private lookUp(
     call: string,
     path: string,
-    how: { readonly said?: Said; readonly ofProject?: boolean; readonly last?: Last } = {},
-  ): Place {
+    how: { readonly said?: ErrorPaths; readonly ofProject?: boolean; readonly last?: Last } = {},
+  ): ResolvedPath {
     const { disk } = this;
     const { root } = disk.volume;
     const { said = [path], ofProject = true } = how;
@@ -398,12 +403,12 @@ export class Files {
     // A path with a trailing slash must be a folder, or a symlink to one.
     const isFolder = path.endsWith('/');
     const last = isFolder ? 'target' : (how.last ?? 'target');
-    let whole = this.resolved(path.includes('..') ? this.withoutParents(call, path, said) : path);
+    let whole = this.absolutePath(path.includes('..') ? this.resolveDotDot(call, path, said) : path);
     for (let links = 0; links < MAX_LINKS; links += 1) {
       const names = whole.split('/').filter((name) => name !== '');
       const name = names.at(-1);
       if (name === undefined) return { store: disk, folder: root, name: '.', node: root, path: whole };
-      let folder: FolderNode = root;
+      let folder: FolderInode = root;
       let store: FileStore = disk;
       let next: string | null = null;
       for (const [at, step] of names.entries()) {
@@ -411,7 +416,7 @@ export class Files {
         const here = `/${names.slice(0, at + 1).join('/')}`;
         const mount = this.mounts.get(here);
         store = mount ?? store;
-        const found: Node | undefined =
+        const found: Inode | undefined =
           mount?.volume.root ??
           store.volume.nodes.get(folder.entries.get(step) ?? 0) ??
           (store !== disk || (isLast && !ofProject) ? undefined : disk.fromProject(folder, step, () => here));
@@ -433,15 +438,15 @@ export class Files {
   }
 
   /** Resolves each `name/..` in a path. `name` must be a folder or a symlink to one, whose parent may be elsewhere. */
-  private withoutParents(call: string, path: string, said: Said): string {
+  private resolveDotDot(call: string, path: string, said: ErrorPaths): string {
     const [, name, rest = ''] = NAME_AND_PARENT.exec(path) ?? [];
     if (name === undefined) return path;
-    const folder = this.place(call, `${name}/`, { said });
+    const folder = this.lookUp(call, `${name}/`, { said });
     if (folder.node === null) throw systemError('ENOENT', call, ...said);
-    return this.withoutParents(call, `${posix.dirname(folder.path)}${rest}`, said);
+    return this.resolveDotDot(call, `${posix.dirname(folder.path)}${rest}`, said);
   }
 
-  private opened(call: string, descriptor: number): OpenFile {
+  private getOpenFile(call: string, descriptor: number): OpenFile {
     const found = this.open.get(descriptor);
     if (found === undefined) throw systemError('EBADF', call);
     if (found.store.volume.nodes.get(found.node.id) !== found.node) throw systemError('ESTALE', call);
@@ -449,11 +454,11 @@ export class Files {
   }
 }
 
-function entryOf({ folder, name }: Place): { readonly folder: number; readonly name: string } {
+function entryOf({ folder, name }: ResolvedPath): { readonly folder: number; readonly name: string } {
   return { folder: folder.id, name };
 }
 
-function fileOf(call: string, node: Node): FileNode {
+function fileOf(call: string, node: Inode): FileInode {
   if (node.kind !== 'file') throw systemError('EISDIR', call);
   return node;
 }

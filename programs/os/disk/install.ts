@@ -4,14 +4,14 @@ import type { Volume } from './volume.ts';
 
 /** Creates the folders and files that do not exist on a volume yet. */
 export function install(volume: Volume, folders: readonly string[], files: InitialFiles, now: number): void {
-  const nodeAt = (path: string, content?: InitialFiles[string]): number => {
+  const ensureInode = (path: string, content?: InitialFiles[string]): number => {
     if (path === '/') return volume.root.id;
-    const folder = nodeAt(posix.dirname(path));
+    const folder = ensureInode(posix.dirname(path));
     const name = posix.basename(path);
     const found = volume.nodes.get(folder);
-    const there = found?.kind === 'folder' ? found.entries.get(name) : undefined;
-    if (there !== undefined) return there;
-    const node = volume.nextNode();
+    const existing = found?.kind === 'folder' ? found.entries.get(name) : undefined;
+    if (existing !== undefined) return existing;
+    const node = volume.nextInodeNumber();
     const creates =
       content === undefined
         ? ({ kind: 'folder', mode: 0o755 } as const)
@@ -21,6 +21,6 @@ export function install(volume: Volume, folders: readonly string[], files: Initi
       volume.apply({ kind: 'write', node, position: 0, data: Buffer.from(content) }, now);
     return node;
   };
-  for (const path of folders) nodeAt(path);
-  for (const [path, content] of Object.entries(files)) nodeAt(posix.resolve('/', path), content);
+  for (const path of folders) ensureInode(path);
+  for (const [path, content] of Object.entries(files)) ensureInode(posix.resolve('/', path), content);
 }

@@ -1,16 +1,16 @@
 import type { Change, Volume } from './volume.ts';
 
 /** A journal entry: a change that may not be durable yet, or a sync that made earlier ones durable. */
-export interface Entry {
-  readonly before: Entry | null;
+export interface JournalEntry {
+  readonly before: JournalEntry | null;
   /** Sequence number from 1; not reset when older changes become durable. */
   readonly position: number;
   readonly at: number;
-  readonly change: Change | Synced;
+  readonly change: Change | SyncRecord;
 }
 
 /** All changes of an inode up to a position are durable: a file's content, or a folder's entries. */
-interface Synced {
+interface SyncRecord {
   readonly kind: 'synced';
   readonly node: number;
   readonly upTo: number;
@@ -20,14 +20,14 @@ interface Synced {
  * A disk's last fully durable state, and the journal of changes since. Immutable, so that the world can keep it as a
  * node's durable image. Which changes survive a power loss is decided at the next start.
  */
-export interface Image {
+export interface DiskImage {
   readonly durable: Volume;
-  readonly last: Entry | null;
+  readonly last: JournalEntry | null;
 }
 
 /** The changes, the oldest first. */
-export function entriesOf({ last }: Image): readonly Entry[] {
-  const entries: Entry[] = [];
+export function entriesOf({ last }: DiskImage): readonly JournalEntry[] {
+  const entries: JournalEntry[] = [];
   for (let entry = last; entry !== null; entry = entry.before) entries.push(entry);
   return entries.reverse();
 }

@@ -1,6 +1,6 @@
 import { entriesOf } from './journal.ts';
-import type { Image } from './journal.ts';
-import type { FileNode, FolderNode, Volume } from './volume.ts';
+import type { DiskImage } from './journal.ts';
+import type { FileInode, FolderInode, Volume } from './volume.ts';
 
 /** A trace note: the files whose changes were lost in a power loss. */
 export interface LostNote {
@@ -12,17 +12,17 @@ export interface LostNote {
 }
 
 /** Max files named in a note. */
-const NAMED = 3;
+const MAX_NAMED_FILES = 3;
 
 /** The note for the files that differ after a power loss; null if none does. */
-export function lostNote(before: Image, after: Volume): LostNote | null {
+export function lostNote(before: DiskImage, after: Volume): LostNote | null {
   const files = lostFiles(before, after);
-  const more = Math.max(0, files.length - NAMED);
-  return files.length === 0 ? null : { kind: 'lost', files: files.slice(0, NAMED), more };
+  const more = Math.max(0, files.length - MAX_NAMED_FILES);
+  return files.length === 0 ? null : { kind: 'lost', files: files.slice(0, MAX_NAMED_FILES), more };
 }
 
 /** The files and empty folders that are not as they were before a loss of power, by path, in alphabetical order. */
-function lostFiles(before: Image, after: Volume): readonly string[] {
+function lostFiles(before: DiskImage, after: Volume): readonly string[] {
   const entries = entriesOf(before);
   if (entries.length === 0) return [];
   const whole = before.durable.copy();
@@ -34,16 +34,17 @@ function lostFiles(before: Image, after: Volume): readonly string[] {
 }
 
 /** A file, or a string: a symlink's target, or the marker of an empty folder. */
-type Leaf = FileNode | string;
+type Leaf = FileInode | string;
 
 function leavesOf(volume: Volume): ReadonlyMap<string, Leaf> {
   const leaves = new Map<string, Leaf>();
-  const visit = (folder: FolderNode, path: string): void => {
+  const visit = (folder: FolderInode, path: string): void => {
     if (folder.entries.size === 0) leaves.set(path || '/', 'folder');
     for (const [name, id] of folder.entries) {
-      const node = volume.nodes.get(id);
-      if (node?.kind === 'folder') visit(node, `${path}/${name}`);
-      else if (node !== undefined) leaves.set(`${path}/${name}`, node.kind === 'link' ? node.target : node);
+      const inode = volume.nodes.get(id);
+      if (inode?.kind === 'folder') visit(inode, `${path}/${name}`);
+      else if (inode !== undefined)
+        leaves.set(`${path}/${name}`, inode.kind === 'link' ? inode.target : inode);
     }
   };
   visit(volume.root, '');

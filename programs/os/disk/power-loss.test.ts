@@ -6,7 +6,7 @@ import { Kernel } from '../../runtime/kernel.ts';
 import { hostFor } from '../machines/host.ts';
 import { Disk } from './disk.ts';
 import { Files } from './files.ts';
-import type { Image } from './journal.ts';
+import type { DiskImage } from './journal.ts';
 
 const { O_APPEND, O_CREAT, O_RDONLY, O_TRUNC, O_WRONLY } = constants;
 
@@ -38,7 +38,7 @@ function started(
 }
 
 /** A machine with an empty disk, and what the world keeps of that. */
-function machine(): { files: Files; kept: () => Image; wait: () => void } {
+function machine(): { files: Files; kept: () => DiskImage; wait: () => void } {
   let image: unknown = null;
   const out = outbox((durable) => {
     image = durable;
@@ -48,7 +48,7 @@ function machine(): { files: Files; kept: () => Image; wait: () => void } {
     files,
     kept: () => {
       files.disk.settle();
-      return image as Image;
+      return image as DiskImage;
     },
     wait: () => {
       kernel.begin(kernel.now + 1000, out);
@@ -64,7 +64,7 @@ function write(files: Files, path: string, text: string, flags = O_TRUNC): numbe
 }
 
 /** What can be left after a loss of power: every outcome of 200 seeds once, in alphabetical order. */
-function outcomes(image: Image, path: string): readonly string[] {
+function outcomes(image: DiskImage, path: string): readonly string[] {
   const found = new Set<string>();
   for (let seed = 1; seed <= 200; seed += 1) {
     const incarnation = streams(seed).stream('incarnation').int(1, 1e9);
@@ -99,7 +99,7 @@ describe('after a loss of power', () => {
   it('what was synced is there, without its name only if the folder was not synced', () => {
     const { files, kept } = machine();
     const descriptor = write(files, 'log', 'one');
-    files.disk.syncNow(files.nodeOf('fsync', descriptor).id);
+    files.disk.syncNow(files.inodeOf('fsync', descriptor).id);
     expect(outcomes(kept(), 'log')).toEqual(['ENOENT', 'one']);
     syncFolder(files);
     expect(outcomes(kept(), 'log')).toEqual(['one']);
@@ -110,7 +110,7 @@ describe('after a loss of power', () => {
     const descriptor = write(files, 'log', 'one');
     syncFolder(files);
     let isDone = false;
-    files.disk.sync(files.nodeOf('fsync', descriptor).id, () => {
+    files.disk.sync(files.inodeOf('fsync', descriptor).id, () => {
       isDone = true;
     });
     write(files, 'log', 'two', O_APPEND);
@@ -123,19 +123,19 @@ describe('after a loss of power', () => {
 
   it('a file that was replaced is the old or the new one, and empty if only its name was durable', () => {
     const { files, kept } = machine();
-    files.disk.syncNow(files.nodeOf('fsync', write(files, 'state', 'old')).id);
+    files.disk.syncNow(files.inodeOf('fsync', write(files, 'state', 'old')).id);
     syncFolder(files);
     const next = write(files, 'state.new', 'new');
     files.rename('state.new', 'state');
     expect(outcomes(kept(), 'state')).toEqual(['', 'new', 'old']);
-    files.disk.syncNow(files.nodeOf('fsync', next).id);
+    files.disk.syncNow(files.inodeOf('fsync', next).id);
     expect(outcomes(kept(), 'state')).toEqual(['new', 'old']);
   });
 
   it('a long write is torn between sectors', () => {
     const { files, kept } = machine();
     const descriptor = write(files, 'log', 'a'.repeat(1024));
-    files.disk.syncNow(files.nodeOf('fsync', descriptor).id);
+    files.disk.syncNow(files.inodeOf('fsync', descriptor).id);
     syncFolder(files);
     files.write(descriptor, Buffer.from('b'.repeat(1024)), 0);
     expect(outcomes(kept(), 'log')).toEqual(['a…', 'a…b…', 'b…', 'b…a…']);
@@ -143,7 +143,7 @@ describe('after a loss of power', () => {
 
   it('a note names the files that are not as they were', () => {
     const { files, kept } = machine();
-    files.disk.syncNow(files.nodeOf('fsync', write(files, 'safe', 'one')).id);
+    files.disk.syncNow(files.inodeOf('fsync', write(files, 'safe', 'one')).id);
     syncFolder(files);
     write(files, 'log', 'two');
     const notes = new Set<string>();

@@ -1,6 +1,6 @@
 import type { Stream } from '../../../sim/index.ts';
 import { entriesOf } from './journal.ts';
-import type { Entry, Image } from './journal.ts';
+import type { JournalEntry, DiskImage } from './journal.ts';
 import type { Change, Volume } from './volume.ts';
 
 /** The unit of atomic writes, in bytes. */
@@ -11,7 +11,7 @@ const SECTOR = 512;
  * - A prefix of the directory changes survives: a file system writes them to one journal, in order.
  * - A file's content survives up to some point in time, but some sectors may be older or newer.
  */
-export function afterPowerLoss(image: Image, random: Stream): Volume {
+export function afterPowerLoss(image: DiskImage, random: Stream): Volume {
   const entries = entriesOf(image);
   const volume = image.durable.copy();
   const first = (entries[0]?.position ?? 1) - 1;
@@ -45,7 +45,7 @@ export function afterPowerLoss(image: Image, random: Stream): Volume {
 /** Damages some bytes of one of the files. */
 export function damage(volume: Volume, random: Stream): void {
   const files = [...volume.nodes.values()]
-    .filter((node) => node.kind === 'file')
+    .filter((inode) => inode.kind === 'file')
     .filter(({ size }) => size > 0);
   if (files.length === 0) return;
   const { data, size } = random.pick(files);
@@ -60,7 +60,7 @@ interface SyncedPositions {
   readonly files: ReadonlyMap<number, number>;
 }
 
-function syncedIn(entries: readonly Entry[], durable: Volume): SyncedPositions {
+function syncedIn(entries: readonly JournalEntry[], durable: Volume): SyncedPositions {
   const folders = new Set<number>();
   for (const { id, kind } of durable.nodes.values()) if (kind === 'folder') folders.add(id);
   const files = new Map<number, number>();

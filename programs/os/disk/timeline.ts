@@ -58,7 +58,7 @@ export class Timeline {
   private redo(volume: Volume): void {
     const { undone } = this;
     this.undone = [];
-    for (const timed of undone) this.apply(volume, { ...timed, change: withSameNode(timed.change) });
+    for (const timed of undone) this.apply(volume, { ...timed, change: withSameInode(timed.change) });
   }
 
   private apply(volume: Volume, timed: TimedChange): void {
@@ -68,7 +68,7 @@ export class Timeline {
 }
 
 /** Redoes a link without recreating its inode, which survives the undo because a program may have it open. */
-function withSameNode(change: Change): Change {
+function withSameInode(change: Change): Change {
   if (change.kind !== 'link') return change;
   return { kind: 'link', folder: change.folder, name: change.name, node: change.node };
 }

@@ -3,7 +3,7 @@ import { Timeline } from './timeline.ts';
 import { Volume } from './volume.ts';
 
 function create(volume: Volume, name: string): number {
-  const node = volume.nextNode();
+  const node = volume.nextInodeNumber();
   volume.apply(
     { kind: 'link', folder: volume.root.id, name, node, creates: { kind: 'file', mode: 0o644 } },
     0,
@@ -16,7 +16,7 @@ describe('the link count of a file', () => {
     const volume = new Volume(0);
     const folder = volume.root.id;
     const [a, b] = [create(volume, 'a'), create(volume, 'b')];
-    const counts = (of: Volume): number[] => [of.namesOf(a), of.namesOf(b)];
+    const counts = (of: Volume): number[] => [of.linkCountOf(a), of.linkCountOf(b)];
     volume.apply({ kind: 'link', folder, name: 'c', node: a }, 0);
     const copy = volume.copy();
     volume.apply({ kind: 'rename', from: { folder, name: 'c' }, to: { folder, name: 'b' } }, 0);
@@ -31,7 +31,8 @@ describe('the link count of a file', () => {
     const node = create(volume, 'a');
     const change = { kind: 'link', folder: volume.root.id, name: 'b', node } as const;
     timeline.change(volume, { change, at: 10, now: 0, by: 'ann' });
-    const countAt = (time: number): number => timeline.callAt(volume, time, 0, () => volume.namesOf(node));
+    const countAt = (time: number): number =>
+      timeline.callAt(volume, time, 0, () => volume.linkCountOf(node));
     expect([countAt(5), countAt(10)]).toEqual([1, 2]);
   });
 
@@ -39,7 +40,7 @@ describe('the link count of a file', () => {
     const volume = new Volume(0);
     const node = create(volume, 'a');
     const scan = vi.spyOn(volume.root.entries, 'values');
-    expect(volume.namesOf(node)).toBe(1);
+    expect(volume.linkCountOf(node)).toBe(1);
     expect(scan).not.toHaveBeenCalled();
   });
 });

@@ -1,5 +1,5 @@
 /** An inode: a file, a folder or a symlink. */
-export type Node = FileNode | FolderNode | LinkNode;
+export type Inode = FileInode | FolderInode | SymlinkInode;
 
 interface Attributes {
   readonly id: number;
@@ -12,7 +12,7 @@ interface Attributes {
 }
 
 /** A file. */
-export interface FileNode extends Attributes {
+export interface FileInode extends Attributes {
   readonly kind: 'file';
   /** The buffer, which may be larger than `size`. */
   data: Buffer;
@@ -22,14 +22,14 @@ export interface FileNode extends Attributes {
 }
 
 /** A folder, with inode numbers by name. */
-export interface FolderNode extends Attributes {
+export interface FolderInode extends Attributes {
   readonly kind: 'folder';
   /** Changed only by `Volume.setEntry`, which keeps the link counts. */
   readonly entries: Map<string, number>;
 }
 
 /** A symbolic link. */
-export interface LinkNode extends Attributes {
+export interface SymlinkInode extends Attributes {
   readonly kind: 'link';
   /** The path that the symlink points to. */
   readonly target: string;
@@ -52,13 +52,13 @@ export type Change =
       readonly folder: number;
       readonly name: string;
       readonly node: number;
-      readonly creates?: { readonly kind: Node['kind']; readonly mode: number; readonly target?: string };
+      readonly creates?: { readonly kind: Inode['kind']; readonly mode: number; readonly target?: string };
     }
   | { readonly kind: 'unlink'; readonly folder: number; readonly name: string }
-  | { readonly kind: 'rename'; readonly from: Entry; readonly to: Entry };
+  | { readonly kind: 'rename'; readonly from: DirectoryEntry; readonly to: DirectoryEntry };
 
 /** A directory entry. */
-export interface Entry {
+export interface DirectoryEntry {
   readonly folder: number;
   readonly name: string;
 }
@@ -67,7 +67,7 @@ const ROOT = 1;
 
 /** A file system: its inodes by number. */
 export class Volume {
-  readonly nodes = new Map<number, Node>();
+  readonly nodes = new Map<number, Inode>();
   /** The paths of project files already copied to the volume: one that is missing has been removed by a program. */
   readonly sought = new Set<string>();
   /** How many directory entries name each inode. */
@@ -75,15 +75,15 @@ export class Volume {
   private created = ROOT;
 
   constructor(now: number) {
-    this.nodes.set(ROOT, folderNode(ROOT, 0o755, now));
+    this.nodes.set(ROOT, newFolderInode(ROOT, 0o755, now));
   }
 
-  get root(): FolderNode {
-    return this.nodes.get(ROOT) as FolderNode;
+  get root(): FolderInode {
+    return this.nodes.get(ROOT) as FolderInode;
   }
 
   /** A new inode number. */
-  nextNode(): number {
+  nextInodeNumber(): number {
     this.created += 1;
     return this.created;
   }
@@ -115,11 +115,11 @@ export class Volume {
           const { kind, mode, target = '' } = change.creates;
           // After a power loss, the journal is applied to an older volume, which has not counted these nodes.
           this.created = Math.max(this.created, change.node);
-          const made =
+          const newInode =
             kind === 'file'
-              ? fileNode(change.node, mode, now)
+              ? newFileInode(change.node, mode, now)
               : kind === 'folder'
-                ? folderNode(change.node, mode, now)
+                ? newFolderInode(change.node, mode, now)
                 : {
                     kind,
                     id: change.node,
@@ -130,18 +130,18 @@ export class Volume {
                     created: now,
                     target,
                   };
-          this.nodes.set(change.node, made);
+          this.nodes.set(change.node, newInode);
         }
-        this.enter(change, change.node, now);
+        this.addEntry(change, change.node, now);
         return;
       case 'unlink':
-        this.leave(change, now);
+        this.removeEntry(change, now);
         return;
       case 'rename': {
         const node = this.folder(change.from.folder)?.entries.get(change.from.name);
         if (node === undefined) return;
-        this.leave(change.from, now);
-        this.enter(change.to, node, now);
+        this.removeEntry(change.from, now);
+        this.addEntry(change.to, node, now);
       }
     }
   }
@@ -168,7 +168,7 @@ export class Volume {
   }
 
   /** The link count of an inode. A folder's includes its own `.` and the `..` of its subfolders. */
-  namesOf(id: number): number {
+  linkCountOf(id: number): number {
     const folder = this.folder(id);
     if (folder !== undefined)
       return 2 + [...folder.entries.values()].filter((entry) => this.folder(entry) !== undefined).length;
@@ -176,7 +176,7 @@ export class Volume {
   }
 
   /** Makes a name in a folder refer to an inode, or with undefined to none. */
-  setEntry({ entries }: FolderNode, name: string, node: number | undefined): void {
+  setEntry({ entries }: FolderInode, name: string, node: number | undefined): void {
     const replaced = entries.get(name);
     if (replaced !== undefined) this.countLinks(replaced, -1);
     if (node === undefined) {
@@ -201,36 +201,36 @@ export class Volume {
     return found;
   }
 
-  private enter({ folder, name }: Entry, node: number, now: number): void {
+  private addEntry({ folder, name }: DirectoryEntry, node: number, now: number): void {
     const found = this.folder(folder);
     if (found === undefined) return;
     this.setEntry(found, name, node);
     found.modified = now;
   }
 
-  private leave({ folder, name }: Entry, now: number): void {
+  private removeEntry({ folder, name }: DirectoryEntry, now: number): void {
     const found = this.folder(folder);
     if (found?.entries.has(name) !== true) return;
     this.setEntry(found, name, undefined);
     found.modified = now;
   }
 
-  private file(id: number): FileNode | undefined {
+  private file(id: number): FileInode | undefined {
     const node = this.nodes.get(id);
     return node?.kind === 'file' ? node : undefined;
   }
 
-  private folder(id: number): FolderNode | undefined {
+  private folder(id: number): FolderInode | undefined {
     const node = this.nodes.get(id);
     return node?.kind === 'folder' ? node : undefined;
   }
 }
 
-function fileNode(id: number, mode: number, now: number): FileNode {
+function newFileInode(id: number, mode: number, now: number): FileInode {
   return { kind: 'file', ...newAttributes(id, mode, now), data: Buffer.alloc(0), size: 0 };
 }
 
-function folderNode(id: number, mode: number, now: number): FolderNode {
+function newFolderInode(id: number, mode: number, now: number): FolderInode {
   return { kind: 'folder', ...newAttributes(id, mode, now), entries: new Map() };
 }
 
@@ -238,7 +238,7 @@ function newAttributes(id: number, mode: number, now: number): Attributes {
   return { id, mode, accessed: now, modified: now, changed: now, created: now };
 }
 
-function writeTo(file: FileNode, position: number, data: Buffer, now: number): void {
+function writeTo(file: FileInode, position: number, data: Buffer, now: number): void {
   const end = position + data.length;
   if (end > file.size) resize(file, end, now);
   data.copy(file.data, position);
@@ -247,7 +247,7 @@ function writeTo(file: FileNode, position: number, data: Buffer, now: number): v
 }
 
 /** Resizes a file, filling any extension with zeros. */
-function resize(file: FileNode, size: number, now: number): void {
+function resize(file: FileInode, size: number, now: number): void {
   if (size > file.data.length) {
     const larger = Buffer.alloc(Math.max(size, 2 * file.data.length));
     file.data.copy(larger, 0, 0, file.size);

@@ -1,32 +1,32 @@
 import { defineConstructor } from '../../runtime/patches/constructor-property.ts';
 import { isRunning } from '../../runtime/current.ts';
 import { SimulatedDate } from '../../node/timers/date.ts';
-import { ENGLISH, locale } from './locale.ts';
+import { DEFAULT_LANGUAGE, locale } from './locale.ts';
 import type { Locale } from './locale.ts';
-import { DATE_METHODS, dateWith } from './locale-date.ts';
+import { DATE_METHODS, createDateClass } from './locale-date.ts';
 
 type Callable = (...values: unknown[]) => unknown;
-type Inner = (where: Locale, self: unknown, values: readonly unknown[]) => unknown;
+type Inner = (activeLocale: Locale, self: unknown, values: readonly unknown[]) => unknown;
 
 const RealDate = Date;
 
 /** `Date` for non-program code: the real clock, with the neutral locale. */
-export const LocaleDate = dateWith(() => RealDate.now());
+export const LocaleDate = createDateClass(() => RealDate.now());
 
 /** Cache of whether Node has data for a language tag; if not, it would fall back to the real machine's language. */
 const known = new Map<string, boolean>();
 
 /** The `locales` argument with the simulated language as fallback, so that the real machine's is never used. */
-function languagesOf(asked: unknown, { language }: Locale): unknown {
-  if (asked === undefined) return language;
-  if (typeof asked !== 'string') return [...Intl.getCanonicalLocales(asked as string[]), language];
-  let isKnown = known.get(asked);
+function languagesOf(locales: unknown, { language }: Locale): unknown {
+  if (locales === undefined) return language;
+  if (typeof locales !== 'string') return [...Intl.getCanonicalLocales(locales as string[]), language];
+  let isKnown = known.get(locales);
   if (isKnown === undefined) {
-    isKnown = Intl.Collator.supportedLocalesOf(asked).length > 0;
-    known.set(asked, isKnown);
+    isKnown = Intl.Collator.supportedLocalesOf(locales).length > 0;
+    known.set(locales, isKnown);
   }
   // A string is faster than an array: Node caches its formatter.
-  return isKnown ? asked : language;
+  return isKnown ? locales : language;
 }
 
 /** Date format options, with the locale's time zone as default. */
@@ -37,25 +37,25 @@ function inZone(options: unknown, { zone }: Locale): unknown {
 }
 
 /** Rewrites the `locales` and `options` arguments, which start at index `at`. */
-function localized(
+function localizeArguments(
   values: readonly unknown[],
-  where: Locale,
+  activeLocale: Locale,
   at: 0 | 1,
   isDated: boolean,
 ): readonly unknown[] {
-  const languages = languagesOf(values[at], where);
-  const options = isDated ? inZone(values[at + 1], where) : values[at + 1];
+  const languages = languagesOf(values[at], activeLocale);
+  const options = isDated ? inZone(values[at + 1], activeLocale) : values[at + 1];
   return at === 0 ? [languages, options] : [values[0], languages, options];
 }
 
 /** Patches a method, so that `inner` runs wherever a simulated locale is active. */
-function replace(owner: object, key: string, inner: (real: Callable) => Inner): void {
+function patchMethod(owner: object, key: string, inner: (real: Callable) => Inner): void {
   const real = Reflect.get(owner, key) as Callable;
   const inLocale = inner(real);
   const method = {
     [key](this: unknown, ...values: unknown[]): unknown {
-      const where = locale();
-      return where === null ? Reflect.apply(real, this, values) : inLocale(where, this, values);
+      const activeLocale = locale();
+      return activeLocale === null ? Reflect.apply(real, this, values) : inLocale(activeLocale, this, values);
     },
   }[key];
   Object.defineProperty(method, 'length', { value: real.length, configurable: true });
@@ -63,17 +63,18 @@ function replace(owner: object, key: string, inner: (real: Callable) => Inner): 
 }
 
 function replaceLocalized(owner: object, key: string, at: 0 | 1 = 0, isDated = false): void {
-  replace(
+  patchMethod(
     owner,
     key,
-    (real) => (where, self, values) => Reflect.apply(real, self, localized(values, where, at, isDated)),
+    (real) => (activeLocale, self, values) =>
+      Reflect.apply(real, self, localizeArguments(values, activeLocale, at, isDated)),
   );
 }
 
 type Time = Date | number | undefined;
 
 /** A date format takes the time of the program's machine if none is given. */
-function dated(format: Intl.DateTimeFormat): Intl.DateTimeFormat {
+function defaultToSimulatedNow(format: Intl.DateTimeFormat): Intl.DateTimeFormat {
   const text = format.format.bind(format);
   const parts = format.formatToParts.bind(format);
   return Object.defineProperties(format, {
@@ -88,18 +89,18 @@ function replaceFormats(): void {
     const Real = Reflect.get(Intl, name) as Callable & { readonly prototype: object };
     if (!('supportedLocalesOf' in Real)) continue;
     const isDated = name === 'DateTimeFormat';
-    const made = (values: readonly unknown[], target: Callable): object => {
-      const where = locale();
-      const given = where === null ? values : localized(values, where, 0, isDated);
+    const createFormatter = (values: readonly unknown[], target: Callable): object => {
+      const activeLocale = locale();
+      const given = activeLocale === null ? values : localizeArguments(values, activeLocale, 0, isDated);
       const format = Reflect.construct(Real, given, target) as object;
-      return isDated && isRunning() ? dated(format as Intl.DateTimeFormat) : format;
+      return isDated && isRunning() ? defaultToSimulatedNow(format as Intl.DateTimeFormat) : format;
     };
     const value: unknown = new Proxy(Real, {
-      construct: (_real, values: unknown[], target) => made(values, target as Callable),
+      construct: (_real, values: unknown[], target) => createFormatter(values, target as Callable),
       // These three can be called without `new`; the others throw.
       apply: (real, self, values: unknown[]) =>
         /^(?:DateTimeFormat|NumberFormat|Collator)$/.test(name)
-          ? made(values, real)
+          ? createFormatter(values, real)
           : Reflect.apply(real, self, values),
     });
     Object.defineProperty(Intl, name, { value, writable: true, configurable: true });
@@ -125,8 +126,8 @@ function replaceNavigator(): void {
   for (const [key, from] of Object.entries(languages)) {
     const real = Reflect.get(navigator, key) as unknown;
     const get = (): unknown => {
-      const where = locale();
-      return where === null ? real : from(where.language);
+      const activeLocale = locale();
+      return activeLocale === null ? real : from(activeLocale.language);
     };
     Object.defineProperty(Object.getPrototypeOf(navigator), key, {
       get,
@@ -153,16 +154,22 @@ export function guardLocale(): void {
   replaceLocalized(String.prototype, 'localeCompare', 1);
   // Node uses the machine's language here only when an unsupported one is requested.
   for (const key of ['toLocaleLowerCase', 'toLocaleUpperCase'])
-    replace(
+    patchMethod(
       String.prototype,
       key,
       (real) =>
-        (where, self, [asked]) =>
-          Reflect.apply(real, self, [asked === undefined ? ENGLISH : languagesOf(asked, where)]),
+        (activeLocale, self, [locales]) =>
+          Reflect.apply(real, self, [
+            locales === undefined ? DEFAULT_LANGUAGE : languagesOf(locales, activeLocale),
+          ]),
     );
   for (const key of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'])
     replaceLocalized(RealDate.prototype, key, 0, true);
   for (const [key, inLocale] of DATE_METHODS)
-    replace(RealDate.prototype, key, () => (where, self, values) => inLocale(where, self as Date, values));
+    patchMethod(
+      RealDate.prototype,
+      key,
+      () => (activeLocale, self, values) => inLocale(activeLocale, self as Date, values),
+    );
   defineConstructor(RealDate.prototype, SimulatedDate, () => (locale() === null ? RealDate : LocaleDate));
 }

@@ -1,4 +1,4 @@
-import { running } from '../../runtime/current.ts';
+import { currentProgramOrNull } from '../../runtime/current.ts';
 import { TimeZone } from './time-zone.ts';
 
 /** A machine's language and time zone. */
@@ -11,10 +11,10 @@ export interface Locale {
 type Variables = Readonly<Record<string, string | undefined>>;
 
 /** The default language. */
-export const ENGLISH = 'en-US';
+export const DEFAULT_LANGUAGE = 'en-US';
 
 /** The default locale, as on most servers. */
-const USUAL: Locale = { language: ENGLISH, zone: new TimeZone('UTC') };
+const DEFAULT_LOCALE: Locale = { language: DEFAULT_LANGUAGE, zone: new TimeZone('UTC') };
 
 /** The real constructor, from before `Intl` is patched. */
 const { Collator } = Intl;
@@ -23,7 +23,7 @@ const { Collator } = Intl;
 export class ProgramLocale implements Locale {
   readonly language: string;
   private readonly variables: () => Variables;
-  private known = USUAL.zone;
+  private known = DEFAULT_LOCALE.zone;
   private setting = '';
 
   /** `variables` returns the current environment. */
@@ -36,33 +36,33 @@ export class ProgramLocale implements Locale {
     const { TZ = '' } = this.variables();
     if (TZ !== this.setting) {
       this.setting = TZ;
-      this.known = TZ === '' ? USUAL.zone : new TimeZone(TZ);
+      this.known = TZ === '' ? DEFAULT_LOCALE.zone : new TimeZone(TZ);
     }
     return this.known;
   }
 }
 
 /** Whether non-program code uses the default locale instead of the real one. */
-let isIndependent = false;
+let isNeutral = false;
 
 /** The locale of the running code; null for the real machine's. */
 export function locale(): Locale | null {
-  return running()?.locale ?? (isIndependent ? USUAL : null);
+  return currentProgramOrNull()?.locale ?? (isNeutral ? DEFAULT_LOCALE : null);
 }
 
 /** Sets whether non-program code uses the default locale or the real machine's. */
-export function setIndependent(next: boolean): void {
-  isIndependent = next;
+export function setNeutral(next: boolean): void {
+  isNeutral = next;
 }
 
 /** `de-DE` for `de_DE.UTF-8`. */
 function languageOf({ LC_ALL, LC_MESSAGES, LANG }: Variables): string {
   const [name = ''] = (LC_ALL || LC_MESSAGES || LANG || '').split(/[.@]/);
-  if (name === '') return ENGLISH;
+  if (name === '') return DEFAULT_LANGUAGE;
   try {
-    return Collator.supportedLocalesOf(name.replaceAll('_', '-'))[0] ?? ENGLISH;
+    return Collator.supportedLocalesOf(name.replaceAll('_', '-'))[0] ?? DEFAULT_LANGUAGE;
   } catch {
     // Such as C and POSIX.
-    return ENGLISH;
+    return DEFAULT_LANGUAGE;
   }
 }

@@ -1,10 +1,10 @@
-import { renewConstructors } from '../../runtime/patches/constructor-property.ts';
-import { setIndependent } from './locale.ts';
+import { refreshConstructors } from '../../runtime/patches/constructor-property.ts';
+import { setNeutral } from './locale.ts';
 import { LocaleDate, guardLocale } from './locale-functions.ts';
 
 /** Number of active users of the neutral locale. */
-let actions = 0;
-let usualDate = Date;
+let activeUsers = 0;
+let originalDate = Date;
 
 /**
  * Hides the real language and time zone from all code in this thread, so that a property formats a number the same
@@ -12,25 +12,25 @@ let usualDate = Date;
  */
 export function useNeutralLocale(): () => void {
   guardLocale();
-  if (actions === 0) {
-    usualDate = Date;
+  if (activeUsers === 0) {
+    originalDate = Date;
     globalThis.Date = LocaleDate;
-    setIndependent(true);
-    renewConstructors();
+    setNeutral(true);
+    refreshConstructors();
   }
-  actions += 1;
+  activeUsers += 1;
   return () => {
-    actions -= 1;
-    if (actions > 0) return;
-    setIndependent(false);
-    renewConstructors();
+    activeUsers -= 1;
+    if (activeUsers > 0) return;
+    setNeutral(false);
+    refreshConstructors();
     // Fake timers may have replaced `Date` meanwhile.
-    if (Date === LocaleDate) globalThis.Date = usualDate;
+    if (Date === LocaleDate) globalThis.Date = originalDate;
   };
 }
 
 /** Runs an action under the neutral locale, so that it behaves the same on every machine. */
-export async function independently<R>(action: () => Promise<R>): Promise<R> {
+export async function withNeutralLocale<R>(action: () => Promise<R>): Promise<R> {
   const end = useNeutralLocale();
   try {
     return await action();

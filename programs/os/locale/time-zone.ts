@@ -6,7 +6,7 @@ const DAY_MS = 24 * 60 * MINUTE_MS;
 /** UTC offsets change only on a quarter of an hour. */
 const STEP_MS = 15 * MINUTE_MS;
 /** The max time value of a `Date`. */
-const LAST = 8.64e15;
+const MAX_TIME_MS = 8.64e15;
 /** Max cached offsets. */
 const MAX_OFFSETS = 10_000;
 
@@ -20,14 +20,14 @@ export class TimeZone {
 
   /** `name`: the value of `TZ`. An unknown zone is UTC, as on Linux. */
   constructor(name: string) {
-    this.format = name === 'UTC' ? null : formatIn(name.replace(/^:/, ''));
+    this.format = name === 'UTC' ? null : createFormatter(name.replace(/^:/, ''));
     this.name = this.format?.resolvedOptions().timeZone ?? 'UTC';
     this.isUtc = this.name === 'UTC';
   }
 
   /** The offset from UTC at a time, in milliseconds. */
   offsetAt(time: number): number {
-    if (this.isUtc || this.format === null || !(Math.abs(time) <= LAST)) return 0;
+    if (this.isUtc || this.format === null || !(Math.abs(time) <= MAX_TIME_MS)) return 0;
     const step = Math.floor(time / STEP_MS);
     const known = this.offsets.get(step);
     if (known !== undefined) return known;
@@ -65,7 +65,7 @@ function optionsFor(timeZone: string): Intl.DateTimeFormatOptions {
   return { timeZone, timeZoneName: 'longOffset' };
 }
 
-function formatIn(zone: string): Intl.DateTimeFormat | null {
+function createFormatter(zone: string): Intl.DateTimeFormat | null {
   try {
     return new DateTimeFormat('en-US', optionsFor(zone));
   } catch {

@@ -6,7 +6,7 @@ import type { Kernel } from '../../runtime/kernel.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 
 const FIRST_PID = 100;
-const USUAL_FOLDERS = ['/tmp', '/home/node'];
+const DEFAULT_FOLDERS = ['/tmp', '/home/node'];
 
 /** By the list of a world's nodes, the machine of each that has started. */
 const worlds = new WeakMap<readonly string[], Map<NodeIndex, Host>>();
@@ -65,7 +65,7 @@ export class Host {
       if (this.disk.isNew) this.installed.clear();
     }
     this.disk.begin(kernel);
-    if (!this.installed.has(kernel.self)) this.disk.install([...USUAL_FOLDERS, ...folders], files);
+    if (!this.installed.has(kernel.self)) this.disk.install([...DEFAULT_FOLDERS, ...folders], files);
     this.installed.add(kernel.self);
     return this.disk;
   }

@@ -13,7 +13,7 @@ export type Mounts = Readonly<Record<string, string>>;
  *
  * @throws {TypeError} if a mount is invalid
  */
-export function checkedMounts(mounts: Mounts): Mounts {
+export function validateMounts(mounts: Mounts): Mounts {
   const entries = Object.entries(mounts).map(([path, node]) => [posix.resolve('/', path), node] as const);
   for (const [path, node] of entries) {
     if (path === '/' || typeof node !== 'string')
@@ -30,7 +30,7 @@ export function checkedMounts(mounts: Mounts): Mounts {
  * @param at where the mounts were declared
  * @throws {ImpureProcessError} if a node is not a shared disk: the system is invalid, so no run of it is meaningful
  */
-export function mounted(
+export function resolveMounts(
   mounts: Mounts,
   { name, nodes, out }: Kernel,
   at?: Error,

@@ -8,10 +8,10 @@ import { install } from '../disk/install.ts';
 import { Timeline } from '../disk/timeline.ts';
 import { Volume } from '../disk/volume.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
-import { CALL } from '../../runtime/timer-queue.ts';
+import { CALLBACK_CALL_OWNER } from '../../runtime/timer-queue.ts';
 
 /** Retransmission delay after a lost packet. */
-const REPEAT_MICROS = 200 * MILLISECOND;
+const RETRANSMIT_MICROS = 200 * MILLISECOND;
 
 /** By the list of a world's nodes, the disks of its servers. */
 const worlds = new WeakMap<readonly string[], Map<NodeIndex, NetworkDisk>>();
@@ -37,7 +37,7 @@ export class NetworkDisk extends FileStore {
     super(name);
     this.server = server;
     this.files = files;
-    this.volume = this.firstVolume();
+    this.volume = this.initialVolume();
   }
 
   protected get kernel(): Kernel {
@@ -61,11 +61,11 @@ export class NetworkDisk extends FileStore {
     return START_OF_RUN + this.clock / 1000;
   }
 
-  override wayMicros(): Micros {
+  override oneWayMicros(): Micros {
     const { kernel } = this;
     const { latency, loss } = this.seenBy(kernel);
     let time = kernel.diskRandom.int(...latency);
-    while (loss > 0 && loss < 1 && kernel.diskRandom.chance(loss)) time += REPEAT_MICROS;
+    while (loss > 0 && loss < 1 && kernel.diskRandom.chance(loss)) time += RETRANSMIT_MICROS;
     return time;
   }
 
@@ -73,9 +73,9 @@ export class NetworkDisk extends FileStore {
     return this.seenBy(kernel).isReached;
   }
 
-  sync(_node: number, done: () => void): void {
+  sync(_inode: number, done: () => void): void {
     const { kernel } = this;
-    kernel.after(kernel.diskRandom.int(...this.latency), done, CALL);
+    kernel.after(kernel.diskRandom.int(...this.latency), done, CALLBACK_CALL_OWNER);
   }
 
   syncNow(): void {
@@ -85,11 +85,11 @@ export class NetworkDisk extends FileStore {
 
   /** Resets the disk to its initial files. */
   wipe(): void {
-    this.volume = this.firstVolume();
+    this.volume = this.initialVolume();
     this.timeline = new Timeline();
   }
 
-  private firstVolume(): Volume {
+  private initialVolume(): Volume {
     const volume = new Volume(START_OF_RUN);
     install(volume, [], this.files, START_OF_RUN);
     return volume;

@@ -1,4 +1,4 @@
-import { running } from '../../runtime/current.ts';
+import { currentProgramOrNull } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 
 /** Latency of a notification between programs on one machine. */
@@ -7,7 +7,7 @@ const NOTIFY_MICROS = 20;
 /** Runs an action in another program of the same machine, in a step of its own. */
 export function notify(to: RunningProgram, action: () => void, delay = NOTIFY_MICROS): void {
   // The current program may have just exited.
-  const from = running()?.kernel ?? to.kernel;
+  const from = currentProgramOrNull()?.kernel ?? to.kernel;
   const due = Math.max(from.now, to.kernel.now) + delay;
   const act = (): void => {
     if (to.termination.exitCode === null) action();

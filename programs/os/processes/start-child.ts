@@ -1,4 +1,4 @@
-import { hasStarted, program } from '../../runtime/current.ts';
+import { registerStarted, program } from '../../runtime/current.ts';
 import { Timeline } from '../disk/timeline.ts';
 import type { Invocation } from '../../node/process/process.ts';
 import { startProgram } from '../../runtime/modules/start-program.ts';
@@ -31,22 +31,27 @@ export interface ChildStart {
 export function startChild(start: ChildStart): RunningProgram {
   const parent = program();
   const { kernel, files, childProcesses } = parent;
-  const own = files.another();
+  const own = files.fork();
   files.disk.timeline ??= new Timeline();
   own.directory = files.directory;
   const ended = (ending: Ending): void => notify(parent, () => start.ended(ending));
-  const started = new RunningProgram(kernel.companion(kernel.random.int(1, 2 ** 52)), own, start.invocation, {
-    childProcesses,
-    ended,
-  });
-  hasStarted(started);
+  const started = new RunningProgram(
+    kernel.createChildKernel(kernel.random.int(1, 2 ** 52)),
+    own,
+    start.invocation,
+    {
+      childProcesses,
+      ended,
+    },
+  );
+  registerStarted(started);
   childProcesses.all.push({ program: started, left: () => start.left(started) });
   const { loader, places } = parent;
   const { place, text } = start.source;
   started.kernel.after(start.startMicros, () => {
     start.prepare(started);
     if (loader === null || places === null) throw new Error('only a program can start another');
-    const entry = text === undefined ? { path: place } : { path: own.resolved(`.${place}`), text };
+    const entry = text === undefined ? { path: place } : { path: own.absolutePath(`.${place}`), text };
     startProgram({ modules: loader.project, places }, entry);
   });
   return started;

@@ -3,7 +3,7 @@ import type { Kernel } from '../../runtime/kernel.ts';
 import { serviceAt } from '../../services/hosts.ts';
 
 const LOOPBACK: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '0.0.0.0', '::1', '::']);
-const OWN_NETWORK = /^(?:::ffff:)?127(?:\.\d+){3}$/;
+const LOOPBACK_NETWORK = /^(?:::ffff:)?127(?:\.\d+){3}$/;
 
 /** By the node list of a run: the nodes whose name and address another has taken over. */
 const moved = new WeakMap<readonly string[], ReadonlyMap<NodeIndex, NodeIndex>>();
@@ -15,7 +15,7 @@ export function moveAddress({ nodes, self }: Kernel, from: NodeIndex): void {
 
 /** The node that a host name or address resolves to on a machine; null if there is none. */
 export function nodeOf({ self, nodes, host: own, out }: Kernel, host: string): NodeIndex | null {
-  if (LOOPBACK.has(host) || OWN_NETWORK.test(host) || host === own.sharedAs) return self;
+  if (LOOPBACK.has(host) || LOOPBACK_NETWORK.test(host) || host === own.sharedAs) return self;
   const [, byAddress] = /^(?:::ffff:)?10\.0\.0\.(\d+)$/.exec(host) ?? [];
   const named = byAddress === undefined ? nodes.indexOf(host) : Number(byAddress) - 1;
   const node = moved.get(nodes)?.get(named) ?? named;

@@ -27,8 +27,8 @@ export interface Link {
   readonly now: Micros;
   after(delay: Micros, callback: () => void): Timer;
   send(to: NodeIndex, segment: Segment): void;
-  /** A whole number from 0 to `most`, drawn from the seed. */
-  random(most: number): number;
+  /** A whole number from 0 to `max`, drawn from the seed. */
+  random(max: number): number;
   /** Whether a node is this one, so that the connection is over loopback. */
   isOwn(node: NodeIndex): boolean;
   /** Whether the machine of a node has no power, and so does not answer ARP. Absent: that is not known. */
@@ -77,10 +77,10 @@ export interface Transport {
 export type FailureCode = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT' | 'EHOSTUNREACH';
 
 /**
- * The initial SYN timeout, which doubles with each attempt, and (`MAX_OPENINGS`) the number of attempts, as on Linux.
+ * The initial SYN timeout, which doubles with each attempt, and (`MAX_SYN_ATTEMPTS`) the number of attempts, as on Linux.
  */
-const FIRST_OPENING_WAIT = SECOND;
-const MAX_OPENINGS = 7;
+const INITIAL_SYN_TIMEOUT = SECOND;
+const MAX_SYN_ATTEMPTS = 7;
 /** Linux's `tcp_synack_retries`. */
 const SYN_ACK_RETRIES = 5;
 
@@ -98,15 +98,15 @@ export class Connection implements Transport, Path {
   private link: Link;
   private readonly sending = new Sender(this);
   private readonly receiving = new Receiver();
-  private readonly asked = new PendingRequests();
+  private readonly pendingRequests = new PendingRequests();
   private user: User | null = null;
   /** `done`: both FINs are sent and acknowledged. */
   private phase: 'opening' | 'open' | 'done' | 'broken' = 'opening';
   /** The program has closed its end. */
   private isClosed = false;
-  private openingTimer: Timer | null = null;
+  private handshakeTimer: Timer | null = null;
   /** When the SYN or SYN-ACK was sent, for the first RTT sample; null after a retransmission. */
-  private askedAt: Micros | null;
+  private synSentAt: Micros | null;
   private owesAcknowledgement = false;
   private hasDrained = false;
   private keepAliveSettings: KeepAliveSettings | null = null;
@@ -123,7 +123,7 @@ export class Connection implements Transport, Path {
     this.peer = end.peer;
     this.port = end.port;
     this.sender = end.sender;
-    this.askedAt = link.now;
+    this.synSentAt = link.now;
   }
 
   /** Programs print sockets, which refer to this object. */
@@ -160,14 +160,14 @@ export class Connection implements Transport, Path {
 
   /** Sends the SYN from the client's end, and retransmits it on timeout. */
   open(attempt = 1, wasOff = false): void {
-    if (attempt > 1) this.askedAgain();
+    if (attempt > 1) this.discardHandshakeRtt();
     const { id: connection, port, sender } = this;
     this.link.send(this.peer, { kind: 'syn', connection, port, sender });
-    this.openingTimer = this.link.after(FIRST_OPENING_WAIT * 2 ** (attempt - 1), () => {
+    this.handshakeTimer = this.link.after(INITIAL_SYN_TIMEOUT * 2 ** (attempt - 1), () => {
       const isOff = this.link.isPoweredOff?.(this.peer) === true;
       // ARP gives up after 3 s, which is the time of the second retransmission.
       if (isOff && wasOff) this.fail('EHOSTUNREACH');
-      else if (attempt === MAX_OPENINGS) this.fail('ETIMEDOUT');
+      else if (attempt === MAX_SYN_ATTEMPTS) this.fail('ETIMEDOUT');
       else this.open(attempt + 1, isOff);
     });
   }
@@ -177,32 +177,32 @@ export class Connection implements Transport, Path {
    * so it would hang if that one were lost.
    */
   awaitHandshake(retries = 0): void {
-    this.openingTimer = this.link.after(FIRST_OPENING_WAIT * 2 ** retries, () => {
+    this.handshakeTimer = this.link.after(INITIAL_SYN_TIMEOUT * 2 ** retries, () => {
       if (retries === SYN_ACK_RETRIES) return this.break();
-      this.askedAgain();
+      this.discardHandshakeRtt();
       this.link.send(this.peer, { kind: 'syn-ack', connection: this.id, to: 'client' });
       this.awaitHandshake(retries + 1);
     });
   }
 
   /** Marks a loopback connection as established, without waiting for the handshake. */
-  agreed(): void {
-    this.askedAt = null;
-    this.opened();
+  establishLoopback(): void {
+    this.synSentAt = null;
+    this.establish();
   }
 
   /** Discards the handshake's RTT sample after a retransmission (Karn's algorithm). */
-  askedAgain(): void {
-    this.askedAt = null;
+  discardHandshakeRtt(): void {
+    this.synSentAt = null;
   }
 
   /** Sends bytes. Returns whether there is room for more; otherwise `drained` is called later. */
   write(data: Bytes): boolean {
     // Promise callbacks that were pending at a program's exit still run.
     if (this.isClosed) return true;
-    this.prober?.writes();
+    this.prober?.beforeWrite();
     this.awaitsResponse = true;
-    const hasRoom = this.sending.write(this.remaining === null ? data : this.truncated(data));
+    const hasRoom = this.sending.write(this.remaining === null ? data : this.truncateWrite(data));
     this.transmit();
     return hasRoom;
   }
@@ -212,7 +212,7 @@ export class Connection implements Transport, Path {
     this.remaining ??= 'part';
   }
 
-  private truncated(data: Bytes): Bytes {
+  private truncateWrite(data: Bytes): Bytes {
     const length = this.remaining === 'part' && data.length > 0 ? this.random(data.length - 1) : 0;
     this.remaining = 'nothing';
     return typeof data === 'string' ? data.slice(0, length) : data.subarray(0, length);
@@ -237,7 +237,7 @@ export class Connection implements Transport, Path {
 
   /** Resumes reading, and sends a window update if needed. */
   resume(): void {
-    if (this.receiving.resume()) this.owe();
+    if (this.receiving.resume()) this.scheduleAck();
   }
 
   /** Closes the program's end, which reads no more. Written data still arrives. */
@@ -248,7 +248,7 @@ export class Connection implements Transport, Path {
     this.user = null;
     // The reader may belong to a program that has exited, whose code must not run in the next one.
     this.receiving.reader = null;
-    if (this.phase === 'opening' && this.isLocal) this.agreed();
+    if (this.phase === 'opening' && this.isLocal) this.establishLoopback();
     if (this.phase === 'opening' || this.receiving.hasUnread) {
       this.reset();
       return;
@@ -261,12 +261,12 @@ export class Connection implements Transport, Path {
    * After the program has exited and lost its timers, closes the connection and finishes sending through `link`, as
    * the kernel does.
    */
-  leaveTo(link: Link): void {
+  orphan(link: Link): void {
     this.link = link;
     this.close();
     if (this.isOver) return;
     if (this.phase === 'open') this.sending.transmit();
-    this.sending.restart();
+    this.sending.restartTimer();
   }
 
   /** Aborts the connection with a RST. */
@@ -311,22 +311,22 @@ export class Connection implements Transport, Path {
   take(segment: Exclude<Segment, { kind: 'syn' | 'datagram' }>): boolean {
     if (this.isOver) {
       // The other end has missed the last acknowledgement.
-      if (this.phase === 'done' && (segment.kind === 'data' || segment.kind === 'fin')) this.sendReceived();
+      if (this.phase === 'done' && (segment.kind === 'data' || segment.kind === 'fin')) this.sendAck();
       return false;
     }
     if (segment.kind === 'rst') {
       this.fail(this.phase === 'opening' ? 'ECONNREFUSED' : 'ECONNRESET');
       return true;
     }
-    this.prober?.heard();
+    this.prober?.onSegment();
     if (segment.kind === 'keep-alive') {
-      this.owe();
+      this.scheduleAck();
       return false;
     }
     const wasOpen = this.phase === 'open';
     this.hasDrained = false;
-    if (segment.kind === 'syn-ack') this.owe();
-    if (this.phase === 'opening') this.opened();
+    if (segment.kind === 'syn-ack') this.scheduleAck();
+    if (this.phase === 'opening') this.establish();
     if (segment.kind === 'syn-ack') return true;
     this.sending.acknowledge(segment.received, segment.room);
     if (segment.kind !== 'ack') this.takeContent(segment);
@@ -342,22 +342,22 @@ export class Connection implements Transport, Path {
 
   /** Sends an ACK, unless data sent since has carried it. */
   private acknowledge(): void {
-    if (this.owesAcknowledgement && !this.isOver) this.sendReceived();
+    if (this.owesAcknowledgement && !this.isOver) this.sendAck();
   }
 
   after(delay: Micros, callback: () => void): Timer {
     return this.link.after(delay, callback);
   }
 
-  random(most: number): number {
-    return this.link.random(most);
+  random(max: number): number {
+    return this.link.random(max);
   }
 
   sendData(at: number, data: string): void {
     const { id: connection, otherSide: to } = this;
     const { room } = this.receiving;
-    const request = this.side === 'server' ? this.asked.answeredBy(data) : undefined;
-    const received = this.received();
+    const request = this.side === 'server' ? this.pendingRequests.matchResponse(data) : undefined;
+    const received = this.takeAckNumber();
     this.link.send(
       this.peer,
       request === undefined
@@ -366,10 +366,10 @@ export class Connection implements Transport, Path {
     );
   }
 
-  sendEnd(at: number): void {
+  sendFin(at: number): void {
     const { id: connection, otherSide: to } = this;
     const { room } = this.receiving;
-    this.link.send(this.peer, { kind: 'fin', connection, to, received: this.received(), room, at });
+    this.link.send(this.peer, { kind: 'fin', connection, to, received: this.takeAckNumber(), room, at });
   }
 
   drained(): void {
@@ -377,7 +377,7 @@ export class Connection implements Transport, Path {
     this.user?.drained();
   }
 
-  gaveUp(): void {
+  onRetriesExhausted(): void {
     this.fail('ETIMEDOUT');
   }
 
@@ -385,16 +385,16 @@ export class Connection implements Transport, Path {
     return this.phase === 'done' || this.phase === 'broken';
   }
 
-  private sendReceived(): void {
+  private sendAck(): void {
     const { id: connection, otherSide: to } = this;
     const { room } = this.receiving;
-    this.link.send(this.peer, { kind: 'ack', connection, to, received: this.received(), room });
+    this.link.send(this.peer, { kind: 'ack', connection, to, received: this.takeAckNumber(), room });
   }
 
-  private opened(): void {
+  private establish(): void {
     this.phase = 'open';
-    if (this.askedAt !== null) this.sending.measure(this.now - this.askedAt);
-    cancel(this.openingTimer);
+    if (this.synSentAt !== null) this.sending.measure(this.now - this.synSentAt);
+    cancel(this.handshakeTimer);
     if (this.keepAliveSettings !== null) this.keepAlive(this.keepAliveSettings);
     this.user?.connected();
     this.sending.transmit();
@@ -404,9 +404,9 @@ export class Connection implements Transport, Path {
     const { receiving } = this;
     const before = receiving.count;
     const wasClosed = this.isClosed;
-    if (segment.kind === 'fin') receiving.acceptEnd(segment.at);
+    if (segment.kind === 'fin') receiving.acceptFin(segment.at);
     else {
-      if (this.side === 'server' && segment.at >= before) this.asked.received(segment.data);
+      if (this.side === 'server' && segment.at >= before) this.pendingRequests.received(segment.data);
       if (segment.at + segment.data.length > before) this.awaitsResponse = false;
       receiving.accept(segment.at, segment.data);
     }
@@ -416,7 +416,7 @@ export class Connection implements Transport, Path {
       this.reset();
       return;
     }
-    this.owe();
+    this.scheduleAck();
   }
 
   private get otherSide(): Side {
@@ -424,14 +424,14 @@ export class Connection implements Transport, Path {
   }
 
   /** The acknowledgement number for an outgoing segment, which counts the FIN. Clears the owed ACK. */
-  private received(): number {
+  private takeAckNumber(): number {
     this.owesAcknowledgement = false;
     const { count, hasEnded } = this.receiving;
     return hasEnded ? count + 1 : count;
   }
 
   /** Schedules an ACK for the end of the step; data sent in the same step carries it instead. */
-  private owe(): void {
+  private scheduleAck(): void {
     this.owesAcknowledgement = true;
     this.link.settleLater(this);
   }
@@ -459,7 +459,7 @@ export class Connection implements Transport, Path {
   private stop(): void {
     this.prober?.stop();
     this.sending.stop();
-    cancel(this.openingTimer);
+    cancel(this.handshakeTimer);
   }
 }
 

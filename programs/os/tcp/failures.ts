@@ -1,8 +1,8 @@
 import { isIP } from 'node:net';
 import type { Kernel } from '../../runtime/kernel.ts';
 import { nodeOf } from './addresses.ts';
-import { running } from '../../runtime/current.ts';
-import { missingHost, missingServer } from '../../node/net/missing-server.ts';
+import { currentProgramOrNull } from '../../runtime/current.ts';
+import { missingHostHint, missingServerHint } from '../../node/net/missing-server.ts';
 import type { FailureCode } from './connection.ts';
 
 const ERRNO: Readonly<Record<FailureCode, number>> = {
@@ -31,17 +31,17 @@ export function systemFailure(
   const syscall = refused ? 'connect' : 'read';
   const where = refused ? ` ${address}:${port}` : '';
   const isMissing = code === 'ECONNREFUSED' && (address === '127.0.0.1' || address === '::1');
-  const hint = isMissing ? missingServer(port ?? 0) : '';
+  const hint = isMissing ? missingServerHint(port ?? 0) : '';
   const details = { errno: ERRNO[code], code, syscall, ...(refused ? { address, port } : {}) };
   const error = Object.assign(new Error(`${syscall} ${code}${where}${hint}`), details);
-  return refused ? unreached(error) : error;
+  return refused ? noteUnreached(error) : error;
 }
 
 /** The error for a host that resolves to no node. */
 export function hostNotFound(host: string, port: number): Error {
   const details = { errno: -3008, code: 'ENOTFOUND', syscall: 'getaddrinfo', hostname: host };
-  return unreached(
-    Object.assign(new Error(`getaddrinfo ENOTFOUND ${host}: ${missingHost(host, port)}`), details),
+  return noteUnreached(
+    Object.assign(new Error(`getaddrinfo ENOTFOUND ${host}: ${missingHostHint(host, port)}`), details),
   );
 }
 
@@ -50,13 +50,13 @@ export function dnsFailure(kernel: Kernel, host: string): Error | null {
   if (kernel.out.isDnsDown?.() !== true || isIP(host) !== 0 || nodeOf(kernel, host) === kernel.self)
     return null;
   const details = { errno: -3001, code: 'EAI_AGAIN', syscall: 'getaddrinfo', hostname: host };
-  return unreached(Object.assign(new Error(`getaddrinfo EAI_AGAIN ${host}`), details));
+  return noteUnreached(Object.assign(new Error(`getaddrinfo EAI_AGAIN ${host}`), details));
 }
 
 /** Notes it even if the program ignores the error. */
-function unreached<E extends Error & { readonly code: string }>(error: E): E {
+function noteUnreached<E extends Error & { readonly code: string }>(error: E): E {
   const { code: reason, message } = error;
-  const program = running();
+  const program = currentProgramOrNull();
   if (program?.termination.exitCode === null)
     program.kernel.note({ kind: 'unreached', reason, message } satisfies UnreachedNote);
   return error;

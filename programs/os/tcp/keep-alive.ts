@@ -30,7 +30,7 @@ export function nodeKeepAlive(seconds: number): KeepAliveSettings {
 }
 
 /** The part of a connection that keep-alive uses. */
-interface Probed {
+interface ProbedConnection {
   readonly now: Micros;
   /** Bytes that are not acknowledged yet. */
   readonly queued: number;
@@ -41,30 +41,30 @@ interface Probed {
 
 /** Probes an idle connection, and ends it if the peer stays silent. */
 export class KeepAlive {
-  private readonly connection: Probed;
+  private readonly connection: ProbedConnection;
   private readonly settings: KeepAliveSettings;
-  private heardAt: Micros;
+  private lastReceivedAt: Micros;
   /** When the oldest unacknowledged data was written. */
   private writtenAt: Micros;
   private probes = 0;
   private timer: Timer | null = null;
 
-  constructor(connection: Probed, settings: KeepAliveSettings) {
+  constructor(connection: ProbedConnection, settings: KeepAliveSettings) {
     this.connection = connection;
     this.settings = settings;
-    this.heardAt = connection.now;
+    this.lastReceivedAt = connection.now;
     this.writtenAt = connection.now;
     this.checkAfter(Math.min(settings.idle, settings.userTimeout || Infinity));
   }
 
   /** A segment has arrived. */
-  heard(): void {
-    this.heardAt = this.connection.now;
+  onSegment(): void {
+    this.lastReceivedAt = this.connection.now;
     this.probes = 0;
   }
 
   /** Data is about to be written. */
-  writes(): void {
+  beforeWrite(): void {
     const { now, queued } = this.connection;
     if (queued > 0) return;
     this.writtenAt = now;
@@ -80,7 +80,7 @@ export class KeepAlive {
   private check(): void {
     const { connection } = this;
     const { idle, interval, count, userTimeout } = this.settings;
-    const silence = connection.now - this.heardAt;
+    const silence = connection.now - this.lastReceivedAt;
     if (connection.queued > 0) {
       // Retransmissions take the place of probes.
       const left = (userTimeout || Infinity) - Math.min(silence, connection.now - this.writtenAt);

@@ -11,8 +11,8 @@ const LOOPBACK_MICROS = 20;
 /** Node's default for the `backlog` of `listen`. */
 const DEFAULT_BACKLOG = 511;
 
-const FIRST_PORT = 32_768;
-const LAST_PORT = 60_999;
+const MIN_EPHEMERAL_PORT = 32_768;
+const MAX_EPHEMERAL_PORT = 60_999;
 
 /** The ports and connections of a machine. */
 export class Ports implements Link {
@@ -22,14 +22,14 @@ export class Ports implements Link {
   /** The connections by side and id. An id includes the client's incarnation, and so is unique. */
   private readonly byId = { client: new Map<string, Connection>(), server: new Map<string, Connection>() };
   /** Ids of broken server-side connections: a delayed SYN must not reopen them. */
-  private readonly past = new Set<string>();
+  private readonly brokenIds = new Set<string>();
   /** Connections with something to send at the end of the step. */
-  private readonly owing: Connection[] = [];
+  private readonly unsettled: Connection[] = [];
   /** Ports shared with other programs of the node, which get connections in turn. */
   private readonly shared = new Set<number | string>();
   private turn = 0;
   /** Listening ports that do not keep the program alive (`unref`). */
-  private readonly unawaited = new Set<number | string>();
+  private readonly unrefPorts = new Set<number | string>();
   /** A cached connection that keeps the program alive: searching for another is slow. */
   private awaited: Connection | undefined;
   /** The UDP receivers, by port. */
@@ -100,8 +100,8 @@ export class Ports implements Link {
     else this.backlogs.delete(port);
   }
 
-  random(most: number): number {
-    return this.kernel.random.int(0, most);
+  random(upperBound: number): number {
+    return this.kernel.random.int(0, upperBound);
   }
 
   send(node: NodeIndex, segment: Segment): void {
@@ -127,8 +127,8 @@ export class Ports implements Link {
   receiverOf(segment: Segment): Ports | undefined {
     const found = this.family.filter((each) => each.expects(segment));
     if (segment.kind !== 'syn' || found.length < 2) return found[0];
-    const asked = found.find(({ byId }) => byId.server.has(segment.connection));
-    if (asked !== undefined) return asked;
+    const existing = found.find(({ byId }) => byId.server.has(segment.connection));
+    if (existing !== undefined) return existing;
     const next = found.reduce((first, each) => (each.turn < first.turn ? each : first));
     next.turn = 1 + Math.max(...found.map(({ turn }) => turn));
     return next;
@@ -142,13 +142,13 @@ export class Ports implements Link {
   }
 
   settleLater(connection: Connection): void {
-    if (!this.owing.includes(connection)) this.owing.push(connection);
+    if (!this.unsettled.includes(connection)) this.unsettled.push(connection);
   }
 
   forget(connection: Connection): void {
     this.connections.delete(connection);
     this.endsOn(connection.side).delete(connection.id);
-    if (connection.side === 'server') this.past.add(connection.id);
+    if (connection.side === 'server') this.brokenIds.add(connection.id);
   }
 
   private endsOn(side: Side): Map<string, Connection> {
@@ -171,7 +171,7 @@ export class Ports implements Link {
   ): number | string | null {
     let chosen = port;
     while (chosen === 0 || (port === 0 && this.isTaken(chosen)))
-      chosen = this.kernel.random.int(FIRST_PORT, LAST_PORT);
+      chosen = this.kernel.random.int(MIN_EPHEMERAL_PORT, MAX_EPHEMERAL_PORT);
     const isOthers = isShared && !this.listeners.has(chosen);
     if (this.family.some((each) => each.listeners.has(chosen) && !(isOthers && each.shared.has(chosen))))
       return null;
@@ -194,7 +194,7 @@ export class Ports implements Link {
     const isTaken = (each: number): boolean => this.isTaken(each, 'udp');
     let chosen = port;
     while (chosen === 0 || (port === 0 && isTaken(chosen)))
-      chosen = this.kernel.random.int(FIRST_PORT, LAST_PORT);
+      chosen = this.kernel.random.int(MIN_EPHEMERAL_PORT, MAX_EPHEMERAL_PORT);
     if (isTaken(chosen)) return null;
     this.datagrams.set(chosen, receive);
     return chosen;
@@ -223,7 +223,7 @@ export class Ports implements Link {
 
   /** Number of listening ports that keep the program alive. */
   get openPorts(): number {
-    return this.listeners.size - this.unawaited.size;
+    return this.listeners.size - this.unrefPorts.size;
   }
 
   /** Number of connections that keep the program alive. */
@@ -247,13 +247,13 @@ export class Ports implements Link {
   stopListening(port: number | string): void {
     this.listeners.delete(port);
     this.shared.delete(port);
-    this.unawaited.delete(port);
+    this.unrefPorts.delete(port);
   }
 
   /** Sets whether a listening port keeps the program alive. */
-  awaitPort(port: number | string, isAwaited: boolean): void {
-    if (isAwaited) this.unawaited.delete(port);
-    else this.unawaited.add(port);
+  setPortRef(port: number | string, isAwaited: boolean): void {
+    if (isAwaited) this.unrefPorts.delete(port);
+    else this.unrefPorts.add(port);
   }
 
   /** Opens a connection. `own`: the client's local port; by default the next ephemeral one. */
@@ -264,7 +264,9 @@ export class Ports implements Link {
     const { incarnation } = this.kernel;
     this.opened += 1;
     const id = `${incarnation}-${this.opened}`;
-    const sender = own ?? FIRST_PORT + ((incarnation + this.opened) % (LAST_PORT - FIRST_PORT + 1));
+    const sender =
+      own ??
+      MIN_EPHEMERAL_PORT + ((incarnation + this.opened) % (MAX_EPHEMERAL_PORT - MIN_EPHEMERAL_PORT + 1));
     const connection = new Connection(this, { id, side: 'client', peer, port, sender });
     this.add(connection);
     connection.open();
@@ -286,23 +288,23 @@ export class Ports implements Link {
     const { connection: id, to } = segment;
     const connection = this.endsOn(to).get(id);
     if (connection !== undefined) return connection.take(segment);
-    if (segment.kind !== 'rst') this.refuse(from, id, to === 'client' ? 'server' : 'client');
+    if (segment.kind !== 'rst') this.sendReset(from, id, to === 'client' ? 'server' : 'client');
     return false;
   }
 
   /** Ends the step: the connections send what is pending. */
   settle(): void {
-    if (this.owing.length === 0) return;
-    for (const connection of this.owing) connection.settle();
-    this.owing.length = 0;
+    if (this.unsettled.length === 0) return;
+    for (const connection of this.unsettled) connection.settle();
+    this.unsettled.length = 0;
   }
 
   /** After the program has exited: closes all its ports and connections. */
   closeAll(): void {
     this.listeners.clear();
     this.datagrams.clear();
-    this.unawaited.clear();
-    for (const connection of [...this.connections]) connection.leaveTo(this);
+    this.unrefPorts.clear();
+    for (const connection of [...this.connections]) connection.orphan(this);
   }
 
   /** Releases everything after the run. */
@@ -312,35 +314,35 @@ export class Ports implements Link {
   }
 
   /** Takes over the closing connections of the previous start of the program. */
-  inherit({ connections, past }: Ports): void {
+  inherit({ connections, brokenIds: past }: Ports): void {
     for (const connection of connections) {
       this.add(connection);
-      connection.leaveTo(this);
+      connection.orphan(this);
     }
-    for (const id of past) this.past.add(id);
+    for (const id of past) this.brokenIds.add(id);
   }
 
   private accept(from: NodeIndex, { connection: id, port, sender }: Segment & { kind: 'syn' }): void {
-    if (this.past.has(id)) return;
+    if (this.brokenIds.has(id)) return;
     const listener = this.listeners.get(port);
     if (listener === undefined) {
-      this.refuse(from, id, 'client');
+      this.sendReset(from, id, 'client');
       return;
     }
     // A duplicate SYN means that the SYN-ACK was lost.
     const opened = this.byId.server.get(id);
-    if (opened !== undefined) opened.askedAgain();
+    if (opened !== undefined) opened.discardHandshakeRtt();
     else if (this.overflows(port)) return;
     else {
       this.history.hasAccepted = true;
       const connection = new Connection(this, { id, side: 'server', peer: from, port, sender });
       this.add(connection);
-      connection.use({ ...NOBODY, connected: () => listener(connection) });
+      connection.use({ ...PLACEHOLDER_USER, connected: () => listener(connection) });
       if (from !== this.kernel.self) connection.awaitHandshake();
     }
     this.send(from, { kind: 'syn-ack', connection: id, to: 'client' });
     // On loopback the kernel completes the handshake at once, and the server is notified first.
-    if (from === this.kernel.self && opened === undefined) this.byId.server.get(id)?.agreed();
+    if (from === this.kernel.self && opened === undefined) this.byId.server.get(id)?.establishLoopback();
   }
 
   /**
@@ -354,13 +356,13 @@ export class Ports implements Link {
     return length > (this.backlogs.get(port) ?? DEFAULT_BACKLOG);
   }
 
-  private refuse(from: NodeIndex, id: string, to: 'client' | 'server'): void {
+  private sendReset(from: NodeIndex, id: string, to: 'client' | 'server'): void {
     this.send(from, { kind: 'rst', connection: id, to });
   }
 }
 
 /** The placeholder user of a connection until the handshake completes and the listener takes over. */
-const NOBODY: User = {
+const PLACEHOLDER_USER: User = {
   connected() {},
   received: () => false,
   ended() {},

@@ -1,5 +1,5 @@
 /** The receive window: max bytes buffered for the reader. */
-export const ROOM = 65_536;
+export const WINDOW_BYTES = 65_536;
 
 /** Hard limit of unread bytes: data beyond the window is accepted up to this size. */
 const MAX_UNREAD = 4 * 2 ** 20;
@@ -23,16 +23,16 @@ export class Receiver {
   reader: Reader | null = null;
   private endAt: number | null = null;
   /** Out-of-order segments by sequence number; null until the first. */
-  private early: Map<number, string> | null = null;
+  private outOfOrder: Map<number, string> | null = null;
   private unread: string[] = [];
   private unreadBytes = 0;
-  private isWelcome = true;
+  private isFlowing = true;
   /** Reading is paused, so EOF is not delivered either. */
   private isHeld = false;
 
   /** The free receive window, in bytes. */
   get room(): number {
-    return Math.max(0, ROOM - this.unreadBytes);
+    return Math.max(0, WINDOW_BYTES - this.unreadBytes);
   }
 
   get hasUnread(): boolean {
@@ -43,24 +43,24 @@ export class Receiver {
     if (this.unreadBytes >= MAX_UNREAD) return;
     if (at > this.count) {
       // A retransmission may be longer than the original segment.
-      this.early ??= new Map();
-      if (data.length > (this.early.get(at)?.length ?? 0)) this.early.set(at, data);
+      this.outOfOrder ??= new Map();
+      if (data.length > (this.outOfOrder.get(at)?.length ?? 0)) this.outOfOrder.set(at, data);
       return;
     }
     const before = this.count;
     this.append(at, data);
     if (this.count === before) return;
-    if (this.early !== null) this.appendEarly(this.early);
-    this.handEnd();
+    if (this.outOfOrder !== null) this.appendOutOfOrder(this.outOfOrder);
+    this.deliverEof();
   }
 
   /** Appends the out-of-order segments that are now in sequence. */
-  private appendEarly(early: Map<number, string>): void {
-    while (early.size > 0) {
-      const next = [...early.keys()].find((position) => position <= this.count);
+  private appendOutOfOrder(outOfOrder: Map<number, string>): void {
+    while (outOfOrder.size > 0) {
+      const next = [...outOfOrder.keys()].find((position) => position <= this.count);
       if (next === undefined) break;
-      this.append(next, early.get(next) ?? '');
-      early.delete(next);
+      this.append(next, outOfOrder.get(next) ?? '');
+      outOfOrder.delete(next);
     }
   }
 
@@ -69,46 +69,46 @@ export class Receiver {
     if (at + data.length <= this.count) return;
     const fresh = at === this.count ? data : data.slice(this.count - at);
     this.count += fresh.length;
-    this.hand(fresh);
+    this.deliver(fresh);
   }
 
   /** Handles a FIN at this sequence number. */
-  acceptEnd(at: number): void {
+  acceptFin(at: number): void {
     this.endAt = at;
-    this.handEnd();
+    this.deliverEof();
   }
 
   /** Pauses reading until {@link resume} is called. */
   hold(): void {
-    this.isWelcome = false;
+    this.isFlowing = false;
     this.isHeld = true;
   }
 
   /** Resumes reading. Returns whether a window update should be sent. */
   resume(): boolean {
-    if (this.isWelcome) return false;
-    this.isWelcome = true;
+    if (this.isFlowing) return false;
+    this.isFlowing = true;
     this.isHeld = false;
     const { unread } = this;
-    const wasShort = this.room < ROOM / 2;
+    const wasShort = this.room < WINDOW_BYTES / 2;
     this.unread = [];
     this.unreadBytes = 0;
-    for (const data of unread) this.hand(data);
-    this.handEnd();
+    for (const data of unread) this.deliver(data);
+    this.deliverEof();
     return wasShort;
   }
 
-  private hand(data: string): void {
+  private deliver(data: string): void {
     const { reader } = this;
-    if (this.isWelcome && reader !== null) {
-      this.isWelcome = reader.receivedText?.(data) ?? reader.received(Buffer.from(data, 'latin1'));
+    if (this.isFlowing && reader !== null) {
+      this.isFlowing = reader.receivedText?.(data) ?? reader.received(Buffer.from(data, 'latin1'));
       return;
     }
     this.unread.push(data);
     this.unreadBytes += data.length;
   }
 
-  private handEnd(): void {
+  private deliverEof(): void {
     if (this.hasEnded || this.isHeld || this.endAt !== this.count || this.hasUnread) return;
     this.hasEnded = true;
     this.reader?.ended();

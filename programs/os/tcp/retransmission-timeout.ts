@@ -1,11 +1,11 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 
-/** The initial retransmission timeout (RTO), and (`MAX_WAIT`) the max. */
-const FIRST_WAIT = SECOND;
-const MAX_WAIT = 120 * SECOND;
+/** The initial retransmission timeout (RTO), and (`MAX_RTO`) the max. */
+const INITIAL_RTO = SECOND;
+const MAX_RTO = 120 * SECOND;
 /** Min margin of the RTO above the smoothed round-trip time. */
-const MIN_SLACK = 200 * MILLISECOND;
+const MIN_RTO_MARGIN = 200 * MILLISECOND;
 
 /** The retransmission timeout: RFC 6298, with the bounds of Linux. */
 export class RetransmissionTimeout {
@@ -27,11 +27,11 @@ export class RetransmissionTimeout {
    * The timeout after `tries` consecutive timeouts. The first precedes a tail loss probe (RFC 8985), and is shorter
    * if several segments are in flight. From the third on, each doubles.
    */
-  waitAfter(tries: number, areSeveral: boolean): Micros {
+  timeoutAfter(tries: number, hasSeveralInFlight: boolean): Micros {
     const { roundTrip } = this;
-    if (roundTrip === null) return Math.min(FIRST_WAIT * 2 ** tries, MAX_WAIT);
-    const usual = roundTrip + Math.max(MIN_SLACK, 4 * this.variation);
-    if (tries === 0) return areSeveral ? Math.min(2 * roundTrip, usual) : usual;
-    return Math.min(usual * 2 ** (tries - 1), MAX_WAIT);
+    if (roundTrip === null) return Math.min(INITIAL_RTO * 2 ** tries, MAX_RTO);
+    const rto = roundTrip + Math.max(MIN_RTO_MARGIN, 4 * this.variation);
+    if (tries === 0) return hasSeveralInFlight ? Math.min(2 * roundTrip, rto) : rto;
+    return Math.min(rto * 2 ** (tries - 1), MAX_RTO);
   }
 }

@@ -13,16 +13,16 @@ export type Segment =
   | (End & { readonly kind: 'syn-ack' })
   | (End & { readonly kind: 'rst' })
   | (End & { readonly kind: 'keep-alive' })
-  | (End & Received & { readonly kind: 'ack' })
+  | (End & AckFields & { readonly kind: 'ack' })
   /** `at`: the sequence number, in bytes. `request`: the request of an HTTP response, for reports. */
   | (End &
-      Received & {
+      AckFields & {
         readonly kind: 'data';
         readonly at: number;
         readonly data: string;
         readonly request?: string;
       })
-  | (End & Received & { readonly kind: 'fin'; readonly at: number })
+  | (End & AckFields & { readonly kind: 'fin'; readonly at: number })
   | Datagram;
 
 /** A UDP datagram. `port`: the destination port; `sender`: the source port; `group`: the multicast group. */
@@ -45,7 +45,7 @@ interface End {
 export type Side = 'client' | 'server';
 
 /** The acknowledgement fields of a segment. */
-interface Received {
+interface AckFields {
   /** The acknowledgement number: bytes received in order. */
   readonly received: number;
   /** The receive window, in bytes. */

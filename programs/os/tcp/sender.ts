@@ -1,7 +1,7 @@
 import type { Micros } from '../../../sim/index.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { RetransmissionTimeout } from './retransmission-timeout.ts';
-import { ROOM } from './receiver.ts';
+import { WINDOW_BYTES } from './receiver.ts';
 
 /** The part of a connection that the sender uses. */
 export interface Path {
@@ -9,14 +9,14 @@ export interface Path {
   /** Whether the connection is over loopback, where writes are not split at random. */
   readonly isLocal: boolean;
   after(delay: Micros, callback: () => void): Timer;
-  /** A whole number from 0 to `most`, drawn from the seed. */
-  random(most: number): number;
+  /** A whole number from 0 to `max`, drawn from the seed. */
+  random(max: number): number;
   sendData(at: number, data: string): void;
-  sendEnd(at: number): void;
+  sendFin(at: number): void;
   /** There is room to write again. */
   drained(): void;
   /** Called when the retransmissions are exhausted. */
-  gaveUp(): void;
+  onRetriesExhausted(): void;
 }
 
 /** A segment of outgoing data. `at`: its sequence number. */
@@ -32,9 +32,9 @@ const endOf = (part: Part | undefined): number =>
   part === undefined ? Infinity : part.at + part.data.length;
 
 /** Max segment size between machines. On loopback, a program reads all available data at once. */
-const MAX_BYTES = 16_384;
+const MAX_SEGMENT_BYTES = 16_384;
 /** One write in this many is split in two. */
-const CUT = 16;
+const SPLIT_ONE_IN = 16;
 /** Retransmission timeouts after which a connection fails, as on Linux. */
 const MAX_TRIES = 15;
 /** Cap of the backoff for zero-window probes. */
@@ -44,7 +44,7 @@ const MAX_PROBE_TRIES = 8;
 export class Sender {
   /** Whether the peer has acknowledged the FIN. */
   isOver = false;
-  private readonly way: Path;
+  private readonly path: Path;
   private readonly rto = new RetransmissionTimeout();
   /** The unacknowledged parts, sent or not, in order. */
   private readonly parts: Part[] = [];
@@ -52,21 +52,21 @@ export class Sender {
   private sent = 0;
   private acknowledged = 0;
   /** The peer's receive window, in bytes. */
-  private room = ROOM;
+  private peerWindow = WINDOW_BYTES;
   private isEnding = false;
-  private endIsSent = false;
+  private isFinSent = false;
   /** Timeouts since the peer last acknowledged new data. */
   private tries = 0;
   private timer: Timer | null = null;
   /**
    * The recovery point after a timeout: until it is acknowledged, each partial ACK triggers a retransmission at once.
    */
-  private repairedAt = 0;
+  private recoveryPoint = 0;
   /** The peer has a zero window, and has not accepted the last data sent. */
   private isBlocked = false;
 
-  constructor(way: Path) {
-    this.way = way;
+  constructor(path: Path) {
+    this.path = path;
   }
 
   /** Returns whether there is room for more; otherwise {@link Path.drained} is called later. */
@@ -75,16 +75,16 @@ export class Sender {
     const last = this.parts.at(-1);
     if (last !== undefined && last.at >= this.sent) {
       // Data that has to wait is coalesced into one segment.
-      const more = text.slice(0, this.most - last.data.length);
+      const more = text.slice(0, this.maxSegmentBytes - last.data.length);
       last.data += more;
       this.written += more.length;
       text = text.slice(more.length);
     }
     while (text.length > 0) {
-      const most = Math.min(text.length, this.most);
+      const maxLength = Math.min(text.length, this.maxSegmentBytes);
       // Programs that treat a chunk as a whole message are wrong, and rarely notice on a fast network.
-      const isCut = !this.way.isLocal && most > 1 && this.way.random(CUT - 1) === 0;
-      const length = isCut ? 1 + this.way.random(most - 2) : most;
+      const isSplit = !this.path.isLocal && maxLength > 1 && this.path.random(SPLIT_ONE_IN - 1) === 0;
+      const length = isSplit ? 1 + this.path.random(maxLength - 2) : maxLength;
       this.parts.push({ at: this.written, data: text.slice(0, length), sentAt: null, resent: false });
       this.written += length;
       text = text.slice(length);
@@ -101,42 +101,43 @@ export class Sender {
    * responds, as on Linux.
    */
   transmit(): void {
-    if (this.tries > 1 && this.isWaiting) return;
-    const wereSeveral = this.areSeveral;
-    const limit = this.acknowledged + this.room;
+    if (this.tries > 1 && this.hasUnacknowledged) return;
+    const hadSeveralInFlight = this.hasSeveralInFlight;
+    const limit = this.acknowledged + this.peerWindow;
     for (const part of this.parts) {
       if (part.at < this.sent) continue;
       // The first part is always sent, as a window probe.
       if (part.at + part.data.length > limit && part.at > this.acknowledged) break;
       this.sent = part.at + part.data.length;
-      part.sentAt = this.way.now;
-      this.way.sendData(part.at, part.data);
+      part.sentAt = this.path.now;
+      this.path.sendData(part.at, part.data);
     }
-    if (this.isEnding && !this.endIsSent && this.sent === this.written) {
-      this.endIsSent = true;
-      this.way.sendEnd(this.written);
+    if (this.isEnding && !this.isFinSent && this.sent === this.written) {
+      this.isFinSent = true;
+      this.path.sendFin(this.written);
     }
-    if (this.timer === null || (this.tries === 0 && this.areSeveral !== wereSeveral)) this.restart();
+    if (this.timer === null || (this.tries === 0 && this.hasSeveralInFlight !== hadSeveralInFlight))
+      this.restartTimer();
   }
 
   /** Handles an ACK. `received` counts one extra byte for the FIN. */
   acknowledge(received: number, room: number): void {
-    this.room = room;
-    if (received > this.written && this.endIsSent) this.isOver = true;
+    this.peerWindow = room;
+    if (received > this.written && this.isFinSent) this.isOver = true;
     const bytes = Math.min(received, this.written);
     if (bytes > this.acknowledged) this.progress(bytes);
     else if (this.isOver) this.stop();
-    else if (this.sent > bytes && (room === 0 || this.isBlocked)) this.probed();
+    else if (this.sent > bytes && (room === 0 || this.isBlocked)) this.onProbeAck();
     this.transmit();
   }
 
   /** Handles the response to a zero-window probe: the peer is alive, however long its program does not read. */
-  private probed(): void {
-    this.isBlocked = this.room === 0;
+  private onProbeAck(): void {
+    this.isBlocked = this.peerWindow === 0;
     this.tries = this.isBlocked ? Math.min(this.tries, MAX_PROBE_TRIES) : 0;
     if (this.isBlocked) return;
-    this.resend();
-    this.restart();
+    this.retransmit();
+    this.restartTimer();
   }
 
   /** Unacknowledged bytes. */
@@ -160,36 +161,36 @@ export class Sender {
   }
 
   /** Restarts the retransmission timer, if anything is unacknowledged. */
-  restart(): void {
+  restartTimer(): void {
     this.stop();
-    if (!this.isWaiting) return;
-    this.timer = this.way.after(this.rto.waitAfter(this.tries, this.areSeveral), () => {
+    if (!this.hasUnacknowledged) return;
+    this.timer = this.path.after(this.rto.timeoutAfter(this.tries, this.hasSeveralInFlight), () => {
       this.timer = null;
       this.tries += 1;
       if (this.tries > MAX_TRIES) {
-        this.way.gaveUp();
+        this.path.onRetriesExhausted();
         return;
       }
-      this.repairedAt = this.sent;
-      this.resend();
-      this.restart();
+      this.recoveryPoint = this.sent;
+      this.retransmit();
+      this.restartTimer();
     });
   }
 
-  private get most(): number {
-    return this.way.isLocal ? ROOM : MAX_BYTES;
+  private get maxSegmentBytes(): number {
+    return this.path.isLocal ? WINDOW_BYTES : MAX_SEGMENT_BYTES;
   }
 
   private get hasRoom(): boolean {
-    return this.queued < ROOM;
+    return this.queued < WINDOW_BYTES;
   }
 
-  private get isWaiting(): boolean {
-    return this.sent > this.acknowledged || (this.endIsSent && !this.isOver);
+  private get hasUnacknowledged(): boolean {
+    return this.sent > this.acknowledged || (this.isFinSent && !this.isOver);
   }
 
   /** Whether several segments are in flight. */
-  private get areSeveral(): boolean {
+  private get hasSeveralInFlight(): boolean {
     const second = this.parts[1];
     return second !== undefined && second.at < this.sent;
   }
@@ -199,28 +200,29 @@ export class Sender {
     let last: Part | undefined;
     while (endOf(this.parts[0]) <= bytes) last = this.parts.shift();
     // Retransmitted data gives no RTT sample (Karn's algorithm).
-    if (last !== undefined && last.sentAt !== null && !last.resent) this.measure(this.way.now - last.sentAt);
+    if (last !== undefined && last.sentAt !== null && !last.resent) this.measure(this.path.now - last.sentAt);
     this.acknowledged = bytes;
     this.tries = 0;
     this.isBlocked = false;
-    if (bytes < this.repairedAt) this.resend();
-    this.restart();
-    if (!hadRoom && this.hasRoom) this.way.drained();
+    if (bytes < this.recoveryPoint) this.retransmit();
+    this.restartTimer();
+    if (!hadRoom && this.hasRoom) this.path.drained();
   }
 
   /** Retransmits the oldest unacknowledged data, up to one segment. */
-  private resend(): void {
+  private retransmit(): void {
     const first = this.parts[0];
     if (first === undefined || first.at >= this.sent) {
-      if (this.endIsSent && !this.isOver) this.way.sendEnd(this.written);
+      if (this.isFinSent && !this.isOver) this.path.sendFin(this.written);
       return;
     }
     let data = '';
     for (const part of this.parts) {
-      if (part.at >= this.sent || (data !== '' && data.length + part.data.length > this.most)) break;
+      if (part.at >= this.sent || (data !== '' && data.length + part.data.length > this.maxSegmentBytes))
+        break;
       part.resent = true;
       data += part.data;
     }
-    this.way.sendData(first.at, data);
+    this.path.sendData(first.at, data);
   }
 }

@@ -5,12 +5,18 @@ import { PROGRESS_WINDOW, nodesWithBacklog } from '../backlog.ts';
 import { isServed } from '../responses.ts';
 import { formatTarget } from '../../runtime/requests/requests.ts';
 import { runsAfter } from '../../runtime/termination.ts';
-import { formatRequests, eventsOf, hasSucceeded, inWords, operations } from './operations.ts';
+import {
+  formatOperationRequest,
+  eventsOf,
+  hasSucceeded,
+  formatOperation,
+  trackOperations,
+} from './operations.ts';
 import type { Operation } from './operations.ts';
 import { repeatedRequest } from './repeated-request.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
-import { REQUEST_WINDOW, DEFAULT_TIMEOUT, Quiet, QuietTime } from './timing.ts';
+import { REQUEST_WINDOW, DEFAULT_TIMEOUT, QuietPeriod, QuietTime } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 import { runningPrograms } from '../running-nodes.ts';
 
@@ -44,7 +50,7 @@ function kindOf(request: unknown): string {
 export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkload {
   expectKnown('answersInTheEnd', options, ['ask', 'at', 'quiet']);
   const { ask, at } = options;
-  const quiet = new Quiet('answersInTheEnd', options.quiet);
+  const quiet = new QuietPeriod('answersInTheEnd', options.quiet);
   const own = ask === undefined ? null : repeatedRequest('answersInTheEnd: ask', ask, at);
   const template = ask === undefined ? null : new RequestTemplate('answersInTheEnd: ask', ask, []);
   const workload: Workload = {
@@ -84,7 +90,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
       /** By node and kind, those since the quiet time. */
       const last = new Map<string, Operation[]>();
       const ended = new Set<number>();
-      let judgedAt = Infinity;
+      let checkAt = Infinity;
       /** Whether a server was still working off old requests, or TCP had yet to retransmit them, when the quiet time ended. */
       let hadBacklog: boolean | undefined;
       /** When a call from before the quiet time has last succeeded. */
@@ -102,19 +108,19 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
           node: failed.node,
           message,
           expected,
-          seen: inWords(failed),
+          seen: formatOperation(failed),
           evidence: eventsOf(...others, failed),
           remedy: quiet.remedy,
         });
-      const judgeLater = (): void => {
+      const scheduleCheck = (): void => {
         hadBacklog ??=
           nodesWithBacklog(view).length > 0 ||
           runningPrograms(view).some(({ kernel }) => kernel.ports.isBackingOff);
-        judgedAt = view.now + DEFAULT_TIMEOUT;
-        report.wakeAt(judgedAt);
+        checkAt = view.now + DEFAULT_TIMEOUT;
+        report.wakeAt(checkAt);
       };
       return {
-        ...operations(view, (operation) => {
+        ...trackOperations(view, (operation) => {
           if (at?.includes(view.name(operation.node)) === false) return null;
           const kind = kindOf(operation.request);
           if (!ended.has(operation.node)) open.add(operation);
@@ -123,7 +129,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
               ...(last.get(`${operation.node} ${kind}`) ?? []),
               operation,
             ]);
-            judgeLater();
+            scheduleCheck();
           } else time.disturb();
           const isOld = !time.isOver;
           return () => {
@@ -143,8 +149,8 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
         onStart: (node) => void ended.delete(node),
         onStop: forget,
         onWake() {
-          if (time.isOver && judgedAt === Infinity) judgeLater();
-          if (view.now < judgedAt) return;
+          if (time.isOver && checkAt === Infinity) scheduleCheck();
+          if (view.now < checkAt) return;
           // A backlog that is still shrinking shows nothing either way.
           if (hadBacklog === true || view.now - progressAt < PROGRESS_WINDOW) return;
           const [hanging] = open;
@@ -159,7 +165,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
             if (failed === undefined || earlier === undefined) continue;
             report.exercise(ID);
             if (tries.some((each) => hasSucceeded(each) || isServed(each.answer) === null)) continue;
-            const expected = `${formatRequests(failed)} is served as before, after ${quiet.words} without faults and requests`;
+            const expected = `${formatOperationRequest(failed)} is served as before, after ${quiet.words} without faults and requests`;
             violate('A request that succeeded before no longer succeeds.', expected, failed, earlier);
           }
         },

@@ -3,19 +3,19 @@ import { expectKnown } from '../../runtime/program.ts';
 import { isServed } from '../responses.ts';
 import {
   Interruptions,
-  formatRequests,
+  formatOperationRequest,
   contentOf,
   eventsOf,
-  inWords,
+  formatOperation,
   isAnswered,
   isConfirmed,
-  operations,
+  trackOperations,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
 import { storeWorkload } from './store-workload.ts';
-import { DEFAULT_TIMEOUT, Quiet, QuietTime } from './timing.ts';
+import { DEFAULT_TIMEOUT, QuietPeriod, QuietTime } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
 /** Options of {@link confirmedIsKept}. */
@@ -52,7 +52,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
     'value',
   );
   const read = new RequestTemplate('confirmedIsKept: read', options.read, ['key']);
-  const quiet = new Quiet('confirmedIsKept', options.quiet);
+  const quiet = new QuietPeriod('confirmedIsKept', options.quiet);
   /** Whether the first has certainly taken effect before the second, if it has at all. */
   const precedes = (first: Operation, second: Operation): boolean =>
     (first.answeredIn < second.askedIn && isConfirmed(first)) ||
@@ -80,29 +80,29 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       let excusedUpTo = -1;
       let hasLostPower = false;
 
-      const judgeKey = (reading: Operation, all: readonly Write[]): void => {
-        const owed = all.filter(
+      const checkKey = (reading: Operation, all: readonly Write[]): void => {
+        const acknowledgedWrites = all.filter(
           ({ operation }) =>
             isConfirmed(operation) &&
             operation.askedIn > excusedUpTo &&
             operation.answeredIn < reading.askedIn,
         );
-        const last = owed.at(-1);
+        const last = acknowledgedWrites.at(-1);
         if (last === undefined) return;
         report.exercise(ID);
         const isRead = isAnswered(reading) && isServed(reading.answer) === true;
-        const words = new Set(isRead ? contentOf(reading).split(/[^\w-]+/) : []);
-        const found = all.filter(({ value }) => words.has(value));
+        const tokens = new Set(isRead ? contentOf(reading).split(/[^\w-]+/) : []);
+        const found = all.filter(({ value }) => tokens.has(value));
         const replacing = ({ operation }: Write): Write | undefined =>
-          owed.findLast((later) => precedes(operation, later.operation));
+          acknowledgedWrites.findLast((later) => precedes(operation, later.operation));
         if (found.some((each) => replacing(each) === undefined)) return;
         const lost = (found[0] && replacing(found[0])) ?? last;
         report.violate(ID, {
           node: reading.node,
           others: lost.operation.node === reading.node ? [] : [lost.operation.node],
           message: isRead ? 'An acknowledged write is lost.' : 'An acknowledged write cannot be read.',
-          expected: `${lost.value.replace(/-+$/, '')}, since ${formatRequests(lost.operation)} was acknowledged`,
-          seen: inWords(reading),
+          expected: `${lost.value.replace(/-+$/, '')}, since ${formatOperationRequest(lost.operation)} was acknowledged`,
+          seen: formatOperation(reading),
           evidence: [
             ...eventsOf(...found.slice(0, 1).map(({ operation }) => operation), lost.operation, reading),
             ...interruptions.since(lost.operation),
@@ -114,15 +114,15 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         });
       };
       /** A read without a key is one of all keys. */
-      const judge = (reading: Operation, key: string | undefined): void => {
+      const checkRead = (reading: Operation, key: string | undefined): void => {
         unanswered.delete(reading);
         for (const all of key === undefined || !write.has('key') ? writes.values() : [writes.get(key) ?? []])
-          judgeKey(reading, all);
+          checkKey(reading, all);
       };
 
       return {
         parts: [interruptions],
-        ...operations(view, (operation) => {
+        ...trackOperations(view, (operation) => {
           const written = write.fieldsOf(operation.request);
           if (written !== null) {
             const { key = '', value = '' } = written;
@@ -130,11 +130,11 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
             time.disturb();
             return null;
           }
-          const asked = time.isOver ? read.fieldsOf(operation.request) : null;
-          if (asked === null) return null;
-          unanswered.set(operation, asked.key);
+          const readFields = time.isOver ? read.fieldsOf(operation.request) : null;
+          if (readFields === null) return null;
+          unanswered.set(operation, readFields.key);
           report.wakeAt(view.now + DEFAULT_TIMEOUT);
-          return () => judge(operation, asked.key);
+          return () => checkRead(operation, readFields.key);
         }),
         onNote(_node, note) {
           const kind = (note as { readonly kind?: unknown } | null)?.kind;
@@ -145,7 +145,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         },
         onWake() {
           for (const [reading, key] of unanswered)
-            if (view.now >= reading.askedAt + DEFAULT_TIMEOUT) judge(reading, key);
+            if (view.now >= reading.askedAt + DEFAULT_TIMEOUT) checkRead(reading, key);
         },
       };
     },

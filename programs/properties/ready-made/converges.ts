@@ -3,14 +3,14 @@ import { HiddenState } from '../../../sim/index.ts';
 import type { Monitor, ProcessTypes, PropertyWithWorkload, Reporter, WorldView } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { isServed } from '../responses.ts';
-import { short } from '../../runtime/labels/short-text.ts';
-import { contentOf, eventsOf, inWords, isConfirmed, operations } from './operations.ts';
+import { shorten } from '../../runtime/labels/short-text.ts';
+import { contentOf, eventsOf, formatOperation, isConfirmed, trackOperations } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
 import { storeWorkload } from './store-workload.ts';
 import type { StoreUse } from './store-workload.ts';
-import { Quiet, QuietTime } from './timing.ts';
+import { QuietPeriod, QuietTime } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
 /** Options of {@link converges}. */
@@ -52,7 +52,7 @@ export function converges(options: ConvergesOptions = {}): PropertyWithWorkload 
     options.read === undefined
       ? null
       : new RequestTemplate('converges: read', options.read, write === null ? [] : ['key']);
-  const quiet = new Quiet('converges', options.quiet);
+  const quiet = new QuietPeriod('converges', options.quiet);
   const sentence =
     read === null
       ? "All nodes have the same state in the end, as exposed by the 'state' option of programs."
@@ -64,12 +64,12 @@ export function converges(options: ConvergesOptions = {}): PropertyWithWorkload 
     recovery: quiet.recovery,
     monitor: (view, report) =>
       read === null
-        ? sameStates(view, report, quiet, at)
-        : sameResponses(view, report, quiet, { write, read }),
+        ? sameStatesMonitor(view, report, quiet, at)
+        : sameResponsesMonitor(view, report, quiet, { write, read }),
   };
 }
 
-function differing(quiet: Quiet): {
+function divergenceDetails(quiet: QuietPeriod): {
   readonly message: string;
   readonly expected: string;
   readonly remedy: string;
@@ -78,10 +78,10 @@ function differing(quiet: Quiet): {
   return { message: 'Two nodes differ in the end.', expected, remedy: quiet.remedy };
 }
 
-function sameResponses(
+function sameResponsesMonitor(
   view: WorldView<ProcessTypes>,
   report: Reporter,
-  quiet: Quiet,
+  quiet: QuietPeriod,
   { write, read }: Pick<StoreUse, 'write' | 'read'>,
 ): Monitor<ProcessTypes> {
   /** Nodes that know of no write agree without having done anything. */
@@ -93,36 +93,38 @@ function sameResponses(
     const content = contentOf(operation);
     return content === 'nothing' ? undefined : JSON.parse(content);
   };
-  return operations(view, (operation) => {
-    const asked = read.fieldsOf(operation.request);
-    if (asked === null && !time.isOver) time.disturb();
-    if (asked === null)
+  return trackOperations(view, (operation) => {
+    const readFields = read.fieldsOf(operation.request);
+    if (readFields === null && !time.isOver) time.disturb();
+    if (readFields === null)
       return () => (isWritten ||= write?.fieldsOf(operation.request) !== null && isConfirmed(operation));
     if (!time.isOver) return null;
     return () => {
       // A node that does not answer is for other properties to find.
       if (isServed(operation.answer) !== true) return;
-      const first = firsts.get(asked.key) ?? operation;
-      firsts.set(asked.key, first);
+      const first = firsts.get(readFields.key) ?? operation;
+      firsts.set(readFields.key, first);
       if (first.node === operation.node) return;
       // Two refusals are the same, too, as of a wrong URL.
       if (isWritten && (isConfirmed(first) || isConfirmed(operation))) report.exercise(ID);
       if (isDeepStrictEqual(valueOf(first), valueOf(operation))) return;
       report.violate(ID, {
-        ...differing(quiet),
+        ...divergenceDetails(quiet),
         node: operation.node,
         others: [first.node],
-        seen: [first, operation].map((each) => `at ${view.name(each.node)}, ${inWords(each)}`).join('; '),
+        seen: [first, operation]
+          .map((each) => `at ${view.name(each.node)}, ${formatOperation(each)}`)
+          .join('; '),
         evidence: eventsOf(first, operation),
       });
     };
   });
 }
 
-function sameStates(
+function sameStatesMonitor(
   view: WorldView<ProcessTypes>,
   report: Reporter,
-  quiet: Quiet,
+  quiet: QuietPeriod,
   at: readonly string[] | undefined,
 ): Monitor<ProcessTypes> {
   const time = new QuietTime(view, report, quiet);
@@ -146,9 +148,9 @@ function sameStates(
       const other = others.find((node) => !isDeepStrictEqual(view.state(node), view.state(first)));
       if (other === undefined) return;
       const seen = [first, other]
-        .map((node) => `${view.name(node)} has ${short(JSON.stringify(view.state(node)))}`)
+        .map((node) => `${view.name(node)} has ${shorten(JSON.stringify(view.state(node)))}`)
         .join('; ');
-      report.violate(ID, { ...differing(quiet), node: other, others: [first], seen });
+      report.violate(ID, { ...divergenceDetails(quiet), node: other, others: [first], seen });
     },
   };
 }

@@ -1,11 +1,17 @@
 import type { PropertyWithWorkload, Workload } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { assertionNote } from '../notes.ts';
-import { Interruptions, formatRequests, eventsOf, isConfirmed, operations } from './operations.ts';
+import {
+  Interruptions,
+  formatOperationRequest,
+  eventsOf,
+  isConfirmed,
+  trackOperations,
+} from './operations.ts';
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
-import { Quiet, QuietTime, bursts } from './timing.ts';
+import { QuietPeriod, QuietTime, bursts } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
 /** Options of {@link doneAtLeastOnce} and {@link doneAtMostOnce}. */
@@ -18,7 +24,7 @@ function jobWorkload(submit: RequestTemplate, at: readonly string[] | undefined)
   return {
     key: JSON.stringify([submit.text, at]),
     requests(random, run) {
-      const nodes = submit.nodesAmong(run, at);
+      const nodes = submit.targetNodes(run, at);
       return bursts(random, run)
         .flat()
         .toSorted((a, b) => a - b)
@@ -46,7 +52,7 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
   const id = 'done-at-least-once';
   expectKnown('doneAtLeastOnce', options, ['submit', 'at', 'quiet']);
   const submit = new RequestTemplate('doneAtLeastOnce: submit', options.submit, ['job']).expect('job');
-  const quiet = new Quiet('doneAtLeastOnce', options.quiet);
+  const quiet = new QuietPeriod('doneAtLeastOnce', options.quiet);
   return {
     name: id,
     properties: [
@@ -57,16 +63,16 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
     monitor(view, report) {
       const time = new QuietTime(view, report, quiet);
       const interruptions = new Interruptions(view);
-      const asked = new Set<string>();
+      const requested = new Set<string>();
       const submitted = new Map<string, Operation>();
       const done = new Set<string>();
       return {
         parts: [interruptions],
-        ...operations(view, (operation) => {
+        ...trackOperations(view, (operation) => {
           const job = submit.fieldsOf(operation.request)?.job;
           // Another property may repeat a request in the end: that is no new job to wait for.
-          if (job === undefined || asked.has(job)) return null;
-          asked.add(job);
+          if (job === undefined || requested.has(job)) return null;
+          requested.add(job);
           time.disturb();
           return () => void (isConfirmed(operation) && submitted.set(job, operation));
         }),
@@ -86,7 +92,7 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
           report.violate(id, {
             node: operation.node,
             message: 'A job that was accepted is not done.',
-            expected: `${job} is done, since ${formatRequests(operation)} was acknowledged`,
+            expected: `${job} is done, since ${formatOperationRequest(operation)} was acknowledged`,
             seen: `not done after ${quiet.words} without faults and new jobs`,
             evidence: [...eventsOf(operation), ...interruptions.since(operation)],
             remedy: `${unreported}${quiet.remedy}`,
@@ -126,15 +132,15 @@ export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithW
     ],
     ...(submit !== undefined && { workload: jobWorkload(submit, options.at) }),
     // A job comes again when its first try seems to have timed out.
-    recovery: new Quiet('doneAtMostOnce', options.quiet).length,
+    recovery: new QuietPeriod('doneAtMostOnce', options.quiet).length,
     monitor(view, report) {
       const done = new Map<string, { readonly node: number; readonly event: number }>();
-      const asked = new Set<string>();
+      const requested = new Set<string>();
       const repeated = new Set<string>();
       return {
-        ...operations(view, ({ request }) => {
+        ...trackOperations(view, ({ request }) => {
           const job = submit?.fieldsOf(request)?.job;
-          if (job !== undefined) (asked.has(job) ? repeated : asked).add(job);
+          if (job !== undefined) (requested.has(job) ? repeated : requested).add(job);
           return null;
         }),
         onNote(node, observed) {

@@ -4,7 +4,7 @@ import { expectKnown } from '../../runtime/expect-known.ts';
 import { poolsOf, socketOf } from '../pools.ts';
 import { formatIdle, openSessions, runningPrograms } from '../running-nodes.ts';
 import type { OpenSession } from '../running-nodes.ts';
-import { DEFAULT_TIMEOUT, Quiet, QuietTime } from './timing.ts';
+import { DEFAULT_TIMEOUT, QuietPeriod, QuietTime } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
 const TRANSACTION = 'no-leaked-transaction';
@@ -22,7 +22,7 @@ const CONNECTION = 'no-leaked-connection';
  */
 export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWithWorkload {
   expectKnown('noLeaks', options, ['quiet']);
-  const quiet = new Quiet('noLeaks', options.quiet);
+  const quiet = new QuietPeriod('noLeaks', options.quiet);
   return {
     name: 'no-leaks',
     properties: [
@@ -42,12 +42,12 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
     recovery: quiet.recovery,
     monitor(view, report) {
       const time = new QuietTime(view, report, quiet);
-      let judgedAt = Infinity;
+      let checkAt = Infinity;
       /** The connections that were checked out and closed when the quiet time ended. */
       let closedBefore: ReadonlySet<object> = new Set();
       const isClosed = (connection: object): boolean => socketOf(connection)?.destroyed === true;
 
-      const judgeTransactions = (idle: readonly OpenSession[]): void => {
+      const checkTransactions = (idle: readonly OpenSession[]): void => {
         report.exercise(TRANSACTION);
         const open = idle.find(({ session }) => session.isInTransaction);
         if (open === undefined) return;
@@ -61,7 +61,7 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
         });
       };
 
-      const judgePools = (idle: readonly OpenSession[]): void => {
+      const checkPools = (idle: readonly OpenSession[]): void => {
         report.exercise(CONNECTION);
         for (const program of runningPrograms(view)) {
           const node = program.kernel.self;
@@ -97,16 +97,16 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
           if (origin < 0 && !time.isOver) time.disturb();
         },
         onWake() {
-          if (time.isOver && judgedAt === Infinity) {
+          if (time.isOver && checkAt === Infinity) {
             closedBefore = new Set(
               runningPrograms(view)
                 .flatMap(poolsOf)
                 .flatMap(({ lent }) => lent.filter(isClosed)),
             );
-            judgedAt = view.now + DEFAULT_TIMEOUT;
-            report.wakeAt(judgedAt);
+            checkAt = view.now + DEFAULT_TIMEOUT;
+            report.wakeAt(checkAt);
           }
-          if (view.now !== judgedAt) return;
+          if (view.now !== checkAt) return;
           const idle = openSessions(view).filter(
             ({ session, age, isOrphaned }) =>
               session.activity === 'idle' &&
@@ -114,8 +114,8 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
               !isOrphaned &&
               !awaitsResponse(session.client, session.clientPort),
           );
-          judgeTransactions(idle);
-          judgePools(idle);
+          checkTransactions(idle);
+          checkPools(idle);
         },
       };
 

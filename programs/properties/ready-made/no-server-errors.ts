@@ -1,7 +1,7 @@
 import type { PropertyWithWorkload } from '../../../sim/index.ts';
 import type { HttpResponse } from '../../runtime/requests/requests.ts';
 import { isServiceFault } from '../../services/service-faults.ts';
-import { eventsOf, inWords, operations } from './operations.ts';
+import { eventsOf, formatOperation, trackOperations } from './operations.ts';
 
 const ID = 'no-server-errors';
 
@@ -33,7 +33,7 @@ export function noServerErrors(): PropertyWithWorkload {
         onNote(_node, note) {
           hasFault ||= isServiceFault(note);
         },
-        ...operations(view, (operation) => () => {
+        ...trackOperations(view, (operation) => () => {
           const { status } = Object(operation.answer) as HttpResponse;
           if (status === undefined) return;
           report.exercise(ID);
@@ -43,7 +43,7 @@ export function noServerErrors(): PropertyWithWorkload {
             node: operation.node,
             message: 'A request gets a server error without any fault.',
             expected: 'a status below 500',
-            seen: inWords(operation),
+            seen: formatOperation(operation),
             evidence: eventsOf(operation),
           });
         }),

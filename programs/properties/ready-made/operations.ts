@@ -3,7 +3,7 @@ import type { LostNote } from '../../os/disk/lost-files.ts';
 import { isServed } from '../responses.ts';
 import { formatRequest } from '../../runtime/requests/requests.ts';
 import type { HttpResponse } from '../../runtime/requests/requests.ts';
-import { short } from '../../runtime/labels/short-text.ts';
+import { shorten } from '../../runtime/labels/short-text.ts';
 import { runsAfter } from '../../runtime/termination.ts';
 
 /** A request of the plan in a run. Events are counted, so their numbers say what came first. */
@@ -17,17 +17,17 @@ export interface Operation {
   answer?: unknown;
 }
 
-/** Tells of each request of the plan when it is made. What `asked` returns is called when it is answered. */
-export function operations(
+/** Tells of each request of the plan when it is made. What `onOperation` returns is called when it is answered. */
+export function trackOperations(
   view: WorldView<ProcessTypes>,
-  asked: (operation: Operation) => (() => void) | null,
+  onOperation: (operation: Operation) => (() => void) | null,
 ): Pick<Monitor<ProcessTypes>, 'onRequest' | 'onRespond'> {
   const open = new Map<string, { readonly operation: Operation; readonly answered: (() => void) | null }>();
   return {
     onRequest(node, id, request, origin) {
       if (origin >= 0) return;
       const operation = { node, request, askedAt: view.now, askedIn: view.events, answeredIn: Infinity };
-      open.set(`${node} ${id}`, { operation, answered: asked(operation) });
+      open.set(`${node} ${id}`, { operation, answered: onOperation(operation) });
     },
     onRespond(node, id, response, origin) {
       const found = origin < 0 ? open.get(`${node} ${id}`) : undefined;
@@ -89,22 +89,22 @@ export function contentOf(operation: Operation): string {
 }
 
 /** `get("key1") returns "value2"`, or how else it has ended. */
-export function inWords(operation: Operation): string {
+export function formatOperation(operation: Operation): string {
   const { status, error } = outcomeOf(operation);
-  const asked = formatRequests(operation);
-  if (!isAnswered(operation)) return `${asked} gets no response`;
-  if (error !== undefined) return `${asked} fails: ${short(error.split('\n', 1)[0] ?? '')}`;
-  return `${asked} ${status === undefined ? 'returns' : `gets ${status}`} ${short(contentOf(operation))}`;
+  const requestText = formatOperationRequest(operation);
+  if (!isAnswered(operation)) return `${requestText} gets no response`;
+  if (error !== undefined) return `${requestText} fails: ${shorten(error.split('\n', 1)[0] ?? '')}`;
+  return `${requestText} ${status === undefined ? 'returns' : `gets ${status}`} ${shorten(contentOf(operation))}`;
 }
 
 /** `get("key1")`. */
-export function formatRequests({ request }: Operation): string {
-  return short(formatRequest(request) ?? JSON.stringify(request));
+export function formatOperationRequest({ request }: Operation): string {
+  return shorten(formatRequest(request) ?? JSON.stringify(request));
 }
 
 /** The events that a report shows of them. */
-export function eventsOf(...shown: readonly Operation[]): readonly number[] {
-  return shown.flatMap((each) => (isAnswered(each) ? [each.askedIn, each.answeredIn] : [each.askedIn]));
+export function eventsOf(...reported: readonly Operation[]): readonly number[] {
+  return reported.flatMap((each) => (isAnswered(each) ? [each.askedIn, each.answeredIn] : [each.askedIn]));
 }
 
 function outcomeOf({ answer: response }: Operation): HttpResponse & { readonly result?: unknown } {

@@ -9,7 +9,7 @@ export function repeatedRequest(option: string, ask: Ask, at: readonly string[] 
   return {
     key: JSON.stringify([template.text, at]),
     requests(random, run) {
-      const nodes = template.nodesAmong(run, at);
+      const nodes = template.targetNodes(run, at);
       return bursts(random, run)
         .flat()
         .map((time) => ({ at: time, node: random.pick(nodes), body: template.with({}) }));

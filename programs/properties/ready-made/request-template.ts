@@ -54,7 +54,10 @@ export class RequestTemplate {
 
   /** The request with these values. */
   with(fields: Fields): unknown {
-    const filled = this.text.replace(PLACEHOLDER, (place, field: Field) => fields[field] ?? place);
+    const filled = this.text.replace(
+      PLACEHOLDER,
+      (placeholder, field: Field) => fields[field] ?? placeholder,
+    );
     return { ...(JSON.parse(filled) as object), ...('call' in this.request && { whenLoaded: true }) };
   }
 
@@ -72,26 +75,26 @@ export class RequestTemplate {
    *
    * @throws {TypeError} if there are none, or one of `at` is no node
    */
-  nodesAmong({ nodes, habits }: WorkloadRun, at: readonly string[] | undefined): readonly string[] {
+  targetNodes({ nodes, habits }: WorkloadRun, at: readonly string[] | undefined): readonly string[] {
     const names = nodes.map(({ name }) => name);
     const unknown = at?.find((name) => !names.includes(name));
     if (unknown !== undefined)
       throw new TypeError(
         `${this.option} targets '${unknown}', which is not a node; available: ${names.join(', ')}`,
       );
-    const those = (mark: 'isClient' | 'takesCalls'): readonly string[] =>
+    const nodesWith = (mark: 'isClient' | 'takesCalls'): readonly string[] =>
       nodes
         .filter(({ process }) => (process as Partial<SettlingProcess<never>>)[mark] === true)
         .map(({ name }) => name);
-    const clients = 'url' in this.request && !this.request.url.startsWith('/') ? those('isClient') : [];
-    const asked = at ?? (clients.length > 0 ? clients : those('takesCalls'));
-    if (asked.length === 0)
+    const clients = 'url' in this.request && !this.request.url.startsWith('/') ? nodesWith('isClient') : [];
+    const targetNames = at ?? (clients.length > 0 ? clients : nodesWith('takesCalls'));
+    if (targetNames.length === 0)
       throw new TypeError(`${this.option} needs a program() or an httpClient() to send it`);
-    if (!('call' in this.request)) return asked;
+    if (!('call' in this.request)) return targetNames;
     const { call } = this.request;
-    const exporting = asked.filter((name) => habits.functions?.get(name)?.includes(call) ?? true);
+    const exporting = targetNames.filter((name) => habits.functions?.get(name)?.includes(call) ?? true);
     if (exporting.length > 0) return exporting;
-    const others = asked.map(
+    const others = targetNames.map(
       (name) => `${name} exports ${habits.functions?.get(name)?.join(', ') || 'no function'}`,
     );
     throw new TypeError(`${this.option} calls '${call}', which no program exports: ${others.join('; ')}`);
@@ -107,13 +110,13 @@ function matches(template: unknown, value: unknown, fields: Partial<Record<Field
   if (typeof template !== 'string' || typeof value !== 'string') return template === value;
   // Every second part is the name of a field.
   const parts = template.split(PLACEHOLDER);
-  const pattern = parts.map((part, at) => (at % 2 === 0 ? escaped(part) : '([\\w-]+)')).join('');
+  const pattern = parts.map((part, at) => (at % 2 === 0 ? escapeRegExp(part) : '([\\w-]+)')).join('');
   const found = new RegExp(`^${pattern}$`).exec(value);
   for (const [at, text] of found?.slice(1).entries() ?? []) fields[parts[2 * at + 1] as Field] = text;
   return found !== null;
 }
 
-function escaped(text: string): string {
+function escapeRegExp(text: string): string {
   return text.replace(/[^\w\s]/g, '\\$&');
 }
 

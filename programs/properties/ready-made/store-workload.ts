@@ -1,7 +1,7 @@
 import type { TimedRequest, Workload } from '../../../sim/index.ts';
 import type { RequestTemplate } from './request-template.ts';
 import { bursts } from './timing.ts';
-import type { Quiet } from './timing.ts';
+import type { QuietPeriod } from './timing.ts';
 
 /** How a store is used. */
 export interface StoreUse {
@@ -9,7 +9,7 @@ export interface StoreUse {
   readonly write: RequestTemplate | null;
   readonly read: RequestTemplate;
   readonly at: readonly string[] | undefined;
-  readonly quiet: Quiet;
+  readonly quiet: QuietPeriod;
 }
 
 /**
@@ -20,20 +20,20 @@ export function storeWorkload({ write, read, at, quiet }: StoreUse): Workload {
   return {
     key: JSON.stringify([write?.text, read.text, at, quiet.length]),
     requests(random, run) {
-      const readers = read.nodesAmong(run, at);
+      const readers = read.targetNodes(run, at);
       const requests: TimedRequest[] = [];
       let keys = 0;
       if (write !== null) {
-        const writers = write.nodesAmong(run, at);
-        const staying = random.pick([0.2, 0.5, 0.9]);
+        const writers = write.targetNodes(run, at);
+        const sameKeyChance = random.pick([0.2, 0.5, 0.9]);
         // Writes that overlap damage a file only if their lengths differ, and some bugs need more than a block of the disk.
-        const longest = random.pick([0, 30, 30, 6000]);
-        const padding = (): string => '-'.repeat(random.int(0, longest));
+        const maxPadding = random.pick([0, 30, 30, 6000]);
+        const padding = (): string => '-'.repeat(random.int(0, maxPadding));
         for (const burst of bursts(random, run)) {
           let key = keys > 0 && random.chance(0.25) ? random.int(1, keys) : (keys += 1);
           for (const [position, time] of burst.entries()) {
             const isRead = position > 0 && random.chance(0.2);
-            if (position > 0 && !isRead && !random.chance(staying)) key = keys += 1;
+            if (position > 0 && !isRead && !random.chance(sameKeyChance)) key = keys += 1;
             // Those of other workloads have other values.
             const fields = {
               key: `key${key}`,

@@ -1,6 +1,6 @@
 import { MILLISECOND, MINUTE, SECOND } from '../../../sim/index.ts';
 import type { Micros, ProcessTypes, Reporter, Stream, WorkloadRun, WorldView } from '../../../sim/index.ts';
-import { microsOf } from '../../runtime/duration.ts';
+import { parseDurationMicros } from '../../runtime/duration.ts';
 import type { Duration } from '../../runtime/duration.ts';
 
 /** Options of the ready-made properties that check a system after it has settled. */
@@ -19,14 +19,14 @@ export const REQUEST_WINDOW = 5 * SECOND;
 export const DEFAULT_TIMEOUT = 20 * SECOND;
 
 /** The quiet time of a property, and the last requests, which follow it. */
-export class Quiet {
+export class QuietPeriod {
   readonly length: Micros;
   /** As it was given. */
   readonly words: string;
 
   /** @throws {TypeError} if `quiet` is no length of time */
   constructor(property: string, quiet: Duration = '30s') {
-    const length = microsOf(quiet);
+    const length = parseDurationMicros(quiet);
     if (length === null)
       throw new TypeError(
         `${property}: quiet must be a time such as '30s' or '2min', and is ${JSON.stringify(quiet)}`,
@@ -43,10 +43,10 @@ export class Quiet {
   /** The last requests with their times, one after the other. */
   after<A extends object>(
     { chaos }: WorkloadRun,
-    asked: readonly A[],
+    requests: readonly A[],
   ): readonly (A & { readonly at: Micros })[] {
-    const apart = Math.floor(REQUEST_WINDOW / asked.length / MILLISECOND) * MILLISECOND;
-    return asked.map((each, position) => ({ at: chaos + this.length + position * apart, ...each }));
+    const interval = Math.floor(REQUEST_WINDOW / requests.length / MILLISECOND) * MILLISECOND;
+    return requests.map((each, position) => ({ at: chaos + this.length + position * interval, ...each }));
   }
 
   /** What to say where a system may only have been slow. */
@@ -67,7 +67,7 @@ export class QuietTime {
   private end: Micros;
 
   /** The monitor is woken when it is over. */
-  constructor(view: WorldView<ProcessTypes>, report: Reporter, { length }: Quiet) {
+  constructor(view: WorldView<ProcessTypes>, report: Reporter, { length }: QuietPeriod) {
     this.view = view;
     this.report = report;
     this.length = length;

@@ -3,9 +3,9 @@ import { MILLISECOND } from '../../../sim/index.ts';
 import { afterWork } from '../../node/timers/timers.ts';
 import { unsupportedError } from '../../node/unsupported/unsupported.ts';
 import { isRunning, program } from '../current.ts';
-import { waitedFor } from '../real-work.ts';
+import { runRealWork } from '../real-work.ts';
 import type { AddonRules, CallRule } from './known-addons.ts';
-import { cacheResult, cachedResult, keyOf } from './pure-calls.ts';
+import { cacheResult, cachedResult, cacheKeyOf } from './pure-calls.ts';
 
 type Call = (this: unknown, ...args: unknown[]) => unknown;
 
@@ -18,7 +18,7 @@ const DURATION_MICROS = {
 const TIMEOUT_MS = 120_000;
 
 /** How each asynchronous expensive function has responded, so that a cached result is delivered in the same form. */
-const forms = new Map<
+const asyncStyles = new Map<
   string,
   { readonly kind: 'promise' } | { readonly kind: 'callback'; readonly noError: unknown }
 >();
@@ -48,7 +48,7 @@ function wrapFunction(real: Call, name: string, id: string, rule: CallRule): Cal
     // Lockstep's own process may use the same addon.
     apply: (_real, self, args: unknown[]) =>
       isRunning()
-        ? call((...given) => Reflect.apply(real, self, given), args, { name, id, rule })
+        ? callAddon((...given) => Reflect.apply(real, self, given), args, { name, id, rule })
         : Reflect.apply(real, self, args),
   });
 }
@@ -71,19 +71,22 @@ interface Callee {
 }
 
 /** A call is asynchronous if it returns a promise, or returns nothing and has not yet called the callback that is its last argument. */
-function call(real: Call, given: readonly unknown[], callee: Callee): unknown {
+function callAddon(real: Call, given: readonly unknown[], callee: Callee): unknown {
   const { id, rule } = callee;
   const args = rule.prepareArgs?.(given) ?? given;
-  const seeded = rule.seedResult?.() ?? ((result: unknown) => result);
+  const applySeed = rule.seedResult?.() ?? ((result: unknown) => result);
   const callback = typeof args.at(-1) === 'function' ? (args.at(-1) as Call) : null;
   const inputs = callback === null ? args : args.slice(0, -1);
-  const key = rule.isExpensive ? keyOf(`${id} ${callback === null}`, inputs) : null;
+  const key = rule.isExpensive ? cacheKeyOf(`${id} ${callback === null}`, inputs) : null;
   const cached = cachedResult(key);
-  const form = forms.get(id);
-  if (cached !== undefined && form === undefined) return cached;
-  if (cached !== undefined && form?.kind === 'promise') return promised(Promise.resolve(cached), callee);
-  if (cached !== undefined && form?.kind === 'callback' && callback !== null)
-    return later(Promise.resolve([form.noError, cached]), callee, (values) => callback(...values));
+  const asyncStyle = asyncStyles.get(id);
+  if (cached !== undefined && asyncStyle === undefined) return cached;
+  if (cached !== undefined && asyncStyle?.kind === 'promise')
+    return deliverAsPromise(Promise.resolve(cached), callee);
+  if (cached !== undefined && asyncStyle?.kind === 'callback' && callback !== null)
+    return deliverLater(Promise.resolve([asyncStyle.noError, cached]), callee, (values) =>
+      callback(...values),
+    );
 
   let complete: ((values: unknown[]) => void) | null = null;
   let wasCalled = false;
@@ -93,38 +96,42 @@ function call(real: Call, given: readonly unknown[], callee: Callee): unknown {
   };
   const result = callback === null ? real(...args) : real(...inputs, intercept);
   if (types.isPromise(result)) {
-    forms.set(id, { kind: 'promise' });
+    asyncStyles.set(id, { kind: 'promise' });
     const work = result.then((value) => {
       cacheResult(key, value);
-      return seeded(value);
+      return applySeed(value);
     });
-    return promised(work, callee);
+    return deliverAsPromise(work, callee);
   }
   if (callback === null || wasCalled || result !== undefined) {
     cacheResult(callback === null ? key : null, result);
-    return seeded(result);
+    return applySeed(result);
   }
   const work = new Promise<unknown[]>((resolve) => (complete = resolve)).then((values) => {
     const [error, value] = values;
     if (error === null || error === undefined) {
-      forms.set(id, { kind: 'callback', noError: error });
+      asyncStyles.set(id, { kind: 'callback', noError: error });
       cacheResult(key, value);
     }
     return values;
   });
-  return later(work, callee, (values) => callback(...values));
+  return deliverLater(work, callee, (values) => callback(...values));
 }
 
-function promised(work: Promise<unknown>, callee: Callee): Promise<unknown> {
-  return new Promise((resolve) => later(Promise.allSettled([work]), callee, () => resolve(work)));
+function deliverAsPromise(work: Promise<unknown>, callee: Callee): Promise<unknown> {
+  return new Promise((resolve) => deliverLater(Promise.allSettled([work]), callee, () => resolve(work)));
 }
 
 /** The current step waits for the real work, while virtual time stands still. A later step delivers the result. */
-function later<T>(work: Promise<T>, { name, rule }: Callee, deliver: (result: T) => unknown): undefined {
+function deliverLater<T>(
+  work: Promise<T>,
+  { name, rule }: Callee,
+  deliver: (result: T) => unknown,
+): undefined {
   const { kernel, termination } = program();
   const hint = `It has not completed within ${TIMEOUT_MS / 1000} s of real time: an addon may compute, but not wait for events.`;
   let outcome: { readonly result: T } | undefined;
-  void waitedFor(async () => {
+  void runRealWork(async () => {
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise<undefined>(
       (resolve) => (timer = setTimeout(() => resolve(undefined), TIMEOUT_MS)),
@@ -132,7 +139,7 @@ function later<T>(work: Promise<T>, { name, rule }: Callee, deliver: (result: T)
     outcome = await Promise.race([work.then((result) => ({ result })), timeout]);
     clearTimeout(timer);
     if (outcome === undefined)
-      termination.refuse(unsupportedError(`the native function ${name}`, hint, later));
+      termination.failRun(unsupportedError(`the native function ${name}`, hint, deliverLater));
   });
   const [min, max] = DURATION_MICROS[rule.isExpensive ? 'expensive' : 'other'];
   afterWork(name, kernel.random.int(min, max), () => outcome && deliver(outcome.result));

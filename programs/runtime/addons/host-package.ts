@@ -19,11 +19,11 @@ function detectHost(): Host {
  * Programs see Linux on x64, and so load binaries such as `@node-rs/argon2-linux-x64-gnu`. Returns the specifier of
  * the one that is installed on the real machine.
  */
-export function forHost(specifier: string, host?: Host): string {
+export function toHostSpecifier(specifier: string, host?: Host): string {
   const binary = /(?<=^[@\w][\w./-]*-)linux-x64-gnu(?=\/|$)|(?<=^@img\/sharp-(?:libvips-)?)linux-x64(?=\/|$)/;
-  return specifier.replace(binary, (asked) => {
+  return specifier.replace(binary, (matched) => {
     const { platform, arch, isMusl } = host ?? (thisHost ??= detectHost());
-    if (asked === 'linux-x64') return `${platform}${isMusl ? 'musl' : ''}-${arch}`;
+    if (matched === 'linux-x64') return `${platform}${isMusl ? 'musl' : ''}-${arch}`;
     const abi = platform === 'linux' ? (isMusl ? '-musl' : '-gnu') : platform === 'win32' ? '-msvc' : '';
     return `${platform}-${arch}${abi}`;
   });

@@ -17,7 +17,7 @@ export type AddonRules = Readonly<Record<string, CallRule>>;
 const SALT_BYTES = 16;
 const EXPENSIVE: CallRule = { isExpensive: true };
 
-const each = (names: readonly string[], rule: CallRule): AddonRules =>
+const rulesFor = (names: readonly string[], rule: CallRule): AddonRules =>
   Object.fromEntries(names.flatMap((name) => [name, `${name}Sync`]).map((name) => [name, rule]));
 
 const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
@@ -32,14 +32,14 @@ function seededBcryptSalt(): (result: unknown) => unknown {
 /** The packages whose addons only compute, and run by default. `addons.long.test.ts` tests each. */
 export const KNOWN_ADDONS: ReadonlyMap<string, AddonRules> = new Map([
   // These two take their salts from node:crypto.
-  ['bcrypt', each(['encrypt', 'encrypt_sync', 'compare', 'compare_sync'], EXPENSIVE)],
+  ['bcrypt', rulesFor(['encrypt', 'encrypt_sync', 'compare', 'compare_sync'], EXPENSIVE)],
   ['argon2', { hash: EXPENSIVE }],
   [
     '@node-rs/bcrypt',
     {
-      ...each(['verify'], EXPENSIVE),
-      ...each(['genSalt'], { seedResult: seededBcryptSalt }),
-      ...each(['hash'], {
+      ...rulesFor(['verify'], EXPENSIVE),
+      ...rulesFor(['genSalt'], { seedResult: seededBcryptSalt }),
+      ...rulesFor(['hash'], {
         isExpensive: true,
         prepareArgs: ([input, cost, salt, ...rest]) => [
           input,
@@ -53,8 +53,8 @@ export const KNOWN_ADDONS: ReadonlyMap<string, AddonRules> = new Map([
   [
     '@node-rs/argon2',
     {
-      ...each(['verify'], EXPENSIVE),
-      ...each(['hash', 'hashRaw'], {
+      ...rulesFor(['verify'], EXPENSIVE),
+      ...rulesFor(['hash', 'hashRaw'], {
         isExpensive: true,
         prepareArgs([password, options, ...rest]) {
           const given = (options ?? {}) as { readonly salt?: unknown };
@@ -63,7 +63,7 @@ export const KNOWN_ADDONS: ReadonlyMap<string, AddonRules> = new Map([
       }),
     },
   ],
-  ['sharp', each(['pipeline', 'metadata', 'stats'], { prepareArgs: withSimulatedFiles })],
+  ['sharp', rulesFor(['pipeline', 'metadata', 'stats'], { prepareArgs: withSimulatedFiles })],
   ...['@node-rs/crc32', '@node-rs/xxhash', '@css-inline/css-inline', 'lz4-napi', 'snappy'].map(
     (name) => [name, {}] as const,
   ),

@@ -8,7 +8,7 @@ import { program } from '../program.ts';
 import { programObserver } from '../../properties/program-observer.ts';
 import { loadPrograms } from '../load-programs.ts';
 import { runToEnd } from '../settle.ts';
-import { forHost } from './host-package.ts';
+import { toHostSpecifier } from './host-package.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'lockstep-addons-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -76,12 +76,12 @@ it('reports a refusal that the program catches, unless the addon is optional', a
 
 it('asks for the binary of the real machine', () => {
   const mac = { platform: 'darwin', arch: 'arm64', isMusl: false };
-  expect(forHost('@node-rs/argon2-linux-x64-gnu/package.json', mac)).toBe(
+  expect(toHostSpecifier('@node-rs/argon2-linux-x64-gnu/package.json', mac)).toBe(
     '@node-rs/argon2-darwin-arm64/package.json',
   );
-  expect(forHost('lz4-linux-x64-gnu', { platform: 'linux', arch: 'arm64', isMusl: true })).toBe(
+  expect(toHostSpecifier('lz4-linux-x64-gnu', { platform: 'linux', arch: 'arm64', isMusl: true })).toBe(
     'lz4-linux-arm64-musl',
   );
-  expect(forHost('@img/sharp-linux-x64/sharp.node', mac)).toBe('@img/sharp-darwin-arm64/sharp.node');
-  expect(forHost('./lib-linux-x64-gnu', mac)).toBe('./lib-linux-x64-gnu');
+  expect(toHostSpecifier('@img/sharp-linux-x64/sharp.node', mac)).toBe('@img/sharp-darwin-arm64/sharp.node');
+  expect(toHostSpecifier('./lib-linux-x64-gnu', mac)).toBe('./lib-linux-x64-gnu');
 });

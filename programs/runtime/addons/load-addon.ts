@@ -39,29 +39,29 @@ export function loadAddon({ path, realPath, importers }: Addon): unknown {
   const simulated = SIMULATED.get(posix.basename(path));
   if (simulated !== undefined) return simulated();
   const name = expectAllowed(path, importers, loadAddon);
-  if (realPath === null) throw refusal(path, 'It is no file of the project.', loadAddon);
+  if (realPath === null) throw refuseAddon(path, 'It is no file of the project.', loadAddon);
   return wrapAddon(loadReal(name, realPath, realPath), name, realPath, KNOWN_ADDONS.get(name) ?? {});
 }
 
 /** A program's replacement for one of the `ADDON_FINDERS`: the installed package, run on the real machine. */
-export function addonFinder(finderName: string): (sought?: unknown) => unknown {
-  return function find(sought) {
-    const simulated = SIMULATED.get(posix.basename(String(sought)));
+export function addonFinder(finderName: string): (request?: unknown) => unknown {
+  return function find(request) {
+    const simulated = SIMULATED.get(posix.basename(String(request)));
     if (simulated !== undefined) return simulated();
     const { loader } = program();
     const importers = loader?.importers() ?? [];
-    const isFolder = finderName !== 'bindings' && typeof sought === 'string';
+    const isFolder = finderName !== 'bindings' && typeof request === 'string';
     const [caller = '/'] = importers;
-    const real = isFolder ? loader?.realPath(posix.join(sought, 'package.json')) : loader?.realPath(caller);
+    const real = isFolder ? loader?.realPath(posix.join(request, 'package.json')) : loader?.realPath(caller);
     const name = expectAllowed(
-      isFolder ? posix.join(sought, 'package.json') : caller,
+      isFolder ? posix.join(request, 'package.json') : caller,
       isFolder ? [] : importers,
       find,
       importers,
     );
-    if (typeof real !== 'string') throw refusal(name, 'It is no file of the project.', find);
+    if (typeof real !== 'string') throw refuseAddon(name, 'It is no file of the project.', find);
     const root = packageRootOf(dirname(real));
-    const options = typeof sought === 'string' ? { bindings: sought } : (sought as object | undefined);
+    const options = typeof request === 'string' ? { bindings: request } : (request as object | undefined);
     const addon = loadReal(
       name,
       real,
@@ -78,7 +78,7 @@ const exported = require('node:module').createRequire(from)(specifier);
 if (argument !== null) exported(argument);
 process.exit();`;
 /** The signal that has killed a process which loaded an addon, or null. */
-const probed = new Map<string, string | null>();
+const probeSignals = new Map<string, string | null>();
 
 /**
  * Requires an addon, or calls a finder with `argument`. A child process tries it first: an addon built for a newer
@@ -86,11 +86,11 @@ const probed = new Map<string, string | null>();
  */
 function loadReal(name: string, from: string, specifier: string, argument: unknown = null): unknown {
   const call = JSON.stringify([from, specifier, argument]);
-  if (!probed.has(call))
-    probed.set(call, spawnSync(process.execPath, ['-e', PROBE, call], { stdio: 'ignore' }).signal);
-  const signal = probed.get(call);
+  if (!probeSignals.has(call))
+    probeSignals.set(call, spawnSync(process.execPath, ['-e', PROBE, call], { stdio: 'ignore' }).signal);
+  const signal = probeSignals.get(call);
   if (signal !== null)
-    throw refusal(
+    throw refuseAddon(
       name,
       `Loading it crashes Node ${process.version} with ${signal}, also without Lockstep: use a newer Node, or rebuild it.`,
       loadReal,
@@ -99,7 +99,7 @@ function loadReal(name: string, from: string, specifier: string, argument: unkno
   return argument === null ? exported : (exported as (argument: unknown) => unknown)(argument);
 }
 
-function refusal(addon: string, hint: string, callee: (...args: never[]) => unknown): Error {
+function refuseAddon(addon: string, hint: string, callee: (...args: never[]) => unknown): Error {
   const refused = program();
   refused.kernel.note({ kind: 'addon-refused', addon, hint } satisfies AddonNote);
   // Packages catch the refusal, and throw an error of their own that blames the installation.
@@ -151,7 +151,7 @@ function expectAllowed(
     : `If it only computes, allow it: program(…, { addons: ['${name}'] }). Otherwise replace it with a module of your own: program(…, { replace: { '${name}': './mock.js' } }).`;
   throw OPTIONAL_ADDONS.has(name)
     ? unsupportedError(`the native addon ${addon}`, hint, callee)
-    : refusal(addon, hint, callee);
+    : refuseAddon(addon, hint, callee);
 }
 
 function manifestNameAt(path: string): string | undefined {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
-import { keyOf, withCache } from './pure-calls.ts';
+import { cacheKeyOf, withCache } from './pure-calls.ts';
 
 it('computes a result once, and gives each caller a copy', () => {
   const compute = vi.fn((password: string) => Buffer.from(password));
@@ -16,7 +16,7 @@ it('computes a result once, and gives each caller a copy', () => {
 
 it('does not cache calls with arguments that are no plain data', () => {
   for (const argument of [new Map(), new Uint16Array(1), new ArrayBuffer(1), () => 1, { a: { b: { c: 1 } } }])
-    expect(keyOf('test', [argument])).toBeNull();
+    expect(cacheKeyOf('test', [argument])).toBeNull();
 });
 
 it('gives different arguments different keys', () => {
@@ -36,7 +36,7 @@ it('gives different arguments different keys', () => {
   const args = fc.array(value, { maxLength: 2 });
   fc.assert(
     fc.property(args, args, (one, other) => {
-      expect(keyOf('test', one) === keyOf('test', other)).toBe(isDeepStrictEqual(one, other));
+      expect(cacheKeyOf('test', one) === cacheKeyOf('test', other)).toBe(isDeepStrictEqual(one, other));
     }),
     { seed: 1, numRuns: 500 },
   );

@@ -10,12 +10,12 @@ type Result = string | boolean | Buffer;
 const results = new Map<string, Result>();
 
 /** The cache key of a call; null if an argument is anything but plain data. */
-export function keyOf(name: string, args: readonly unknown[]): string | null {
-  const text = canonical(args, 0);
+export function cacheKeyOf(name: string, args: readonly unknown[]): string | null {
+  const text = canonicalize(args, 0);
   return text === null ? null : createHash('sha256').update(`${name} ${text}`).digest('base64');
 }
 
-function canonical(value: unknown, depth: number): string | null {
+function canonicalize(value: unknown, depth: number): string | null {
   if (typeof value === 'string' || value === null) return JSON.stringify(value);
   if (typeof value === 'number' || typeof value === 'boolean' || value === undefined) return String(value);
   if (types.isUint8Array(value)) return `<${Buffer.from(value).toString('hex')}>`;
@@ -25,7 +25,7 @@ function canonical(value: unknown, depth: number): string | null {
   if (!isPlain && !Array.isArray(value)) return null;
   const fields: string[] = [];
   for (const key of Object.keys(value).sort()) {
-    const text = canonical(Reflect.get(value, key), depth + 1);
+    const text = canonicalize(Reflect.get(value, key), depth + 1);
     if (text === null) return null;
     fields.push(`${JSON.stringify(key)}:${text}`);
   }
@@ -62,7 +62,7 @@ export function withCache(
   compute: (...args: never[]) => unknown,
 ): (...args: unknown[]) => unknown {
   return (...args) => {
-    const key = keyOf(name, args);
+    const key = cacheKeyOf(name, args);
     const cached = cachedResult(key);
     if (cached !== undefined) return cached;
     const result: unknown = Reflect.apply(compute, undefined, args);

@@ -123,10 +123,10 @@ export function restoreBuiltins(): void {
 let areDefinitionsGuarded = false;
 
 /** A new property of a built-in object could not be removed unless it is configurable. */
-function removable(target: unknown, key: PropertyKey, property: unknown): unknown {
-  if (!isInStep || run?.objects.suspect(target as object) !== true) return property;
+function makeConfigurable(target: unknown, key: PropertyKey, property: unknown): unknown {
+  if (!isInStep || run?.objects.markSuspect(target as object) !== true) return property;
   run.expect();
-  run.objects.suspect(target as object);
+  run.objects.markSuspect(target as object);
   const isFixed = Reflect.getOwnPropertyDescriptor(target as object, key)?.configurable === false;
   return isFixed || typeof property !== 'object' || property === null
     ? property
@@ -147,12 +147,13 @@ function guardDefinitions(): void {
     wrap(
       owner,
       'defineProperty',
-      (real) => (target, key, property) => real(target, key, removable(target, key as PropertyKey, property)),
+      (real) => (target, key, property) =>
+        real(target, key, makeConfigurable(target, key as PropertyKey, property)),
     );
   wrap(Object, 'defineProperties', (real) => (target, properties) => {
-    if (!isInStep || run?.objects.suspect(target as object) !== true) return real(target, properties);
+    if (!isInStep || run?.objects.markSuspect(target as object) !== true) return real(target, properties);
     const all = { ...(properties as Record<PropertyKey, unknown>) };
-    for (const key of Reflect.ownKeys(all)) all[key] = removable(target, key, all[key]);
+    for (const key of Reflect.ownKeys(all)) all[key] = makeConfigurable(target, key, all[key]);
     return real(target, all);
   });
 }

@@ -1,4 +1,4 @@
-import { running } from '../current.ts';
+import { currentProgramOrNull } from '../current.ts';
 
 /** The names that the real global object looks up in the running program, for this run. */
 const freeNames = new Set<string>();
@@ -8,13 +8,13 @@ let realNames: ReadonlySet<string> | null = null;
 
 /**
  * Makes the properties of a program's global object readable as bare names, as in Node, and hides them from other
- * programs. `changed` is called when the program reassigns one.
+ * programs. `onChange` is called when the program reassigns one.
  */
-export function withFreeNames(global: object, changed: (name: string) => void): object {
+export function withFreeNames(global: object, onChange: (name: string) => void): object {
   realNames ??= new Set(Object.keys(globalThis));
-  const notify = (name: string | symbol, isDone: boolean): boolean => {
-    if (typeof name === 'string') changed(name);
-    return isDone;
+  const notify = (name: string | symbol, succeeded: boolean): boolean => {
+    if (typeof name === 'string') onChange(name);
+    return succeeded;
   };
   const adopt = (name: string | symbol): void => {
     if (!(name in global) && Object.hasOwn(globalThis, name)) adoptImplicitGlobals(proxy);
@@ -23,7 +23,7 @@ export function withFreeNames(global: object, changed: (name: string) => void): 
     get: (target, name, receiver) => (adopt(name), Reflect.get(target, name, receiver) as unknown),
     has: (target, name) => (adopt(name), Reflect.has(target, name)),
     defineProperty(target, name, descriptor) {
-      if (typeof name === 'string' && (!(name in globalThis) || isImplicit(name))) makeFree(name);
+      if (typeof name === 'string' && (!(name in globalThis) || isImplicit(name))) defineFreeName(name);
       return notify(name, Reflect.defineProperty(target, name, descriptor));
     },
     // A setter may handle the assignment, bypassing `defineProperty`.
@@ -45,8 +45,8 @@ export function adoptImplicitGlobals(global: object): void {
     if (!realNames.has(name)) Reflect.set(global, name, Reflect.get(globalThis, name));
 }
 
-function makeFree(name: string): void {
-  const own = (): object => running()?.global ?? {};
+function defineFreeName(name: string): void {
+  const own = (): object => currentProgramOrNull()?.global ?? {};
   freeNames.add(name);
   Object.defineProperty(globalThis, name, {
     configurable: true,

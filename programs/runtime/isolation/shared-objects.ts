@@ -110,7 +110,7 @@ export class SharedObjects {
   }
 
   /** Makes the next `changes` compare an object in full. Returns false if it is not watched. */
-  suspect(target: object): boolean {
+  markSuspect(target: object): boolean {
     const snapshot = this.snapshots.get(target);
     if (snapshot !== undefined) snapshot.isSuspect = true;
     return snapshot !== undefined;

@@ -24,7 +24,7 @@ import { formatFrames } from '../../node/http2/protocol/format-frames.ts';
 import { formatResponse, formatRequest, isFetch } from '../requests/requests.ts';
 import { isServiceFault } from '../../services/service-faults.ts';
 import type { ServiceNote } from '../../services/service-faults.ts';
-import { short, shortContent } from './short-text.ts';
+import { shorten, shortenContent } from './short-text.ts';
 import { isFaultTimer, isSignal } from '../signals.ts';
 import type { EndNote, StartNote } from '../termination.ts';
 import type { UnreachedNote } from '../../os/tcp/failures.ts';
@@ -45,26 +45,26 @@ const SEGMENTS: Readonly<Record<Exclude<Segment['kind'], 'data' | 'datagram'>, s
 export const programLabels: SystemWords = {
   message(payload: unknown) {
     if (!isSegment(payload)) {
-      const asked = formatResponse(payload) ?? formatRequest(payload);
-      return asked === undefined ? undefined : short(asked);
+      const formatted = formatResponse(payload) ?? formatRequest(payload);
+      return formatted === undefined ? undefined : shorten(formatted);
     }
-    if (payload.kind === 'datagram') return `a datagram ${quoted(payload.data)}`;
+    if (payload.kind === 'datagram') return `a datagram ${quote(payload.data)}`;
     if (payload.kind !== 'data') return SEGMENTS[payload.kind];
     const { data, request, to } = payload;
     return data === '' ? 'a part of a message' : formatData(data, to, request);
   },
   request(body: unknown) {
     const request = formatRequest(body);
-    return request === undefined ? undefined : `${isFetch(body) ? 'sends' : 'calls'} ${short(request)}`;
+    return request === undefined ? undefined : `${isFetch(body) ? 'sends' : 'calls'} ${shorten(request)}`;
   },
   isRoutine(payload: unknown) {
     if (isSegment(payload)) return payload.kind !== 'rst' && (payload.kind !== 'data' || payload.data === '');
-    return isHeld(payload) || (payload as Partial<SyncNote> | null)?.isRoutine === true;
+    return isPassedCheck(payload) || (payload as Partial<SyncNote> | null)?.isRoutine === true;
   },
   isAnswer: (payload: unknown) =>
     isSegment(payload) && payload.kind === 'data' && payload.data.startsWith('HTTP/1.'),
   isFault: isServiceFault,
-  joined,
+  joined: mergeSegments,
   action: (action) =>
     isStatementAction(action as FileAction | StatementAction)
       ? formatStatement(action as StatementAction)
@@ -74,7 +74,7 @@ export const programLabels: SystemWords = {
   timer: (name) =>
     isSignal(name) ? `receives ${name}` : isFaultTimer(name) ? 'loses a connection' : 'resumes after a wait',
   note(note: unknown) {
-    const told = note as
+    const typedNote = note as
       | LogNote
       | AssertionNote
       | InvariantNote
@@ -87,55 +87,57 @@ export const programLabels: SystemWords = {
       | AddonNote
       | CommandNote
       | null;
-    switch (told?.kind) {
+    switch (typedNote?.kind) {
       case 'start':
-        if (told.version === undefined) return 'restarts';
-        return told.version === 'migration' ? 'starts the migration' : `starts the ${told.version} version`;
+        if (typedNote.version === undefined) return 'restarts';
+        return typedNote.version === 'migration'
+          ? 'starts the migration'
+          : `starts the ${typedNote.version} version`;
       case 'end':
-        if (told.signal !== null) return `is killed by ${told.signal}`;
-        return told.error === null
-          ? `exits with code ${told.exitCode}`
-          : `exits with ${quoted(told.error.message)}`;
+        if (typedNote.signal !== null) return `is killed by ${typedNote.signal}`;
+        return typedNote.error === null
+          ? `exits with code ${typedNote.exitCode}`
+          : `exits with ${quote(typedNote.error.message)}`;
       case 'unreached':
-        return `cannot connect: ${short(told.message)}`;
+        return `cannot connect: ${shorten(typedNote.message)}`;
       case 'addon-refused':
-        return `cannot load the native addon ${told.addon}`;
+        return `cannot load the native addon ${typedNote.addon}`;
       case 'command-missing':
-        return `cannot find the command ${told.command}`;
+        return `cannot find the command ${typedNote.command}`;
       case 'mishap':
       case 'service':
-        return told.text;
+        return typedNote.text;
       case 'log':
-        return `logs ${quoted(readableLine(told.text))}`;
+        return `logs ${quote(readableLine(typedNote.text))}`;
       case 'fsync':
-        return `syncs ${told.file}`;
+        return `syncs ${typedNote.file}`;
       case 'fsync-done':
-        return `finishes syncing ${told.file}`;
+        return `finishes syncing ${typedNote.file}`;
       case 'lost': {
-        const more = told.more === 0 ? [] : [`${told.more} more`];
-        return `loses unsynced changes to ${[...told.files, ...more].join(', ')}`;
+        const more = typedNote.more === 0 ? [] : [`${typedNote.more} more`];
+        return `loses unsynced changes to ${[...typedNote.files, ...more].join(', ')}`;
       }
       case 'always':
       case 'sometimes':
-        return `finds ${told.holds ? 'that' : 'the opposite of'} ${quoted(told.sentence)}`;
+        return `finds ${typedNote.holds ? 'that' : 'the opposite of'} ${quote(typedNote.sentence)}`;
       case 'invariant':
-        if (told.unavailable !== undefined)
-          return `cannot check ${quoted(told.sentence)}: ${short(told.unavailable.message)}`;
-        return told.broken.length === 0
-          ? `finds that ${quoted(told.sentence)}`
-          : `now has ${formatRows(told.broken)}`;
+        if (typedNote.unavailable !== undefined)
+          return `cannot check ${quote(typedNote.sentence)}: ${shorten(typedNote.unavailable.message)}`;
+        return typedNote.broken.length === 0
+          ? `finds that ${quote(typedNote.sentence)}`
+          : `now has ${formatRows(typedNote.broken)}`;
       case 'operation':
-        return `invokes ${shortContent(JSON.stringify(told.input))}`;
+        return `invokes ${shortenContent(JSON.stringify(typedNote.input))}`;
       case 'operation-ok':
-        return `completes with ${shortContent(JSON.stringify(told.output ?? null))}`;
+        return `completes with ${shortenContent(JSON.stringify(typedNote.output ?? null))}`;
       case 'operation-failed':
         return 'fails an operation, with no effect';
       case 'done':
-        return `completes ${short(told.job)}`;
+        return `completes ${shorten(typedNote.job)}`;
       case 'owns':
-        return `acquires ${short(told.name)}`;
+        return `acquires ${shorten(typedNote.name)}`;
       case 'owns-no-more':
-        return `releases ${short(told.name)}`;
+        return `releases ${shorten(typedNote.name)}`;
       case undefined:
       default:
         return undefined;
@@ -144,7 +146,7 @@ export const programLabels: SystemWords = {
 };
 
 /** Whether a note records that an assertion or a database invariant holds. */
-function isHeld(note: unknown): boolean {
+function isPassedCheck(note: unknown): boolean {
   const { kind, holds, broken } = (note ?? {}) as {
     readonly kind?: string;
     readonly holds?: boolean;
@@ -154,7 +156,7 @@ function isHeld(note: unknown): boolean {
 }
 
 /** Merges contiguous data segments of one sender: the last segment gets all the data, and the others none. */
-function joined(messages: readonly unknown[]): readonly unknown[] {
+function mergeSegments(messages: readonly unknown[]): readonly unknown[] {
   const whole = [...messages];
   const latest = new Map<string, number>();
   for (const [at, next] of messages.entries()) {
@@ -171,32 +173,32 @@ function joined(messages: readonly unknown[]): readonly unknown[] {
 }
 
 /** An HTTP message by its first line and its body; other data by its beginning. */
-function formatData(bytes: string, to: Side, answered?: string): string {
+function formatData(bytes: string, to: Side, requestLine?: string): string {
   const frame = textOfFrame(Buffer.from(bytes, 'latin1'));
-  if (frame !== null) return `a WebSocket message ${quoted(frame)}`;
+  if (frame !== null) return `a WebSocket message ${quote(frame)}`;
   const sent = Buffer.from(bytes, 'latin1');
   if (isHandshake(sent)) {
     // The first request travels with the end of the handshake.
     const request = afterHandshake(sent);
-    return request.length === 0 ? 'a TLS handshake' : formatData(request.toString('latin1'), to, answered);
+    return request.length === 0 ? 'a TLS handshake' : formatData(request.toString('latin1'), to, requestLine);
   }
-  const said =
+  const protocolText =
     formatConversation(sent) ?? formatExchange(sent, to) ?? formatMongoMessage(sent) ?? formatPackets(sent);
-  if (said !== null) return short(said);
+  if (protocolText !== null) return shorten(protocolText);
   const framed = formatFrames(sent);
-  if (framed !== null) return short(framed);
+  if (framed !== null) return shorten(framed);
   const data = Buffer.from(bytes, 'latin1').toString('utf8');
   const [head = '', ...rest] = data.split('\r\n\r\n');
-  const body = unchunked(rest.join('\r\n\r\n')).trim();
+  const body = decodeChunked(rest.join('\r\n\r\n')).trim();
   const [, request] = /^([A-Z]+ \S+) HTTP\/1\.[01]/.exec(head) ?? [];
   const [, response] = /^HTTP\/1\.[01] (.+)/.exec(head) ?? [];
   const first = request ?? response;
-  const about = answered === undefined ? '' : ` (${short(answered)})`;
-  const content = body === '' ? about : `${about} ${shortContent(body)}`;
+  const about = requestLine === undefined ? '' : ` (${shorten(requestLine)})`;
+  const content = body === '' ? about : `${about} ${shortenContent(body)}`;
   if (first !== undefined) return `${first}${content}`;
   // A message may arrive in pieces.
   return body === '' && !data.includes('HTTP/1.')
-    ? `${sent.length} bytes ${quoted(data.replace(UNREADABLE, '…'))}`
+    ? `${sent.length} bytes ${quote(data.replace(UNREADABLE, '…'))}`
     : `the rest of a message${content}`;
 }
 
@@ -217,10 +219,10 @@ function textOfFrame(bytes: Buffer): string | null {
 }
 
 /** Removes the framing of chunked transfer encoding. */
-function unchunked(body: string): string {
+function decodeChunked(body: string): string {
   return /^[0-9a-f]+\r\n/.test(body) ? body.replace(/(^|\r\n)[0-9a-f]+(\r\n|$)/g, '') : body;
 }
 
-function quoted(text: string): string {
-  return `"${short(text)}"`;
+function quote(text: string): string {
+  return `"${shorten(text)}"`;
 }

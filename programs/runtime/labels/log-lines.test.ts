@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { entriesIn, readableLine } from './log-lines.ts';
+import { splitLogEntries, readableLine } from './log-lines.ts';
 
 const stack = 'Error: no stock\n    at order (shop.ts:3:9)';
 const pino = JSON.stringify({ level: 50, time: 1, err: { message: 'no stock', stack }, msg: 'order failed' });
@@ -7,12 +7,12 @@ const winston = JSON.stringify({ level: 'error', message: 'order failed no stock
 const usual = JSON.stringify({ level: 30, msg: 'request completed' });
 
 it('each line of a logger has its own level, and other lines that of their stream', () => {
-  expect(entriesIn([pino, usual, winston].join('\n'), 'info')).toEqual([
+  expect(splitLogEntries([pino, usual, winston].join('\n'), 'info')).toEqual([
     ['error', pino],
     ['info', usual],
     ['error', winston],
   ]);
-  expect(entriesIn('{"id":1}', 'error')).toEqual([['error', '{"id":1}']]);
+  expect(splitLogEntries('{"id":1}', 'error')).toEqual([['error', '{"id":1}']]);
 });
 
 it("a logger's line is shown with its level, message and error", () => {

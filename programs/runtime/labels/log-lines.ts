@@ -15,21 +15,21 @@ const LEVELS: Readonly<Record<string, Level>> = {
 };
 
 /** The levels of pino and bunyan, from 10 in steps of 10. */
-const NUMBERED = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];
+const NUMERIC_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];
 
 /** The level name in a JSON log line. A regular expression is faster than parsing every line. */
 function levelNameOf(line: string): string | undefined {
   const [, number, name] = /"level":(?:(\d)\d|"(\w+)")/.exec(line) ?? [];
-  return number === undefined ? name?.toLowerCase() : NUMBERED[Number(number) - 1];
+  return number === undefined ? name?.toLowerCase() : NUMERIC_LEVELS[Number(number) - 1];
 }
 
 /**
  * Splits one write into log entries with their levels. Loggers such as pino and winston write one JSON line per
  * entry, all to one stream, and some write several at once.
  */
-export function entriesIn(text: string, ofStream: Level): readonly (readonly [Level, string])[] {
-  if (!text.startsWith('{"')) return [[ofStream, text]];
-  return text.split(/(?<=\})\n(?=\{")/).map((line) => [LEVELS[levelNameOf(line) ?? ''] ?? ofStream, line]);
+export function splitLogEntries(text: string, streamLevel: Level): readonly (readonly [Level, string])[] {
+  if (!text.startsWith('{"')) return [[streamLevel, text]];
+  return text.split(/(?<=\})\n(?=\{")/).map((line) => [LEVELS[levelNameOf(line) ?? ''] ?? streamLevel, line]);
 }
 
 /** The fields that loggers have in common, by their usual names. */
@@ -41,7 +41,7 @@ interface Entry {
   readonly error?: unknown;
 }
 
-function entryOf(line: string): Entry | null {
+function parseEntry(line: string): Entry | null {
   try {
     return line.startsWith('{"') ? (JSON.parse(line) as Entry) : null;
   } catch {
@@ -52,7 +52,7 @@ function entryOf(line: string): Entry | null {
 /** A log line in readable form, without colours. For JSON, that is the level, the message, and the error with its stack. */
 export function readableLine(logged: string): string {
   const line = stripVTControlCharacters(logged);
-  const entry = entryOf(line);
+  const entry = parseEntry(line);
   const level = levelNameOf(line);
   const message = entry?.msg ?? entry?.message;
   if (entry === null || level === undefined || typeof message !== 'string') return line;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { shortContent } from './short-text.ts';
+import { shortenContent } from './short-text.ts';
 
 const long = 'x'.repeat(60);
 
@@ -12,5 +12,5 @@ it.each([
   [`{"title":"${long}${long}`, `{"title":"${'x'.repeat(70)}…`],
   [`no JSON,\n  ${long}${long}`, `no JSON, ${'x'.repeat(71)}…`],
 ])('shortens long values before it cuts fields: %s', (text, expected) => {
-  expect(shortContent(text)).toBe(expected);
+  expect(shortenContent(text)).toBe(expected);
 });

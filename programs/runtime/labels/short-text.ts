@@ -8,40 +8,42 @@ const MAX_STRING_LENGTH = 24;
 const MAX_ITEMS = 3;
 
 /** Initial depth of shortened JSON; levels are dropped one by one until the text fits. */
-const DEEPEST = 6;
+const MAX_DEPTH = 6;
 
 /** Collapses a text to one line, and truncates it. */
-export function short(text: string): string {
+export function shorten(text: string): string {
   const line = withRunTimes(text).replace(/\s+/g, ' ');
   return line.length > MAX_TEXT_LENGTH ? `${line.slice(0, MAX_TEXT_LENGTH)}…` : line;
 }
 
-/** As {@link short}; but of long JSON, inner values are cut first, so that all of its fields are seen. */
-export function shortContent(text: string): string {
-  if (text.length <= MAX_TEXT_LENGTH || !/^\s*[[{]/.test(text)) return short(text);
+/** As {@link shorten}; but of long JSON, inner values are cut first, so that all of its fields are seen. */
+export function shortenContent(text: string): string {
+  if (text.length <= MAX_TEXT_LENGTH || !/^\s*[[{]/.test(text)) return shorten(text);
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
     // A partial message, or not JSON.
-    return short(text);
+    return shorten(text);
   }
-  for (let depth = DEEPEST; depth > 1; depth -= 1) {
-    const outline = JSON.stringify(outlined(value, depth)).replaceAll('"…"', '…');
+  for (let depth = MAX_DEPTH; depth > 1; depth -= 1) {
+    const outline = JSON.stringify(truncateDepth(value, depth)).replaceAll('"…"', '…');
     if (outline.length <= MAX_TEXT_LENGTH) return outline;
   }
-  return short(JSON.stringify(value, (_key, each: unknown) => shortValue(each)));
+  return shorten(JSON.stringify(value, (_key, each: unknown) => shortenValue(each)));
 }
 
 /** The value, truncated to `depth` levels. */
-function outlined(value: unknown, depth: number): unknown {
-  if (typeof value !== 'object' || value === null) return shortValue(value);
+function truncateDepth(value: unknown, depth: number): unknown {
+  if (typeof value !== 'object' || value === null) return shortenValue(value);
   if (depth === 0) return '…';
-  if (Array.isArray(value)) return (value as unknown[]).map((item) => outlined(item, depth - 1));
-  return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, outlined(item, depth - 1)]));
+  if (Array.isArray(value)) return (value as unknown[]).map((item) => truncateDepth(item, depth - 1));
+  return Object.fromEntries(
+    Object.entries(value).map(([name, item]) => [name, truncateDepth(item, depth - 1)]),
+  );
 }
 
-function shortValue(value: unknown): unknown {
+function shortenValue(value: unknown): unknown {
   if (typeof value === 'string' && value.length > MAX_STRING_LENGTH)
     return `${value.slice(0, MAX_STRING_LENGTH)}…`;
   if (!Array.isArray(value) || value.length <= MAX_ITEMS) return value;

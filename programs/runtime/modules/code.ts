@@ -5,7 +5,7 @@ import { dirname, posix } from 'node:path';
 import { guardConstructors } from '../../node/globals/generated-code.ts';
 import { isProvided } from '../../node/modules.ts';
 import type { Invocation } from '../../node/process/process.ts';
-import { guardEvents } from '../../node/timers/dated-objects.ts';
+import { patchEventTimeStamp } from '../../node/timers/dated-objects.ts';
 import { guardLocale } from '../../os/locale/locale-functions.ts';
 import { ProgramError } from '../program-error.ts';
 import type { ProjectFiles } from './project-files.ts';
@@ -56,7 +56,7 @@ export interface CodeOptions extends Pick<Code, 'command'> {
 
 type Summary = ReturnType<NonNullable<Code['loaded']>>;
 
-function joined(old: Summary, next: Summary): Summary {
+function mergeSummaries(old: Summary, next: Summary): Summary {
   return {
     digest: `${old.digest} ${next.digest}`,
     hasAssertions: old.hasAssertions || next.hasAssertions,
@@ -66,8 +66,8 @@ function joined(old: Summary, next: Summary): Summary {
 
 /** The old code of a program with its next version. */
 export function withNext(old: Code, next: NonNullable<Code['next']>): Code {
-  const loaded = (): Summary => joined(old.loaded?.() ?? old, next.code.loaded?.() ?? next.code);
-  return { ...old, ...joined(old, next.code), loaded, next };
+  const loaded = (): Summary => mergeSummaries(old.loaded?.() ?? old, next.code.loaded?.() ?? next.code);
+  return { ...old, ...mergeSummaries(old, next.code), loaded, next };
 }
 
 /** The file of a program that is named as for `node`: also without its extension, or by a folder. */
@@ -99,7 +99,7 @@ function layoutFor(file: string, { cwd, namedIn = '' }: CodeOptions): ProjectLay
 }
 
 /** Finds a program and compiles its own modules. @throws {ProgramError} */
-export function codeOf(named: string, options: CodeOptions = {}): Code {
+export function loadProgramCode(named: string, options: CodeOptions = {}): Code {
   const { preloads = [], replacements = {}, addons = [], command } = options;
   const real = entryFile(named);
   const layout = layoutFor(real, options);
@@ -115,7 +115,7 @@ export function codeOf(named: string, options: CodeOptions = {}): Code {
   const others = [...replaced.values()].map((each) => modules.add(each));
   const covered = scanProject(modules, [file, ...preloaded, ...others], isProvided);
   guardConstructors();
-  guardEvents();
+  patchEventTimeStamp();
   guardLocale();
   const loaded = (): Summary => {
     const files = [...new Map([...modules.hashes, ...covered])].map((entry) => entry.join(' ')).sort();

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { Files } from '../../os/disk/files.ts';
-import type { Node } from '../../os/disk/volume.ts';
+import type { Inode } from '../../os/disk/volume.ts';
 
 const MAX_LINKS = 40;
 
@@ -8,7 +8,7 @@ const MAX_LINKS = 40;
 interface Found {
   /** Without symbolic links. */
   readonly path: string;
-  readonly node: Node | null;
+  readonly node: Inode | null;
 }
 
 /**
@@ -64,7 +64,7 @@ export class DiskModules {
   private peek(path: string, links = 0): Found {
     const { disk, mounts } = this.files;
     let { volume } = disk;
-    let node: Node | undefined = volume.root;
+    let node: Inode | undefined = volume.root;
     for (let start = 1; start < path.length;) {
       const slash = path.indexOf('/', start);
       const end = slash < 0 ? path.length : slash;

@@ -82,12 +82,12 @@ export class EsModules {
 
   /** Returns the namespace of an ES module without evaluating anything. */
   link(location: ModuleLocation, code?: CompiledModule): Namespace {
-    return this.linked(location, code).namespace;
+    return this.linkGraph(location, code).namespace;
   }
 
   /** Whether a linked module or one of its dependencies has a top-level `await`. */
   isAsync(location: ModuleLocation): boolean {
-    const graph = new Set([this.linked(location)]);
+    const graph = new Set([this.linkGraph(location)]);
     for (const record of graph) {
       if (interfaceOf(record).isAsync) return true;
       for (const { target } of record.edges) graph.add(target);
@@ -97,15 +97,15 @@ export class EsModules {
 
   /** `usesInterop`: see {@link ModuleHost.usesInterop}. */
   import(location: ModuleLocation, usesInterop = false): Evaluation {
-    const record = this.linked(location);
+    const record = this.linkGraph(location);
     const pending = this.evaluate(record);
     return {
-      namespace: record.code === null ? this.wrapped(record, usesInterop) : record.namespace,
+      namespace: record.code === null ? this.syntheticNamespace(record, usesInterop) : record.namespace,
       pending,
     };
   }
 
-  private linked(location: ModuleLocation, code?: CompiledModule): ModuleRecord {
+  private linkGraph(location: ModuleLocation, code?: CompiledModule): ModuleRecord {
     const added: ModuleRecord[] = [];
     try {
       const root = this.recordAt(location, added, code);
@@ -275,7 +275,7 @@ export class EsModules {
   }
 
   /** The namespace of a module that is not an ES module. */
-  private wrapped(record: ModuleRecord, usesInterop: boolean): Namespace {
+  private syntheticNamespace(record: ModuleRecord, usesInterop: boolean): Namespace {
     const { exports } = record;
     const namespace =
       usesInterop && isObject(exports) && '__esModule' in exports ? newNamespace() : record.namespace;

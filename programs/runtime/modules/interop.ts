@@ -57,7 +57,7 @@ function exportedNames(exports: Namespace): readonly string[] {
 }
 
 /** The result of `require` for an ES module. */
-export function requiredNamespace(namespace: Namespace): unknown {
+export function namespaceForRequire(namespace: Namespace): unknown {
   if ('module.exports' in namespace) return namespace['module.exports'];
   if (!('default' in namespace) || '__esModule' in namespace) return namespace;
   const marked = {
@@ -68,7 +68,7 @@ export function requiredNamespace(namespace: Namespace): unknown {
 }
 
 /** An export that is read before its declaration or its import has run is undefined, as in CommonJS. */
-function initialized(get: () => unknown): unknown {
+function readIfInitialized(get: () => unknown): unknown {
   try {
     return get();
   } catch {
@@ -78,7 +78,7 @@ function initialized(get: () => unknown): unknown {
 
 /** An ES module's exports for properties, which may read them before they are initialized. */
 export function observableExports(namespace: Namespace): object {
-  return new Proxy(namespace, { get: (target, name) => initialized(() => Reflect.get(target, name)) });
+  return new Proxy(namespace, { get: (target, name) => readIfInitialized(() => Reflect.get(target, name)) });
 }
 
 /** Defines the exports of TypeScript that is compiled to CommonJS. Others may overwrite them, as they can after `tsc`. */
@@ -94,7 +94,7 @@ export function defineTranspiledExports(
     const set = (value: unknown): void =>
       void Object.defineProperty(exports, name, { value, writable: true });
     Object.defineProperty(exports, name, {
-      get: () => initialized(get),
+      get: () => readIfInitialized(get),
       set,
       enumerable: true,
       configurable: true,

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { compileFunction } from 'node:vm';
-import { coded } from '../../node/internal/argument-errors.ts';
+import { withCode } from '../../node/internal/argument-errors.ts';
 import { systemError } from '../../os/disk/system-error.ts';
 import { expectBuiltinChanges } from '../isolation/builtin-changes.ts';
 import type { RunningProgram } from '../running-program.ts';
@@ -17,7 +17,7 @@ import type { Evaluation, Linkage, ModuleLocation } from './es-modules.ts';
 import {
   defineTranspiledExports,
   observableExports,
-  requiredNamespace,
+  namespaceForRequire,
   transpiledImport,
 } from './interop.ts';
 import { moduleClass, requireOf } from './module-class.ts';
@@ -72,13 +72,13 @@ export class Loader {
       isBuiltin: (request, parent) => this.finder.isBuiltin(request, parent?.filename ?? ''),
       find: (request, parent, paths) => this.find(request, parent, paths),
       read: (path) => this.textAt(path),
-      run: (module, path, text) => this.runCommonJs(module, path, this.compiled(path, text)),
+      run: (module, path, text) => this.runCommonJs(module, path, this.compile(path, text)),
       addon: (path) =>
         loadAddon({ path, realPath: project.realPath(path), importers: this.finder.importersOf(path) }),
       setMain: (module) => void Object.assign(program.process, { mainModule: module }),
     });
     this.esModules = new EsModules({
-      locate: (specifier, importer) => this.finder.imported(specifier, importer),
+      locate: (specifier, importer) => this.finder.resolveImport(specifier, importer),
       esModuleAt: (path) => this.esModuleAt(path),
       require: (path) => (path.startsWith('/') ? this.Module._load(path) : builtin(path)),
       instantiate: (location, code, linkage) => this.instantiateEsModule(location, code, linkage),
@@ -89,9 +89,9 @@ export class Loader {
 
   /** Runs the first module. */
   start({ path: named, text }: Entry): StartedEntry {
-    const path = text === undefined ? this.finder.required(named, null, [named], () => []) : named;
+    const path = text === undefined ? this.finder.resolveRequire(named, null, [named], () => []) : named;
     this.entry = path;
-    const code = text === undefined ? this.esModuleAt(path) : this.compiled(path, text);
+    const code = text === undefined ? this.esModuleAt(path) : this.compile(path, text);
     if (code?.format === 'module') {
       const location = { url: urlOf(path), path };
       const exports = observableExports(this.esModules.link(location, code));
@@ -107,7 +107,7 @@ export class Loader {
 
   /** As `import` in the module at a path. */
   import(specifier: string, importer: string): Evaluation {
-    return this.esModules.import(this.finder.imported(specifier, importer), this.usesInterop(importer));
+    return this.esModules.import(this.finder.resolveImport(specifier, importer), this.usesInterop(importer));
   }
 
   /** `createRequire`. */
@@ -145,12 +145,12 @@ export class Loader {
 
   private find(request: string, parent: Module | null, paths?: readonly string[]): string {
     const { files, process } = this.program;
-    const importers = paths?.map((path) => posix.join(files.resolved(path), 'noop.js')) ?? [
-      parent?.filename ?? files.resolved('noop.js'),
+    const importers = paths?.map((path) => posix.join(files.absolutePath(path), 'noop.js')) ?? [
+      parent?.filename ?? files.absolutePath('noop.js'),
     ];
     const global = (): string[] =>
-      (process.env['NODE_PATH']?.split(':') ?? []).filter(Boolean).map((each) => files.resolved(each));
-    return this.finder.required(request, parent, importers, () => [
+      (process.env['NODE_PATH']?.split(':') ?? []).filter(Boolean).map((each) => files.absolutePath(each));
+    return this.finder.resolveRequire(request, parent, importers, () => [
       ...((!paths && parent?.paths) || []),
       ...global(),
     ]);
@@ -173,15 +173,15 @@ export class Loader {
     throw systemError('ENOENT', 'open', path);
   }
 
-  /** `given`: source text to use instead of the file's. */
-  private compiled(path: string, given?: string): CompiledModule {
+  /** `sourceText`: source text to use instead of the file's. */
+  private compile(path: string, sourceText?: string): CompiledModule {
     const isInProject = this.project.realPath(path) !== null;
-    const text = given ?? (isInProject ? this.disk.text(path) : this.textAt(path));
+    const text = sourceText ?? (isInProject ? this.disk.text(path) : this.textAt(path));
     try {
       if (text === null) return this.project.compileFile(path);
       // The project's "type" does not apply to files that a program generates.
-      const isReplacedFile = isInProject && given === undefined;
-      const isModule = given === undefined && this.disk.isModuleFolder(posix.dirname(path));
+      const isReplacedFile = isInProject && sourceText === undefined;
+      const isModule = sourceText === undefined && this.disk.isModuleFolder(posix.dirname(path));
       return this.project.compileText(path, text, isReplacedFile ? undefined : isModule);
     } catch (error) {
       throw error instanceof CompileError ? syntaxError(error, path, text ?? this.textAt(path)) : error;
@@ -192,10 +192,10 @@ export class Loader {
     const [, type, base64, data = ''] = (path.startsWith('data:') && DATA_URL.exec(path)) || [];
     if (type !== undefined) {
       const text = base64 === undefined ? decodeURIComponent(data) : Buffer.from(data, 'base64').toString();
-      return this.compiled('/[data].mjs', type === 'json' ? `export default ${text}` : text);
+      return this.compile('/[data].mjs', type === 'json' ? `export default ${text}` : text);
     }
     if (!path.startsWith('/') || /\.(?:json|node)$/.test(path)) return null;
-    const code = this.compiled(path);
+    const code = this.compile(path);
     return code.format === 'module' ? code : null;
   }
 
@@ -205,7 +205,7 @@ export class Loader {
 
   private dynamicImport(importer: string): ModuleContext['import'] {
     return async (specifier) => {
-      const location = this.finder.imported(String(specifier), importer);
+      const location = this.finder.resolveImport(String(specifier), importer);
       // The importer finishes evaluating first.
       await Promise.resolve();
       const { namespace, pending } = this.esModules.import(location, this.usesInterop(importer));
@@ -262,9 +262,9 @@ export class Loader {
     this.esModules.link(location, code);
     if (this.esModules.isAsync(location)) {
       const message = 'require() cannot be used on an ESM graph with top-level await. Use import() instead.';
-      throw coded(new Error(`${message}\n  Requiring ${location.path}`), 'ERR_REQUIRE_ASYNC_MODULE');
+      throw withCode(new Error(`${message}\n  Requiring ${location.path}`), 'ERR_REQUIRE_ASYNC_MODULE');
     }
-    return requiredNamespace(this.esModules.import(location).namespace);
+    return namespaceForRequire(this.esModules.import(location).namespace);
   }
 
   private instantiateEsModule(

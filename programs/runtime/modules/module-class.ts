@@ -126,8 +126,8 @@ export function moduleClass(source: ModuleSource): ModuleClass {
       this.paths = OwnModule._nodeModulePaths(posix.dirname(filename));
       const [, ...endings] = posix.basename(filename).split('.');
       const known = endings.map((_, at) => `.${endings.slice(at).join('.')}`);
-      const ending = known.find((each) => each in OwnModule._extensions) ?? '.js';
-      OwnModule._extensions[ending]?.(this, filename);
+      const extension = known.find((each) => each in OwnModule._extensions) ?? '.js';
+      OwnModule._extensions[extension]?.(this, filename);
       this.loaded = true;
     }
 
@@ -202,7 +202,7 @@ export function moduleClass(source: ModuleSource): ModuleClass {
   return Object.defineProperty(OwnModule, 'name', { value: 'Module' });
 }
 
-function expectRequest(request: unknown): void {
+function validateRequest(request: unknown): void {
   if (typeof request !== 'string') throw invalidType('request', 'of type string', request);
 }
 
@@ -210,11 +210,11 @@ function expectRequest(request: unknown): void {
 export function requireOf(Module: ModuleClass, module: Module): (id: unknown) => unknown {
   const require = (id: unknown): unknown => module.require(id);
   const resolve = (request: string, options?: { readonly paths?: readonly string[] }): string => {
-    expectRequest(request);
+    validateRequest(request);
     return Module._resolveFilename(request, module, false, options);
   };
   resolve.paths = (request: string): readonly string[] | null => {
-    expectRequest(request);
+    validateRequest(request);
     return Module._resolveLookupPaths(request, module);
   };
   require.resolve = resolve;

@@ -26,7 +26,7 @@ const MAX_GENERATED = 5000;
 const generated = new Map<string, string>();
 
 /** The code of `eval` or `new Function`, rewritten as that of a module is. */
-export function rewrittenCode(code: string): string {
+export function rewriteGeneratedCode(code: string): string {
   let rewritten = generated.get(code);
   if (rewritten === undefined) {
     if (generated.size >= MAX_GENERATED) generated.clear();
@@ -38,7 +38,7 @@ export function rewrittenCode(code: string): string {
 
 const self = (value: unknown): unknown => (value === globalThis ? program().global : value);
 
-const evalCode = (code: unknown): unknown => (typeof code === 'string' ? rewrittenCode(code) : code);
+const evalCode = (code: unknown): unknown => (typeof code === 'string' ? rewriteGeneratedCode(code) : code);
 
 function written(value: unknown): unknown {
   expectBuiltinChanges();

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { coded } from '../../node/internal/argument-errors.ts';
+import { withCode } from '../../node/internal/argument-errors.ts';
 import { isProvided } from '../../node/modules.ts';
 import type { DiskModules } from './disk-modules.ts';
 import type { ModuleLocation } from './es-modules.ts';
@@ -52,7 +52,7 @@ export class ModuleFinder {
   }
 
   /** For `require`. `importers`: the files from which to look; `folders`: more folders with packages. */
-  required(
+  resolveRequire(
     request: string,
     parent: Module | null,
     importers: readonly string[],
@@ -72,7 +72,7 @@ export class ModuleFinder {
   }
 
   /** For `import`. A query or a fragment makes another instance of the same file. */
-  imported(specifier: string, importer: string): ModuleLocation {
+  resolveImport(specifier: string, importer: string): ModuleLocation {
     if (specifier.startsWith('data:')) return { url: specifier, path: specifier };
     if (specifier.startsWith('node:') || this.isBuiltin(specifier, importer))
       return { url: specifier.startsWith('node:') ? specifier : `node:${specifier}`, path: specifier };
@@ -84,11 +84,11 @@ export class ModuleFinder {
       const missing = isPath(name)
         ? `module '${posix.resolve(posix.dirname(importer), name)}'`
         : `package '${name}'`;
-      throw coded(new Error(`Cannot find ${missing} imported from ${importer}`), 'ERR_MODULE_NOT_FOUND');
+      throw withCode(new Error(`Cannot find ${missing} imported from ${importer}`), 'ERR_MODULE_NOT_FOUND');
     }
     const extension = posix.extname(path);
     if (!IMPORTABLE.test(extension))
-      throw coded(
+      throw withCode(
         new TypeError(`Unknown file extension "${extension}" for ${path}`),
         'ERR_UNKNOWN_FILE_EXTENSION',
       );
@@ -98,7 +98,7 @@ export class ModuleFinder {
   /** `import.meta.resolve`, for which a file need not exist. */
   importUrl(specifier: string, importer: string): string {
     try {
-      return this.imported(specifier, importer).url;
+      return this.resolveImport(specifier, importer).url;
     } catch (error) {
       if (isPath(specifier) || URL.canParse(specifier)) return new URL(specifier, urlOf(importer)).href;
       const path = this.find(specifier, importer, 'import', () => []);
@@ -112,17 +112,17 @@ export class ModuleFinder {
     importer: string,
     condition: Condition,
     folders: () => readonly string[],
-    askedBy = importer,
+    requestedBy = importer,
   ): string | null {
     const resolved = this.project.resolve(specifier, importer, condition);
     if (typeof resolved === 'object' && resolved !== null)
-      throw coded(new Error(resolved.message), resolved.code);
-    const path = resolved ?? this.onDisk(specifier, posix.dirname(importer), folders());
-    if (path !== null && !this.firstImporters.has(path)) this.firstImporters.set(path, askedBy);
+      throw withCode(new Error(resolved.message), resolved.code);
+    const path = resolved ?? this.findOnDisk(specifier, posix.dirname(importer), folders());
+    if (path !== null && !this.firstImporters.has(path)) this.firstImporters.set(path, requestedBy);
     return path;
   }
 
-  private onDisk(specifier: string, folder: string, more: readonly string[]): string | null {
+  private findOnDisk(specifier: string, folder: string, more: readonly string[]): string | null {
     const isProjectFile = (path: string): boolean => this.project.files.at(path) instanceof Buffer;
     const extensions = [...this.extensions(), '.ts'];
     for (const base of isPath(specifier) ? [folder] : new Set([...packageFolders(folder), ...more])) {

@@ -67,7 +67,7 @@ export class ProjectFiles {
   }
 
   /** Hides these paths from now on. */
-  leaveOut(paths: Iterable<string>): void {
+  hide(paths: Iterable<string>): void {
     for (const path of paths) this.written.add(path);
   }
 

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, extname, join, posix } from 'node:path';
-import { forHost } from '../addons/host-package.ts';
+import { toHostSpecifier } from '../addons/host-package.ts';
 import { outsideProgram } from '../current.ts';
 import { compileCached, compileUncached } from './compile/compile-module.ts';
 import type { CompiledModule, ModuleText } from './compile/compile-module.ts';
@@ -47,8 +47,8 @@ export class ProjectModules {
     require: new Map<string, Map<string, Resolved>>(),
   };
   private readonly texts = new Map<string, string>();
-  private readonly ofFiles = new Map<string, CompiledModule>();
-  private readonly ofTexts = new Map<string, CompiledModule>();
+  private readonly compiledFiles = new Map<string, CompiledModule>();
+  private readonly compiledTexts = new Map<string, CompiledModule>();
   /** The latest compiled module for each path, for mapping stack frames. */
   private readonly latest = new Map<string, CompiledModule>();
 
@@ -90,7 +90,7 @@ export class ProjectModules {
     if (known === undefined) this.resolved[condition].set(importer, (known = new Map<string, Resolved>()));
     let result = known.get(specifier);
     if (result === undefined)
-      known.set(specifier, (result = this.lookUp(forHost(specifier), importer, condition)));
+      known.set(specifier, (result = this.lookUp(toHostSpecifier(specifier), importer, condition)));
     return result;
   }
 
@@ -107,11 +107,11 @@ export class ProjectModules {
 
   /** The module of a real file. @throws {CompileError} */
   compileFile(path: string): CompiledModule {
-    let module = this.ofFiles.get(path);
+    let module = this.compiledFiles.get(path);
     if (module === undefined) {
       const text = this.read(path);
       module = outsideProgram(() => compileCached(this.moduleText(path, text), this.cache));
-      this.ofFiles.set(path, module);
+      this.compiledFiles.set(path, module);
       this.hashes.set(path, module.hash);
       if (this.isOwn(path)) this.ownTexts.set(path, text);
       this.hasAssertions ||= text.includes('lockstep/assert');
@@ -126,9 +126,10 @@ export class ProjectModules {
     if (this.texts.get(path) === text) return this.compileFile(path);
     const key = `${path} ${isModule}\n${text}`;
     const module =
-      this.ofTexts.get(key) ?? outsideProgram(() => compileUncached(this.moduleText(path, text, isModule)));
-    if (this.ofTexts.size >= MAX_TEXTS) this.ofTexts.clear();
-    this.ofTexts.set(key, module);
+      this.compiledTexts.get(key) ??
+      outsideProgram(() => compileUncached(this.moduleText(path, text, isModule)));
+    if (this.compiledTexts.size >= MAX_TEXTS) this.compiledTexts.clear();
+    this.compiledTexts.set(key, module);
     this.latest.set(path, module);
     return module;
   }
@@ -141,7 +142,7 @@ export class ProjectModules {
   /** From now on, no TypeScript becomes CommonJS. */
   keepEsModules(): void {
     this.allowsCommonJs = false;
-    this.ofFiles.clear();
+    this.compiledFiles.clear();
   }
 
   private isOwn(path: string): boolean {
@@ -157,7 +158,7 @@ export class ProjectModules {
     if (this.isReplaced(specifier, importer)) return this.add(this.replacements.get(specifier) ?? '');
     const { layout } = this;
     const real = this.realPath(importer);
-    const from = real ?? this.standInFor(importer);
+    const from = real ?? this.realImporterFor(importer);
     const isOwn = this.isOwn(importer);
     const isPath = isRelative(specifier) || specifier.startsWith('/');
     const slash = specifier.endsWith('/') ? '/' : '';
@@ -177,7 +178,7 @@ export class ProjectModules {
   }
 
   /** A real path from which packages are found as from a machine path that is no real module. */
-  private standInFor(path: string): string {
+  private realImporterFor(path: string): string {
     for (let folder = posix.dirname(path); ; folder = posix.dirname(folder)) {
       const real = this.layout.candidates(folder).find((each) => existsSync(each));
       if (real !== undefined || folder === '/') return join(real ?? this.layout.root, 'index.js');
@@ -192,7 +193,7 @@ export class ProjectModules {
 
   private moduleText(path: string, text: string, isModule?: boolean): ModuleText {
     const file = this.realPath(path);
-    const settings = this.settingsFor(path, file ?? this.standInFor(path), isModule);
+    const settings = this.settingsFor(path, file ?? this.realImporterFor(path), isModule);
     const debugComment = file === null ? undefined : debugCommentFor(file, text);
     return { path, text, settings, ...(debugComment && { debugComment }) };
   }

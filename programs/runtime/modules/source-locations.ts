@@ -6,7 +6,7 @@ import { hintFor } from '../hints.ts';
 import type { CompiledModule } from './compile/compile-module.ts';
 import { columnBefore } from './compile/text-edits.ts';
 import type { ProjectModules } from './project-modules.ts';
-import { originalPosition, parsedSourceMap } from './source-maps.ts';
+import { originalPosition, loadSourceMap } from './source-maps.ts';
 import type { SourcePosition } from './source-maps.ts';
 
 /** A frame of a stack trace. A `file:` URL has the position in the source, and a bare path that in the compiled code. */
@@ -40,8 +40,8 @@ export class SourceLocations {
   }
 
   /** A position in compiled code as the program sees it: in a source file of its machine. Null: it is in no module of the program. */
-  onMachine(script: string, line: number, column: number): string | null {
-    const position = this.original(script, line, column);
+  machineLocation(script: string, line: number, column: number): string | null {
+    const position = this.toSourcePosition(script, line, column);
     if (position === null) return null;
     const isReal = this.modules.realPath(script) !== null;
     const path = isReal ? this.modules.layout.machinePath(position.file) : script;
@@ -56,7 +56,7 @@ export class SourceLocations {
     const [first = ''] = stack.split(/\n\s+at /, 1);
     const frames = stack.slice(first.length).split('\n');
     const own = frames.flatMap((frame) => {
-      const found = this.inFile(frame);
+      const found = this.mapFrame(frame);
       return found === null ? [] : [`${found.before}${found.place}${found.after}`];
     });
     if (own.length === 0) return;
@@ -69,17 +69,17 @@ export class SourceLocations {
    * A text that a program logs. Stack traces in it name the program's files as seen from its folder, and nothing of the machine, so
    * that it is the same everywhere.
    */
-  inLog(text: string): string {
+  mapLoggedStacks(text: string): string {
     return text.replace(LOGGED_FRAME, (logged) => {
-      const found = this.inFile(logged.slice(1));
+      const found = this.mapFrame(logged.slice(1));
       return found === null ? '' : `\n${found.before}${relative(this.directory, found.place)}${found.after}`;
     });
   }
 
   /** The innermost line of the program's own files that an error has passed through, without packages; null if there is none. */
-  firstOwn({ stack = '' }: Error): string | null {
+  firstOwnLocation({ stack = '' }: Error): string | null {
     for (const frame of stack.split('\n')) {
-      const found = this.inFile(frame);
+      const found = this.mapFrame(frame);
       if (found === null) continue;
       const place = relative(this.directory, found.place);
       if (!place.includes('node_modules')) return place;
@@ -91,16 +91,16 @@ export class SourceLocations {
    * Wraps a program's error with its source location, for reports. `fallbackHint`: for an error without a hint of its
    * own.
    */
-  located(error: unknown, fallbackHint: string | null = null): unknown {
+  withLocation(error: unknown, fallbackHint: string | null = null): unknown {
     this.restore(error instanceof ImpureProcessError ? error.cause : error);
     if (error instanceof ImpureProcessError || !(error instanceof Error)) return error;
-    const places = this.passedBy(error);
+    const places = this.formatCallChain(error);
     const hint = hintFor(error) ?? fallbackHint ?? undefined;
     return places === null ? error : new LocatedError(places, error, hint, sourceOf(error));
   }
 
   /** The functions of the program that an error has passed through, the innermost first; null for none. */
-  private passedBy(error: Error): string | null {
+  private formatCallChain(error: Error): string | null {
     const found = (error.stack ?? '').split('\n').flatMap((frame) => {
       const [, name, file, line, column] =
         /^\s*at (?:async )?(?:(.*) \()?(\/.*):(\d+):(\d+)\)?$/.exec(frame) ?? [];
@@ -112,18 +112,18 @@ export class SourceLocations {
   }
 
   /** A frame with its source location; null if it is not the program's. */
-  private inFile(frame: string): { before: string; place: string; after: string } | null {
+  private mapFrame(frame: string): { before: string; place: string; after: string } | null {
     const [, before = '', scheme, path = '', line = '', column = '', after = ''] = FRAME.exec(frame) ?? [];
     const position =
       scheme === undefined
-        ? this.original(path, Number(line), Number(column))
+        ? this.toSourcePosition(path, Number(line), Number(column))
         : { file: this.files.get(path), line, column };
     if (position?.file === undefined) return null;
     return { before, place: `${position.file}:${position.line}:${position.column}`, after };
   }
 
   /** Null: the position is in no module, or in the function that surrounds one. */
-  private original(script: string, line: number, rewrittenColumn: number): SourcePosition | null {
+  private toSourcePosition(script: string, line: number, rewrittenColumn: number): SourcePosition | null {
     const module = this.modules.compiledAt(script);
     if (module === null || line < 1) return null;
     // A module that the program has written counts as a neighbor of its entry file.
@@ -131,7 +131,7 @@ export class SourceLocations {
     const column = columnBefore(module.shifts, line - 1, rewrittenColumn - 1) + 1;
     let map = this.maps.get(module);
     if (map === undefined) {
-      map = parsedSourceMap(file, this.modules.ownTexts.get(script) ?? '', module.sourceMap);
+      map = loadSourceMap(file, this.modules.ownTexts.get(script) ?? '', module.sourceMap);
       this.maps.set(module, map);
     }
     return (map && originalPosition(map, line, column)) ?? { file, line, column };

@@ -18,9 +18,14 @@ const MAP_COMMENT = /\/\/# sourceMappingURL=(\S+)\s*$/;
  * The source map of a real file, with `file:` URLs as sources: the one that compiling it has made, or else the one that it names, as the
  * files in `dist/` do. Null: it has none.
  */
-export function sourceMapOf(file: string, text: string, made: string | null): SourceMapPayload | null {
+export function sourceMapOf(
+  file: string,
+  text: string,
+  generatedMap: string | null,
+): SourceMapPayload | null {
   const url = pathToFileURL(file);
-  if (made !== null) return { ...(JSON.parse(made) as SourceMapPayload), sources: [url.href] };
+  if (generatedMap !== null)
+    return { ...(JSON.parse(generatedMap) as SourceMapPayload), sources: [url.href] };
   const [, named] = MAP_COMMENT.exec(text.slice(text.lastIndexOf('//# sourceMappingURL='))) ?? [];
   if (named === undefined) return null;
   try {
@@ -47,8 +52,8 @@ export function originalPosition(map: SourceMap, line: number, column: number): 
 }
 
 /** {@link sourceMapOf}, ready for lookups. */
-export function parsedSourceMap(file: string, text: string, made: string | null): SourceMap | null {
-  const payload = sourceMapOf(file, text, made);
+export function loadSourceMap(file: string, text: string, generatedMap: string | null): SourceMap | null {
+  const payload = sourceMapOf(file, text, generatedMap);
   return payload && new SourceMap(payload);
 }
 

@@ -35,7 +35,7 @@ export function startProgram(
   started.places = places;
   Object.assign(started.process, { getBuiltinModule: builtinOf(require) });
   for (const path of started.invocation.envFiles ?? []) loadEnvFile(path);
-  const importer = started.files.resolved('[preload]');
+  const importer = started.files.absolutePath('[preload]');
   // Nothing is awaited unless a module awaits something, so that all of it runs before the first tick.
   const run = async (): Promise<void> => {
     try {

@@ -7,7 +7,7 @@ import type { Dependency } from './compile/transformed-module.ts';
 import { CompileError } from './compile/transpile.ts';
 import { packageRootOf } from './project-layout.ts';
 import type { ProjectModules } from './project-modules.ts';
-import { originalPosition, parsedSourceMap } from './source-maps.ts';
+import { originalPosition, loadSourceMap } from './source-maps.ts';
 
 const SCRIPT = /\.(?:[cm]?[jt]s|[jt]sx)$|\/[^./]+$/;
 
@@ -69,7 +69,7 @@ class Scan {
       this.cover(file);
       return;
     }
-    const module = this.compiled(path, file, isNeeded);
+    const module = this.compile(path, file, isNeeded);
     if (module === null) return;
     this.hasAsyncModule ||= isNeeded && module.interface?.isAsync === true;
     this.hasTranspiledImports ||= module.format === 'commonjs' && (module.interface?.imports.length ?? 0) > 0;
@@ -77,7 +77,7 @@ class Scan {
     for (const dependency of module.dependencies) this.follow(path, module, dependency, isNeeded);
   }
 
-  private compiled(path: string, file: string, isNeeded: boolean): CompiledModule | null {
+  private compile(path: string, file: string, isNeeded: boolean): CompiledModule | null {
     try {
       return this.modules.compileFile(path);
     } catch (error) {
@@ -100,7 +100,7 @@ class Scan {
     if (typeof found === 'string') this.visit(found, isNeeded && kind !== 'dynamic-import');
     else if (isNeeded && kind === 'static-import' && !/^(?:data|file):|[?#%]/.test(specifier)) {
       const file = modules.realPath(importer) ?? '';
-      const map = module.sourceMap === null ? null : parsedSourceMap(file, '', module.sourceMap);
+      const map = module.sourceMap === null ? null : loadSourceMap(file, '', module.sourceMap);
       const position = (map && originalPosition(map, line, column)) ?? { file, line, column };
       throw new ProgramError(
         `Could not resolve "${specifier}"${found === null ? '' : `: ${found.message}`}`,

@@ -10,7 +10,7 @@ const all: Constructors[] = [];
 let isProgram = false;
 
 /** Called twice per step, so it uses the fastest way: an assignment. */
-function show(each: Constructors): void {
+function applyConstructor(each: Constructors): void {
   each.prototype.constructor = isProgram ? each.inPrograms : each.elsewhere;
 }
 
@@ -31,20 +31,20 @@ export function defineConstructor(
   };
   all.push(added);
   Object.defineProperty(prototype, 'constructor', { writable: true, configurable: true, enumerable: false });
-  show(added);
+  applyConstructor(added);
 }
 
 /** Switches the constructors between program code and other code. */
-export function showConstructors(isOfProgram: boolean): void {
+export function switchConstructors(isOfProgram: boolean): void {
   if (isProgram === isOfProgram) return;
   isProgram = isOfProgram;
-  for (const each of all) show(each);
+  for (const each of all) applyConstructor(each);
 }
 
 /** Recomputes the constructors for non-program code. */
-export function renewConstructors(): void {
+export function refreshConstructors(): void {
   for (const each of all) {
     each.elsewhere = each.findElsewhere();
-    show(each);
+    applyConstructor(each);
   }
 }

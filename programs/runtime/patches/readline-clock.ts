@@ -1,12 +1,12 @@
 import { Interface, createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
-import { running } from '../current.ts';
+import { currentProgramOrNull } from '../current.ts';
 
 /** The prototype shared by the callback and promise interfaces. */
-const SHARED = Object.getPrototypeOf(Interface.prototype) as object;
+const SHARED_PROTOTYPE = Object.getPrototypeOf(Interface.prototype) as object;
 
 /** The field in which an interface stores the real time of a carriage return; 0 if the last character was not one. */
-const FIELD = fieldOfReturn();
+const SAW_RETURN_AT = findSawReturnAtSymbol();
 
 /** That time on the program's clock; null for none. */
 const seenAt = new WeakMap<object, number | null>();
@@ -16,8 +16,8 @@ const seenAt = new WeakMap<object, number | null>();
  * machine would decide whether a split CRLF is one line end or two. Returns a function that undoes the patch.
  */
 export function useVirtualReadlineClock(): () => void {
-  const now = (): number => running()?.kernel.milliseconds ?? Date.now();
-  Object.defineProperty(SHARED, FIELD, {
+  const now = (): number => currentProgramOrNull()?.kernel.milliseconds ?? Date.now();
+  Object.defineProperty(SHARED_PROTOTYPE, SAW_RETURN_AT, {
     configurable: true,
     set(this: object, at: number) {
       seenAt.set(this, at === 0 ? null : now());
@@ -29,10 +29,10 @@ export function useVirtualReadlineClock(): () => void {
       return now() - at <= this.crlfDelay ? Infinity : -Infinity;
     },
   });
-  return () => void Reflect.deleteProperty(SHARED, FIELD);
+  return () => void Reflect.deleteProperty(SHARED_PROTOTYPE, SAW_RETURN_AT);
 }
 
-function fieldOfReturn(): symbol {
+function findSawReturnAtSymbol(): symbol {
   const lines = createInterface({ input: new PassThrough() });
   lines.close();
   return (

@@ -17,8 +17,8 @@ interface StackOwner {
 type Frame = NodeJS.CallSite & { toString(): string };
 
 /** The settings of all non-program code in this process. */
-let usualFormat: StackSettings['format'];
-let usualLimit = 0;
+let defaultFormat: StackSettings['format'];
+let defaultLimit = 0;
 
 /** The program whose stack settings are installed. */
 let owner: StackOwner | null = null;
@@ -30,9 +30,9 @@ let owner: StackOwner | null = null;
 function ownStack(error: Error, frames: readonly NodeJS.CallSite[]): string {
   const own = frames.flatMap((frame) => {
     const [path, line, column] = [frame.getFileName(), frame.getLineNumber(), frame.getColumnNumber()];
-    const place = owner?.places?.onMachine(path ?? '', line ?? 0, column ?? 0) ?? null;
-    if (place === null) return [];
-    return [`\n    at ${(frame as Frame).toString().replace(`${path}:${line}:${column}`, () => place)}`];
+    const location = owner?.places?.machineLocation(path ?? '', line ?? 0, column ?? 0) ?? null;
+    if (location === null) return [];
+    return [`\n    at ${(frame as Frame).toString().replace(`${path}:${line}:${column}`, () => location)}`];
   });
   // The object need not be an error: that of `console.trace` has only a name and a message.
   return `${Error.prototype.toString.call(error)}${own.join('')}`;
@@ -43,10 +43,10 @@ export function installStackTraces(program: StackOwner | null): void {
   if (program === owner) return;
   const format = Reflect.get(Error, 'prepareStackTrace');
   const limit = Error.stackTraceLimit;
-  if (owner === null) [usualFormat, usualLimit] = [format, limit];
-  else owner.stackSettings = format === ownStack && limit === usualLimit ? null : { format, limit };
+  if (owner === null) [defaultFormat, defaultLimit] = [format, limit];
+  else owner.stackSettings = format === ownStack && limit === defaultLimit ? null : { format, limit };
   owner = program;
   // Without a format, V8 would show the program the frames of this machine.
-  Error.prepareStackTrace = program === null ? usualFormat : (program.stackSettings?.format ?? ownStack);
-  Error.stackTraceLimit = program?.stackSettings?.limit ?? usualLimit;
+  Error.prepareStackTrace = program === null ? defaultFormat : (program.stackSettings?.format ?? ownStack);
+  Error.stackTraceLimit = program?.stackSettings?.limit ?? defaultLimit;
 }

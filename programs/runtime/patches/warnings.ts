@@ -1,7 +1,7 @@
-import { running } from '../current.ts';
+import { currentProgramOrNull } from '../current.ts';
 
 /** Node emits these once per process, so a second run would not get them. */
-const ONCE: readonly unknown[] = ['DeprecationWarning', 'ExperimentalWarning'];
+const ONCE_PER_PROCESS: readonly unknown[] = ['DeprecationWarning', 'ExperimentalWarning'];
 
 /** Exceptions that Node emits on each call: for key options, and for promisifying a function that returns a promise. */
 const AT_EACH_CALL: readonly unknown[] = ['DEP0154', 'DEP0174'];
@@ -10,13 +10,16 @@ const AT_EACH_CALL: readonly unknown[] = ['DEP0154', 'DEP0174'];
  * Redirects Node's own warnings during a program's step, such as too many listeners, to that program. Returns a
  * function that undoes it.
  */
-export function setWarnings(): () => void {
+export function redirectWarnings(): () => void {
   const real: unknown = Reflect.get(process, 'emitWarning');
-  Reflect.set(process, 'emitWarning', (...given: Parameters<typeof process.emitWarning>) => {
-    const program = running();
-    if (program === null) Reflect.apply(real as typeof process.emitWarning, process, given);
-    else if (!ONCE.includes(typeOf(given)) || AT_EACH_CALL.includes((given as readonly unknown[])[2]))
-      program.process.emitWarning(...(given as [Error]));
+  Reflect.set(process, 'emitWarning', (...args: Parameters<typeof process.emitWarning>) => {
+    const program = currentProgramOrNull();
+    if (program === null) Reflect.apply(real as typeof process.emitWarning, process, args);
+    else if (
+      !ONCE_PER_PROCESS.includes(typeOf(args)) ||
+      AT_EACH_CALL.includes((args as readonly unknown[])[2])
+    )
+      program.process.emitWarning(...(args as [Error]));
   });
   return () => void Reflect.set(process, 'emitWarning', real);
 }

@@ -17,15 +17,15 @@ export class CookieJar {
   /** Takes the value of a `Set-Cookie` header. `now`: in milliseconds since 1970. */
   store(header: string, url: URL, now: number): void {
     const [pair = '', ...rest] = header.split(';');
-    const [name, value] = split(pair);
+    const [name, value] = splitPair(pair);
     if (name === '' || !pair.includes('=')) return;
-    const attributes = new Map(rest.map(split).map(([key, text]) => [key.toLowerCase(), text]));
+    const attributes = new Map(rest.map(splitPair).map(([key, text]) => [key.toLowerCase(), text]));
     const domain = attributes.get('domain')?.replace(/^\./, '').toLowerCase() ?? '';
-    if (domain !== '' && !isWithin(url.hostname, domain)) return;
-    const stated = attributes.get('path') ?? '';
+    if (domain !== '' && !domainMatches(url.hostname, domain)) return;
+    const pathAttribute = attributes.get('path') ?? '';
     const cookie = {
       ...{ name, value, domain: domain || url.hostname, hasSubdomains: domain !== '' },
-      path: stated.startsWith('/') ? stated : url.pathname.replace(/\/[^/]*$/, '') || '/',
+      path: pathAttribute.startsWith('/') ? pathAttribute : url.pathname.replace(/\/[^/]*$/, '') || '/',
       isSecure: attributes.has('secure'),
       expires: expiryOf(attributes, now),
     };
@@ -37,7 +37,7 @@ export class CookieJar {
     if (this.cookies.size === 0) return '';
     return [...this.cookies.values()]
       .filter(({ domain, hasSubdomains }) =>
-        hasSubdomains ? isWithin(hostname, domain) : hostname === domain,
+        hasSubdomains ? domainMatches(hostname, domain) : hostname === domain,
       )
       .filter(({ path }) => pathname === path || pathname.startsWith(path.endsWith('/') ? path : `${path}/`))
       .filter(({ isSecure, expires }) => expires > now && (!isSecure || protocol === 'https:'))
@@ -47,12 +47,12 @@ export class CookieJar {
   }
 }
 
-function split(pair: string): readonly [string, string] {
+function splitPair(pair: string): readonly [string, string] {
   const [name = '', ...value] = pair.split('=');
   return [name.trim(), value.join('=').trim()];
 }
 
-function isWithin(host: string, domain: string): boolean {
+function domainMatches(host: string, domain: string): boolean {
   return host === domain || host.endsWith(`.${domain}`);
 }
 

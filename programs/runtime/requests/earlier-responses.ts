@@ -1,12 +1,12 @@
 import type { HttpRequest } from './requests.ts';
 
 /** Matches a placeholder: `{id}` is that field of an earlier response, and `{order.id}` a nested field. */
-const FIELD = /\{([a-z_$][\w$]*(?:\.[\w$]+)*)\}/gi;
+const PLACEHOLDER = /\{([a-z_$][\w$]*(?:\.[\w$]+)*)\}/gi;
 
 /** The placeholders in a request. */
 export function fieldsNeededBy({ url, headers, json }: HttpRequest): readonly string[] {
-  const text = [url, ...Object.values(headers ?? {}), ...textsIn(json)].join('\n');
-  return [...new Set([...text.matchAll(FIELD)].map(([, field = '']) => field))];
+  const text = [url, ...Object.values(headers ?? {}), ...stringsIn(json)].join('\n');
+  return [...new Set([...text.matchAll(PLACEHOLDER)].map(([, field = '']) => field))];
 }
 
 /** The value of a placeholder's field in a response body; undefined if it is missing. */
@@ -60,8 +60,8 @@ export class EarlierResponses {
     merge(this.fields, body);
     if (name !== undefined) return;
     // A response that only echoes its request's `{id}` does not redefine it: it stays the id of the named response.
-    const news = Object.entries(body).filter(([field, value]) => given?.get(field) !== value);
-    merge(this.unnamed, Object.fromEntries(news));
+    const updates = Object.entries(body).filter(([field, value]) => given?.get(field) !== value);
+    merge(this.unnamed, Object.fromEntries(updates));
   }
 
   /** The values of a request's placeholders; undefined for a field that no response has had. */
@@ -79,28 +79,28 @@ export class EarlierResponses {
     if (values.size === 0) return request;
     const missing = [...values.keys()].find((field) => values.get(field) === undefined);
     if (missing !== undefined) throw new Error(`${NO_RESPONSE} '${missing}' yet`);
-    const filled = (text: string): string =>
-      text.replace(FIELD, (_all, field: string) => inText(values.get(field)));
-    const inJson = (value: unknown): unknown => {
+    const fillText = (text: string): string =>
+      text.replace(PLACEHOLDER, (_all, field: string) => toText(values.get(field)));
+    const fillJson = (value: unknown): unknown => {
       if (typeof value === 'string') {
-        const [whole, field = ''] = new RegExp(FIELD.source, 'i').exec(value) ?? [];
-        return whole === value ? values.get(field) : filled(value);
+        const [whole, field = ''] = new RegExp(PLACEHOLDER.source, 'i').exec(value) ?? [];
+        return whole === value ? values.get(field) : fillText(value);
       }
-      if (Array.isArray(value)) return value.map(inJson);
+      if (Array.isArray(value)) return value.map(fillJson);
       if (typeof value !== 'object' || value === null) return value;
-      return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, inJson(inner)]));
+      return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, fillJson(inner)]));
     };
     const { url, headers, json } = request;
     return {
       ...request,
       // A placeholder at the start is a whole URL; elsewhere it is part of a path or query, and is encoded.
-      url: url.replace(FIELD, (_all, field: string, at: number) =>
-        (at === 0 ? String : encodeURIComponent)(inText(values.get(field))),
+      url: url.replace(PLACEHOLDER, (_all, field: string, at: number) =>
+        (at === 0 ? String : encodeURIComponent)(toText(values.get(field))),
       ),
       ...(headers && {
-        headers: Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, filled(value)])),
+        headers: Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, fillText(value)])),
       }),
-      ...(json !== undefined && { json: inJson(json) }),
+      ...(json !== undefined && { json: fillJson(json) }),
     };
   }
 
@@ -115,8 +115,8 @@ export class EarlierResponses {
   }
 }
 
-function merge(known: Map<string, unknown>, news: object): void {
-  for (const [name, value] of Object.entries(news)) {
+function merge(known: Map<string, unknown>, updates: object): void {
+  for (const [name, value] of Object.entries(updates)) {
     const before = known.get(name);
     // An error response has different fields than a successful one: the known fields are kept.
     known.set(name, isRecord(before) && isRecord(value) ? { ...before, ...value } : value);
@@ -127,11 +127,11 @@ function isRecord(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function inText(value: unknown): string {
+function toText(value: unknown): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
 
-function textsIn(value: unknown): readonly string[] {
+function stringsIn(value: unknown): readonly string[] {
   if (typeof value === 'string') return [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(stringsIn) : [];
 }

@@ -19,7 +19,7 @@ const TOKEN_FIELDS = ['', 'data.', 'user.'].flatMap((within) =>
 );
 
 /** @throws {TypeError} if an option has the wrong type */
-export function checkedSession({ cookies = true, login, headers }: SessionOptions): SessionOptions {
+export function validateSessionOptions({ cookies = true, login, headers }: SessionOptions): SessionOptions {
   if (typeof cookies !== 'boolean') throw new TypeError('httpClient: cookies must be true or false');
   if (login !== undefined && typeof (Object(login) as HttpRequest).url !== 'string')
     throw new TypeError(

@@ -64,20 +64,20 @@ type Outcome =
   | { readonly error: string };
 
 /** An outcome with the method and URL of its HTTP request. */
-type Answer = Outcome & Pick<HttpResponse, 'method' | 'url'>;
+type RequestResult = Outcome & Pick<HttpResponse, 'method' | 'url'>;
 
 const DEFAULT_TIMEOUT_MS = 5000;
 
 /** A request of the plan with its placeholders filled in, and its outcome. */
-export interface Answered {
+export interface CompletedRequest {
   /** Null if it was not sent, because no earlier response has a field that it needs. */
   readonly request: unknown;
-  readonly answer: Answer;
+  readonly answer: RequestResult;
 }
 
 /** Executes a request of the plan. */
-export async function answered(planned: unknown, earlier: EarlierResponses): Promise<Answered> {
-  if (!isFetch(planned)) return { request: planned, answer: await outcomeOf(planned) };
+export async function executeRequest(planned: unknown, earlier: EarlierResponses): Promise<CompletedRequest> {
+  if (!isFetch(planned)) return { request: planned, answer: await dispatchRequest(planned) };
   const given = earlier.valuesFor(planned);
   let request: HttpRequest;
   try {
@@ -85,16 +85,16 @@ export async function answered(planned: unknown, earlier: EarlierResponses): Pro
   } catch (error) {
     return { request: null, answer: { error: reasonOf(error) } };
   }
-  const outcome = await outcomeOf(request);
+  const outcome = await dispatchRequest(request);
   if ('body' in outcome) earlier.add(outcome.body, { ...request, given });
   return { request, answer: { ...outcome, method: methodOf(request), url: request.url } };
 }
 
 /** The valid keys of a call. */
-const CALL_PARTS: Readonly<Record<keyof CallRequest, true>> = { call: true, with: true, whenLoaded: true };
+const CALL_KEYS: Readonly<Record<keyof CallRequest, true>> = { call: true, with: true, whenLoaded: true };
 
 /** The valid keys of an HTTP request. */
-const PARTS: Readonly<Record<keyof HttpRequest, true>> = {
+const HTTP_REQUEST_KEYS: Readonly<Record<keyof HttpRequest, true>> = {
   url: true,
   method: true,
   headers: true,
@@ -104,11 +104,12 @@ const PARTS: Readonly<Record<keyof HttpRequest, true>> = {
   as: true,
 };
 
-async function outcomeOf(request: unknown): Promise<Outcome> {
-  if (!isOfScript(request)) expectMeant(request);
+async function dispatchRequest(request: unknown): Promise<Outcome> {
+  if (!isScriptCall(request)) validateRequest(request);
   try {
-    if (isCall(request)) return { result: await called(request) };
-    if (isFetch(request)) return await (program().httpSession?.send(request, fetched) ?? fetched(request));
+    if (isCall(request)) return { result: await callExport(request) };
+    if (isFetch(request))
+      return await (program().httpSession?.send(request, sendHttpRequest) ?? sendHttpRequest(request));
   } catch (error) {
     return { error: reasonOf(error) };
   }
@@ -124,9 +125,9 @@ function isFunction(value: unknown): value is AnyFunction {
 }
 
 /** @throws {TypeError} if a request of the plan is invalid, and so would fail in every run */
-function expectMeant(request: unknown): void {
+function validateRequest(request: unknown): void {
   if (!isCall(request) && !isFetch(request)) return;
-  const parts = isCall(request) ? CALL_PARTS : PARTS;
+  const parts = isCall(request) ? CALL_KEYS : HTTP_REQUEST_KEYS;
   const unknown = Object.keys(request).find((part) => !Object.hasOwn(parts, part));
   if (unknown !== undefined)
     throw new TypeError(`a request has no '${unknown}'; there are ${Object.keys(parts).join(', ')}`);
@@ -134,30 +135,31 @@ function expectMeant(request: unknown): void {
     throw new TypeError(`timeout is a number of milliseconds, and not ${JSON.stringify(request.timeout)}`);
   // A module that is still loading may not have defined its exports. Calls with `whenLoaded` come from built-in
   // properties, which find the exporting nodes in a first run.
-  if (isCall(request) && request.whenLoaded !== true && program().hasLoaded) exported(request.call);
+  if (isCall(request) && request.whenLoaded !== true && program().hasLoaded)
+    getExportedFunction(request.call);
 }
 
-async function called({ call, with: values = [], whenLoaded = false }: CallRequest): Promise<unknown> {
+async function callExport({ call, with: values = [], whenLoaded = false }: CallRequest): Promise<unknown> {
   if (whenLoaded && !program().hasLoaded) await program().loading;
-  return await exported(call)(...values);
+  return await getExportedFunction(call)(...values);
 }
 
 /** The names of a module's exported functions. */
-export function functionsIn(exports: unknown): readonly string[] {
+export function exportedFunctionNames(exports: unknown): readonly string[] {
   const all = Object(exports) as Readonly<Record<string, unknown>>;
   return Object.keys(all).filter((name) => isFunction(all[name]));
 }
 
 /** The exported function of this name. */
-function exported(call: string): AnyFunction {
+function getExportedFunction(call: string): AnyFunction {
   const exports = program().exports as Readonly<Record<string, unknown>>;
   const action = exports[call];
   if (isFunction(action)) return action;
-  const names = functionsIn(exports);
+  const names = exportedFunctionNames(exports);
   throw new TypeError(`the program exports no function '${call}'; it exports: ${names.join(', ') || 'none'}`);
 }
 
-async function fetched(request: HttpRequest): Promise<{ status: number; body: unknown }> {
+async function sendHttpRequest(request: HttpRequest): Promise<{ status: number; body: unknown }> {
   const { url, headers = {}, json, body, timeout = DEFAULT_TIMEOUT_MS } = request;
   const controller = new AbortController();
   const timer = setTimeout(() => controller.abort(new Error(`no answer within ${timeout} ms`)), timeout);
@@ -173,7 +175,7 @@ async function fetched(request: HttpRequest): Promise<{ status: number; body: un
         signal: controller.signal,
       },
     );
-    return { status: response.status, body: readable(await response.text()) };
+    return { status: response.status, body: parseJsonOrText(await response.text()) };
   } finally {
     timer.close();
   }
@@ -213,7 +215,7 @@ export function formatResponse(answer: unknown): string | undefined {
 }
 
 /** Parses JSON; returns any other text unchanged. */
-function readable(text: string): unknown {
+function parseJsonOrText(text: string): unknown {
   try {
     return JSON.parse(text) as unknown;
   } catch {
@@ -233,7 +235,7 @@ function isCall(request: unknown): request is CallRequest {
   );
 }
 
-function isOfScript(request: unknown): request is ScriptCall {
+function isScriptCall(request: unknown): request is ScriptCall {
   return isCall(request) && 'from' in request && request.from === 'script';
 }
 

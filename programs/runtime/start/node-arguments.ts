@@ -16,12 +16,12 @@ interface Option {
 }
 
 /** Splits off the options before the first other word, or before `--`. `withValue`: those that take the next word. */
-export function optionsOf(
-  words: readonly string[],
+export function parseOptions(
+  argv: readonly string[],
   withValue: readonly string[],
 ): { readonly options: readonly Option[]; readonly rest: readonly string[] } {
   const options: Option[] = [];
-  const rest = [...words];
+  const rest = [...argv];
   while (rest[0]?.startsWith('-') === true) {
     const [name = '', ...value] = (rest.shift() ?? '').split('=');
     if (name === '--') break;
@@ -68,8 +68,8 @@ const BUILT_INTO_LOADER =
   /^(?:tsx|ts-node|tsconfig-paths|esbuild-register|@esbuild-kit\/[\w-]+|@swc-node\/register|@swc\/register|source-map-support)(?:\/|$)/;
 
 /** @throws {CommandError} if there is no entry file, or an option is not supported */
-export function nodeStart(words: readonly string[]): NodeStart & { readonly entry: string } {
-  const { options, rest } = optionsOf(words, NODE_OPTIONS_WITH_VALUE);
+export function parseNodeArguments(argv: readonly string[]): NodeStart & { readonly entry: string } {
+  const { options, rest } = parseOptions(argv, NODE_OPTIONS_WITH_VALUE);
   const preloads = options.filter(
     ({ name, value }) => PRELOADS.includes(name) && !BUILT_INTO_LOADER.test(value),
   );

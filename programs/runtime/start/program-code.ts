@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve } from 'node:path';
 import type { EarlierRelease } from '../load-programs.ts';
-import { codeOf, withNext } from '../modules/code.ts';
+import { loadProgramCode, withNext } from '../modules/code.ts';
 import type { Code, CodeOptions } from '../modules/code.ts';
 import { packageRootOf } from '../modules/project-layout.ts';
 import { pathOf } from '../program.ts';
@@ -33,9 +33,12 @@ export async function programCode(
   const manifest = join(packageRootOf(directory), 'package.json');
   const path = isCommand(entry, folder) ? manifest : pathOf(entry, folder);
 
-  const ofFile = (file: string): Code =>
-    codeOf(file, { ...common, ...(cwd !== undefined && { cwd: counterpartOf(directory, path, file) }) });
-  const ofCommand = (command: string, startedIn: string): Code => {
+  const codeOfFile = (file: string): Code =>
+    loadProgramCode(file, {
+      ...common,
+      ...(cwd !== undefined && { cwd: counterpartOf(directory, path, file) }),
+    });
+  const codeOfCommand = (command: string, startedIn: string): Code => {
     const start = resolveStart(command, startedIn, env);
     // An earlier release takes untracked env files from the working tree.
     const folders = [start.cwd, resolve(directory, relative(startedIn, start.cwd))];
@@ -44,7 +47,7 @@ export async function programCode(
     const envFiles = start.envFiles
       .filter((each) => !each.isOptional || exists(each.path))
       .map((each) => each.path);
-    return codeOf(start.file, {
+    return loadProgramCode(start.file, {
       ...common,
       cwd: start.cwd,
       preloads: start.preloads,
@@ -52,14 +55,14 @@ export async function programCode(
     });
   };
   const current = (text: string): Code =>
-    isCommand(text, folder) ? ofCommand(text, directory) : ofFile(pathOf(text, folder));
+    isCommand(text, folder) ? codeOfCommand(text, directory) : codeOfFile(pathOf(text, folder));
 
   const released = (await earlier?.program(path)) ?? null;
   if (released === null)
     return next === undefined ? current(entry) : withNext(current(entry), { code: current(next) });
   const old = isCommand(entry, folder)
-    ? ofCommand(entry, counterpartOf(directory, path, released))
-    : ofFile(released);
+    ? codeOfCommand(entry, counterpartOf(directory, path, released))
+    : codeOfFile(released);
   const code = current(next ?? entry);
   const envFiles = [envFile, old.command?.envFiles ?? []]
     .flat()

@@ -10,7 +10,7 @@ export class CommandError extends Error {}
  *
  * @throws {CommandError} for other syntax, such as subshells and background jobs
  */
-export function commandsIn(
+export function parseCommands(
   line: string,
   env: Readonly<Record<string, string>>,
 ): readonly (readonly string[])[] {
@@ -18,7 +18,7 @@ export function commandsIn(
   let words: string[] = [];
   const commands = [words];
   let isDropped = false;
-  for (const token of tokensOf(line.replace(/(?<=\s)[12](?=>)/g, ''), env)) {
+  for (const token of tokenize(line.replace(/(?<=\s)[12](?=>)/g, ''), env)) {
     if (typeof token === 'object' && 'comment' in token) break;
     if (typeof token === 'string' || token.op === 'glob') {
       if (!isDropped) words.push(typeof token === 'string' ? token : token.pattern);
@@ -34,7 +34,7 @@ export function commandsIn(
   return commands.filter((each) => each.length > 0);
 }
 
-function tokensOf(line: string, env: Readonly<Record<string, string>>): readonly ParseEntry[] {
+function tokenize(line: string, env: Readonly<Record<string, string>>): readonly ParseEntry[] {
   const valueOf = (name: string): string => (Object.hasOwn(env, name) ? (env[name] ?? '') : '');
   try {
     return parse(line, (expression) => {

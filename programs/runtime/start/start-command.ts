@@ -2,10 +2,10 @@ import { readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { packageRootOf } from '../modules/project-layout.ts';
 import { ProgramError } from '../program-error.ts';
-import { NODE_OPTIONS_WITH_VALUE, nodeStart, optionsOf } from './node-arguments.ts';
+import { NODE_OPTIONS_WITH_VALUE, parseNodeArguments, parseOptions } from './node-arguments.ts';
 import type { NodeStart } from './node-arguments.ts';
 import { binOf, isFile, manifestIn, readJson } from './package-manifest.ts';
-import { CommandError, commandsIn } from './shell-line.ts';
+import { CommandError, parseCommands } from './shell-line.ts';
 
 /** The Node process that a command ends up starting. */
 export interface Start extends NodeStart {
@@ -40,7 +40,7 @@ export function resolveStart(
   outerEnv: Readonly<Record<string, string>> = {},
 ): Start {
   try {
-    return ofLine(command, [], { cwd, env: {}, outerEnv, envFiles: [], scripts: [], skipped: [] });
+    return resolveLine(command, [], { cwd, env: {}, outerEnv, envFiles: [], scripts: [], skipped: [] });
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     throw new ProgramError(`cannot start '${command}': ${error.message}`, null);
@@ -48,29 +48,29 @@ export function resolveStart(
 }
 
 /** The last command of a line is the service. Of the others, only `cd` and `export` count. */
-function ofLine(line: string, extraArgs: readonly string[], outer: Context): Start {
+function resolveLine(line: string, extraArgs: readonly string[], outer: Context): Start {
   let context = outer;
-  const commands = commandsIn(line, { ...outer.env, ...outer.outerEnv });
-  for (const words of commands.slice(0, -1)) {
-    const [name, ...args] = words;
+  const commands = parseCommands(line, { ...outer.env, ...outer.outerEnv });
+  for (const argv of commands.slice(0, -1)) {
+    const [name, ...args] = argv;
     if (name === 'cd') context = { ...context, cwd: resolve(context.cwd, args[0] ?? '') };
     else if (name === 'export') context = withAssignments(args, context).context;
-    else context = { ...context, skipped: [...context.skipped, words.join(' ')] };
+    else context = { ...context, skipped: [...context.skipped, argv.join(' ')] };
   }
-  return ofWords([...(commands.at(-1) ?? []), ...extraArgs], context);
+  return resolveCommand([...(commands.at(-1) ?? []), ...extraArgs], context);
 }
 
 function withAssignments(
-  words: readonly string[],
+  argv: readonly string[],
   context: Context,
 ): { context: Context; rest: readonly string[] } {
-  const [, name, value = ''] = /^([A-Za-z_]\w*)=(.*)$/s.exec(words[0] ?? '') ?? [];
-  if (name === undefined) return { context, rest: words };
-  return withAssignments(words.slice(1), { ...context, env: { ...context.env, [name]: value } });
+  const [, name, value = ''] = /^([A-Za-z_]\w*)=(.*)$/s.exec(argv[0] ?? '') ?? [];
+  if (name === undefined) return { context, rest: argv };
+  return withAssignments(argv.slice(1), { ...context, env: { ...context.env, [name]: value } });
 }
 
-function ofWords(words: readonly string[], outer: Context): Start {
-  const { context, rest } = withAssignments(words, outer);
+function resolveCommand(argv: readonly string[], outer: Context): Start {
+  const { context, rest } = withAssignments(argv, outer);
   const [command, ...args] = rest;
   if (command === undefined) throw new CommandError('it has no command');
   const name = command.replace(/^(?:\.\/)?node_modules\/\.bin\//, '');
@@ -78,38 +78,38 @@ function ofWords(words: readonly string[], outer: Context): Start {
     case 'npm':
     case 'pnpm':
     case 'yarn':
-      return ofPackageManager(name, args, context);
+      return resolvePackageManager(name, args, context);
     case 'npx':
     case 'exec':
     case 'env':
     case 'cross-env':
-      return ofWords(optionsOf(args, []).rest, context);
+      return resolveCommand(parseOptions(args, []).rest, context);
     case 'dotenvx':
-      return withEnvFiles(args.slice(1), ['-f', '--env-file'], context);
+      return resolveEnvWrapper(args.slice(1), ['-f', '--env-file'], context);
     case 'env-cmd':
-      return withEnvFiles(args, ['-f', '--file'], context);
+      return resolveEnvWrapper(args, ['-f', '--file'], context);
     case 'dotenv':
-      return withEnvFiles(args, ['-e'], context);
+      return resolveEnvWrapper(args, ['-e'], context);
     case 'node':
     case 'ts-node':
     case 'ts-node-esm':
     case 'ts-node-dev':
-      return ofNode(args, context);
+      return resolveNode(args, context);
     case 'tsx':
-      return ofNode(args[0] === 'watch' ? args.slice(1) : args, context);
+      return resolveNode(args[0] === 'watch' ? args.slice(1) : args, context);
     case 'nodemon':
-      return ofNodemon(args, context);
+      return resolveNodemon(args, context);
     case 'nest':
-      return ofNest(args, context);
+      return resolveNest(args, context);
     default:
-      return ofNode([executableOf(name, context), ...args], context);
+      return resolveNode([executableOf(name, context), ...args], context);
   }
 }
 
-function ofPackageManager(manager: string, words: readonly string[], context: Context): Start {
-  const [verb = '', ...others] = words;
-  if (verb === 'exec') return ofWords(optionsOf(others, []).rest, context);
-  const [script = '', ...args] = verb === 'run' || verb === 'run-script' ? others : words;
+function resolvePackageManager(manager: string, argv: readonly string[], context: Context): Start {
+  const [verb = '', ...others] = argv;
+  if (verb === 'exec') return resolveCommand(parseOptions(others, []).rest, context);
+  const [script = '', ...args] = verb === 'run' || verb === 'run-script' ? others : argv;
   const selector = [script, ...args.slice(0, manager === 'npm' ? undefined : 0)]
     .filter((_word, at, all) => !all.slice(0, at).includes('--'))
     .find((word) => /^(?:-[wCF]|--workspace|--prefix|--filter|--dir|--cwd|workspace)(?:=|$)/.test(word));
@@ -119,7 +119,7 @@ function ofPackageManager(manager: string, words: readonly string[], context: Co
   const { name = '', version = '', scripts = {} } = manifestIn(cwd);
   const line = Object.hasOwn(scripts, script) ? scripts[script] : undefined;
   if (line === undefined) {
-    if (manager !== 'npm' && binOf(script, cwd) !== null) return ofWords([script, ...args], context);
+    if (manager !== 'npm' && binOf(script, cwd) !== null) return resolveCommand([script, ...args], context);
     const known = Object.keys(scripts).join(', ') || 'none';
     throw new CommandError(`${join(cwd, 'package.json')} has no script '${script}'. Its scripts: ${known}`);
   }
@@ -138,7 +138,7 @@ function ofPackageManager(manager: string, words: readonly string[], context: Co
     (word, at) =>
       at !== separator && (manager !== 'npm' || !word.startsWith('-') || (separator >= 0 && at > separator)),
   );
-  return ofLine(line, passed, {
+  return resolveLine(line, passed, {
     ...context,
     cwd,
     env,
@@ -147,11 +147,11 @@ function ofPackageManager(manager: string, words: readonly string[], context: Co
   });
 }
 
-function withEnvFiles(words: readonly string[], fileOptions: readonly string[], context: Context): Start {
-  const { options, rest } = optionsOf(words, fileOptions);
+function resolveEnvWrapper(argv: readonly string[], fileOptions: readonly string[], context: Context): Start {
+  const { options, rest } = parseOptions(argv, fileOptions);
   const named = options.filter(({ name }) => fileOptions.includes(name)).map(({ value }) => value);
   const envFiles = (named.length === 0 ? ['.env'] : named).map((path) => ({ path, isOptional: true }));
-  return ofWords(rest, { ...context, envFiles: [...context.envFiles, ...envFiles] });
+  return resolveCommand(rest, { ...context, envFiles: [...context.envFiles, ...envFiles] });
 }
 
 const NODEMON_OPTIONS_WITH_VALUE = [
@@ -169,8 +169,8 @@ const NODEMON_OPTIONS_WITH_VALUE = [
   '--exec',
 ];
 
-function ofNodemon(words: readonly string[], context: Context): Start {
-  const { options, rest } = optionsOf(words, [...NODEMON_OPTIONS_WITH_VALUE, ...NODE_OPTIONS_WITH_VALUE]);
+function resolveNodemon(argv: readonly string[], context: Context): Start {
+  const { options, rest } = parseOptions(argv, [...NODEMON_OPTIONS_WITH_VALUE, ...NODE_OPTIONS_WITH_VALUE]);
   const valueOf = (...names: string[]): string | undefined =>
     options.find(({ name }) => names.includes(name))?.value;
   const config = readJson(resolve(context.cwd, valueOf('--config') ?? 'nodemon.json')) as {
@@ -182,8 +182,8 @@ function ofNodemon(words: readonly string[], context: Context): Start {
   const exec = valueOf('-x', '--exec') ?? config.exec;
   const args = [...forNode.flatMap(({ name, value }) => [name, value]), ...rest];
   return exec === undefined
-    ? ofNode(rest.length === 0 ? [...args, '.'] : args, context)
-    : ofLine(exec, args, context);
+    ? resolveNode(rest.length === 0 ? [...args, '.'] : args, context)
+    : resolveLine(exec, args, context);
 }
 
 interface NestProject {
@@ -193,8 +193,8 @@ interface NestProject {
 }
 
 /** `nest start` compiles the sources and runs the result. The loader runs the sources themselves. */
-function ofNest(words: readonly string[], context: Context): Start {
-  if (words[0] !== 'start') throw new CommandError(`'nest ${words[0] ?? ''}' starts no service`);
+function resolveNest(argv: readonly string[], context: Context): Start {
+  if (argv[0] !== 'start') throw new CommandError(`'nest ${argv[0] ?? ''}' starts no service`);
   const withValue = [
     '-c',
     '--config',
@@ -209,10 +209,10 @@ function ofNest(words: readonly string[], context: Context): Start {
     '--env-file',
     '--webpackPath',
   ];
-  const separator = words.includes('--') ? words.indexOf('--') : words.length;
-  const before = optionsOf(words.slice(1, separator), withValue);
+  const separator = argv.includes('--') ? argv.indexOf('--') : argv.length;
+  const before = parseOptions(argv.slice(1, separator), withValue);
   const [app, ...others] = before.rest;
-  const options = [...before.options, ...optionsOf(others, withValue).options];
+  const options = [...before.options, ...parseOptions(others, withValue).options];
   const valueOf = (...names: string[]): string | undefined =>
     options.find(({ name }) => names.includes(name))?.value;
   const config = readJson(resolve(context.cwd, valueOf('-c', '--config') ?? 'nest-cli.json')) as NestProject;
@@ -224,7 +224,7 @@ function ofNest(words: readonly string[], context: Context): Start {
   const envFiles = options
     .filter(({ name }) => name === '--env-file')
     .map(({ value }) => `--env-file=${value}`);
-  return ofNode([...envFiles, file, ...words.slice(separator + 1)], context);
+  return resolveNode([...envFiles, file, ...argv.slice(separator + 1)], context);
 }
 
 /** The JavaScript file of a command that a dependency provides, or of a path. */
@@ -243,10 +243,10 @@ function executableOf(name: string, { cwd }: Context): string {
 
 const EXTENSIONS = ['', '.js', '.ts', '.mjs', '.cjs', '.mts', '.tsx'];
 
-function ofNode(words: readonly string[], context: Context): Start {
+function resolveNode(argv: readonly string[], context: Context): Start {
   const { cwd, env, outerEnv, skipped } = context;
-  const [inherited = []] = commandsIn(outerEnv['NODE_OPTIONS'] ?? env['NODE_OPTIONS'] ?? '', {});
-  const { entry, ...start } = nodeStart([...inherited, ...words]);
+  const [inherited = []] = parseCommands(outerEnv['NODE_OPTIONS'] ?? env['NODE_OPTIONS'] ?? '', {});
+  const { entry, ...start } = parseNodeArguments([...inherited, ...argv]);
   const path = resolve(cwd, entry);
   const linked = basename(dirname(path)) === '.bin' ? binOf(basename(path), cwd) : null;
   const main = resolve(path, manifestIn(path).main ?? 'index');

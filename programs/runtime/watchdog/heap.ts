@@ -13,8 +13,8 @@ const SLACK = 1 / 32;
  * @param options Node's options, of which the last one counts
  */
 export function heapCapacity(options: readonly string[], v8Limit: number): number {
-  const stated = [...options.join(' ').matchAll(/--max[-_]old[-_]space[-_]size=([1-9]\d*)/g)].at(-1)?.[1];
-  return stated === undefined ? v8Limit : Math.min(v8Limit, Number(stated) * 2 ** 20);
+  const configured = [...options.join(' ').matchAll(/--max[-_]old[-_]space[-_]size=([1-9]\d*)/g)].at(-1)?.[1];
+  return configured === undefined ? v8Limit : Math.min(v8Limit, Number(configured) * 2 ** 20);
 }
 
 const capacity = heapCapacity(

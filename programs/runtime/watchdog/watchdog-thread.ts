@@ -4,11 +4,11 @@ import { HEARTBEAT, PENDING, WATCHING, shared } from './heartbeat.ts';
 const TICK_MS = 100;
 
 /** Ticks without a heartbeat, and growth of the process in bytes, after which the watched thread is inspected. */
-const PATIENCE = 3;
-const GROWTH = 128 * 2 ** 20;
+const MAX_STALLED_TICKS = 3;
+const MAX_GROWTH_BYTES = 128 * 2 ** 20;
 
 /** Ticks after which an inspection is given up, and tried again. */
-const MAX_WAIT = 100;
+const MAX_WAIT_TICKS = 100;
 
 /** The inspector can run code on a thread that is in an endless loop. It reaches other threads only through the main one. */
 const SOURCE = `
@@ -16,7 +16,7 @@ const { workerData: { shared, expression, isMainThread } } = require('node:worke
 let [last, stuck, size, session, waited] = [0, 0, Infinity, null, 0];
 const attached = [];
 const disconnectIfDone = () => {
-  if (Atomics.load(shared, ${PENDING}) !== 0 && (waited += 1) < ${MAX_WAIT}) return;
+  if (Atomics.load(shared, ${PENDING}) !== 0 && (waited += 1) < ${MAX_WAIT_TICKS}) return;
   waited = 0;
   // Sessions with workers would outlive this one, and keep a debugger from closing.
   for (const sessionId of attached.splice(0)) session.post('NodeWorker.detach', { sessionId });
@@ -28,7 +28,7 @@ setInterval(() => {
   const [beat, rss] = [Atomics.load(shared, ${HEARTBEAT}), process.memoryUsage.rss()];
   [last, stuck, size] = [beat, beat === last ? stuck + 1 : 0, Math.min(size, rss)];
   if (session !== null || beat === 0 || Atomics.load(shared, ${WATCHING}) === 0) return;
-  if (stuck < ${PATIENCE} && rss - size < ${GROWTH}) return;
+  if (stuck < ${MAX_STALLED_TICKS} && rss - size < ${MAX_GROWTH_BYTES}) return;
   size = rss;
   Atomics.store(shared, ${PENDING}, 1);
   session = new (require('node:inspector').Session)();

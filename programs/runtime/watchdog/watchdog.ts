@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { Session, url as debuggerUrl } from 'node:inspector';
 import { OUT_OF_MEMORY, RunawayError } from '../../../sim/index.ts';
 import type { Clue } from '../../../sim/index.ts';
-import { ExitError, running } from '../current.ts';
-import { isWaitedFor } from '../real-work.ts';
+import { ExitError, currentProgramOrNull } from '../current.ts';
+import { hasPendingRealWork } from '../real-work.ts';
 import type { RunningProgram } from '../running-program.ts';
 import { collectGarbage, isHeapFull, usedBytes } from './heap.ts';
 import { HEARTBEAT, WATCHING, shared } from './heartbeat.ts';
@@ -27,7 +27,7 @@ const CRITICAL = /^node:internal\/(?:async_hooks|timers|fixed_queue|process\/exe
 /** The only file that the watchdog reads, during a long step. */
 export const THREAD_STATUS = '/proc/thread-self/stat';
 
-const SHOWN_FRAMES = 3;
+const MAX_REPORTED_FRAMES = 3;
 const ENDLESS_LOOP = 'endless loop';
 
 let limitSeconds: number | null = null;
@@ -46,12 +46,12 @@ const runawayFunctions = new Map<string, string>();
  */
 export function setWatchdog(isOn: boolean): void {
   if (limitSeconds === null) {
-    const stated = process.env['LOCKSTEP_STEP_LIMIT'] ?? '';
-    if (!/^(?:\d+(?:\.\d+)?)?$/.test(stated))
+    const configured = process.env['LOCKSTEP_STEP_LIMIT'] ?? '';
+    if (!/^(?:\d+(?:\.\d+)?)?$/.test(configured))
       throw new TypeError(
-        `LOCKSTEP_STEP_LIMIT must be a number of seconds, or 0 for no limit, and is '${stated}'`,
+        `LOCKSTEP_STEP_LIMIT must be a number of seconds, or 0 for no limit, and is '${configured}'`,
       );
-    limitSeconds = stated === '' ? DEFAULT_LIMIT : Number(stated);
+    limitSeconds = configured === '' ? DEFAULT_LIMIT : Number(configured);
     if (limitSeconds > 0) startWatchdogThread(inspect);
   }
   // A debugger has the inspector to itself.
@@ -65,29 +65,30 @@ export function checkHeap(program: RunningProgram): void {
   if (limitSeconds === 0 || shared[WATCHING] === 0) return;
   // A collection takes as long as a step that hangs.
   shared[WATCHING] = 0;
-  if (isHeapFull()) program.termination.refuse(outOfMemory([]));
+  if (isHeapFull()) program.termination.failRun(outOfMemory([]));
   shared[WATCHING] = 1;
 }
 
 /** Runs on top of the interrupted stack. */
 function inspect(): (() => void) | null {
-  const program = running();
-  if (shared[WATCHING] === 0 || program === null || program.kernel.isObserved || isWaitedFor()) return null;
+  const program = currentProgramOrNull();
+  if (shared[WATCHING] === 0 || program === null || program.kernel.isObserved || hasPendingRealWork())
+    return null;
   const beat = shared[HEARTBEAT] ?? 0;
   const isFirstInspection = beat !== step.beat;
   if (isFirstInspection) step = { beat, seconds: cpuSeconds(), bytes: usedBytes() };
   const frames = interruptedFrames();
   if (CRITICAL.test(frames[0]?.getFileName() ?? '')) return null;
   const own = frames.filter((frame) =>
-    program.places?.onMachine(frame.getFileName() ?? '', frame.getLineNumber() ?? 0, 1),
+    program.places?.machineLocation(frame.getFileName() ?? '', frame.getLineNumber() ?? 0, 1),
   );
   // This is the simulator's part of a short step, which must not be left half done.
   if (isFirstInspection && own.length === 0) return null;
   const name = `${own[0]?.getFileName()} ${own[0]?.getFunctionName()}`;
-  const error = runawayError(runawayFunctions.get(name), placesOf(program, own));
+  const error = runawayError(runawayFunctions.get(name), formatFrames(program, own));
   if (error === null) return null;
   if (own.length > 0) runawayFunctions.set(name, error.detail.cause);
-  program.termination.refuse(error);
+  program.termination.failRun(error);
   return discardStack;
 }
 
@@ -149,13 +150,15 @@ function interruptedFrames(): readonly NodeJS.CallSite[] {
   return frames.slice(frames.findIndex((frame) => !frame.getFileName()) + 1);
 }
 
-function placesOf({ places }: RunningProgram, frames: readonly NodeJS.CallSite[]): readonly string[] {
+function formatFrames({ places }: RunningProgram, frames: readonly NodeJS.CallSite[]): readonly string[] {
   return frames
-    .slice(0, SHOWN_FRAMES)
+    .slice(0, MAX_REPORTED_FRAMES)
     .map(
       (frame) =>
         places
-          ?.inLog(`\n at ${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`)
+          ?.mapLoggedStacks(
+            `\n at ${frame.getFileName()}:${frame.getLineNumber()}:${frame.getColumnNumber()}`,
+          )
           .trim() ?? '',
     )
     .filter((line) => line !== '');

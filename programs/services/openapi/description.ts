@@ -25,28 +25,28 @@ export class Description {
 
   /** All that a file holds. `from`: what refers to it. @throws {ProgramError} if it cannot be read */
   open(file: string, from?: Part): Part {
-    const source = this.sources.get(file) ?? sourceOf(file, from);
+    const source = this.sources.get(file) ?? readSource(file, from);
     this.sources.set(file, source);
     return new Part(this, source, [], source.value);
   }
 }
 
-function sourceOf(file: string, from?: Part): Source {
+function readSource(file: string, from?: Part): Source {
   let bytes: Buffer;
   try {
     bytes = readFileSync(file);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     const why = code === 'ENOENT' ? 'there is no such file' : `the file cannot be read (${String(code)})`;
-    throw from?.mistake(`${why}: ${file}`) ?? new ProgramError(why, { file });
+    throw from?.programError(`${why}: ${file}`) ?? new ProgramError(why, { file });
   }
   const text = decodeText(bytes);
   const data = readPlainData(text);
   if ('value' in data) return { file, text, value: data.value };
   // What cannot be seen is often the mistake.
   const line = (text.split('\n')[data.line - 1] ?? '').slice(Math.max(0, data.column - 20), data.column + 40);
-  const shown = JSON.stringify(line).replaceAll('\u00a0', '\\u00a0');
-  throw new ProgramError(`invalid YAML or JSON, at ${shown}: ${data.mistake}`, {
+  const excerpt = JSON.stringify(line).replaceAll('\u00a0', '\\u00a0');
+  throw new ProgramError(`invalid YAML or JSON, at ${excerpt}: ${data.mistake}`, {
     file,
     line: data.line,
     column: data.column,
@@ -103,30 +103,30 @@ export class Part {
   /** Its fields; none if it is absent or empty. */
   fields(): readonly (readonly [string, Part])[] {
     const value = this.value ?? {};
-    if (typeof value !== 'object' || Array.isArray(value)) throw this.expected('an object');
+    if (typeof value !== 'object' || Array.isArray(value)) throw this.expectedError('an object');
     return Object.keys(value).map((key) => [key, this.at(key)]);
   }
 
   /** Its items; none if it is absent or empty. */
   items(): readonly Part[] {
     const value = this.value ?? [];
-    if (!Array.isArray(value)) throw this.expected('a list');
+    if (!Array.isArray(value)) throw this.expectedError('a list');
     return value.map((_, at) => this.at(String(at)));
   }
 
   text(): string {
-    if (typeof this.value !== 'string') throw this.expected('a string');
+    if (typeof this.value !== 'string') throw this.expectedError('a string');
     return this.value;
   }
 
   /** What its `$ref` leads to; itself if it has none. */
-  followed(passed: readonly unknown[] = []): Part {
+  dereference(passed: readonly unknown[] = []): Part {
     const reference = this.at('$ref');
     if (reference.isAbsent) return this;
     const text = reference.text();
-    if (passed.includes(this.value)) throw reference.mistake(`${text} is a circular reference`);
+    if (passed.includes(this.value)) throw reference.programError(`${text} is a circular reference`);
     if (/^[a-z]+:\/\//i.test(text))
-      throw reference.mistake(`${text} is not fetched: save it next to this file, and refer to that`);
+      throw reference.programError(`${text} is not fetched: save it next to this file, and refer to that`);
     const [file = '', pointer = ''] = text.split('#').map((part) => unescape(part));
     const own = this.source.file;
     let target = this.description.open(file === '' ? own : resolve(dirname(own), file), reference);
@@ -137,8 +137,8 @@ export class Part {
           .slice(1)
           .map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'));
     for (const step of path ?? []) target = target.at(step);
-    if (path === undefined || target.isAbsent) throw reference.mistake(`there is nothing at ${text}`);
-    return target.followed([...passed, this.value]);
+    if (path === undefined || target.isAbsent) throw reference.programError(`there is nothing at ${text}`);
+    return target.dereference([...passed, this.value]);
   }
 
   /** The path of each JSON Schema `$anchor` in its file. */
@@ -146,12 +146,12 @@ export class Part {
     return (this.source.anchors ??= anchorsIn(this.source.value));
   }
 
-  expected(what: string): ProgramError {
+  expectedError(what: string): ProgramError {
     const found = this.isAbsent ? 'is missing' : `is ${JSON.stringify(this.value).slice(0, 40)}`;
-    return this.mistake(`${this.path.at(-1) ?? 'the file'} must be ${what}, and ${found}`);
+    return this.programError(`${this.path.at(-1) ?? 'the file'} must be ${what}, and ${found}`);
   }
 
-  mistake(message: string): ProgramError {
+  programError(message: string): ProgramError {
     const { file, text } = this.source;
     return new ProgramError(message, { file, ...placeOfPath(text, this.path) });
   }

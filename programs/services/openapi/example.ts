@@ -24,11 +24,11 @@ const MAX_LENGTH = 1000;
 
 /** The example of a media type or a header, or else a value that its schema allows; undefined if it has neither. */
 export function exampleOf(reference: Part): unknown {
-  const content = reference.followed();
+  const content = reference.dereference();
   content.fields();
   if (!content.at('example').isAbsent) return content.at('example').value;
   for (const [, example] of content.at('examples').fields()) {
-    const values = ['value', 'dataValue', 'serializedValue'].map((name) => example.followed().at(name));
+    const values = ['value', 'dataValue', 'serializedValue'].map((name) => example.dereference().at(name));
     const value = values.find(({ isAbsent }) => !isAbsent);
     if (value !== undefined) return value.value;
   }
@@ -38,7 +38,7 @@ export function exampleOf(reference: Part): unknown {
 /** `within`: the schemas on the way here. Undefined: it is one of them, and would have no end. */
 function valueOf(given: Part, within: readonly unknown[], depth: number): unknown {
   if (!given.at('example').isAbsent) return given.at('example').value;
-  const schema = given.followed();
+  const schema = given.dereference();
   if (typeof schema.value === 'boolean') return null;
   schema.fields();
   if (within.includes(schema.value)) return undefined;
@@ -70,7 +70,7 @@ function ownValue(schema: Part, within: readonly unknown[], depth: number): unkn
     if (part.isAbsent || typeof part.value === 'boolean') return undefined;
     const value =
       typeof part.value === 'string' && part.value.trim() !== '' ? Number(part.value) : part.value;
-    if (typeof value !== 'number' || !Number.isFinite(value)) throw part.expected('a number');
+    if (typeof value !== 'number' || !Number.isFinite(value)) throw part.expectedError('a number');
     return value;
   };
   switch (typeOf(schema)) {
@@ -90,8 +90,8 @@ function ownValue(schema: Part, within: readonly unknown[], depth: number): unkn
       return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
     }
     case 'array': {
-      const usual = Math.min(depth < FULL_DEPTH ? 1 : 0, number('maxItems') ?? 1);
-      const length = Math.min(MAX_LENGTH, Math.max(usual, number('minItems') ?? 0));
+      const defaultLength = Math.min(depth < FULL_DEPTH ? 1 : 0, number('maxItems') ?? 1);
+      const length = Math.min(MAX_LENGTH, Math.max(defaultLength, number('minItems') ?? 0));
       const items = schema.at('items');
       const item = length === 0 || items.isAbsent ? undefined : valueOf(items, within, depth + 1);
       return item === undefined ? [] : Array.from({ length }, () => item);
@@ -109,12 +109,12 @@ function ownValue(schema: Part, within: readonly unknown[], depth: number): unkn
         return (schema.at(open).value ?? false) === false ? value : value + inwards * grain;
       };
       const grain = number('multipleOf') ?? (typeOf(schema) === 'integer' ? 1 : 1 / 64);
-      const [least, most] = [
+      const [lowerBound, upperBound] = [
         bound('minimum', 'exclusiveMinimum', 1),
         bound('maximum', 'exclusiveMaximum', -1),
       ];
-      const value = Math.ceil(Math.max(least, 1) / grain) * grain;
-      return value <= most ? value : Math.floor(most / grain) * grain;
+      const value = Math.ceil(Math.max(lowerBound, 1) / grain) * grain;
+      return value <= upperBound ? value : Math.floor(upperBound / grain) * grain;
     }
     case 'boolean':
       return true;
@@ -129,7 +129,7 @@ function typeOf(schema: Part): string {
     return !schema.at('properties').isAbsent ? 'object' : schema.at('items').isAbsent ? 'null' : 'array';
   // YAML reads null without quotes as no text.
   const types = [type.value].flat().map(String);
-  if (!types.every((each) => TYPES.includes(each))) throw type.expected(`one of ${TYPES.join(', ')}`);
+  if (!types.every((each) => TYPES.includes(each))) throw type.expectedError(`one of ${TYPES.join(', ')}`);
   return types.find((each) => each !== 'null') ?? 'null';
 }
 

@@ -7,7 +7,7 @@ import type { ProgramError } from '../../runtime/program-error.ts';
 import { httpService } from '../http-service.ts';
 import { routeCaller } from '../testing/call-routes.ts';
 import { post, withService } from '../testing/with-service.ts';
-import { describedBy } from './operations.ts';
+import { loadOpenApi } from './operations.ts';
 
 const URL = 'https://us.parcels.example/v2/parcels';
 const TEXT = readFileSync(join(import.meta.dirname, '../testing/parcels.yaml'), 'utf8');
@@ -63,7 +63,7 @@ it.each([
   ['UTF-8 with a mark', Buffer.from(`\ufeff${TEXT}`)],
   ['Windows-1252', Buffer.from(TEXT, 'latin1')],
 ])('reads %s', (_, bytes) => {
-  expect(describedBy(written(bytes)).digest).toBe(describedBy(written(TEXT)).digest);
+  expect(loadOpenApi(written(bytes)).digest).toBe(loadOpenApi(written(TEXT)).digest);
 });
 
 it.each([
@@ -82,7 +82,7 @@ it.each([
   const file = written(TEXT.replace(right, wrong));
   let found: ProgramError | undefined;
   try {
-    describedBy(file);
+    loadOpenApi(file);
   } catch (error) {
     found = error as ProgramError;
   }
@@ -93,14 +93,14 @@ it.each([
 it('follows a reference into another file, and names a mistake there', () => {
   const other = written('Thing:\n  type: thing\n', 'things.yaml');
   const file = written(TEXT.replace('#/components/schemas/Thing', 'things.yaml#/Thing'));
-  expect(() => describedBy(file)).toThrow(
+  expect(() => loadOpenApi(file)).toThrow(
     expect.objectContaining({ position: { file: other, line: 2, column: 3 } }),
   );
 });
 
 /** Calls a mock of a document that has these fields. */
 function respond(line: string, document: object) {
-  const { routes } = describedBy(written(JSON.stringify({ openapi: '3.2.0', ...document }), 'small.json'));
+  const { routes } = loadOpenApi(written(JSON.stringify({ openapi: '3.2.0', ...document }), 'small.json'));
   return routeCaller(routes, { calls: [] }).call(line);
 }
 

@@ -17,7 +17,7 @@ export interface OpenApiState {
 }
 
 /** What a file says of a service. */
-export interface Described {
+export interface OpenApiDefinition {
   readonly digest: string;
   readonly hosts: readonly string[];
   readonly routes: Routes<OpenApiState>;
@@ -27,12 +27,19 @@ export interface Described {
   readonly refusal: (status: number) => ServiceAnswer | null;
 }
 
-const READING = ['get', 'head', 'options', 'trace', 'query'];
-const METHODS = [...READING, 'post', 'put', 'patch', 'delete'];
-const OF_PATHS = [...METHODS, 'summary', 'description', 'servers', 'parameters', 'additionalOperations'];
+const SAFE_METHODS = ['get', 'head', 'options', 'trace', 'query'];
+const METHODS = [...SAFE_METHODS, 'post', 'put', 'patch', 'delete'];
+const PATH_ITEM_FIELDS = [
+  ...METHODS,
+  'summary',
+  'description',
+  'servers',
+  'parameters',
+  'additionalOperations',
+];
 
 /** Reads a file of OpenAPI 3. @throws {ProgramError} with the place of what is wrong in it */
-export function describedBy(file: string): Described {
+export function loadOpenApi(file: string): OpenApiDefinition {
   const description = new Description();
   const root = description.open(file);
   expectVersion(root);
@@ -47,25 +54,25 @@ export function describedBy(file: string): Described {
       .filter(([status]) => !status.startsWith('x-'));
     const wrong = responses.find(([status]) => !/^([1-5](\d\d|XX)|default)$/i.test(status));
     if (wrong !== undefined)
-      throw wrong[1].mistake(`a response is named by its status, and not '${wrong[0]}'`);
+      throw wrong[1].programError(`a response is named by its status, and not '${wrong[0]}'`);
     for (const [status, response] of responses)
       if (/^(429|5..|default)$/.test(status) && !refusals.has(status.toUpperCase()))
-        refusals.set(status.toUpperCase(), answerOf(response.followed()));
+        refusals.set(status.toUpperCase(), exampleResponse(response.dereference()));
     const [status, response] =
       [/^2/, /^3/, /^default/, /./].flatMap((kind) => responses.filter(([name]) => kind.test(name)))[0] ?? [];
     const answer = {
-      ...(response !== undefined && answerOf(response.followed())),
+      ...(response !== undefined && exampleResponse(response.dereference())),
       status: Number(status?.replace(/XX/i, '00')) || 200,
     };
     const id = operation.at('operationId');
     const name = id.isAbsent ? `${method.toUpperCase()} ${path}` : id.text();
     const route: Route<OpenApiState> = (request) => {
-      if (!READING.includes(method))
+      if (!SAFE_METHODS.includes(method))
         request.state.calls.push({ operation: name, path: request.path, body: request.body as unknown });
-      return { ...answer, body: fitted(answer.body, request, path) };
+      return { ...answer, body: fitExampleToRequest(answer.body, request, path) };
     };
     const key = [...item.at('parameters').items(), ...operation.at('parameters').items()]
-      .map((parameter) => parameter.followed())
+      .map((parameter) => parameter.dereference())
       .filter((parameter) => parameter.at('in').value === 'header')
       .map((parameter) => parameter.at('name').text().toLowerCase())
       .find((header) => header.includes('idempotency'));
@@ -79,7 +86,7 @@ export function describedBy(file: string): Described {
     }
   }
   if (Object.keys(routes).length === 0)
-    throw root.at('paths').mistake('the file has no operation under paths');
+    throw root.at('paths').programError('the file has no operation under paths');
   const router = new Router(routes);
   return {
     digest: description.digest,
@@ -95,26 +102,27 @@ export function describedBy(file: string): Described {
 
 function expectVersion(root: Part): void {
   if (!root.at('swagger').isAbsent)
-    throw root.at('swagger').mistake('this is Swagger 2: convert it to OpenAPI 3');
+    throw root.at('swagger').programError('this is Swagger 2: convert it to OpenAPI 3');
   const version = root.at('openapi');
-  if (version.isAbsent) throw root.mistake("this is not an OpenAPI file: it has no field 'openapi'");
-  if (!/^3(\.|$)/.test(String(version.value))) throw version.expected('a version from 3.0 on, and before 4');
+  if (version.isAbsent) throw root.programError("this is not an OpenAPI file: it has no field 'openapi'");
+  if (!/^3(\.|$)/.test(String(version.value)))
+    throw version.expectedError('a version from 3.0 on, and before 4');
 }
 
 function* operationsIn(root: Part): Iterable<{ method: string; path: string; item: Part; operation: Part }> {
   for (const [path, given] of root.at('paths').fields()) {
     if (path.startsWith('x-')) continue;
-    if (!path.startsWith('/')) throw given.mistake(`a path starts with a slash, and '${path}' does not`);
-    const item = given.followed();
+    if (!path.startsWith('/')) throw given.programError(`a path starts with a slash, and '${path}' does not`);
+    const item = given.dereference();
     for (const [method, operation] of item.fields()) {
-      if (METHODS.includes(method)) yield { method, path, item, operation: operation.followed() };
+      if (METHODS.includes(method)) yield { method, path, item, operation: operation.dereference() };
       else if (method === 'additionalOperations')
         for (const [name, other] of operation.fields()) {
-          if (!/^[a-z]+(-[a-z]+)*$/i.test(name)) throw other.mistake(`'${name}' is no HTTP method`);
-          yield { method: name.toLowerCase(), path, item, operation: other.followed() };
+          if (!/^[a-z]+(-[a-z]+)*$/i.test(name)) throw other.programError(`'${name}' is no HTTP method`);
+          yield { method: name.toLowerCase(), path, item, operation: other.dereference() };
         }
-      else if (!OF_PATHS.includes(method) && !method.startsWith('x-'))
-        throw operation.mistake(`a path has no '${method}'; available: ${OF_PATHS.join(', ')}`);
+      else if (!PATH_ITEM_FIELDS.includes(method) && !method.startsWith('x-'))
+        throw operation.programError(`a path has no '${method}'; available: ${PATH_ITEM_FIELDS.join(', ')}`);
     }
   }
 }
@@ -122,15 +130,15 @@ function* operationsIn(root: Part): Iterable<{ method: string; path: string; ite
 /** `host`: null if the address is relative. A variable in it stands for any name. */
 function serverOf(server: Part): { host: string | null; base: string } {
   const url = server.at('url');
-  const filled = (text: string): string =>
+  const substituteVariables = (text: string): string =>
     text.replace(/\{(.*?)\}/g, (_, name: string) => {
       const value = server.at('variables').at(name).at('default');
-      if (value.isAbsent) throw url.mistake(`the variable ${name} has no default`);
+      if (value.isAbsent) throw url.programError(`the variable ${name} has no default`);
       return String(value.value);
     });
   const [, named, base = ''] =
     /^(?:(?:[^/]*:)?\/\/([^/]*))?(.*?)\/*$/s.exec(
-      filled(url.text().replace(/(?<=\/\/[^/]*)\{[^{}]*\}(?=[\w-]*\.)/g, '*')),
+      substituteVariables(url.text().replace(/(?<=\/\/[^/]*)\{[^{}]*\}(?=[\w-]*\.)/g, '*')),
     ) ?? [];
   // A host that differs for each customer is left out, or its variable has a placeholder such as `<your-host>`.
   const isUnknown = named === '' || (url.text().includes('{') && /[{<]/.test(named ?? ''));
@@ -138,17 +146,17 @@ function serverOf(server: Part): { host: string | null; base: string } {
   // `api.example.com/v1` is a relative URL, but nobody means it as one.
   const lacksScheme = named === undefined && /^[\w-]+([.:][\w-]+)*([.][a-z]{2,}|:\d+)(\/|$)/i.test(base);
   if (lacksScheme || (host !== undefined && !/^[\w*-]+(\.[\w*-]+)*(:[1-9]\d{0,4})?$/.test(host)))
-    throw url.expected("an address such as 'https://api.example.com/v1' or '/v1'");
+    throw url.expectedError("an address such as 'https://api.example.com/v1' or '/v1'");
   // A relative URL is resolved as if the document were at the root.
   return { host: host ?? null, base: posix.resolve('/', base).replace(/\/$/, '') };
 }
 
 /** JSON is preferred to other types. */
-function answerOf(response: Part): ServiceAnswer {
+function exampleResponse(response: Part): ServiceAnswer {
   response.fields();
   const headers: Record<string, string> = {};
   for (const [name, header] of response.at('headers').fields()) {
-    const value = exampleOf(header.followed());
+    const value = exampleOf(header.dereference());
     // These say how a message travels.
     if (/^(content-(length|encoding|type)|transfer-encoding|connection)$/i.test(name)) continue;
     if (typeof value !== 'string' && typeof value !== 'number' && typeof value !== 'boolean') continue;
@@ -176,14 +184,18 @@ function asJson(text: string): unknown {
 }
 
 /** The example, with the values that the request has for its fields, and with an id of its own for what is made. */
-function fitted(example: unknown, { method, params, body, id }: ServiceRequest, route: string): unknown {
+function fitExampleToRequest(
+  example: unknown,
+  { method, params, body, id }: ServiceRequest,
+  route: string,
+): unknown {
   if (!isRecord(example)) return example;
   const [, last] = /\{([^{}]+)\}$/.exec(route) ?? [];
   const named = { ...params, ...(last !== undefined && { id: params[last] }) };
   const given: Readonly<Record<string, unknown>> = { ...(isRecord(body) && body), ...named };
   const isNew = method === 'POST' && !('id' in given);
   const fields = Object.entries(example).map(([name, value]) => {
-    if (name === 'id' && isNew) return [name, numbered(value, id())];
+    if (name === 'id' && isNew) return [name, numberId(value, id())];
     const other = Object.hasOwn(given, name) ? given[name] : undefined;
     if (typeof value === 'number' && typeof other === 'string' && /^\d+$/.test(other))
       return [name, Number(other)];
@@ -193,7 +205,7 @@ function fitted(example: unknown, { method, params, body, id }: ServiceRequest, 
 }
 
 /** An id of the same form, which ends in this number. */
-function numbered(example: unknown, number: string): unknown {
+function numberId(example: unknown, number: string): unknown {
   if (typeof example === 'number') return Number(number);
   if (typeof example !== 'string') return example;
   const isUuid = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(example);

@@ -18,7 +18,9 @@ export function asLastPage(body: unknown): unknown {
   if (!isRecord(body)) return body;
   const isList = (value: object): boolean => Object.values(value).some((field) => Array.isArray(field));
   // HAL has the items one level down.
-  return isList(body) || (isRecord(body['_embedded']) && isList(body['_embedded'])) ? ended(body) : body;
+  return isList(body) || (isRecord(body['_embedded']) && isList(body['_embedded']))
+    ? clearNextPage(body)
+    : body;
 }
 
 /** A `Link` header without its link to the next page; undefined if no link is left. */
@@ -27,12 +29,12 @@ export function withoutNextLink(header: string): string | undefined {
   return links.length === 0 ? undefined : links.join(', ');
 }
 
-function ended(page: Readonly<Record<string, unknown>>): Record<string, unknown> {
+function clearNextPage(page: Readonly<Record<string, unknown>>): Record<string, unknown> {
   const fields = Object.entries(page).map(([name, value]): [string, unknown] => {
     const word = name.replace(/[^a-z]/gi, '').toLowerCase();
     if (typeof value === 'boolean') return [name, IS_LAST.test(word) || (value && !HAS_MORE.test(word))];
     if (NEXT_PAGE.test(word)) return [name, null];
-    return [name, PAGE_DETAILS.test(word) && isRecord(value) ? ended(value) : value];
+    return [name, PAGE_DETAILS.test(word) && isRecord(value) ? clearNextPage(value) : value];
   });
   return Object.fromEntries(fields);
 }

@@ -12,7 +12,7 @@ export class ApiError extends Error {
 }
 
 /** An `invalid_request_error`. `param`: the parameter at fault. */
-export function invalid(code: string, message: string, param?: string, status = 400): ApiError {
+export function invalidRequestError(code: string, message: string, param?: string, status = 400): ApiError {
   return new ApiError(status, message, { type: 'invalid_request_error', code, param });
 }
 
@@ -25,5 +25,5 @@ export function find<T extends { readonly id: string }>(
   const found = all.find((each) => each.id === id);
   if (found !== undefined) return found;
   const status = param === undefined ? 404 : 400;
-  throw invalid('resource_missing', `There is no such object: ${String(id)}`, param, status);
+  throw invalidRequestError('resource_missing', `There is no such object: ${String(id)}`, param, status);
 }

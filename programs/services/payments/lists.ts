@@ -1,4 +1,4 @@
-import { find, invalid } from './errors.ts';
+import { find, invalidRequestError } from './errors.ts';
 import { optional } from './parameters.ts';
 import type { Request } from './parameters.ts';
 
@@ -24,11 +24,15 @@ const COMPARISONS = new Map<string, (created: number, bound: number) => boolean>
 export function pageOf(all: readonly Listed[], filters: readonly string[], request: Request): object {
   const limit = Number(optional(request, 'limit') ?? DEFAULT_LIMIT);
   if (!Number.isInteger(limit))
-    throw invalid('parameter_invalid_integer', 'The parameter limit must be an integer.', 'limit');
+    throw invalidRequestError(
+      'parameter_invalid_integer',
+      'The parameter limit must be an integer.',
+      'limit',
+    );
   const size = Math.max(1, Math.min(MAX_LIMIT, limit));
   const [after, before] = [optional(request, 'starting_after'), optional(request, 'ending_before')];
   if (after !== null && before !== null)
-    throw invalid('parameters_exclusive', 'Give only one of starting_after and ending_before.');
+    throw invalidRequestError('parameters_exclusive', 'Give only one of starting_after and ending_before.');
   const from = before === null ? 0 : all.indexOf(find(all, before, 'ending_before')) + 1;
   const to = after === null ? all.length : all.indexOf(find(all, after, 'starting_after'));
   const inPeriod = periodOf(request.parameters['created']);
@@ -55,7 +59,11 @@ function periodOf(period: unknown): (object: Listed) => boolean {
   const checks = bounds.map(([name, bound]: readonly unknown[]) => {
     const holds = COMPARISONS.get(String(name));
     if (holds === undefined || !Number.isInteger(Number(bound)))
-      throw invalid('parameter_invalid', 'created is a timestamp, or has gt, gte, lt or lte.', 'created');
+      throw invalidRequestError(
+        'parameter_invalid',
+        'created is a timestamp, or has gt, gte, lt or lte.',
+        'created',
+      );
     return ({ created }: Listed) => holds(created, Number(bound));
   });
   return (object) => checks.every((check) => check(object));

@@ -1,6 +1,6 @@
 import { AUTHENTICATION_REQUIRED, declineOf, needsAuthentication } from './cards.ts';
 import type { Decline } from './cards.ts';
-import { ApiError, find, invalid } from './errors.ts';
+import { ApiError, find, invalidRequestError } from './errors.ts';
 import { amountOf, metadataOf, oneOf, optional, priceOf, required } from './parameters.ts';
 import type { Request } from './parameters.ts';
 import type { Charge, Customer, Metadata, PaymentIntent, Refund } from './payment-objects.ts';
@@ -14,7 +14,7 @@ const CAPTURE_METHODS = ['automatic', 'automatic_async', 'manual'] as const;
 export function createCustomer(request: Request): Customer {
   const metadata = metadataOf(request);
   const customer: Customer = {
-    ...created(request, 'cus_', metadata),
+    ...newObjectFields(request, 'cus_', metadata),
     object: 'customer',
     email: optional(request, 'email'),
     name: optional(request, 'name'),
@@ -37,7 +37,7 @@ export function createCharge(request: Request): Charge {
     throw new ApiError(402, 'The customer has no card.', { type: 'card_error', code: 'missing' });
   const decline = needsAuthentication(card) ? AUTHENTICATION_REQUIRED : declineOf(card);
   const result = charge(request, terms, { decline, captures, intent: null });
-  if (decline !== null) throw declined(decline, { charge: result.id });
+  if (decline !== null) throw cardDeclinedError(decline, { charge: result.id });
   return result;
 }
 
@@ -45,10 +45,13 @@ export function createCharge(request: Request): Charge {
 export function captureCharge(request: Request): Charge {
   const held = find(request.state.charges, request.params['id']);
   if (held.payment_intent !== null)
-    throw invalid('charge_invalid_parameter', `Capture the payment intent ${held.payment_intent} instead.`);
-  if (held.captured) throw invalid('charge_already_captured', `${held.id} has been captured.`);
-  if (held.refunded) throw invalid('charge_already_refunded', `${held.id} has been refunded.`);
-  if (!held.paid) throw invalid('charge_invalid_parameter', `${held.id} has failed.`);
+    throw invalidRequestError(
+      'charge_invalid_parameter',
+      `Capture the payment intent ${held.payment_intent} instead.`,
+    );
+  if (held.captured) throw invalidRequestError('charge_already_captured', `${held.id} has been captured.`);
+  if (held.refunded) throw invalidRequestError('charge_already_refunded', `${held.id} has been refunded.`);
+  if (!held.paid) throw invalidRequestError('charge_invalid_parameter', `${held.id} has failed.`);
   capture(request, held, amountOf(request, 'amount', held.amount));
   return held;
 }
@@ -63,8 +66,12 @@ export function createIntent(request: Request): PaymentIntent {
     (name) => !confirms && (optional(request, name) ?? 'false') !== 'false',
   );
   if (onlyWithConfirm !== undefined)
-    throw invalid('parameter_invalid', `${onlyWithConfirm} needs confirm: true.`, onlyWithConfirm);
-  const common = created(request, 'pi_', terms.metadata);
+    throw invalidRequestError(
+      'parameter_invalid',
+      `${onlyWithConfirm} needs confirm: true.`,
+      onlyWithConfirm,
+    );
+  const common = newObjectFields(request, 'pi_', terms.metadata);
   const intent: PaymentIntent = {
     ...common,
     object: 'payment_intent',
@@ -110,7 +117,7 @@ export function confirmIntent(request: Request, intent = intentOf(request)): Pay
   const event = captured ? 'succeeded' : paid ? 'amount_capturable_updated' : 'payment_failed';
   emit(request, `payment_intent.${event}`, intent);
   if (decline !== null)
-    throw declined(decline, { charge: id, payment_intent: render(intent, request.state) });
+    throw cardDeclinedError(decline, { charge: id, payment_intent: render(intent, request.state) });
   return intent;
 }
 
@@ -144,15 +151,19 @@ export function createRefund(request: Request): Refund {
     optional(request, 'charge') ??
     find(paymentIntents, required(request, 'payment_intent'), 'payment_intent').latest_charge;
   const paid = find(charges, id, 'charge');
-  if (paid.refunded) throw invalid('charge_already_refunded', `${paid.id} has been refunded.`);
+  if (paid.refunded) throw invalidRequestError('charge_already_refunded', `${paid.id} has been refunded.`);
   if (!paid.paid || (!paid.captured && paid.payment_intent !== null))
-    throw invalid('charge_not_refundable', `${paid.id} has not been captured.`);
+    throw invalidRequestError('charge_not_refundable', `${paid.id} has not been captured.`);
   const refundable = paid.captured ? paid.amount_captured : paid.amount;
   const amount = amountOf(request, 'amount', refundable - paid.amount_refunded);
   if (!paid.captured && amount < refundable)
-    throw invalid('charge_not_refundable', `${paid.id} is not captured: capture less instead.`, 'amount');
+    throw invalidRequestError(
+      'charge_not_refundable',
+      `${paid.id} is not captured: capture less instead.`,
+      'amount',
+    );
   const refund: Refund = {
-    ...created(request, 're_', metadataOf(request)),
+    ...newObjectFields(request, 're_', metadataOf(request)),
     object: 'refund',
     amount,
     currency: paid.currency,
@@ -168,7 +179,7 @@ export function createRefund(request: Request): Refund {
   return refund;
 }
 
-function created(
+function newObjectFields(
   { id, now }: Request,
   prefix: string,
   metadata: Metadata,
@@ -193,7 +204,7 @@ function charge(request: Request, terms: Terms, { decline, captures, intent }: A
   const { amount, currency, customer, description, metadata } = terms;
   const paid = decline === null;
   const result: Charge = {
-    ...created(request, 'ch_', metadata),
+    ...newObjectFields(request, 'ch_', metadata),
     object: 'charge',
     amount,
     currency,
@@ -228,7 +239,7 @@ function requireAction(request: Request, intent: PaymentIntent, card: string): P
   return intent;
 }
 
-function declined(decline: Decline, details: object): ApiError {
+function cardDeclinedError(decline: Decline, details: object): ApiError {
   return new ApiError(402, 'The card was declined.', { type: 'card_error', ...decline, ...details });
 }
 
@@ -238,5 +249,8 @@ function intentOf({ state, params }: Request): PaymentIntent {
 
 function expectStatus(intent: PaymentIntent, ...allowed: readonly PaymentIntent['status'][]): void {
   if (!allowed.includes(intent.status))
-    throw invalid('payment_intent_unexpected_state', `The payment intent has the status ${intent.status}.`);
+    throw invalidRequestError(
+      'payment_intent_unexpected_state',
+      `The payment intent has the status ${intent.status}.`,
+    );
 }

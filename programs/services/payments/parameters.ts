@@ -1,5 +1,5 @@
 import type { ServiceRequest } from '../routes.ts';
-import { invalid } from './errors.ts';
+import { invalidRequestError } from './errors.ts';
 import type { Metadata, PaymentState } from './payment-objects.ts';
 
 /** A request to the payment API. `parameters` are those of its query and its body. */
@@ -29,7 +29,8 @@ export function optional({ parameters }: Request, name: string): string | null {
 /** @throws {ApiError} if the parameter is absent */
 export function required(request: Request, name: string): string {
   const value = optional(request, name);
-  if (value === null) throw invalid('parameter_missing', `The parameter ${name} is missing.`, name);
+  if (value === null)
+    throw invalidRequestError('parameter_missing', `The parameter ${name} is missing.`, name);
   return value;
 }
 
@@ -37,7 +38,11 @@ export function required(request: Request, name: string): string {
 export function oneOf(request: Request, name: string, values: readonly [string, ...string[]]): string {
   const value = optional(request, name) ?? values[0];
   if (values.includes(value)) return value;
-  throw invalid('parameter_invalid', `The parameter ${name} must be one of ${values.join(', ')}.`, name);
+  throw invalidRequestError(
+    'parameter_invalid',
+    `The parameter ${name} must be one of ${values.join(', ')}.`,
+    name,
+  );
 }
 
 /** A positive integer. `available`: its max, and its default; without that, the parameter is required. */
@@ -46,9 +51,13 @@ export function amountOf(request: Request, name: string, available?: number): nu
     available === undefined ? required(request, name) : (optional(request, name) ?? available),
   );
   if (!Number.isInteger(amount) || amount < 1)
-    throw invalid('parameter_invalid_integer', `The parameter ${name} must be a positive integer.`, name);
+    throw invalidRequestError(
+      'parameter_invalid_integer',
+      `The parameter ${name} must be a positive integer.`,
+      name,
+    );
   if (amount > (available ?? amount))
-    throw invalid('amount_too_large', `Only ${String(available)} is left.`, name);
+    throw invalidRequestError('amount_too_large', `Only ${String(available)} is left.`, name);
   return amount;
 }
 
@@ -57,19 +66,23 @@ export function priceOf(request: Request): { readonly amount: number; readonly c
   const amount = amountOf(request, 'amount');
   const currency = required(request, 'currency').toLowerCase();
   if (!/^[a-z]{3}$/.test(currency))
-    throw invalid('parameter_invalid', `${currency} is no ISO currency code.`, 'currency');
+    throw invalidRequestError('parameter_invalid', `${currency} is no ISO currency code.`, 'currency');
   const min = MIN_AMOUNTS.get(currency);
   if (min !== undefined && amount < min)
-    throw invalid('amount_too_small', `The amount must be at least ${min} in ${currency}.`, 'amount');
+    throw invalidRequestError(
+      'amount_too_small',
+      `The amount must be at least ${min} in ${currency}.`,
+      'amount',
+    );
   if (min !== undefined && amount > MAX_AMOUNT)
-    throw invalid('amount_too_large', `The amount must be at most ${MAX_AMOUNT}.`, 'amount');
+    throw invalidRequestError('amount_too_large', `The amount must be at most ${MAX_AMOUNT}.`, 'amount');
   return { amount, currency };
 }
 
 /** The request's metadata. An empty value sets no key. */
 export function metadataOf({ parameters }: Request): Metadata {
   const entries = Object.entries(Object(parameters['metadata'] ?? {}) as Record<string, unknown>);
-  const refuse = (message: string): Error => invalid('parameter_invalid', message, 'metadata');
+  const refuse = (message: string): Error => invalidRequestError('parameter_invalid', message, 'metadata');
   if (entries.length > MAX_METADATA.keys) throw refuse(`Metadata has at most ${MAX_METADATA.keys} keys.`);
   for (const [key, value] of entries) {
     if (key.length > MAX_METADATA.keyLength)

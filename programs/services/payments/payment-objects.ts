@@ -1,21 +1,21 @@
 /** What programs attach to an object, such as the number of an order. */
 export type Metadata = Readonly<Record<string, string>>;
 
-interface Made {
+interface BaseObject {
   readonly id: string;
   /** Seconds since the Unix epoch. */
   readonly created: number;
   metadata: Metadata;
 }
 
-interface Sum extends Made {
+interface MonetaryObject extends BaseObject {
   /** In the smallest unit of the currency. */
   readonly amount: number;
   readonly currency: string;
 }
 
 /** A Stripe customer. */
-export interface Customer extends Made {
+export interface Customer extends BaseObject {
   readonly object: 'customer';
   readonly email: string | null;
   readonly name: string | null;
@@ -24,7 +24,7 @@ export interface Customer extends Made {
 }
 
 /** One attempt to charge a card. */
-export interface Charge extends Sum {
+export interface Charge extends MonetaryObject {
   readonly object: 'charge';
   readonly status: 'succeeded' | 'failed';
   readonly paid: boolean;
@@ -38,7 +38,7 @@ export interface Charge extends Sum {
 }
 
 /** A payment, from its creation to a successful charge. */
-export interface PaymentIntent extends Sum {
+export interface PaymentIntent extends MonetaryObject {
   readonly object: 'payment_intent';
   readonly client_secret: string;
   capture_method: string;
@@ -55,7 +55,7 @@ export interface PaymentIntent extends Sum {
 }
 
 /** A refund of a charge. */
-export interface Refund extends Sum {
+export interface Refund extends MonetaryObject {
   readonly object: 'refund';
   readonly status: 'succeeded';
   readonly charge: string;

@@ -1,4 +1,4 @@
-import { formOf } from '../content.ts';
+import { parseForm } from '../content.ts';
 import type { RefuseParameter } from '../not-simulated.ts';
 import type { Route, Routes } from '../routes.ts';
 import { ApiError, find } from './errors.ts';
@@ -75,13 +75,17 @@ const ENDPOINTS: Readonly<Record<string, Endpoint>> = {
     implemented: ['charge', 'payment_intent', 'amount', 'metadata'],
     inert: ['reason', 'instructions_email'],
   },
-  ...reads('customers', 'customers', ['email']),
-  ...reads('payment_intents', 'paymentIntents', ['customer']),
-  ...reads('charges', 'charges', ['customer', 'payment_intent']),
-  ...reads('refunds', 'refunds', ['charge', 'payment_intent']),
+  ...readEndpoints('customers', 'customers', ['email']),
+  ...readEndpoints('payment_intents', 'paymentIntents', ['customer']),
+  ...readEndpoints('charges', 'charges', ['customer', 'payment_intent']),
+  ...readEndpoints('refunds', 'refunds', ['charge', 'payment_intent']),
 };
 
-function reads(path: string, kind: keyof PaymentState, filters: readonly string[]): Record<string, Endpoint> {
+function readEndpoints(
+  path: string,
+  kind: keyof PaymentState,
+  filters: readonly string[],
+): Record<string, Endpoint> {
   return {
     [`GET /v1/${path}`]: {
       execute: (request) => pageOf(request.state[kind], filters, request),
@@ -108,7 +112,7 @@ function routeOf(
         body: { error: { type: 'invalid_request_error', message: 'The mock does not implement search.' } },
       };
     const body: unknown = received.body;
-    const parameters = { ...formOf(received.search ?? ''), ...(typeof body === 'object' && body) };
+    const parameters = { ...parseForm(received.search ?? ''), ...(typeof body === 'object' && body) };
     for (const name of Object.keys(parameters)) if (!known.has(name)) refuse(name);
     const request = { ...received, parameters };
     try {

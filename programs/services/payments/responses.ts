@@ -1,5 +1,5 @@
 import type { RefuseParameter } from '../not-simulated.ts';
-import { invalid } from './errors.ts';
+import { invalidRequestError } from './errors.ts';
 import type { Request } from './parameters.ts';
 import type { PaymentState } from './payment-objects.ts';
 
@@ -20,11 +20,16 @@ export function expansionsOf(
   refuse: RefuseParameter,
 ): readonly (readonly string[])[] {
   const { expand = [] } = parameters;
-  if (!Array.isArray(expand)) throw invalid('parameter_invalid', 'expand must be an array.', 'expand');
+  if (!Array.isArray(expand))
+    throw invalidRequestError('parameter_invalid', 'expand must be an array.', 'expand');
   return expand.flatMap((each) => {
     const path = String(each).split('.');
     if (path.length > MAX_EXPANSION_DEPTH)
-      throw invalid('parameter_invalid', `expand has at most ${MAX_EXPANSION_DEPTH} levels.`, 'expand');
+      throw invalidRequestError(
+        'parameter_invalid',
+        `expand has at most ${MAX_EXPANSION_DEPTH} levels.`,
+        'expand',
+      );
     if (path.every((field, at) => REFERENCES.has(field) || (field === 'data' && at === 0))) return [path];
     refuse('expand', String(each));
     return [];

@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { short } from '../../runtime/labels/short-text.ts';
+import { shorten } from '../../runtime/labels/short-text.ts';
 import { REQUEST_FAULTS, trace } from '../service-faults.ts';
 import type { ServiceFaults } from '../service-faults.ts';
 import type { MailMessage } from './mail-message.ts';
@@ -23,7 +23,7 @@ export class Mailbox {
 
   deliver(message: MailMessage): Receipt {
     const { random } = this.faults;
-    const name = `the mail '${short(message.subject)}' to ${short(message.to.join(', '))}`;
+    const name = `the mail '${shorten(message.subject)}' to ${shorten(message.to.join(', '))}`;
     const fault = this.faults.next(REQUEST_FAULTS);
     if (fault === 'rateLimit' || fault === 'error') {
       const reply =

@@ -1,7 +1,7 @@
 import type { Socket } from '../../node/net/socket.ts';
-import { whenItSpeaks } from '../../node/tls/provided-server.ts';
+import { acceptPlainOrTls } from '../../node/tls/provided-server.ts';
 import { program } from '../../runtime/current.ts';
-import { waitedFor } from '../../runtime/real-work.ts';
+import { runRealWork } from '../../runtime/real-work.ts';
 import { decode } from './mail-message.ts';
 import type { Envelope } from './mail-message.ts';
 import type { Mailbox } from './mailbox.ts';
@@ -25,14 +25,14 @@ export function serveSmtp(socket: Socket, mailbox: Mailbox, implicitTls: boolean
   };
   const startTls = (then?: () => void): void => {
     socket.off('data', receive);
-    whenItSpeaks(socket, (secure) => {
+    acceptPlainOrTls(socket, (secure) => {
       stream = secure.on('data', receive);
       then?.();
     });
   };
   const deliver = async (envelope: Envelope): Promise<void> => {
     isDelivering = true;
-    const message = await waitedFor(() => decode(envelope, Math.floor(kernel.milliseconds)));
+    const message = await runRealWork(() => decode(envelope, Math.floor(kernel.milliseconds)));
     const { reply, after } = mailbox.deliver(message);
     kernel.after(after, () => {
       if (socket.destroyed) return;
@@ -50,7 +50,7 @@ export function serveSmtp(socket: Socket, mailbox: Mailbox, implicitTls: boolean
       const action = session.next();
       if (action === null) return;
       if (action.kind === 'message') {
-        deliver(action.envelope).catch((error: Error) => termination.refuse(error));
+        deliver(action.envelope).catch((error: Error) => termination.failRun(error));
         return;
       }
       send(action.text);

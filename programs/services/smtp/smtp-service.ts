@@ -6,13 +6,13 @@ import type { ProgramProcess } from '../../runtime/load-programs.ts';
 import { processOf } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
-import { asSent } from '../content.ts';
+import { serializeResponse } from '../content.ts';
 import { Hosts } from '../hosts.ts';
 import type { Hosted } from '../hosts.ts';
 import { serve } from '../serve.ts';
 import { REQUEST_FAULTS, ServiceFaults, expectServiceFault } from '../service-faults.ts';
 import type { ServiceFault } from '../service-faults.ts';
-import type { Arrived, Outcome } from '../service.ts';
+import type { ReceivedRequest, Outcome } from '../service.ts';
 import { loadMimeParser } from './mail-message.ts';
 import type { SmtpState } from './mail-message.ts';
 import { Mailbox } from './mailbox.ts';
@@ -89,11 +89,14 @@ export function smtpService(options: SmtpServiceOptions = {}): ProgramProcess {
   return node;
 }
 
-function listMessages({ messages }: Mailbox, { method, target }: Arrived): Outcome {
+function listMessages({ messages }: Mailbox, { method, target }: ReceivedRequest): Outcome {
   const [path, query] = target.split('?');
   if (method !== 'GET' || path !== '/messages')
-    return { answer: asSent({ status: 404, body: 'The only route is GET /messages?to=ADDRESS.' }), after: 0 };
+    return {
+      answer: serializeResponse({ status: 404, body: 'The only route is GET /messages?to=ADDRESS.' }),
+      after: 0,
+    };
   const recipient = new URLSearchParams(query).get('to');
   const body = messages.filter(({ to }) => recipient === null || to.includes(recipient));
-  return { answer: asSent({ body }), after: 0 };
+  return { answer: serializeResponse({ body }), after: 0 };
 }

@@ -14,7 +14,7 @@ export function listObjects({ objects, bucket, query }: Request): ServiceAnswer 
   const maxKeys = Number(query['max-keys'] ?? MAX_KEYS);
   if (!Number.isInteger(maxKeys) || maxKeys < 0)
     return xmlError(400, 'InvalidArgument', 'max-keys must be an integer from 0.');
-  const encoded = (key: string): string =>
+  const encodeKey = (key: string): string =>
     query['encoding-type'] === 'url' ? encodeURIComponent(key).replaceAll('%2F', '/') : key;
   /** By key; null for a common prefix. */
   const entries = new Map<string, Stored | null>();
@@ -29,7 +29,7 @@ export function listObjects({ objects, bucket, query }: Request): ServiceAnswer 
   const isTruncated = maxKeys > 0 && page.length < left.length;
   return xmlResponse('ListBucketResult', {
     Name: bucket,
-    Prefix: encoded(prefix),
+    Prefix: encodeKey(prefix),
     EncodingType: query['encoding-type'],
     KeyCount: page.length,
     IsTruncated: isTruncated,
@@ -40,13 +40,13 @@ export function listObjects({ objects, bucket, query }: Request): ServiceAnswer 
       stored === null
         ? []
         : {
-            Key: encoded(key),
+            Key: encodeKey(key),
             Size: stored.bytes.length,
             ETag: stored.etag,
             LastModified: new Date(stored.modified).toISOString(),
           },
     ),
-    CommonPrefixes: page.flatMap(([key, stored]) => (stored === null ? { Prefix: encoded(key) } : [])),
+    CommonPrefixes: page.flatMap(([key, stored]) => (stored === null ? { Prefix: encodeKey(key) } : [])),
   });
 }
 

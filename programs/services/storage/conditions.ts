@@ -20,7 +20,7 @@ export function matches(condition: string, etag: string): boolean {
  *
  * @param prefix of the headers' names; a copy has one for its source
  */
-export function readCondition(
+export function evaluateReadConditions(
   { headers }: Request,
   { etag, modified }: Stored,
   prefix = '',

@@ -42,7 +42,7 @@ export function completeUpload(request: Request): ServiceAnswer {
   const partList = JSON.stringify([numbers, etags]);
   if (upload.completed !== null)
     return upload.completed.partList === partList
-      ? completed(request, upload.completed.etag)
+      ? completionResponse(request, upload.completed.etag)
       : noSuchUpload();
   if (numbers.length === 0 || numbers.length !== etags.length)
     return xmlError(400, 'MalformedXML', 'The request must list parts, each with its number and ETag.');
@@ -62,7 +62,7 @@ export function completeUpload(request: Request): ServiceAnswer {
   if (error !== null) return error;
   upload.parts.clear();
   upload.completed = { partList, etag };
-  return completed(request, etag);
+  return completionResponse(request, etag);
 }
 
 /** AbortMultipartUpload */
@@ -77,6 +77,6 @@ function uploadOf({ objects, query, name }: Request): Upload | undefined {
   return upload?.name === name ? upload : undefined;
 }
 
-function completed({ bucket, key }: Request, etag: string): ServiceAnswer {
+function completionResponse({ bucket, key }: Request, etag: string): ServiceAnswer {
   return xmlResponse('CompleteMultipartUploadResult', { Bucket: bucket, Key: key, ETag: etag });
 }

@@ -1,6 +1,12 @@
 import { unescape } from 'node:querystring';
 import type { ServiceAnswer } from '../routes.ts';
-import { matches, noSuchKey, preconditionFailed, readCondition, writeIfAllowed } from './conditions.ts';
+import {
+  matches,
+  noSuchKey,
+  preconditionFailed,
+  evaluateReadConditions,
+  writeIfAllowed,
+} from './conditions.ts';
 import { etagOf } from './objects.ts';
 import { checksumError, storedHeadersOf } from './request.ts';
 import type { Request } from './request.ts';
@@ -25,7 +31,8 @@ function copyObject(request: Request, source: string): ServiceAnswer {
   const { objects, headers, name, now } = request;
   const original = objects.get(source);
   if (original === undefined) return noSuchKey();
-  if (readCondition(request, original, 'x-amz-copy-source-') !== 'holds') return preconditionFailed();
+  if (evaluateReadConditions(request, original, 'x-amz-copy-source-') !== 'holds')
+    return preconditionFailed();
   const replaces = headers['x-amz-metadata-directive'] === 'REPLACE';
   const changesStorage = Object.keys(headers).some((each) =>
     /^x-amz-(storage-class|server-side-encryption|website-redirect-location)/.test(each),
@@ -44,7 +51,7 @@ export function getObject(request: Request): ServiceAnswer {
   const stored = request.objects.get(request.name);
   if (stored === undefined) return noSuchKey();
   const { bytes, etag, modified } = stored;
-  const condition = readCondition(request, stored);
+  const condition = evaluateReadConditions(request, stored);
   if (condition === 'failed') return preconditionFailed();
   if (condition === 'not-modified') return { status: 304, headers: { etag } };
   const overrides = Object.entries(request.query)

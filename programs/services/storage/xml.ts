@@ -7,12 +7,12 @@ export interface Elements {
 
 const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 
-function written(elements: Elements): string {
+function serializeElements(elements: Elements): string {
   const all = Object.entries(elements).flatMap(([name, value]) => {
     if (value === undefined) return [];
     const contents =
       typeof value === 'object'
-        ? value.map(written)
+        ? value.map(serializeElements)
         : [String(value).replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')];
     return contents.map((content) => `<${name}>${content}</${name}>`);
   });
@@ -21,7 +21,7 @@ function written(elements: Elements): string {
 
 /** An answer with one element. */
 export function xmlResponse(name: string, elements: Elements, status = 200): ServiceAnswer {
-  const body = `<?xml version="1.0" encoding="UTF-8"?>${written({ [name]: [elements] })}`;
+  const body = `<?xml version="1.0" encoding="UTF-8"?>${serializeElements({ [name]: [elements] })}`;
   return { status, headers: { 'content-type': 'application/xml' }, body };
 }
 

@@ -1,4 +1,4 @@
-import { asSent, contentOf } from '../content.ts';
+import { serializeResponse, parseBody } from '../content.ts';
 import { Router } from '../routes.ts';
 import type { Routes } from '../routes.ts';
 
@@ -28,17 +28,17 @@ export function routeCaller<State>(routes: Routes<State>, state: State): RouteCa
       const found = router.find(method, path);
       if (found === null) throw new Error(`no route for ${line}`);
       const bytes = Buffer.from(body);
-      const response = asSent(
+      const response = serializeResponse(
         found.route({
           ...{ method, path, search, headers, bytes, state, params: found.params, now: mock.now },
           query: Object.fromEntries(new URLSearchParams(search)),
-          body: contentOf(bytes, headers['content-type']),
+          body: parseBody(bytes, headers['content-type']),
           id: (prefix = '') => `${prefix}${ids.set(prefix, (ids.get(prefix) ?? 0) + 1).get(prefix)}`,
           webhook: (event) => mock.webhooks.push(structuredClone(event)),
         }),
       );
       const { status, headers: sent } = response;
-      return { status, headers: sent, body: contentOf(response.bytes, sent['content-type']) };
+      return { status, headers: sent, body: parseBody(response.bytes, sent['content-type']) };
     },
   };
   return mock;

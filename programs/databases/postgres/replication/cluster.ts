@@ -84,7 +84,9 @@ export class Cluster {
     server.confirmsEarly = true;
     this.hasDiverged = this.hasPrimary;
     if (!this.hasPrimary)
-      this.wal.begin(Number(await server.ask(`select checkpoint_lsn - '0/0' from pg_control_checkpoint()`)));
+      this.wal.begin(
+        Number(await server.query(`select checkpoint_lsn - '0/0' from pg_control_checkpoint()`)),
+      );
     this.hasPrimary = true;
     return server;
   }

@@ -1,4 +1,4 @@
-import { microsOf } from '../../../runtime/duration.ts';
+import { parseDurationMicros } from '../../../runtime/duration.ts';
 import type { Duration } from '../../../runtime/duration.ts';
 
 /** The options of {@link postgres} for replication. */
@@ -29,21 +29,21 @@ export interface StandbySettings {
 /** Null for a primary. @throws {TypeError} if the options contradict each other */
 export function standbySettings(options: PostgresReplicaOptions): StandbySettings | null {
   const { replicaOf, lag = '100ms', synchronous = false, failover } = options;
-  const given = (names: readonly string[]): string | undefined =>
+  const firstGiven = (names: readonly string[]): string | undefined =>
     names.find((name) => Reflect.get(options, name) !== undefined);
   if (replicaOf === undefined) {
-    const misplaced = given(['lag', 'synchronous', 'failover']);
+    const misplaced = firstGiven(['lag', 'synchronous', 'failover']);
     if (misplaced !== undefined)
       throw new TypeError(`postgres: ${misplaced} is an option of a standby, which has replicaOf`);
     return null;
   }
   if (typeof replicaOf !== 'string')
     throw new TypeError("postgres: replicaOf must be the name of a node, such as 'db'");
-  const misplaced = given(['database', 'schema', 'migrate', 'replicas']);
+  const misplaced = firstGiven(['database', 'schema', 'migrate', 'replicas']);
   if (misplaced !== undefined)
     throw new TypeError(`postgres: ${misplaced} is an option of the primary, not of its standby`);
   const micros = (name: string, duration: string): number => {
-    const found = microsOf(duration);
+    const found = parseDurationMicros(duration);
     if (found === null) throw new TypeError(`postgres: ${name} must be a duration, such as '2s'`);
     return found;
   };

@@ -46,7 +46,10 @@ export class Primary implements Role {
     const { cluster } = this;
     if (cluster.hasDiverged || cluster.promoted !== null) return;
     await server.holdBackgroundWriter();
-    cluster.wal.extend(server.folder, Number(await server.ask(`select pg_current_wal_flush_lsn() - '0/0'`)));
+    cluster.wal.extend(
+      server.folder,
+      Number(await server.query(`select pg_current_wal_flush_lsn() - '0/0'`)),
+    );
     for (const stream of this.streams) this.schedule(stream);
   }
 

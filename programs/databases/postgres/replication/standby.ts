@@ -26,7 +26,7 @@ export interface Progress {
   replayed: number;
 }
 
-interface Parts {
+interface StandbyOptions {
   readonly cluster: Cluster;
   readonly settings: StandbySettings;
   readonly program: RunningProgram;
@@ -38,19 +38,19 @@ interface Parts {
 
 /** Follows a primary, and takes its place when it stays silent. For one start of its node. */
 export class Standby {
-  private readonly parts: Parts;
+  private readonly parts: StandbyOptions;
   private socket: Socket;
   private missedHeartbeats = 0;
   private replaysAt = 0;
 
-  constructor(parts: Parts) {
+  constructor(parts: StandbyOptions) {
     this.parts = parts;
     this.socket = this.connect();
   }
 
   follow(): void {
     this.replayLater(0);
-    this.beat();
+    this.heartbeat();
   }
 
   private connect(): Socket {
@@ -72,10 +72,10 @@ export class Standby {
     if (this.socket.writable) this.socket.write(`${program.name} has WAL up to ${progress.received}\n`);
   }
 
-  private beat(): void {
+  private heartbeat(): void {
     const { cluster, settings, program } = this.parts;
     const isPrimaryLost = this.missedHeartbeats * HEARTBEAT_MICROS >= (settings.failoverAfter ?? Infinity);
-    if (cluster.promoted === null && isPrimaryLost && this.reachesMajority) this.takeOver();
+    if (cluster.promoted === null && isPrimaryLost && this.reachesMajority) this.promote();
     if (cluster.promoted !== null) return void this.socket.destroy();
     this.missedHeartbeats += 1;
     if (this.socket.destroyed || this.missedHeartbeats % RECONNECT_AFTER === 0) {
@@ -83,7 +83,7 @@ export class Standby {
       this.socket = this.connect();
     }
     this.acknowledge();
-    program.kernel.after(HEARTBEAT_MICROS, () => this.beat());
+    program.kernel.after(HEARTBEAT_MICROS, () => this.heartbeat());
   }
 
   /** A failover manager does not promote a standby that is cut off itself. */
@@ -114,7 +114,7 @@ export class Standby {
   private async recover(server: Server): Promise<void> {
     const { machine } = this.parts;
     server.startupPid ??= Number(
-      await server.ask(`select pid from pg_stat_activity where backend_type = 'startup'`),
+      await server.query(`select pid from pg_stat_activity where backend_type = 'startup'`),
     );
     const pid = server.startupPid;
     server.machine.signal(pid, 'SIGUSR2');
@@ -127,7 +127,7 @@ export class Standby {
     }
   }
 
-  private takeOver(): void {
+  private promote(): void {
     const { cluster, settings, program, machine, data, progress, onPromotion } = this.parts;
     const { kernel } = program;
     cluster.promoted = program.name;

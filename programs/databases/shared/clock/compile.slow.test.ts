@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { PROCESSORS, compiled, compilerFor, sourceDigest } from './compile.ts';
+import { PROCESSORS, compileLibrary, compilerFor, sourceDigest } from './compile.ts';
 import { EVENT_LOOP } from './event-loop.generated.ts';
 import { MACHINE_CLOCK } from './machine-clock.generated.ts';
 import { MIGRATION_PROCESS } from './migration-process.generated.ts';
@@ -35,6 +35,6 @@ const hasSameCompiler = ({ processor, source }: (typeof MADE)[number]): boolean 
 it.each(MADE.filter(hasSameCompiler))(
   '$name for $processor is what the same compiler makes of it',
   ({ name, processor, made }) => {
-    expect(compiled(name, processor).equals(made)).toBe(true);
+    expect(compileLibrary(name, processor).equals(made)).toBe(true);
   },
 );

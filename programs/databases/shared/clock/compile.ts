@@ -66,7 +66,7 @@ export function sourceDigest(library: Library): string {
 }
 
 /** The library, as the compiler that is here makes it. */
-export function compiled(library: Library, processor: Processor): Buffer {
+export function compileLibrary(library: Library, processor: Processor): Buffer {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-clock-'));
   try {
     const file = join(folder, 'library.so');
@@ -83,7 +83,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const named = process.argv.slice(2);
   for (const library of LIBRARIES.filter((each) => named.length === 0 || named.includes(each))) {
     const texts = PROCESSORS.map((processor) => {
-      const text = deflateRawSync(compiled(library, processor), { level: 9 }).toString('base64');
+      const text = deflateRawSync(compileLibrary(library, processor), { level: 9 }).toString('base64');
       return `  // ${compilerFor(processor) ?? ''}\n  ${processor}:\n    '${text}',\n`;
     });
     writeFileSync(

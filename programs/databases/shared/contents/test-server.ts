@@ -83,7 +83,10 @@ export function exchange<T>(socket: Socket, request: Buffer, parse: (bytes: Buff
 }
 
 /** The earlier contents if nothing has changed; otherwise the new ones, which share the text of unchanged tables. */
-export function sharing(before: DatabaseContents | undefined, now: DatabaseContents): DatabaseContents {
+export function shareUnchanged(
+  before: DatabaseContents | undefined,
+  now: DatabaseContents,
+): DatabaseContents {
   if (before === undefined) return now;
   if (isDeepStrictEqual(before, now)) return before;
   const tables = Object.entries(now.tables).map(([name, rows]) => {

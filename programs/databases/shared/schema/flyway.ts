@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { refusal } from './migration-folder.ts';
+import { migrationError } from './migration-folder.ts';
 import type { Tool } from './migration-folder.ts';
 
 /** Versioned, undo and baseline migrations. */
@@ -17,25 +17,28 @@ interface Versioned {
 /** On an empty database: the newest baseline, later versions from all subfolders, and then repeatable migrations. */
 export const flyway: Tool = (folder) => {
   if (!folder.sql.some((name) => /^[VB]\d[\d._]*__/.test(basename(name)))) return null;
-  const named = (pattern: RegExp): readonly string[] =>
+  const filesMatching = (pattern: RegExp): readonly string[] =>
     folder.sql.filter((name) => pattern.test(basename(name)));
-  const before = named(/^beforeMigrate(__.*)?\.sql$/);
-  const after = [...named(/^afterMigrateApplied(__.*)?\.sql$/), ...named(/^afterMigrate(__.*)?\.sql$/)];
+  const before = filesMatching(/^beforeMigrate(__.*)?\.sql$/);
+  const after = [
+    ...filesMatching(/^afterMigrateApplied(__.*)?\.sql$/),
+    ...filesMatching(/^afterMigrate(__.*)?\.sql$/),
+  ];
   const known = new Set([
-    ...named(VERSIONED),
-    ...named(REPEATABLE),
-    ...named(UNUSED_CALLBACK),
+    ...filesMatching(VERSIONED),
+    ...filesMatching(REPEATABLE),
+    ...filesMatching(UNUSED_CALLBACK),
     ...before,
     ...after,
   ]);
   const other = folder.sql.find((name) => !known.has(name));
   if (other !== undefined)
-    throw refusal(
+    throw migrationError(
       folder,
       other,
       "this file is among Flyway's migrations, but is not named as one (V1__name.sql)",
     );
-  const all = named(VERSIONED).map(versionedOf).sort(byVersion);
+  const all = filesMatching(VERSIONED).map(parseVersioned).sort(byVersion);
   const baseline = all.findLast(({ kind }) => kind === 'B');
   const later = all.filter(
     (each) => each.kind === 'V' && (baseline === undefined || byVersion(each, baseline) > 0),
@@ -43,15 +46,19 @@ export const flyway: Tool = (folder) => {
   for (const [at, each] of later.entries()) {
     const previous = later[at - 1];
     if (previous !== undefined && byVersion(previous, each) === 0)
-      throw refusal(folder, each.name, `${previous.name} has the same version, so their order is unknown`);
+      throw migrationError(
+        folder,
+        each.name,
+        `${previous.name} has the same version, so their order is unknown`,
+      );
   }
   const description = (name: string): string => basename(name, '.sql').replaceAll('_', ' ');
-  const repeatable = named(REPEATABLE).toSorted((a, b) => (description(a) < description(b) ? -1 : 1));
+  const repeatable = filesMatching(REPEATABLE).toSorted((a, b) => (description(a) < description(b) ? -1 : 1));
   const versioned = [...(baseline === undefined ? [] : [baseline]), ...later].map(({ name }) => name);
   return { names: [...before, ...versioned, ...repeatable, ...after], isTransactional: true };
 };
 
-function versionedOf(name: string): Versioned {
+function parseVersioned(name: string): Versioned {
   const [, kind = '', version = ''] = VERSIONED.exec(basename(name)) ?? [];
   return { name, kind, version: version.split(/[._]/).map(BigInt) };
 }

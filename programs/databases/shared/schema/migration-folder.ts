@@ -26,7 +26,7 @@ export type Tool = (folder: Folder) => Migrations | null;
 export const NUMERIC_ORDER = new Intl.Collator('en', { numeric: true });
 
 /** Lists a folder. */
-export function folderAt(path: string): Folder {
+export function readFolder(path: string): Folder {
   const files = readdirSync(path, { recursive: true, encoding: 'utf8' })
     .filter((name) => statSync(join(path, name), { throwIfNoEntry: false })?.isFile() === true)
     .map((name) => name.replaceAll(sep, '/'))
@@ -37,7 +37,7 @@ export function folderAt(path: string): Folder {
 }
 
 /** The error for a folder that Lockstep cannot run as its tool would. */
-export function refusal({ path }: Folder, name: string, problem: string): ProgramError {
+export function migrationError({ path }: Folder, name: string, problem: string): ProgramError {
   const hint =
     "Give the tool's own command as the option migrate, or list the SQL files in the option schema";
   return new ProgramError(`${problem}. ${hint}`, { file: join(path, name) });
@@ -58,5 +58,5 @@ export function expectListed(
   const known = new Set(listed);
   const unlisted = candidates.find((name) => !known.has(name));
   if (unlisted !== undefined)
-    throw refusal(folder, unlisted, `${index} does not list this file, so its tool never runs it`);
+    throw migrationError(folder, unlisted, `${index} does not list this file, so its tool never runs it`);
 }

@@ -3,14 +3,14 @@ import { basename, join } from 'node:path';
 import { ProgramError } from '../../../runtime/program-error.ts';
 import { decodeText } from '../../../runtime/text-file.ts';
 import { flyway } from './flyway.ts';
-import { expectListed, folderAt, refusal } from './migration-folder.ts';
+import { expectListed, readFolder, migrationError } from './migration-folder.ts';
 import type { Folder, Migrations, Tool } from './migration-folder.ts';
 
 /** A migration in a programming language: the file or its folder is named with a version. */
 const CODE_MIGRATION =
   /(^|\/)(\d[^/]*|[VR][\d._]*__[^/]*|migration\d[^/]*|\d[^/]*\/(migration|index|up))(?<!\.d|\.test|\.spec)\.([cm]?[jt]s|go|py|rb|java|kt|php|exs)$/i;
 
-const textAt = ({ path }: Folder, name: string): string => decodeText(readFileSync(join(path, name)));
+const readText = ({ path }: Folder, name: string): string => decodeText(readFileSync(join(path, name)));
 
 /** The journal has the order. */
 const drizzle: Tool = (folder) => {
@@ -18,7 +18,7 @@ const drizzle: Tool = (folder) => {
   if (!folder.files.includes(journal)) return null;
   let names: readonly string[];
   try {
-    const { entries } = JSON.parse(textAt(folder, journal)) as { entries: readonly { tag: string }[] };
+    const { entries } = JSON.parse(readText(folder, journal)) as { entries: readonly { tag: string }[] };
     names = entries.map(({ tag }) => `${tag}.sql`);
   } catch {
     throw new ProgramError("this is no journal of Drizzle: JSON with a list 'entries'", {
@@ -42,7 +42,8 @@ const prisma: Tool = (folder) => {
   const other = folder.sql.find(
     (name) => !names.includes(name) && !/^(down|rollback)\b/i.test(basename(name)),
   );
-  if (other !== undefined) throw refusal(folder, other, 'Prisma runs only the files named migration.sql');
+  if (other !== undefined)
+    throw migrationError(folder, other, 'Prisma runs only the files named migration.sql');
   const folderOf = (name: string): Buffer => Buffer.from(name.slice(0, name.indexOf('/')));
   return { names: names.toSorted((a, b) => Buffer.compare(folderOf(a), folderOf(b))), isTransactional: true };
 };
@@ -52,7 +53,7 @@ const sqitch: Tool = (folder) => {
   const isDeploy = basename(folder.path) === 'deploy' && existsSync(join(folder.path, '../sqitch.plan'));
   if (!isDeploy && !folder.files.includes('sqitch.plan')) return null;
   const prefix = isDeploy ? '' : 'deploy/';
-  const entries = textAt(folder, isDeploy ? '../sqitch.plan' : 'sqitch.plan')
+  const entries = readText(folder, isDeploy ? '../sqitch.plan' : 'sqitch.plan')
     .split('\n')
     .flatMap((line) => /^\s*\+?\s*([^\s%#[][^\s#[]*)/.exec(line)?.[1] ?? []);
   const names = entries.flatMap((change, at) => {
@@ -75,23 +76,23 @@ const sqitch: Tool = (folder) => {
 const supabase: Tool = (folder) => {
   if (!folder.files.includes('config.toml') || !folder.sql.some((name) => name.startsWith('migrations/')))
     return null;
-  const ifThere = (name: string): readonly string[] => (folder.sql.includes(name) ? [name] : []);
+  const ifExists = (name: string): readonly string[] => (folder.sql.includes(name) ? [name] : []);
   const migrations = migrationsIn(join(folder.path, 'migrations')).names.map((name) => `migrations/${name}`);
-  return { names: [...ifThere('roles.sql'), ...migrations, ...ifThere('seed.sql')], isTransactional: true };
+  return { names: [...ifExists('roles.sql'), ...migrations, ...ifExists('seed.sql')], isTransactional: true };
 };
 
 /** dbmate, goose, golang-migrate, node-pg-migrate, and folders without a tool. */
 function byName(folder: Folder): Migrations {
   const changelog = folder.files.find((name) => /changelog[^/]*\.(xml|ya?ml|json)$/i.test(name));
   if (changelog !== undefined)
-    throw refusal(folder, changelog, 'a changelog of Liquibase decides what runs here');
+    throw migrationError(folder, changelog, 'a changelog of Liquibase decides what runs here');
   const names = folder.sql.filter((name) => !isRollback(name, folder));
   const versions = new Map<string, string>();
   for (const name of names) {
     const version = /^0*(\d+)_[^/]*\.up\.sql$/i.exec(name)?.[1];
     const other = versions.get(version ?? '');
     if (other !== undefined)
-      throw refusal(folder, name, `${other} has the same version, so their order is unknown`);
+      throw migrationError(folder, name, `${other} has the same version, so their order is unknown`);
     if (version !== undefined) versions.set(version, name);
   }
   return { names, isTransactional: names.every((name) => /^\d/.test(name)) };
@@ -119,7 +120,8 @@ function expectOnlySql(folder: Folder): void {
   const code = folder.files.find(
     (name) => CODE_MIGRATION.test(name) && !stems.has(basename(name).replace(/\.\w+$/, '')),
   );
-  if (code !== undefined) throw refusal(folder, code, `the migration ${basename(code)} is code, not SQL`);
+  if (code !== undefined)
+    throw migrationError(folder, code, `the migration ${basename(code)} is code, not SQL`);
 }
 
 /**
@@ -128,7 +130,7 @@ function expectOnlySql(folder: Folder): void {
  * @throws {ProgramError} if there are none, if their order is unknown, or if some migration would be left out
  */
 export function migrationsIn(path: string): Migrations {
-  const folder = folderAt(path);
+  const folder = readFolder(path);
   if (folder.sql.length === 0)
     throw new ProgramError(
       "this folder has no .sql file. To run a migration tool, give its command: postgres({ migrate: 'npm run migrate' })",

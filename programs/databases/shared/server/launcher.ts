@@ -10,7 +10,7 @@ import type { ServerKind } from '../server-supervisor.ts';
 import { ServerProcess } from './server-process.ts';
 
 /** How a kind of server is started, in its data folder. */
-export interface Launch {
+export interface LaunchOptions {
   /** For the names of temporary folders. */
   readonly name: string;
   readonly executable: string;
@@ -72,9 +72,9 @@ function expectFixedAddresses(name: string): void {
 /** Makes the servers of one kind. Each runs in its data folder with relative paths, since it may reveal their lengths. */
 export class Launcher {
   private readonly supervisor: ServerSupervisor;
-  private made = 0;
+  private serverCount = 0;
 
-  constructor({ name, executable, args, env = {}, user = null, needsFixedAddresses = false }: Launch) {
+  constructor({ name, executable, args, env = {}, user = null, needsFixedAddresses = false }: LaunchOptions) {
     if (needsFixedAddresses) expectFixedAddresses(name);
     const variables = Object.entries({ TZ: 'UTC', LD_PRELOAD: '../preloaded0.so:../preloaded1.so', ...env });
     this.supervisor = new ServerSupervisor({
@@ -93,14 +93,17 @@ export class Launcher {
   }
 
   /** A server that is not started yet. Its folder has a copy of `source`, and `files`. */
-  async server(
+  async createServer(
     { host, nodes }: Placement,
     files: Readonly<Record<string, string | Buffer>>,
     source?: string,
     prefix: 'template' | 'instance' = 'instance',
   ): Promise<ServerProcess> {
-    this.made += 1;
-    const server = await ServerProcess.named(this.supervisor, prefix + String(this.made).padStart(7, '0'));
+    this.serverCount += 1;
+    const server = await ServerProcess.create(
+      this.supervisor,
+      prefix + String(this.serverCount).padStart(7, '0'),
+    );
     const { folder } = server;
     const { user } = this.supervisor.kind;
     mkdirSync(folder);

@@ -64,7 +64,7 @@ export class NetworkBridge {
         this.forward();
         await this.protocol.afterRound?.();
       } catch (error) {
-        throw server.explained(error);
+        throw server.explainError(error);
       }
       this.forward();
       this.setAlarm();
@@ -115,13 +115,13 @@ export class NetworkBridge {
       connection = await this.server.rounds.connect(port, from);
       this.links.set(connection, { socket, tap, hasEnded: false });
     });
-    this.follow(socket, () => connection, tap);
+    this.forwardInput(socket, () => connection, tap);
   }
 
   private open(connection: Connection, to: Endpoint): void {
     const socket = connect({ ...to, allowHalfOpen: true });
     const report = (errno: number): void =>
-      this.enqueue(() => this.server.rounds.connected(connection, errno));
+      this.enqueue(() => this.server.rounds.completeConnect(connection, errno));
     const fail = ({ code = '' }: NodeJS.ErrnoException): void =>
       report((constants.errno as Record<string, number>)[code] ?? constants.errno.EHOSTUNREACH);
     socket.once('error', fail).once('connect', () => {
@@ -129,11 +129,11 @@ export class NetworkBridge {
       report(0);
     });
     this.links.set(connection, { socket, tap: undefined, hasEnded: false });
-    this.follow(socket, () => connection);
+    this.forwardInput(socket, () => connection);
   }
 
   /** Passes what arrives on to the server. */
-  private follow(socket: Socket, connectionOf: () => Connection | null, tap?: Tap): void {
+  private forwardInput(socket: Socket, connectionOf: () => Connection | null, tap?: Tap): void {
     const { rounds } = this.server;
     const pass = (work: (connection: Connection) => Promise<void>): void =>
       this.enqueue(async () => {
@@ -149,7 +149,7 @@ export class NetworkBridge {
       }),
     );
     socket.on('end', () => pass((connection) => rounds.endInput(connection)));
-    socket.on('close', () => pass((connection) => rounds.hangUp(connection)));
+    socket.on('close', () => pass((connection) => rounds.disconnect(connection)));
   }
 
   private setAlarm(): void {

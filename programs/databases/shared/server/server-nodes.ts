@@ -1,7 +1,7 @@
 import type { Disk } from '../../../os/disk/disk.ts';
 import { program as current } from '../../../runtime/current.ts';
 import { ConfigurationError } from '../../../runtime/program-error.ts';
-import { waitedFor } from '../../../runtime/real-work.ts';
+import { runRealWork } from '../../../runtime/real-work.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
 import { asRefusal } from '../real-tasks.ts';
 import { NetworkBridge } from './network-bridge.ts';
@@ -44,11 +44,11 @@ export class ServerNodes {
       this.running.delete(program.name);
     };
     let bridge: NetworkBridge | null = null;
-    waitedFor(() => this.powerOn(program, (work) => bridge?.enqueue(work))).then(
+    runRealWork(() => this.powerOn(program, (work) => bridge?.enqueue(work))).then(
       ({ server, protocol }) => {
         bridge = new NetworkBridge(server, program, protocol);
       },
-      (error: Error) => program.termination.refuse(asRefusal(error)),
+      (error: Error) => program.termination.failRun(asRefusal(error)),
     );
     return {};
   }

@@ -49,8 +49,8 @@ export class ServerProcess {
   }
 
   /** One that is not started yet. The data of one whose name begins with `template` outlast it. */
-  static async named(supervisor: ServerSupervisor, name: string): Promise<ServerProcess> {
-    const rounds = await ServerRounds.at(join(supervisor.folder, `${name}.machine.rounds`));
+  static async create(supervisor: ServerSupervisor, name: string): Promise<ServerProcess> {
+    const rounds = await ServerRounds.listen(join(supervisor.folder, `${name}.machine.rounds`));
     return new ServerProcess(supervisor, name, rounds);
   }
 
@@ -75,13 +75,13 @@ export class ServerProcess {
     return this.latest;
   }
 
-  /** How far {@link wait} would advance the clock. */
+  /** How far {@link advanceClock} would advance the clock. */
   get microsUntilDue(): number {
     return Math.max(0, (this.rounds.due ?? 0) - this.latest);
   }
 
   /** Advances its clock to its next timer, or by `tick` if that is more, while the run's clock stands still. */
-  async wait(tick = 0): Promise<void> {
+  async advanceClock(tick = 0): Promise<void> {
     const { due } = this.rounds;
     if (due === null) throw new Error('the server hangs');
     this.set({ ...this.moment, now: Math.max(due, this.latest + tick) });
@@ -104,7 +104,7 @@ export class ServerProcess {
   }
 
   /** The error with the last output of the server, if that has exited. */
-  explained(error: unknown): unknown {
+  explainError(error: unknown): unknown {
     if (!this.rounds.hasEnded) return error;
     return new Error(`the server ${this.supervisor.kind.programs} has exited: ${this.log.join('\n')}`);
   }
@@ -113,7 +113,7 @@ export class ServerProcess {
   async shutDown(request: () => Promise<unknown>): Promise<void> {
     try {
       await request();
-      for (;;) await this.wait();
+      for (;;) await this.advanceClock();
     } catch (error) {
       if (!this.rounds.hasEnded) throw error;
     }

@@ -3,7 +3,7 @@ import type { Server, Socket } from 'node:net';
 
 /** The kinds of frames, as in `clock/server-runtime/runtime.h`. */
 const [CONNECT, DATA, END, CLOSE, IDLE, LISTEN, CONNECTED] = [0, 1, 2, 3, 4, 5, 6];
-const HEAD_BYTES = 16;
+const HEADER_BYTES = 16;
 const MAX_DATA_BYTES = 65_536;
 /** In real time. No round of a working server comes near it. */
 const ROUND_TIMEOUT_MS = 120_000;
@@ -41,7 +41,7 @@ export class ServerRounds {
   hasEnded = false;
   /** The ports that it has listened on since its start. */
   readonly ports = new Set<number>();
-  /** The connections that it wants to open. Each waits for {@link connected}. */
+  /** The connections that it wants to open. Each waits for {@link completeConnect}. */
   readonly requested: { readonly connection: Connection; readonly to: Endpoint }[] = [];
   private readonly listener: Server;
   private readonly connections = new Map<number, Connection>();
@@ -61,7 +61,7 @@ export class ServerRounds {
   }
 
   /** `path`: of the Unix socket to which the server will connect. It may run as another user. */
-  static at(path: string): Promise<ServerRounds> {
+  static listen(path: string): Promise<ServerRounds> {
     return new Promise((resolve, reject) => {
       const listener = createServer().once('error', reject);
       listener.listen({ path, writableAll: true }, () => resolve(new ServerRounds(listener)));
@@ -92,7 +92,7 @@ export class ServerRounds {
   }
 
   /** Completes a connection of {@link requested}. `errno`: why it has failed, or 0. */
-  async connected(connection: Connection, errno: number): Promise<void> {
+  async completeConnect(connection: Connection, errno: number): Promise<void> {
     if (connection.isReleased) return;
     if (errno !== 0) this.release(connection);
     await this.command(CONNECTED, connection.number, errno);
@@ -111,7 +111,7 @@ export class ServerRounds {
   }
 
   /** The peer is gone. */
-  async hangUp(connection: Connection): Promise<void> {
+  async disconnect(connection: Connection): Promise<void> {
     if (connection.isReleased) return;
     this.release(connection);
     await this.command(CLOSE, connection.number);
@@ -126,7 +126,7 @@ export class ServerRounds {
   }
 
   private command(kind: number, connection: number, value = 0, data?: Buffer): Promise<void> {
-    const head = Buffer.alloc(HEAD_BYTES);
+    const head = Buffer.alloc(HEADER_BYTES);
     head.writeInt32LE(kind);
     head.writeInt32LE(connection, 4);
     head.writeBigInt64LE(BigInt(value), 8);
@@ -148,13 +148,13 @@ export class ServerRounds {
 
   private receive(data: Buffer): void {
     this.unread = this.unread.length === 0 ? data : Buffer.concat([this.unread, data]);
-    while (this.unread.length >= HEAD_BYTES) {
+    while (this.unread.length >= HEADER_BYTES) {
       const { unread } = this;
       const [kind, value] = [unread.readInt32LE(), Number(unread.readBigInt64LE(8))];
-      const end = HEAD_BYTES + (kind === DATA ? value : 0);
+      const end = HEADER_BYTES + (kind === DATA ? value : 0);
       if (unread.length < end) return;
       this.unread = unread.subarray(end);
-      this.apply(kind, unread.readInt32LE(4), value, unread.subarray(HEAD_BYTES, end));
+      this.apply(kind, unread.readInt32LE(4), value, unread.subarray(HEADER_BYTES, end));
     }
   }
 

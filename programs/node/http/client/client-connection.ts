@@ -3,7 +3,7 @@ import type { Bytes, FailureCode, Transport, User } from '../../../os/tcp/connec
 import { headerOf } from './header-of.ts';
 import { ResponseBody } from './response-body.ts';
 import type { BodySource } from './response-body.ts';
-import { wholeResponse } from './whole-response.ts';
+import { parseWholeResponse } from './whole-response.ts';
 import type { ResponseHead } from './whole-response.ts';
 
 /** A response's status, headers and body. */
@@ -39,7 +39,7 @@ export interface ConnectionOwner {
 type Parser = InstanceType<typeof HTTPParser>;
 
 /** Whether a parser is between responses, with no partial line buffered. */
-function isAtRest(parser: Parser): boolean {
+function isBetweenResponses(parser: Parser): boolean {
   return Reflect.get(parser, 'state') === 'RESPONSE_LINE' && Reflect.get(parser, 'line') === '';
 }
 
@@ -93,18 +93,18 @@ export class ClientConnection implements User, BodySource {
     const parser = (this.parser ??= this.newParser());
     const result = parser.execute(data);
     if (result instanceof Error) this.fail(result);
-    else if (isAtRest(parser)) this.parser = null;
+    else if (isBetweenResponses(parser)) this.parser = null;
     return this.hasRoom;
   }
 
   receivedText(data: string): boolean {
     const { exchange, parser } = this;
     const whole =
-      parser === null && exchange !== null && exchange.method !== 'HEAD' ? wholeResponse(data) : null;
+      parser === null && exchange !== null && exchange.method !== 'HEAD' ? parseWholeResponse(data) : null;
     if (whole === null) return this.received(Buffer.from(data, 'latin1'));
-    this.begun(whole);
+    this.onHeadersComplete(whole);
     const hasRoom = whole.body === '' || (this.body?.add(Buffer.from(whole.body, 'latin1')) ?? true);
-    this.completed();
+    this.onMessageComplete();
     return hasRoom;
   }
 
@@ -116,7 +116,7 @@ export class ClientConnection implements User, BodySource {
     }
     // A response without a length ends with the connection: then this completes it.
     this.parser?.finish();
-    if (this.exchange === exchange) this.fail(closedByServer());
+    if (this.exchange === exchange) this.fail(closedByServerError());
   }
 
   drained(): void {
@@ -134,15 +134,15 @@ export class ClientConnection implements User, BodySource {
 
   private newParser(): Parser {
     const parser = new HTTPParser(HTTPParser.RESPONSE);
-    parser[HTTPParser.kOnHeadersComplete] = (response) => this.begun(response);
+    parser[HTTPParser.kOnHeadersComplete] = (response) => this.onHeadersComplete(response);
     parser[HTTPParser.kOnBody] = (chunk, offset, length) => {
       this.hasRoom = this.body?.add(chunk.subarray(offset, offset + length)) ?? true;
     };
-    parser[HTTPParser.kOnMessageComplete] = () => this.completed();
+    parser[HTTPParser.kOnMessageComplete] = () => this.onMessageComplete();
     return parser;
   }
 
-  private begun(response: ResponseHead): number {
+  private onHeadersComplete(response: ResponseHead): number {
     const { exchange } = this;
     const { statusCode: status, statusMessage: statusText, headers } = response;
     // A 1xx response is followed by another.
@@ -151,13 +151,13 @@ export class ClientConnection implements User, BodySource {
     const isHead = exchange.method === 'HEAD';
     const closes = headerOf(headers, 'connection')?.toLowerCase() === 'close';
     this.staysOpen = response.shouldKeepAlive || (isHead && response.versionMinor > 0 && !closes);
-    this.keepFor = secondsToKeep(headers);
+    this.keepFor = keepAliveSeconds(headers);
     this.body = new ResponseBody(this);
     exchange.responded({ status, statusText, headers, body: this.body });
     return isHead ? 1 : 0;
   }
 
-  private completed(): void {
+  private onMessageComplete(): void {
     const { exchange, body } = this;
     if (exchange === null || body === null) return;
     this.exchange = null;
@@ -182,12 +182,12 @@ export class ClientConnection implements User, BodySource {
 }
 
 /** undici's error for a connection closed before the response was complete. */
-function closedByServer(): Error {
+function closedByServerError(): Error {
   return Object.assign(new Error('other side closed'), { name: 'SocketError', code: 'UND_ERR_SOCKET' });
 }
 
 /** `Keep-Alive: timeout=5` */
-function secondsToKeep(headers: readonly string[]): number | null {
+function keepAliveSeconds(headers: readonly string[]): number | null {
   const seconds = /timeout=(\d+)/.exec(headerOf(headers, 'keep-alive') ?? '')?.[1];
   return seconds === undefined ? null : Number(seconds);
 }

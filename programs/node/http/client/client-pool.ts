@@ -9,9 +9,9 @@ import { ClientConnection } from './client-connection.ts';
 import { StreamTransport } from './stream-transport.ts';
 import type { ConnectionOwner, Exchange } from './client-connection.ts';
 
-/** In seconds: the idle timeout of `fetch`, and (`SOONER`) its margin before the server's keep-alive timeout. */
-const KEPT_FOR = 4;
-const SOONER = 1;
+/** In seconds: the idle timeout of `fetch`, and (`KEEP_ALIVE_MARGIN_SECONDS`) its margin before the server's keep-alive timeout. */
+const IDLE_TIMEOUT_SECONDS = 4;
+const KEEP_ALIVE_MARGIN_SECONDS = 1;
 
 /** undici's TCP keep-alive settings. */
 const FETCH_KEEP_ALIVE = nodeKeepAlive(60);
@@ -58,8 +58,8 @@ export class ClientPool {
     const peer = nodeOf(kernel, host);
     if (peer === null) return null;
     const owner: ConnectionOwner = {
-      free: (connection, keepFor) => this.keep(server, connection, keepFor),
-      gone: (connection) => this.forget(server, connection),
+      free: (connection, keepFor) => this.addIdle(server, connection, keepFor),
+      gone: (connection) => this.removeIdle(server, connection),
       failure: (code, isConnecting) => systemFailure(code, isConnecting, addressOf(kernel, peer), port),
     };
     if (!isSecure) {
@@ -74,8 +74,8 @@ export class ClientPool {
     return connection;
   }
 
-  private keep(server: string, connection: ClientConnection, keepFor: number | null): void {
-    const seconds = keepFor === null ? KEPT_FOR : keepFor - SOONER;
+  private addIdle(server: string, connection: ClientConnection, keepFor: number | null): void {
+    const seconds = keepFor === null ? IDLE_TIMEOUT_SECONDS : keepFor - KEEP_ALIVE_MARGIN_SECONDS;
     if (seconds <= 0) {
       connection.close();
       return;
@@ -86,7 +86,7 @@ export class ClientPool {
     else idle.push({ connection, timer });
   }
 
-  private forget(server: string, connection: ClientConnection): void {
+  private removeIdle(server: string, connection: ClientConnection): void {
     const idle = this.idle.get(server);
     const at = idle?.findIndex((each) => each.connection === connection) ?? -1;
     const [gone] = at < 0 ? [] : (idle?.splice(at, 1) ?? []);

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { HTTPParser } from 'http-parser-js';
 import { describe, expect, it } from 'vitest';
-import { wholeResponse } from './whole-response.ts';
+import { parseWholeResponse } from './whole-response.ts';
 
 HTTPParser.encoding = 'latin1';
 
@@ -56,8 +56,8 @@ const response = fc
 describe('a response that has come in one piece', () => {
   it('is read as the parser reads it, or is left to the parser', () => {
     const texts = fc.sample(response, { seed: 1, numRuns: 10_000 });
-    const read = texts.filter((text) => wholeResponse(text) !== null);
+    const read = texts.filter((text) => parseWholeResponse(text) !== null);
     expect(read.length).toBeGreaterThan(50);
-    for (const text of read) expect([wholeResponse(text)], JSON.stringify(text)).toEqual(parsed(text));
+    for (const text of read) expect([parseWholeResponse(text)], JSON.stringify(text)).toEqual(parsed(text));
   });
 });

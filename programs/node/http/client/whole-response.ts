@@ -16,7 +16,7 @@ export interface WholeResponse extends ResponseHead {
 }
 
 /** The head of a response that may have a body, as servers usually write it: in ASCII, with one space before each value. */
-const USUAL_HEAD = /HTTP\/1\.1 (?!204|304)[2-5]\d\d [ -~]*\r\n(?:[\w-]+: [!-~][ -~]*(?<! )\r\n)+\r\n/y;
+const COMMON_HEAD = /HTTP\/1\.1 (?!204|304)[2-5]\d\d [ -~]*\r\n(?:[\w-]+: [!-~][ -~]*(?<! )\r\n)+\r\n/y;
 
 const STATUS_AT = 'HTTP/1.1 '.length;
 const MESSAGE_AT = 'HTTP/1.1 200 '.length;
@@ -25,10 +25,10 @@ const MESSAGE_AT = 'HTTP/1.1 200 '.length;
  * Fast path: parses text that is exactly one response, in the usual form and with `Content-Length`. Most are, and the
  * full parser takes several times as long. Null if the parser is needed.
  */
-export function wholeResponse(text: string): WholeResponse | null {
-  USUAL_HEAD.lastIndex = 0;
-  if (!USUAL_HEAD.test(text)) return null;
-  const bodyAt = USUAL_HEAD.lastIndex;
+export function parseWholeResponse(text: string): WholeResponse | null {
+  COMMON_HEAD.lastIndex = 0;
+  if (!COMMON_HEAD.test(text)) return null;
+  const bodyAt = COMMON_HEAD.lastIndex;
   const firstEnd = text.indexOf('\r');
   const headers: string[] = [];
   let hasLength = false;

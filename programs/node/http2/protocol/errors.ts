@@ -1,4 +1,4 @@
-import { coded } from '../../internal/argument-errors.ts';
+import { withCode } from '../../internal/argument-errors.ts';
 
 /** The error codes of RFC 9113, by number. */
 const NAMES = [
@@ -54,32 +54,32 @@ const MESSAGES = {
 
 /** An error of `node:http2` whose message is always the same. */
 export function http2Error(code: keyof typeof MESSAGES): Error {
-  return coded(new Error(MESSAGES[code]), code);
+  return withCode(new Error(MESSAGES[code]), code);
 }
 
 /** The error of a stream that was closed with this code. */
 export function streamError(code: number): Error {
   const name = NAMES[code];
   const text = name === undefined ? String(code) : `NGHTTP2_${name}`;
-  return coded(new Error(`Stream closed with error code ${text}`), 'ERR_HTTP2_STREAM_ERROR');
+  return withCode(new Error(`Stream closed with error code ${text}`), 'ERR_HTTP2_STREAM_ERROR');
 }
 
 /** The error of a session that was closed with this code. */
 export function sessionError(code: number): Error {
-  return coded(new Error(`Session closed with error code ${code}`), 'ERR_HTTP2_SESSION_ERROR');
+  return withCode(new Error(`Session closed with error code ${code}`), 'ERR_HTTP2_SESSION_ERROR');
 }
 
 /** The error of a pending stream whose session has closed. */
-export function canceled(cause: Error | undefined): Error {
+export function streamCancelError(cause: Error | undefined): Error {
   const reason = cause === undefined ? '' : ` (caused by: ${cause.message})`;
   const error = new Error(
     `The pending stream has been canceled${reason}`,
     cause === undefined ? {} : { cause },
   );
-  return coded(error, 'ERR_HTTP2_STREAM_CANCEL');
+  return withCode(error, 'ERR_HTTP2_STREAM_CANCEL');
 }
 
 /** The error for input that is not valid HTTP/2. */
 export function protocolError(): Error {
-  return Object.assign(coded(new Error('Protocol error'), 'ERR_HTTP2_ERROR'), { errno: -505 });
+  return Object.assign(withCode(new Error('Protocol error'), 'ERR_HTTP2_ERROR'), { errno: -505 });
 }

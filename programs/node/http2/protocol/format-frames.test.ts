@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { programLabels } from '../../../runtime/labels/labels.ts';
-import { END_HEADERS, FRAME, PREFACE, encodedFrame } from './frames.ts';
-import { encodedFields } from './header-block.ts';
+import { END_HEADERS, FRAME, PREFACE, encodeFrame } from './frames.ts';
+import { encodeFields } from './header-block.ts';
 
 function wordsOf(...parts: readonly Buffer[]): string | undefined {
   const data = Buffer.concat(parts).toString('latin1');
@@ -17,11 +17,11 @@ function wordsOf(...parts: readonly Buffer[]): string | undefined {
 }
 
 const frame = (type: number, payload: Buffer): Buffer =>
-  encodedFrame({ type, flags: END_HEADERS, stream: 1, payload });
+  encodeFrame({ type, flags: END_HEADERS, stream: 1, payload });
 
 function headers(fields: Readonly<Record<string, string>>): Buffer {
   const list = Object.entries(fields).map(([name, value]) => ({ name, value, isSensitive: false }));
-  return frame(FRAME.headers, encodedFields(list));
+  return frame(FRAME.headers, encodeFields(list));
 }
 
 it('reports say what travels over HTTP/2', () => {

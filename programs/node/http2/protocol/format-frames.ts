@@ -1,8 +1,8 @@
 import { STATUS_CODES } from 'node:http';
-import { shortContent } from '../../../runtime/labels/short-text.ts';
+import { shortenContent } from '../../../runtime/labels/short-text.ts';
 import { FRAME, FrameReader, PREFACE, hasValidLength } from './frames.ts';
 import type { Frame } from './frames.ts';
-import { decodedFields } from './header-block.ts';
+import { decodeFields } from './header-block.ts';
 
 /** The default max frame size, which applies unless a program raises it. */
 const MAX_FRAME_LENGTH = 16_384;
@@ -10,7 +10,7 @@ const MAX_STREAMS = 2 ** 24;
 const ALL_FLAGS = 0x2f;
 
 /** Descriptions of control frames. */
-const ROUTINE: Readonly<Record<number, string>> = {
+const CONTROL_FRAME_NAMES: Readonly<Record<number, string>> = {
   [FRAME.settings]: 'settings',
   [FRAME.ping]: 'a ping',
   [FRAME.windowUpdate]: 'a window update',
@@ -24,9 +24,11 @@ export function formatFrames(bytes: Buffer): string | null {
   const isFirst = bytes.subarray(0, PREFACE.length).equals(PREFACE);
   const frames = new FrameReader().read(isFirst ? bytes.subarray(PREFACE.length) : bytes, MAX_FRAME_LENGTH);
   if (frames === null || frames.length === 0 || !frames.every(isFrame)) return null;
-  const said = frames.flatMap(formatContent);
-  const routine = frames.flatMap(({ type }) => ROUTINE[type] ?? []);
-  return (said.length > 0 ? said : [...new Set(routine)]).join(', ') || 'the end of a message';
+  const descriptions = frames.flatMap(formatContent);
+  const routine = frames.flatMap(({ type }) => CONTROL_FRAME_NAMES[type] ?? []);
+  return (
+    (descriptions.length > 0 ? descriptions : [...new Set(routine)]).join(', ') || 'the end of a message'
+  );
 }
 
 function isFrame(frame: Frame): boolean {
@@ -42,7 +44,7 @@ function formatContent({ type, payload }: Frame): readonly string[] {
 }
 
 function formatHeaders(block: Buffer): readonly string[] {
-  const fields = new Map(decodedFields(block)?.map(({ name, value }) => [name, value]));
+  const fields = new Map(decodeFields(block)?.map(({ name, value }) => [name, value]));
   const status = fields.get(':status');
   const result = fields.get('grpc-status');
   return [
@@ -57,5 +59,5 @@ function formatData(payload: Buffer): string {
   const isMessage = payload.length >= 5 && payload.readUInt32BE(1) === payload.length - 5;
   const content = isMessage ? payload.subarray(5) : payload;
   const text = content.toString('utf8');
-  return /[^\P{C}\s]|\uFFFD/u.test(text) ? `${content.length} bytes` : shortContent(text);
+  return /[^\P{C}\s]|\uFFFD/u.test(text) ? `${content.length} bytes` : shortenContent(text);
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { FrameReader, encodedFrame, headerFrames } from './frames.ts';
-import { decodedFields, encodedFields } from './header-block.ts';
+import { FrameReader, encodeFrame, headerFrames } from './frames.ts';
+import { decodeFields, encodeFields } from './header-block.ts';
 
 const MAX_BYTES = 50;
 const text = fc.string({ maxLength: 300 }).map((value) => value.replace(/[^ -~]/g, '.'));
@@ -10,13 +10,13 @@ const fields = fc.array(fc.record({ name: text, value: text, isSensitive: fc.boo
 it('headers arrive as they were sent, however the frames are cut on the way', () => {
   fc.assert(
     fc.property(fields, fc.integer({ min: 1, max: 100 }), (sent, size) => {
-      const frames = headerFrames(1, 0, encodedFields(sent), MAX_BYTES);
-      const bytes = Buffer.concat(frames.map(encodedFrame));
+      const frames = headerFrames(1, 0, encodeFields(sent), MAX_BYTES);
+      const bytes = Buffer.concat(frames.map(encodeFrame));
       const reader = new FrameReader();
       const read = [];
       for (let at = 0; at < bytes.length; at += size)
         read.push(...(reader.read(bytes.subarray(at, at + size), MAX_BYTES) ?? []));
-      expect(read.map(({ payload }) => decodedFields(payload))).toEqual([sent]);
+      expect(read.map(({ payload }) => decodeFields(payload))).toEqual([sent]);
     }),
     { seed: 1 },
   );
@@ -26,8 +26,8 @@ it('takes any other bytes without an error', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       const block = Buffer.from(bytes);
-      decodedFields(Buffer.concat([Buffer.from([0]), block]));
-      for (const { payload } of new FrameReader().read(block, MAX_BYTES) ?? []) decodedFields(payload);
+      decodeFields(Buffer.concat([Buffer.from([0]), block]));
+      for (const { payload } of new FrameReader().read(block, MAX_BYTES) ?? []) decodeFields(payload);
     }),
     { seed: 1 },
   );

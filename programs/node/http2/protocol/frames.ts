@@ -16,7 +16,7 @@ export const PREFACE = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
 /** Flag: the sender's last frame on a stream. */
 export const END_STREAM = 0x1;
 /** The ACK flag of SETTINGS and PING. */
-export const ACKNOWLEDGED = 0x1;
+export const ACK = 0x1;
 /** Flag: no CONTINUATION frame follows. */
 export const END_HEADERS = 0x4;
 
@@ -28,7 +28,7 @@ export interface Frame {
   readonly payload: Buffer;
 }
 
-const HEAD_BYTES = 9;
+const FRAME_HEADER_BYTES = 9;
 
 /** Payload lengths of the fixed-size frames. */
 const LENGTHS: Readonly<Record<number, number>> = {
@@ -47,26 +47,26 @@ export function hasValidLength({ type, payload: { length } }: Frame): boolean {
 }
 
 /** Serializes a frame. */
-export function encodedFrame({ type, flags, stream, payload }: Frame): Buffer {
-  const bytes = Buffer.allocUnsafe(HEAD_BYTES + payload.length);
+export function encodeFrame({ type, flags, stream, payload }: Frame): Buffer {
+  const bytes = Buffer.allocUnsafe(FRAME_HEADER_BYTES + payload.length);
   bytes.writeUIntBE(payload.length, 0, 3);
   bytes[3] = type;
   bytes[4] = flags;
   bytes.writeUInt32BE(stream, 5);
-  payload.copy(bytes, HEAD_BYTES);
+  payload.copy(bytes, FRAME_HEADER_BYTES);
   return bytes;
 }
 
 /** Splits a header block into a HEADERS frame and CONTINUATION frames. */
-export function headerFrames(stream: number, flags: number, block: Buffer, mostBytes: number): Frame[] {
+export function headerFrames(stream: number, flags: number, block: Buffer, maxFrameSize: number): Frame[] {
   const frames: Frame[] = [];
-  for (let at = 0; at === 0 || at < block.length; at += mostBytes) {
-    const isLast = at + mostBytes >= block.length;
+  for (let at = 0; at === 0 || at < block.length; at += maxFrameSize) {
+    const isLast = at + maxFrameSize >= block.length;
     frames.push({
       type: at === 0 ? FRAME.headers : FRAME.continuation,
       flags: (at === 0 ? flags : 0) | (isLast ? END_HEADERS : 0),
       stream,
-      payload: block.subarray(at, at + mostBytes),
+      payload: block.subarray(at, at + maxFrameSize),
     });
   }
   return frames;
@@ -76,23 +76,23 @@ export function headerFrames(stream: number, flags: number, block: Buffer, mostB
 export class FrameReader {
   private rest: Buffer = Buffer.alloc(0);
   /** A HEADERS frame that awaits its CONTINUATION. */
-  private begun: Frame | null = null;
+  private partialHeaders: Frame | null = null;
 
   /** Returns the frames that are now complete; null if one exceeds the max size. */
-  read(data: Buffer, mostBytes: number): readonly Frame[] | null {
+  read(data: Buffer, maxFrameSize: number): readonly Frame[] | null {
     const bytes = this.rest.length === 0 ? data : Buffer.concat([this.rest, data]);
     const frames: Frame[] = [];
     let at = 0;
-    while (at + HEAD_BYTES <= bytes.length) {
+    while (at + FRAME_HEADER_BYTES <= bytes.length) {
       const length = bytes.readUIntBE(at, 3);
-      if (length > mostBytes) return null;
-      const end = at + HEAD_BYTES + length;
+      if (length > maxFrameSize) return null;
+      const end = at + FRAME_HEADER_BYTES + length;
       if (end > bytes.length) break;
-      const frame = this.joined({
+      const frame = this.joinContinuation({
         type: bytes.readUInt8(at + 3),
         flags: bytes.readUInt8(at + 4),
         stream: bytes.readUInt32BE(at + 5),
-        payload: bytes.subarray(at + HEAD_BYTES, end),
+        payload: bytes.subarray(at + FRAME_HEADER_BYTES, end),
       });
       if (frame !== null) frames.push(frame);
       at = end;
@@ -102,8 +102,8 @@ export class FrameReader {
   }
 
   /** Merges HEADERS and CONTINUATION frames into one. Null until the block is complete. */
-  private joined(frame: Frame): Frame | null {
-    const { begun } = this;
+  private joinContinuation(frame: Frame): Frame | null {
+    const { partialHeaders: begun } = this;
     const whole =
       frame.type === FRAME.continuation && begun !== null
         ? {
@@ -112,8 +112,8 @@ export class FrameReader {
             payload: Buffer.concat([begun.payload, frame.payload]),
           }
         : frame;
-    const isBegun = whole.type === FRAME.headers && (whole.flags & END_HEADERS) === 0;
-    this.begun = isBegun ? whole : null;
-    return isBegun ? null : whole;
+    const isPartial = whole.type === FRAME.headers && (whole.flags & END_HEADERS) === 0;
+    this.partialHeaders = isPartial ? whole : null;
+    return isPartial ? null : whole;
   }
 }

@@ -7,11 +7,11 @@ export interface Field {
 
 /** The first byte of a literal field without indexing (RFC 7541, 6.2). */
 const LITERAL = 0x00;
-const NEVER_STORED = 0x10;
+const NEVER_INDEXED = 0x10;
 /** Lengths from this value on need more than one byte. */
 const LONG = 0x7f;
 
-function encodedText(text: string): Buffer {
+function encodeString(text: string): Buffer {
   const bytes = Buffer.from(text, 'latin1');
   if (bytes.length < LONG) return Buffer.concat([Buffer.from([bytes.length]), bytes]);
   const length = [LONG];
@@ -22,18 +22,18 @@ function encodedText(text: string): Buffer {
 }
 
 /** Encodes headers as HPACK literals, without compression: no dynamic table is needed, and traces stay readable. */
-export function encodedFields(fields: readonly Field[]): Buffer {
+export function encodeFields(fields: readonly Field[]): Buffer {
   return Buffer.concat(
     fields.flatMap(({ name, value, isSensitive }) => [
-      Buffer.from([isSensitive ? NEVER_STORED : LITERAL]),
-      encodedText(name),
-      encodedText(value),
+      Buffer.from([isSensitive ? NEVER_INDEXED : LITERAL]),
+      encodeString(name),
+      encodeString(value),
     ]),
   );
 }
 
 /** Decodes a header block. Null if it is compressed, which no simulated peer does. */
-export function decodedFields(block: Buffer): readonly Field[] | null {
+export function decodeFields(block: Buffer): readonly Field[] | null {
   const fields: Field[] = [];
   let at = 0;
   const text = (): string => {
@@ -50,9 +50,9 @@ export function decodedFields(block: Buffer): readonly Field[] | null {
   };
   while (at < block.length) {
     const form = block[at];
-    if (form !== LITERAL && form !== NEVER_STORED) return null;
+    if (form !== LITERAL && form !== NEVER_INDEXED) return null;
     at += 1;
-    fields.push({ name: text(), value: text(), isSensitive: form === NEVER_STORED });
+    fields.push({ name: text(), value: text(), isSensitive: form === NEVER_INDEXED });
   }
   return at === block.length ? fields : null;
 }

@@ -1,4 +1,4 @@
-import { coded } from '../../internal/argument-errors.ts';
+import { withCode } from '../../internal/argument-errors.ts';
 import type { Field } from './header-block.ts';
 import { nodeHttp2 } from './node-http2.ts';
 
@@ -6,7 +6,7 @@ import { nodeHttp2 } from './node-http2.ts';
 export type Headers = Record<PropertyKey, unknown>;
 
 /** Single-value headers. */
-const SINGLE: ReadonlySet<string> = new Set(
+const SINGLE_VALUE_HEADERS: ReadonlySet<string> = new Set(
   `:status :method :authority :scheme :path :protocol access-control-allow-credentials access-control-max-age
   access-control-request-method age authorization content-encoding content-language content-length content-location content-md5
   content-range content-type date dnt etag expires from host if-match if-modified-since if-none-match if-range if-unmodified-since
@@ -15,7 +15,7 @@ const SINGLE: ReadonlySet<string> = new Set(
 );
 
 /** Connection-specific HTTP/1 headers. */
-const OF_CONNECTIONS: ReadonlySet<string> = new Set([
+const CONNECTION_HEADERS: ReadonlySet<string> = new Set([
   'connection',
   'http2-settings',
   'keep-alive',
@@ -25,7 +25,7 @@ const OF_CONNECTIONS: ReadonlySet<string> = new Set([
 ]);
 
 /** The pseudo-headers allowed in a request. */
-export const OF_REQUESTS = [':method', ':authority', ':scheme', ':path', ':protocol', ':status'];
+export const REQUEST_PSEUDO_HEADERS = [':method', ':authority', ':scheme', ':path', ':protocol', ':status'];
 
 /**
  * Converts headers to fields, pseudo-headers first.
@@ -42,15 +42,18 @@ export function fieldsOf(headers: Headers, allowed: readonly string[]): readonly
     if (given === undefined || key === '') continue;
     const name = key.toLowerCase();
     const values = (Array.isArray(given) ? given : [given]).map(String);
-    if (SINGLE.has(name) && (values.length > 1 || seen.has(name)))
-      throw refused('ERR_HTTP2_HEADER_SINGLE_VALUE', `Header field "${name}" must only have a single value`);
+    if (SINGLE_VALUE_HEADERS.has(name) && (values.length > 1 || seen.has(name)))
+      throw headerError(
+        'ERR_HTTP2_HEADER_SINGLE_VALUE',
+        `Header field "${name}" must only have a single value`,
+      );
     if (name.startsWith(':') && !allowed.includes(name))
-      throw refused(
+      throw headerError(
         'ERR_HTTP2_INVALID_PSEUDOHEADER',
         `"${name}" is an invalid pseudoheader or is used incorrectly`,
       );
-    if (OF_CONNECTIONS.has(name) || (name === 'te' && values.some((value) => value !== 'trailers')))
-      throw refused(
+    if (CONNECTION_HEADERS.has(name) || (name === 'te' && values.some((value) => value !== 'trailers')))
+      throw headerError(
         'ERR_HTTP2_INVALID_CONNECTION_HEADERS',
         `HTTP/1 Connection specific headers are forbidden: "${name}"`,
       );
@@ -61,8 +64,8 @@ export function fieldsOf(headers: Headers, allowed: readonly string[]): readonly
   return [...first, ...others];
 }
 
-function refused(code: string, message: string): TypeError {
-  return coded(new TypeError(message), code);
+function headerError(code: string, message: string): TypeError {
+  return withCode(new TypeError(message), code);
 }
 
 /** Converts received fields to a headers object. */
@@ -72,7 +75,8 @@ export function headersOf(fields: readonly Field[]): Headers {
     const before = headers[name] as string | undefined;
     if (name === 'set-cookie') headers[name] = [...(before ?? []), value];
     else if (before === undefined) headers[name] = name === ':status' ? Number(value) : value;
-    else if (!SINGLE.has(name)) headers[name] = `${before}${name === 'cookie' ? '; ' : ', '}${value}`;
+    else if (!SINGLE_VALUE_HEADERS.has(name))
+      headers[name] = `${before}${name === 'cookie' ? '; ' : ', '}${value}`;
   }
   headers[nodeHttp2().sensitiveHeaders] = fields
     .filter(({ isSensitive }) => isSensitive)
@@ -86,7 +90,7 @@ export function rawHeadersOf(fields: readonly Field[]): readonly string[] {
 }
 
 /** Converts alternating names and values to a headers object. */
-export function listedHeaders(list: readonly unknown[]): Headers {
+export function headersFromList(list: readonly unknown[]): Headers {
   const headers: Headers = {};
   for (let at = 0; at < list.length; at += 2) {
     const name = String(list[at]);

@@ -15,7 +15,7 @@ export interface Settings {
 const UNLIMITED = 2 ** 32 - 1;
 
 /** The initial settings, until an endpoint sends others. */
-export const FIRST_SETTINGS: Settings = {
+export const INITIAL_SETTINGS: Settings = {
   headerTableSize: 4096,
   enablePush: true,
   initialWindowSize: 65_535,
@@ -31,11 +31,11 @@ export const FIRST_SETTINGS: Settings = {
  *
  * @throws if one is out of range
  */
-export function packedSettings(settings: Partial<Settings>): Buffer {
+export function packSettings(settings: Partial<Settings>): Buffer {
   return nodeHttp2().getPackedSettings(settings);
 }
 
 /** Applies a SETTINGS payload to the previous settings. */
-export function settingsIn(payload: Buffer, before: Settings): Settings {
+export function applySettings(payload: Buffer, before: Settings): Settings {
   return { ...before, ...(nodeHttp2().getUnpackedSettings(payload) as Partial<Settings>) };
 }

@@ -50,8 +50,8 @@ export function compileCached(file: ModuleText, cache: TransformCache | null): C
   const cached = cache?.get(key) ?? null;
   const module =
     cached === null
-      ? transformAndCompile(file, hash, (made) => cache?.set(key, made))
-      : withV8(file, hash, cached);
+      ? transformAndCompile(file, hash, (result) => cache?.set(key, result))
+      : compileWithV8(file, hash, cached);
   compiled.set(id, module);
   return module;
 }
@@ -64,14 +64,14 @@ export function compileUncached(file: ModuleText): CompiledModule {
 function transformAndCompile(
   file: ModuleText,
   hash: string,
-  store: (made: TransformedModule) => void,
+  store: (result: TransformedModule) => void,
 ): CompiledModule {
   let rejection = 'Unsupported syntax';
   for (const effort of EFFORTS) {
     const transformed = transform(file.text, file.settings, effort);
     if (transformed === null) continue;
     try {
-      const module = withV8(file, hash, transformed);
+      const module = compileWithV8(file, hash, transformed);
       store(transformed);
       return module;
     } catch (error) {
@@ -82,7 +82,7 @@ function transformAndCompile(
   throw new CompileError(rejection, 1, 1);
 }
 
-function withV8(
+function compileWithV8(
   { path, text, settings, debugComment }: ModuleText,
   hash: string,
   module: TransformedModule,

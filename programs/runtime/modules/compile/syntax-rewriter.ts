@@ -60,7 +60,7 @@ export class SyntaxRewriter {
 
   private visit(node: AnyNode, parent: AnyNode | null, field: string, outer: Scope): void {
     if (node.type === 'Identifier') {
-      if (parent !== null && isVariable(parent, field)) this.variable(node, parent, field, outer);
+      if (parent !== null && isVariable(parent, field)) this.visitVariable(node, parent, field, outer);
     } else if (node.type === 'ThisExpression') {
       if (outer.hasSloppyThis && mayExposeGlobals(parent, field))
         this.replaceWithGroup(node, `(${CONTEXT}.self(this))`);
@@ -77,13 +77,13 @@ export class SyntaxRewriter {
 
   private inspect(node: AnyNode, scope: Scope): void {
     const { type, start, end } = node;
-    if (type === 'CallExpression') this.call(node, scope);
-    else if (type === 'AssignmentExpression') this.write(node.left, scope);
+    if (type === 'CallExpression') this.visitCall(node, scope);
+    else if (type === 'AssignmentExpression') this.visitWrite(node.left, scope);
     else if (type === 'ImportExpression') {
       // With the parenthesis, at which V8 reports the call.
       const keyword = this.source.startsWith('import(', start) ? 'import(' : 'import';
       this.edits.replace(start, start + keyword.length, `${CONTEXT}.${keyword}`);
-      this.dependency(node.source, 'dynamic-import');
+      this.addDependency(node.source, 'dynamic-import');
     } else if (type === 'MetaProperty' && node.meta.name === 'import') {
       this.edits.replace(start, end, `${CONTEXT}.meta`);
       this.hasImportMeta = true;
@@ -96,14 +96,14 @@ export class SyntaxRewriter {
       if (statement.type === 'ExpressionStatement') this.statementStarts.add(statement.start);
   }
 
-  private call(node: CallExpression, scope: Scope): void {
+  private visitCall(node: CallExpression, scope: Scope): void {
     const { callee, arguments: args } = node;
     const [first] = args;
     if (first === undefined) return;
     const name = callee.end - callee.start < 16 ? this.source.slice(callee.start, callee.end) : '';
-    if (name === 'require') this.dependency(first, 'require');
+    if (name === 'require') this.addDependency(first, 'require');
     else if (name === 'createRequire') this.hasComputedDependencies = true;
-    else if (name === 'Object.assign' || name === 'Reflect.set') this.write(first, scope, true);
+    else if (name === 'Object.assign' || name === 'Reflect.set') this.visitWrite(first, scope, true);
     else if (name === 'eval' && isDirectEval(node, scope)) {
       this.hasDirectEval = true;
       // Around all arguments, since the first may be in parentheses.
@@ -112,14 +112,14 @@ export class SyntaxRewriter {
     }
   }
 
-  private dependency(node: AnyNode, kind: Dependency['kind']): void {
+  private addDependency(node: AnyNode, kind: Dependency['kind']): void {
     const specifier = node.type === 'Literal' || node.type === 'TemplateLiteral' ? textOf(node) : null;
     if (specifier === null) this.hasComputedDependencies = true;
     else this.dependencies.push({ specifier, kind, offset: node.start });
   }
 
   /** `isObject`: `target` is the object that is written to, and not a property of it. */
-  private write(target: AnyNode, scope: Scope, isObject = false): void {
+  private visitWrite(target: AnyNode, scope: Scope, isObject = false): void {
     if (!isObject && target.type !== 'MemberExpression') return;
     let root = target;
     while (root.type === 'MemberExpression') root = root.object;
@@ -129,7 +129,7 @@ export class SyntaxRewriter {
     if (/^[A-Z]/.test(name) && isGlobalName(name)) this.written.add(root);
   }
 
-  private variable(node: Identifier, parent: AnyNode, field: string, scope: Scope): void {
+  private visitVariable(node: Identifier, parent: AnyNode, field: string, scope: Scope): void {
     const binding = scope.bindings.get(node.name);
     if (binding === undefined) {
       if (this.written.has(node))

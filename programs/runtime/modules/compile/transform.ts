@@ -74,14 +74,14 @@ export function transform(
     const hasMetadata = language !== 'js' && compilerOptions.emitDecoratorMetadata === true;
     const stripped = hasMetadata ? stripTypes(text, language, compilerOptions) : null;
     const lowered = stripped ? lower(stripped, 'js', {}) : lower(plain, language, compilerOptions);
-    return rewritten(lowered, settings);
+    return rewriteModule(lowered, settings);
   }
   if (language !== 'js') {
     const stripped = effort === 'quick' ? stripTypes(text, language, compilerOptions) : null;
-    return stripped && rewritten(stripped, settings);
+    return stripped && rewriteModule(stripped, settings);
   }
   if (effort === 'parse' || isOwn || type === 'module' || needsRewriting(text))
-    return rewritten(plain, settings);
+    return rewriteModule(plain, settings);
   return {
     format: 'commonjs',
     code: null,
@@ -96,7 +96,10 @@ export function transform(
   };
 }
 
-function rewritten({ code, sourceMap }: Transpiled, settings: TransformSettings): TransformedModule | null {
+function rewriteModule(
+  { code, sourceMap }: Transpiled,
+  settings: TransformSettings,
+): TransformedModule | null {
   const script = settings.type === 'module' ? null : parse(code, { sourceType: 'commonjs' });
   const program = script ?? parse(code, { sourceType: 'module' });
   if (program === null) return null;
