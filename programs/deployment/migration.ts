@@ -5,7 +5,7 @@ import { program as current } from '../runtime/current.ts';
 import { schemaFiles } from '../databases/shared/schema/schema-files.ts';
 import type { SchemaFile } from '../databases/shared/schema/schema-files.ts';
 import type { EarlierRelease, FolderOf, ProgramProcess } from '../runtime/load-programs.ts';
-import { processOf } from '../runtime/program-process.ts';
+import { createProgramProcess } from '../runtime/program-process.ts';
 import { expectKnown, folderInStack, pathOf } from '../runtime/program.ts';
 import type { ProgramOptions } from '../runtime/program.ts';
 import { migrationSucceeds } from './migration-succeeds.ts';
@@ -39,7 +39,7 @@ export function migration(path: string, options: MigrationOptions = {}): Program
     return withNext(IDLE, { code: runUntilSuccess(code), isMigration: true });
   };
   const invocation = { file, args, env, envFiles: [envFile].flat().reverse(), files, restart: '1s' } as const;
-  const process = processOf(load, invocation, null);
+  const process = createProgramProcess(load, invocation, null);
   return { ...process, properties: () => [...(process.properties?.() ?? []), migrationSucceeds] };
 }
 

@@ -49,7 +49,7 @@ export class Kernel {
    * Whether a crash has killed the program in mid-step, and (`losesPower`) whether that was a power loss in this
    * step.
    */
-  isStruck = false;
+  isCrashing = false;
   losesPower = false;
   private time: Micros;
   /** How long the program has been busy in this step, and (`reads`) its number of clock reads. */
@@ -193,7 +193,7 @@ export class Kernel {
   }
 
   respond(request: number, body: unknown): void {
-    if (!this.isStruck) this.whenFree(() => this.out.respond(request, body));
+    if (!this.isCrashing) this.whenFree(() => this.out.respond(request, body));
   }
 
   begin(now: Micros, out: HostOutbox<ProcessTypes>): void {

@@ -43,7 +43,7 @@ export interface Placement {
  * A program as a process of the simulated world. `seen` returns its state for properties, as JSON; null if it exposes
  * none. `seenAtEnd` returns that state after it has exited.
  */
-export function processOf(
+export function createProgramProcess(
   load: (folderOf?: FolderOf, earlier?: EarlierRelease) => Promise<Code>,
   invocation: Invocation & Placement,
   seen: ((program: RunningProgram) => unknown) | null,

@@ -4,7 +4,7 @@ import type { Code } from './modules/code.ts';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
 import type { EarlierRelease, FolderOf, ProgramProcess } from './load-programs.ts';
 import { validateMounts } from '../os/machines/mounts.ts';
-import { processOf } from './program-process.ts';
+import { createProgramProcess } from './program-process.ts';
 import { programCode } from './start/program-code.ts';
 import { restartDelay } from './restart.ts';
 import type { Duration } from './duration.ts';
@@ -141,7 +141,7 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
   const call: ProgramCall = { entry: file, options, folder: undefined };
   const load = (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> =>
     programCode(file, options, (call.folder = folderOf(calledHere)), earlier);
-  const process = processOf(load, invocation, state === undefined ? null : seen);
+  const process = createProgramProcess(load, invocation, state === undefined ? null : seen);
   const node = {
     ...process,
     takesCalls: true,
@@ -184,7 +184,7 @@ export function httpClient(options: HttpClientOptions = {}): ProgramProcess {
   };
   const nothing: Code = { digest: '', hasAssertions: false, start };
   const invocation = { file: '/client.js', args: [], env, files };
-  const client = processOf(
+  const client = createProgramProcess(
     () => Promise.resolve(nothing),
     invocation,
     ({ lastAnswer }) => lastAnswer ?? NOTHING,

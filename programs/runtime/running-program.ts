@@ -83,7 +83,7 @@ export class RunningProgram {
   /** Releases its real resources after the run. */
   release: (() => void) | null = null;
   /** An error that the program's handlers have already received. */
-  private told: { readonly error: unknown } | null = null;
+  private handledError: { readonly error: unknown } | null = null;
   private ownConsole: object | null = null;
   private operations = 0;
   /** The machine's power loss count when the program started. */
@@ -175,8 +175,8 @@ export class RunningProgram {
 
   /** Handles an uncaught exception or unhandled rejection. */
   fail(error: unknown, promise: unknown = null): void {
-    const isAlreadyHandled = promise === null && this.told?.error === error;
-    this.told = null;
+    const isAlreadyHandled = promise === null && this.handledError?.error === error;
+    this.handledError = null;
     if (!isAlreadyHandled) this.termination.fail(this.process, error, promise);
   }
 
@@ -185,7 +185,7 @@ export class RunningProgram {
    */
   failHere(error: unknown): void {
     this.fail(error);
-    this.told = { error };
+    this.handledError = { error };
   }
 
   /** Handles a due timer or a signal. */

@@ -13,7 +13,7 @@ import { databaseInvariants } from '../databases/shared/invariants.ts';
 import { loadCode } from '../runtime/load-programs.ts';
 import type { ProgramProcess } from '../runtime/load-programs.ts';
 import { ProgramError } from '../runtime/program-error.ts';
-import { processOf } from '../runtime/program-process.ts';
+import { createProgramProcess } from '../runtime/program-process.ts';
 import type { UnsettledRun } from '../runtime/settle.ts';
 import { Calls } from './calls.ts';
 import type { Outcome } from './calls.ts';
@@ -58,7 +58,7 @@ export class ScriptRun implements UnsettledRun {
       script();
       return { resume: (id: number) => this.continuations[id]?.() };
     };
-    const process = processOf(
+    const process = createProgramProcess(
       () => Promise.resolve({ digest: '', hasAssertions: true, start }),
       { file: '/test.js', args: [], env: {}, files: {}, restart: false },
       () => ({}),

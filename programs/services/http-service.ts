@@ -4,7 +4,7 @@ import { program as current } from '../runtime/current.ts';
 import { parseDurationMicros } from '../runtime/duration.ts';
 import type { Duration } from '../runtime/duration.ts';
 import type { FolderOf, ProgramProcess } from '../runtime/load-programs.ts';
-import { processOf } from '../runtime/program-process.ts';
+import { createProgramProcess } from '../runtime/program-process.ts';
 import { expectKnown, folderInStack, pathOf } from '../runtime/program.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 import { Hosts } from './hosts.ts';
@@ -147,7 +147,7 @@ export function serviceNode<State extends object>(
     });
   const invocation = { file: '/service', args: [], env: {}, files: {} };
   return {
-    ...processOf(
+    ...createProgramProcess(
       load,
       invocation,
       (program) => serviceOf(program).state,

@@ -14,7 +14,7 @@ import type {
   WorldProfile,
 } from '../../../sim/index.ts';
 import { program as currentProgram, currentProgramOrNull } from '../../runtime/current.ts';
-import { processOf } from '../../runtime/program-process.ts';
+import { createProgramProcess } from '../../runtime/program-process.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { taps } from '../../runtime/tap.ts';
 import { Lab } from './lab.ts';
@@ -66,7 +66,11 @@ export function labSystem(base: DefinedSystem, options: LabOptions, script: LabS
   const offset = Math.max(0, Math.ceil(startsAt - START_OF_RUN)) * 1000;
   const idle = { digest: '', hasAssertions: false, start: () => ({}) };
   const sender = {
-    ...processOf(() => Promise.resolve(idle), { file: '/check', args: [], env: {}, files: {} }, null),
+    ...createProgramProcess(
+      () => Promise.resolve(idle),
+      { file: '/check', args: [], env: {}, files: {} },
+      null,
+    ),
     isClient: true,
   };
   const servers = serverNodes(base);

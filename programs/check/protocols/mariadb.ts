@@ -27,19 +27,19 @@ export class MariadbProtocol implements Protocol {
   }
 
   replies(data: Buffer): readonly Reply[] {
-    const { pendingCommand: asked } = this;
-    if (asked === null) return [];
+    const { pendingCommand } = this;
+    if (pendingCommand === null) return [];
     this.pendingCommand = null;
     const { packets } = parsePackets(data);
     const first = packets[0]?.body;
-    if (asked.prepares) {
+    if (pendingCommand.prepares) {
       if (first !== undefined && first[0] !== ERROR && first.length > 4)
-        this.prepared.set(first.readUInt32LE(1), asked.text);
+        this.prepared.set(first.readUInt32LE(1), pendingCommand.text);
       return [];
     }
     const response = parseResponse(packets);
     if (response !== null && response.kind !== 'error') this.isInTransaction = response.isInTransaction;
-    const result = response === null ? '' : formatResult(response, asked.text);
+    const result = response === null ? '' : formatResult(response, pendingCommand.text);
     return [{ result, isError: response?.kind === 'error', isInTransaction: this.isInTransaction }];
   }
 

@@ -3,12 +3,12 @@ import { existsSync, readFileSync } from 'node:fs';
 import type { FolderOf, ProgramProcess } from '../../runtime/load-programs.ts';
 import type { Code } from '../../runtime/modules/code.ts';
 import { ProgramError } from '../../runtime/program-error.ts';
-import { processOf } from '../../runtime/program-process.ts';
+import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown, folderInStack, pathOf } from '../../runtime/program.ts';
 import { decodeText } from '../../runtime/text-file.ts';
 import { Launcher, findExecutable } from '../shared/server/launcher.ts';
 import { ServerNodes } from '../shared/server/server-nodes.ts';
-import { momentOf } from '../shared/server/server-process.ts';
+import { nextRoundInput } from '../shared/server/server-process.ts';
 import { namedFiles, simulatedConfiguration } from './configuration.ts';
 
 /** Options of {@link haproxy}. */
@@ -46,7 +46,7 @@ export function haproxy(options: HaproxyOptions): ProgramProcess {
     const nodes = new ServerNodes({
       create: ({ name, kernel }) => launcher.createServer({ host: name, nodes: kernel.nodes }, files),
       async start(server, program) {
-        await server.start(momentOf(program));
+        await server.start(nextRoundInput(program));
         return {};
       },
     });
@@ -54,7 +54,7 @@ export function haproxy(options: HaproxyOptions): ProgramProcess {
     return Promise.resolve({ digest, hasAssertions: false, start: () => nodes.start() });
   };
   const invocation = { file: '/haproxy', args: [], env: {}, files: {} };
-  return processOf(
+  return createProgramProcess(
     load,
     invocation,
     () => ({}),

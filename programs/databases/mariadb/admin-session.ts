@@ -70,7 +70,7 @@ export class AdminSession {
   /** The answer to what was sent; null: the server is not done yet. @throws {Error} if it never will be */
   takeResponse(): ServerResponse | null {
     const { connection } = this;
-    const response = parseResponse(parsePackets(Buffer.concat(connection.said)).packets);
+    const response = parseResponse(parsePackets(Buffer.concat(connection.output)).packets);
     if (response !== null) connection.take();
     else if (connection.isClosed) throw new Error("the server has closed Lockstep's own session");
     return response;

@@ -88,37 +88,41 @@ export class Conversation {
       return Buffer.concat(
         parsePackets(data).packets.map((packet) => encodePacket(this.rewriteHandshake(packet))),
       );
-    const { pendingCommand: asked } = this;
-    if (asked === null) return data;
+    const { pendingCommand } = this;
+    if (pendingCommand === null) return data;
     this.responseBytes = Buffer.concat([this.responseBytes, data]);
     const { packets } = parsePackets(this.responseBytes);
     const response = parseResponse(packets);
     const before = this.transaction;
     if (response === null) {
-      if (!asked.waits && !/\bsleep\s*\(/i.test(asked.text)) trace(() => lockWaitAction(before));
-      asked.waits = true;
+      if (!pendingCommand.waits && !/\bsleep\s*\(/i.test(pendingCommand.text))
+        trace(() => lockWaitAction(before));
+      pendingCommand.waits = true;
       return data;
     }
     this.pendingCommand = null;
     if (response.kind === 'error') this.error = response.message;
-    if (asked.prepares && response.kind !== 'error') {
-      this.prepared.set(packets[0]?.body.readUInt32LE(1) ?? 0, asked.text);
+    if (pendingCommand.prepares && response.kind !== 'error') {
+      this.prepared.set(packets[0]?.body.readUInt32LE(1) ?? 0, pendingCommand.text);
       return data;
     }
     const staysInTransaction =
       response.kind === 'error' ? before !== null && response.code !== DEADLOCK : response.isInTransaction;
     const commitsFirst =
-      before !== null && response.kind !== 'error' && DDL_STATEMENT.test(asked.text) && !staysInTransaction;
+      before !== null &&
+      response.kind !== 'error' &&
+      DDL_STATEMENT.test(pendingCommand.text) &&
+      !staysInTransaction;
     if (commitsFirst) trace(() => statementAction('commit', 'COMMIT', { transaction: before, then: 'ends' }));
     const transaction = commitsFirst
       ? null
       : (before ?? (staysInTransaction ? this.nextTransaction() : null));
     this.transaction = staysInTransaction ? transaction : null;
-    const text = unquoteIdentifiers(asked.text);
+    const text = unquoteIdentifiers(pendingCommand.text);
     const result = formatResult(response, text);
     trace(() =>
       statementAction(text, result, {
-        isPrepared: asked.isPrepared,
+        isPrepared: pendingCommand.isPrepared,
         ...(transaction !== null && { transaction, ...(!staysInTransaction && { then: 'ends' }) }),
       }),
     );

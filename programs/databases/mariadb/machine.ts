@@ -7,7 +7,7 @@ import { allowLogin } from './accounts.ts';
 import { Conversation } from './conversation.ts';
 import type { AdminSession } from './admin-session.ts';
 import { COMMAND, PORT, encodePacket, rowsOf } from './protocol.ts';
-import { clockOf, momentOf } from '../shared/server/server-process.ts';
+import { clockOf, nextRoundInput } from '../shared/server/server-process.ts';
 import type { ServerProcess } from '../shared/server/server-process.ts';
 import type { Connection } from '../shared/server/server-rounds.ts';
 import type { WatchedRows } from './watched-rows.ts';
@@ -61,7 +61,7 @@ export class MariaMachine {
       kind: 'mariadb',
       query: (statement) =>
         this.tasks.result(async () => {
-          database.server.set(momentOf(program));
+          database.server.set(nextRoundInput(program));
           const response = await adminSession.query(statement);
           if (response.kind === 'error') throw new Error(response.message);
           return response.kind === 'rows' ? rowsOf(response) : [];
@@ -113,7 +113,7 @@ export class MariaMachine {
     this.tasks.add(async () => {
       const { program, database } = this;
       const { server, watched } = database;
-      server.set(momentOf(program));
+      server.set(nextRoundInput(program));
       try {
         await work();
         for (const client of this.clients) await this.reply(client);

@@ -5,7 +5,7 @@ import type { Disk } from '../../os/disk/disk.ts';
 import type { EarlierRelease, FolderOf, ProgramProcess } from '../../runtime/load-programs.ts';
 import { Server as Listener } from '../../node/net/net.ts';
 import { onLocalhost } from '../../os/tcp/local-ports.ts';
-import { processOf } from '../../runtime/program-process.ts';
+import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown, folderInStack, pathOf } from '../../runtime/program.ts';
 import { keepEventLoopAlive, runRealWork } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
@@ -13,7 +13,7 @@ import { invariant } from '../shared/invariants.ts';
 import { expectMigrate, resolveMigration } from '../shared/migration/migration.ts';
 import type { MigrateCommand } from '../shared/migration/migration.ts';
 import { schemaFiles } from '../shared/schema/schema-files.ts';
-import { momentOf } from '../shared/server/server-process.ts';
+import { nextRoundInput } from '../shared/server/server-process.ts';
 import { MariaMachine } from './machine.ts';
 import { PORT } from './protocol.ts';
 import { startServer } from './server.ts';
@@ -93,7 +93,7 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
       database = { server: await template.server(), watched, transactions: 0 };
     }
     running.set(program.name, { database, disk: program.files.disk });
-    const own = await startServer(database.server, momentOf(program), template.folder);
+    const own = await startServer(database.server, nextRoundInput(program), template.folder);
     for (const statement of [`use ${quoteIdentifier(name)}`, ...OWN_SETTINGS]) await own.execute(statement);
     return new MariaMachine(database, program, own);
   };
@@ -143,7 +143,12 @@ export function mariadb(options: MariadbOptions): ProgramProcess {
   const stateOf = (program: RunningProgram): unknown =>
     state === null ? {} : running.get(program.name)?.database.watched.rows;
   const node: ProgramProcess & HasTestServer = {
-    ...processOf(load, { file: '/mariadb', args: [], env: {}, files: {} }, stateOf, () => undefined),
+    ...createProgramProcess(
+      load,
+      { file: '/mariadb', args: [], env: {}, files: {} },
+      stateOf,
+      () => undefined,
+    ),
     isDatabase: true,
     properties: () => [],
     ...onLocalhost('mariadb', given.localhost, PORT),

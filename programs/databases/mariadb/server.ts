@@ -1,7 +1,7 @@
 import { MACHINE_CLOCK } from '../shared/clock/machine-clock.generated.ts';
 import { SERVER_RUNTIME } from '../shared/clock/server-runtime.generated.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
-import type { Moment, ServerProcess } from '../shared/server/server-process.ts';
+import type { RoundInput, ServerProcess } from '../shared/server/server-process.ts';
 import { AdminSession } from './admin-session.ts';
 
 /** Small files, which each run copies; and no work that Linux does beside the server's threads. */
@@ -55,7 +55,7 @@ export function supervisorOf(server: string, isSimulated = true): ServerSupervis
 /** Starts a server on a copy of `source`, or again on its own data, and lets time pass until it takes a session. */
 export async function startServer(
   server: ServerProcess,
-  { now, random }: Moment,
+  { now, random }: RoundInput,
   source?: string,
 ): Promise<AdminSession> {
   try {

@@ -2,12 +2,12 @@ import { onLocalhost } from '../../os/tcp/local-ports.ts';
 import type { ProgramProcess } from '../../runtime/load-programs.ts';
 import type { Code } from '../../runtime/modules/code.ts';
 import { ConfigurationError } from '../../runtime/program-error.ts';
-import { processOf } from '../../runtime/program-process.ts';
+import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { invariant } from '../shared/invariants.ts';
 import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
-import { momentOf } from '../shared/server/server-process.ts';
+import { nextRoundInput } from '../shared/server/server-process.ts';
 import { AdminClient } from './admin-client.ts';
 import { dataAccess } from './data-access.ts';
 import { Member } from './member.ts';
@@ -97,7 +97,7 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
         return launcher.createServer({ host: program.name, nodes: program.kernel.nodes }, {}, await template);
       },
       async start(server, program, enqueue) {
-        const { now, random } = momentOf(program);
+        const { now, random } = nextRoundInput(program);
         const [first, ...others] = membersFor(program);
         const admin = new AdminClient(server);
         await server.start({ now: now - START_MICROS, random });
@@ -115,7 +115,7 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
   };
   const invocation = { file: '/mongodb', args: [], env: {}, files: {} };
   return {
-    ...processOf(
+    ...createProgramProcess(
       load,
       invocation,
       (program) => nodes?.stateOf(program),

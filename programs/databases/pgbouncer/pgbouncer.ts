@@ -1,11 +1,11 @@
 import type { ProgramProcess } from '../../runtime/load-programs.ts';
 import type { Code } from '../../runtime/modules/code.ts';
-import { processOf } from '../../runtime/program-process.ts';
+import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { serverUser } from '../postgres/installation.ts';
 import { Launcher, findExecutable } from '../shared/server/launcher.ts';
 import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
-import { momentOf } from '../shared/server/server-process.ts';
+import { nextRoundInput } from '../shared/server/server-process.ts';
 
 /** Options of {@link pgbouncer}. */
 export interface PgbouncerOptions {
@@ -83,7 +83,7 @@ export function pgbouncer(options: PgbouncerOptions): ProgramProcess {
         );
       },
       async start(server, program) {
-        await server.start(momentOf(program));
+        await server.start(nextRoundInput(program));
         return { aliases: new Map([[5432, PORT]]) };
       },
     });
@@ -91,7 +91,7 @@ export function pgbouncer(options: PgbouncerOptions): ProgramProcess {
   };
   const invocation = { file: '/pgbouncer', args: [], env: {}, files: {} };
   return {
-    ...processOf(
+    ...createProgramProcess(
       load,
       invocation,
       () => ({}),

@@ -43,14 +43,14 @@ export class Backend {
     });
   }
 
-  get heard(): readonly Message[] {
+  get messages(): readonly Message[] {
     return this.received;
   }
 
   take(): readonly Message[] {
-    const { received: said } = this;
+    const { received } = this;
     this.received = [];
-    return said;
+    return received;
   }
 
   send(messages: readonly Message[]): void {

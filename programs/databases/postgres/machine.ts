@@ -24,7 +24,7 @@ import { ClientSessions } from '../shared/client-sessions.ts';
 import { MENTIONS_KEEP_ALIVE, storedAssignments, withAssignments } from './keep-alive-settings.ts';
 
 /** After so many real milliseconds without an answer, it is asked whether the session waits. */
-const TIMEOUT_MS = { first: 1, most: 50 };
+const TIMEOUT_MS = { first: 1, max: 50 };
 
 /** SQLSTATE codes of a refused connection. */
 const UNKNOWN_ROLE = '28000';
@@ -246,10 +246,10 @@ export class DatabaseMachine {
     const { server } = this.data;
     if (backend === null || server === null) return false;
     let timeout = TIMEOUT_MS.first;
-    while (!session.isAnswered) {
+    while (!session.hasResponse) {
       await backend.waitForData(timeout);
-      timeout = Math.min(TIMEOUT_MS.most, 2 * timeout);
-      if (session.isAnswered || !(await server.isWaiting(backend.pid)) || session.isAnswered) continue;
+      timeout = Math.min(TIMEOUT_MS.max, 2 * timeout);
+      if (session.hasResponse || !(await server.isWaiting(backend.pid)) || session.hasResponse) continue;
       const { real, waitsFor } = server.machine.process(backend.pid);
       signal(real, 'SIGSTOP');
       server.machine.clear(backend.pid, 'called');
@@ -268,7 +268,7 @@ export class DatabaseMachine {
   private forwardResponse(session: Session): void {
     this.trace.record(session);
     this.hasUncheckedCommit ||=
-      session.backend?.isReady === true && String(session.backend.heard.at(-1)?.body) === 'I';
+      session.backend?.isReady === true && String(session.backend.messages.at(-1)?.body) === 'I';
     const messages = session.backend?.take() ?? [];
     this.responder.send(session, messages);
     const [error, last] = [messages.find(({ kind }) => kind === 'E'), messages.at(-1)];
@@ -359,7 +359,7 @@ export class DatabaseMachine {
     const session = this.sessions.find((other) => other.backend?.pid === pid && other.waitsSince !== null);
     if (session === undefined) return;
     this.data.server?.machine.signal(pid, 'SIGINT', 'SIGCONT');
-    while (!session.isAnswered) await session.backend?.waitForData(50);
+    while (!session.hasResponse) await session.backend?.waitForData(50);
     await this.awaitAndForwardResponse(session);
   }
 

@@ -6,7 +6,7 @@ import type { EarlierRelease, FolderOf, ProgramProcess } from '../../runtime/loa
 import { Server as Listener } from '../../node/net/net.ts';
 import { ConfigurationError, ProgramError } from '../../runtime/program-error.ts';
 import { onLocalhost } from '../../os/tcp/local-ports.ts';
-import { processOf } from '../../runtime/program-process.ts';
+import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown, folderInStack, pathOf } from '../../runtime/program.ts';
 import { keepEventLoopAlive, runRealWork } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
@@ -186,7 +186,12 @@ export function postgres(options: PostgresOptions = {}): ProgramProcess {
   const stateOf = ({ name }: RunningProgram): unknown =>
     state === null ? {} : running.get(name)?.watched.rows;
   const node: ProgramProcess & HasTestServer & ClusterMember = {
-    ...processOf(load, { file: '/postgres', args: [], env: {}, files: {} }, stateOf, () => undefined),
+    ...createProgramProcess(
+      load,
+      { file: '/postgres', args: [], env: {}, files: {} },
+      stateOf,
+      () => undefined,
+    ),
     isDatabase: true,
     properties: () => [],
     standby,

@@ -21,7 +21,7 @@ it('marks a listener as called once, however late the real scheduler runs it', a
 
     machine.clear(listener.pid, 'called');
     signal(real, 'SIGCONT');
-    while (listener.heard.length === 0) await listener.waitForData(50);
+    while (listener.messages.length === 0) await listener.waitForData(50);
     expect(notificationsIn(listener.take())).toEqual(["the notification on jobs: 'new'"]);
     expect(machine.process(listener.pid).wasCalled).toBe(false);
   } finally {

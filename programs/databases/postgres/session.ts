@@ -31,7 +31,7 @@ export class Session {
   private opening: Buffer | null = Buffer.alloc(0);
   private readonly reader = new MessageReader();
   /** What the server was told last, but for rows to copy. */
-  asked: readonly Message[] = [];
+  lastSent: readonly Message[] = [];
   /** The statements that have a name, by it. */
   readonly prepared = new Map<string, string>();
   /** What the client has said, and the server has not been told. */
@@ -79,7 +79,7 @@ export class Session {
     if (end < 0) return null;
     const exchange = this.pendingMessages.splice(0, end + 1);
     if (COPY_END_MESSAGES.has(exchange.at(-1)?.kind ?? '')) {
-      this.expectedResponses = this.asked.some(({ kind }) => kind === 'Q') ? null : 1;
+      this.expectedResponses = this.lastSent.some(({ kind }) => kind === 'Q') ? null : 1;
       return exchange;
     }
     const isWhole = SYNC_MESSAGES.has(exchange.at(-1)?.kind ?? '');
@@ -87,7 +87,7 @@ export class Session {
     this.expectedResponses = isWhole
       ? null
       : exchange.filter(({ kind }) => EXTENDED_QUERY_MESSAGES.has(kind)).length;
-    this.asked = exchange;
+    this.lastSent = exchange;
     return exchange;
   }
 
@@ -98,19 +98,22 @@ export class Session {
 
   /** The SQLSTATE of the error with which the server has refused the connection; null if it has not. */
   get refusal(): string | null {
-    const error = this.backend?.heard.find(({ kind }) => kind === 'E');
+    const error = this.backend?.messages.find(({ kind }) => kind === 'E');
     return error === undefined ? null : errorField(error.body, 'C');
   }
 
   /** Whether the server has said all that it says to what it was told last. */
-  get isAnswered(): boolean {
-    const { backend, expectedResponses: expected } = this;
+  get hasResponse(): boolean {
+    const { backend, expectedResponses } = this;
     if (backend === null || backend.isClosed) return true;
-    const { heard } = backend;
+    const { messages } = backend;
     // It wants data.
-    if (heard.at(-1)?.kind === 'G') return true;
-    if (expected === null) return heard.at(-1)?.kind === 'Z';
-    this.hasFailed ||= heard.some(({ kind }) => kind === 'E');
-    return this.hasFailed || heard.filter(({ kind }) => COMPLETION_MESSAGES.has(kind)).length >= expected;
+    if (messages.at(-1)?.kind === 'G') return true;
+    if (expectedResponses === null) return messages.at(-1)?.kind === 'Z';
+    this.hasFailed ||= messages.some(({ kind }) => kind === 'E');
+    return (
+      this.hasFailed ||
+      messages.filter(({ kind }) => COMPLETION_MESSAGES.has(kind)).length >= expectedResponses
+    );
   }
 }

@@ -14,15 +14,15 @@ export class StatementTrace {
 
   /** Records the statements that the server has just responded to. */
   record(session: Session): void {
-    const responses = session.backend?.heard ?? [];
+    const responses = session.backend?.messages ?? [];
     // The data of a COPY is still to come.
     if (responses.at(-1)?.kind === 'G') return;
-    for (const [at, statement] of statementsIn(session.asked, session.prepared).entries()) {
+    for (const [at, statement] of statementsIn(session.lastSent, session.prepared).entries()) {
       if (beginsTransaction(statement)) session.transaction ??= this.transactions += 1;
       const { transaction } = session;
       this.program.files.disk.trace(() =>
         statementAction(statement, resultsIn(responses)[at] ?? '', {
-          ...(session.asked.every(({ kind }) => kind !== 'P' && kind !== 'Q') && { isPrepared: true }),
+          ...(session.lastSent.every(({ kind }) => kind !== 'P' && kind !== 'Q') && { isPrepared: true }),
           ...(transaction === null ? {} : { transaction }),
           ...(transaction !== null && endsTransaction(statement) ? { then: 'ends' } : {}),
         }),

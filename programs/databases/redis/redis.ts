@@ -4,7 +4,7 @@ import { program as current } from '../../runtime/current.ts';
 import type { ProgramProcess } from '../../runtime/load-programs.ts';
 import { Server as Listener } from '../../node/net/net.ts';
 import { onLocalhost } from '../../os/tcp/local-ports.ts';
-import { processOf } from '../../runtime/program-process.ts';
+import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { keepEventLoopAlive, runRealWork } from '../../runtime/real-work.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
@@ -116,7 +116,7 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
   const stateOf = (program: RunningProgram): unknown =>
     running.get(program.name)?.observer.seen ?? replicated?.stateOf(program);
   const node: ProgramProcess & HasTestServer & Partial<FollowsRedis> = {
-    ...processOf(load, { file: '/redis', args: [], env: {}, files: {} }, stateOf, () => undefined),
+    ...createProgramProcess(load, { file: '/redis', args: [], env: {}, files: {} }, stateOf, () => undefined),
     ...onLocalhost('redis', options.localhost, PORT),
     ...(replicaOf !== undefined && { follows: replicaOf }),
     testServer: () => RedisTestServer.start(),

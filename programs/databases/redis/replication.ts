@@ -2,7 +2,7 @@ import type { RunningProgram } from '../../runtime/running-program.ts';
 import { Launcher } from '../shared/server/launcher.ts';
 import type { Tap } from '../shared/server/network-bridge.ts';
 import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
-import { momentOf } from '../shared/server/server-process.ts';
+import { nextRoundInput } from '../shared/server/server-process.ts';
 import type { ServerProcess } from '../shared/server/server-process.ts';
 import type { AppendFsync } from './append-only-file.ts';
 import { commandAction } from './command-action.ts';
@@ -71,7 +71,7 @@ export function replicatedNodes({ replicaOf, appendOnly, state, commands }: Repl
       );
     },
     async start(server, program) {
-      await server.start(momentOf(program));
+      await server.start(nextRoundInput(program));
       const tap = (): Tap => commandTap(program, commands);
       if (Object.keys(state).length === 0) return { tap, state: {} };
       const observer = new Observer(asObservedServer(server), state, commands);

@@ -3,11 +3,11 @@ import { parseDurationMicros } from '../../runtime/duration.ts';
 import type { Duration } from '../../runtime/duration.ts';
 import type { ProgramProcess } from '../../runtime/load-programs.ts';
 import type { Code } from '../../runtime/modules/code.ts';
-import { processOf } from '../../runtime/program-process.ts';
+import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
-import { momentOf } from '../shared/server/server-process.ts';
+import { nextRoundInput } from '../shared/server/server-process.ts';
 import { COMMON_SETTINGS, PORT, redisLauncher } from './replication.ts';
 import type { FollowsRedis } from './replication.ts';
 
@@ -89,7 +89,7 @@ export function redisSentinel(options: RedisSentinelOptions): ProgramProcess {
         return launcher.createServer({ host: program.name, nodes: kernel.nodes }, files);
       },
       async start(server, program) {
-        await server.start(momentOf(program));
+        await server.start(nextRoundInput(program));
         return {
           afterRound() {
             for (const [event] of server.newOutput().matchAll(EVENTS)) log('warn', withNames(event, program));
@@ -102,7 +102,7 @@ export function redisSentinel(options: RedisSentinelOptions): ProgramProcess {
   };
   const invocation = { file: '/redis-sentinel', args: [], env: {}, files: {} };
   const node: ProgramProcess & FollowsRedis & { readonly isSentinel: true } = {
-    ...processOf(
+    ...createProgramProcess(
       load,
       invocation,
       () => ({}),

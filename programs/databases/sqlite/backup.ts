@@ -33,7 +33,7 @@ export class Backup {
   }
 
   private write(): void {
-    const files = program().files.fork({ isTold: false });
+    const files = program().files.fork({ isTraced: false });
     const { O_CREAT, O_TRUNC, O_WRONLY } = constants;
     const file = files.openFile(this.path, O_CREAT | O_TRUNC | O_WRONLY, 0o644);
     files.write(file, this.source.content(this.schema), 0);

@@ -99,7 +99,7 @@ interface OpenFile extends LockHolder, SharedFileState {
 export class FileSystem {
   private readonly library: Library;
   /** The trace has what statements do, and not each page that SQLite writes for it. */
-  private readonly files = program().files.fork({ isTold: false });
+  private readonly files = program().files.fork({ isTraced: false });
   private readonly opened = new Map<number, OpenFile>();
   private readonly methods: number;
   private temporary = 0;

@@ -30,7 +30,7 @@ export class Prepared {
   private readonly library: Library;
   private rows = 0;
   private names: readonly string[] | null = null;
-  private readonly told: unknown[] = [];
+  private readonly tracedRows: unknown[] = [];
 
   constructor(connection: Connection, handle: number) {
     this.connection = connection;
@@ -106,14 +106,14 @@ export class Prepared {
     const values = Array.from({ length: this.columnCount }, (_, column) =>
       readValue(this.library, 'column', [this.handle, column], reading),
     );
-    if (this.rows <= MAX_TRACED_ROWS) this.told.push(values);
+    if (this.rows <= MAX_TRACED_ROWS) this.tracedRows.push(values);
     return values;
   }
 
   /** Ends the execution early, if there is one. */
   abandon(): void {
     this.library.calls.sqlite3_reset(this.handle);
-    this.told.length = 0;
+    this.tracedRows.length = 0;
     this.names = null;
     this.rows = 0;
   }
@@ -121,7 +121,7 @@ export class Prepared {
   /** Ends the execution, and throws the error that has ended it before. */
   end(): void {
     const { rows } = this;
-    const tracedRows = this.told.splice(0);
+    const tracedRows = this.tracedRows.splice(0);
     const status = this.library.calls.sqlite3_reset(this.handle);
     this.abandon();
     const failure = status === OK ? null : this.connection.failure();

@@ -11,7 +11,7 @@ export interface Member {
   /** Ports assigned for `listen(0)`, shared by all workers: each worker's nth call gets the nth port. */
   readonly anyPorts: number[];
   /** Number of this worker's `listen(0)` calls. */
-  asked: number;
+  anyPortRequests: number;
   readonly servers: Set<SharedServer>;
   /** Notifies the primary that a server is listening. */
   readonly listening: (address: object | string | null) => void;

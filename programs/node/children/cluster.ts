@@ -121,7 +121,7 @@ class Primary extends EventEmitter {
       notify(primary, () =>
         this.both(worker, 'listening', { addressType: 4, fd: undefined, ...(address as object) }),
       );
-    joinCluster(child.child, { id, anyPorts, asked: 0, servers: new Set(), listening });
+    joinCluster(child.child, { id, anyPorts, anyPortRequests: 0, servers: new Set(), listening });
     child.on('message', (message) => this.emit('message', worker, message, undefined));
     child.once('spawn', () => this.both(worker, 'online'));
     child.once('disconnect', () => {

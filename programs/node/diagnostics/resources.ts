@@ -41,8 +41,8 @@ let next: Details | null = null;
 export class LaterResource extends AsyncResource {
   readonly details: Details | undefined;
 
-  constructor(type: string, repeats: boolean, shown: object = placeholderFor(type)) {
-    const details = { repeats, shown };
+  constructor(type: string, repeats: boolean, publicResource: object = placeholderFor(type)) {
+    const details = { repeats, shown: publicResource };
     next = details;
     super(type);
     next = null;

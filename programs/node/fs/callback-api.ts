@@ -8,17 +8,19 @@ export interface CallbackForm {
   /** Number of required arguments before the callback. */
   readonly after: number;
   /** Max arguments before it, including optional ones. If absent, the callback is the last argument. */
-  readonly most?: number;
+  readonly maxArguments?: number;
   /** Whether Node validates the other arguments before the callback. */
   readonly isCheckedLast?: boolean;
   readonly name?: string;
 }
 
 /** Removes the callback, and all arguments after it, from `given`. */
-function extractCallback(given: unknown[], { after, most }: CallbackForm): unknown {
-  if (most === undefined) return given.length > after ? given.pop() : undefined;
-  const early = given.findIndex((value, at) => at >= after && at < most && typeof value === 'function');
-  const [done] = given.splice(early < 0 ? most : early);
+function extractCallback(given: unknown[], { after, maxArguments }: CallbackForm): unknown {
+  if (maxArguments === undefined) return given.length > after ? given.pop() : undefined;
+  const early = given.findIndex(
+    (value, at) => at >= after && at < maxArguments && typeof value === 'function',
+  );
+  const [done] = given.splice(early < 0 ? maxArguments : early);
   return done;
 }
 

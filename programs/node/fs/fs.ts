@@ -92,11 +92,11 @@ const truncate = (path: unknown, size: unknown = 0): (() => void) => {
 };
 
 /** After how many arguments the callback comes. */
-const ONE = { after: 1, most: 1 };
-const TWO = { after: 2, most: 2 };
-const THREE = { after: 3, most: 3 };
+const ONE = { after: 1, maxArguments: 1 };
+const TWO = { after: 2, maxArguments: 2 };
+const THREE = { after: 3, maxArguments: 3 };
 /** The callback follows one required and one optional argument. */
-const ONE_OR_TWO = { after: 1, most: 2 };
+const ONE_OR_TWO = { after: 1, maxArguments: 2 };
 
 /** The functions with callbacks. */
 const callbacks = {
@@ -108,8 +108,8 @@ const callbacks = {
     const [descriptor, done = () => undefined] = given;
     toCallbackForm(calls.close, ONE)(descriptor, done);
   },
-  copyFile: toCallbackForm(calls.copyFile, { after: 2, most: 3, isCheckedLast }),
-  cp: asyncToCallbackForm(copy, expectCopy, { after: 2, most: 3 }),
+  copyFile: toCallbackForm(calls.copyFile, { after: 2, maxArguments: 3, isCheckedLast }),
+  cp: asyncToCallbackForm(copy, expectCopy, { after: 2, maxArguments: 3 }),
   exists,
   fchmod: toCallbackForm(calls.fchmod, { ...TWO, isCheckedLast }),
   fchown: toCallbackForm(calls.fchown, { ...THREE, isCheckedLast }),
@@ -124,7 +124,7 @@ const callbacks = {
   lutimes: toCallbackForm(calls.lutimes, THREE),
   mkdir: toCallbackForm(calls.mkdir, ONE_OR_TWO),
   mkdtemp: toCallbackForm(calls.mkdtemp, ONE_OR_TWO),
-  open: toCallbackForm(calls.open, { after: 1, most: 3, isCheckedLast }),
+  open: toCallbackForm(calls.open, { after: 1, maxArguments: 3, isCheckedLast }),
   opendir: toCallbackForm(openFolder, { ...ONE_OR_TWO, name: 'callback' }),
   read,
   readFile: asyncToCallbackForm(readWhole, calls.readFile, { after: 1 }),

@@ -232,7 +232,7 @@ export class Listener {
   private open(requestedPort: number | string): number | string | null {
     const worker = currentMember();
     const isAny = worker !== undefined && requestedPort === 0;
-    const shared = isAny ? worker.anyPorts[worker.asked] : undefined;
+    const shared = isAny ? worker.anyPorts[worker.anyPortRequests] : undefined;
     const accept = inServersContext(
       (each, inOwn) => this.accept(each, inOwn),
       typeof requestedPort === 'string',
@@ -240,7 +240,7 @@ export class Listener {
     const port = program().kernel.ports.listen(shared ?? requestedPort, accept, worker !== undefined);
     if (port === null || !isAny) return port;
     if (shared === undefined) worker.anyPorts.push(Number(port));
-    worker.asked += 1;
+    worker.anyPortRequests += 1;
     return port;
   }
 

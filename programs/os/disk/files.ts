@@ -70,20 +70,20 @@ export class Files {
   /** The umask. */
   withheld = 0o022;
   private readonly open = new Map<number, OpenFile>();
-  private readonly isTold: boolean;
+  private readonly isTraced: boolean;
   /** Whether a system call of the program is in progress: a crash can then follow each change. */
   private isInCall = false;
   private transferred = 0;
 
-  /** `isTold`: whether operations are recorded in the trace. */
-  constructor(disk: Disk, mounts: ReadonlyMap<string, FileStore>, { isTold = true } = {}) {
+  /** `isTraced`: whether operations are recorded in the trace. */
+  constructor(disk: Disk, mounts: ReadonlyMap<string, FileStore>, { isTraced = true } = {}) {
     this.disk = disk;
     this.mounts = mounts;
-    this.isTold = isTold;
+    this.isTraced = isTraced;
   }
 
   /** A new instance for the same disks, with no open files. */
-  fork(options: { readonly isTold?: boolean } = {}): Files {
+  fork(options: { readonly isTraced?: boolean } = {}): Files {
     return new Files(this.disk, this.mounts, options);
   }
 
@@ -221,10 +221,10 @@ export class Files {
   /** Syncs an inode, blocking the program. */
   syncNow(file: string, node: Inode): void {
     const { kernel } = program();
-    if (this.isTold) kernel.note({ kind: 'fsync', file } satisfies SyncNote);
+    if (this.isTraced) kernel.note({ kind: 'fsync', file } satisfies SyncNote);
     this.storeOf(node).syncNow(node.id);
     crashAt('save');
-    kernel.note({ kind: 'fsync-done', file, ...(!this.isTold && { isRoutine: true }) } satisfies SyncNote);
+    kernel.note({ kind: 'fsync-done', file, ...(!this.isTraced && { isRoutine: true }) } satisfies SyncNote);
     crashAt('saved');
   }
 
@@ -279,10 +279,10 @@ export class Files {
 
   /** Creates a symlink, which may dangle. */
   makeLink(target: string, path: string): void {
-    const said = [target, path] as const;
-    if (target === '') throw systemError('ENOENT', 'symlink', ...said);
-    const location = this.lookUp('symlink', path, { said, last: 'link' });
-    if (location.node !== null) throw this.failure('EEXIST', 'symlink', ...said);
+    const errorPaths = [target, path] as const;
+    if (target === '') throw systemError('ENOENT', 'symlink', ...errorPaths);
+    const location = this.lookUp('symlink', path, { errorPaths, last: 'link' });
+    if (location.node !== null) throw this.failure('EEXIST', 'symlink', ...errorPaths);
     this.create(location, 'link', 0o777, target);
     this.report('link', target, () => ({ to: this.absolutePath(path) }));
   }
@@ -317,7 +317,7 @@ export class Files {
     const fail = (code: ErrorCode): never => {
       throw this.failure(code, 'rename', path, dest);
     };
-    const how = { said: [path, dest], last: 'link' } as const;
+    const how = { errorPaths: [path, dest], last: 'link' } as const;
     const [from, to] = [this.lookUp('rename', path, how), this.lookUp('rename', dest, how)];
     if (from.node === null) return fail('ENOENT');
     if (this.mounts.has(from.path) || this.mounts.has(to.path)) fail('EBUSY');
@@ -335,7 +335,7 @@ export class Files {
   }
 
   link(path: string, dest: string): void {
-    const how = { said: [path, dest], last: 'link' } as const;
+    const how = { errorPaths: [path, dest], last: 'link' } as const;
     const [{ store, node }, to] = [this.lookUp('link', path, how), this.lookUp('link', dest, how)];
     if (node === null) throw this.failure('ENOENT', 'link', path, dest);
     if (to.node !== null) throw this.failure('EEXIST', 'link', path, dest);
@@ -355,7 +355,7 @@ export class Files {
     const { watchers } = this.disk.host;
     if (watchers.size > 0) for (const each of watchers) each(kind, this.absolutePath(path), more().to);
     const store = this.storeAt(path);
-    if (this.isTold)
+    if (this.isTraced)
       store.trace(() => {
         const before = store.timeline?.unseen ?? null;
         const [mount] = [...this.mounts].find(([, each]) => each === store) ?? [];
@@ -394,16 +394,16 @@ export class Files {
   private lookUp(
     call: string,
     path: string,
-    how: { readonly said?: ErrorPaths; readonly ofProject?: boolean; readonly last?: Last } = {},
+    how: { readonly errorPaths?: ErrorPaths; readonly ofProject?: boolean; readonly last?: Last } = {},
   ): ResolvedPath {
     const { disk } = this;
     const { root } = disk.volume;
-    const { said = [path], ofProject = true } = how;
-    if (path === '') throw systemError('ENOENT', call, ...said);
+    const { errorPaths = [path], ofProject = true } = how;
+    if (path === '') throw systemError('ENOENT', call, ...errorPaths);
     // A path with a trailing slash must be a folder, or a symlink to one.
     const isFolder = path.endsWith('/');
     const last = isFolder ? 'target' : (how.last ?? 'target');
-    let whole = this.absolutePath(path.includes('..') ? this.resolveDotDot(call, path, said) : path);
+    let whole = this.absolutePath(path.includes('..') ? this.resolveDotDot(call, path, errorPaths) : path);
     for (let links = 0; links < MAX_LINKS; links += 1) {
       const names = whole.split('/').filter((name) => name !== '');
       const name = names.at(-1);
@@ -425,25 +425,25 @@ export class Files {
           break;
         }
         if (found === undefined && Buffer.byteLength(step) > MAX_NAME_BYTES)
-          throw systemError('ENAMETOOLONG', call, ...said);
+          throw systemError('ENAMETOOLONG', call, ...errorPaths);
         if (isLast && !(isFolder && found?.kind === 'file'))
           return { store, folder, name, node: found ?? null, path: whole };
-        if (found === undefined) throw systemError('ENOENT', call, ...said);
-        if (found.kind !== 'folder') throw systemError('ENOTDIR', call, ...said);
+        if (found === undefined) throw systemError('ENOENT', call, ...errorPaths);
+        if (found.kind !== 'folder') throw systemError('ENOTDIR', call, ...errorPaths);
         folder = found;
       }
       whole = next ?? whole;
     }
-    throw systemError('ELOOP', call, ...said);
+    throw systemError('ELOOP', call, ...errorPaths);
   }
 
   /** Resolves each `name/..` in a path. `name` must be a folder or a symlink to one, whose parent may be elsewhere. */
-  private resolveDotDot(call: string, path: string, said: ErrorPaths): string {
+  private resolveDotDot(call: string, path: string, errorPaths: ErrorPaths): string {
     const [, name, rest = ''] = NAME_AND_PARENT.exec(path) ?? [];
     if (name === undefined) return path;
-    const folder = this.lookUp(call, `${name}/`, { said });
-    if (folder.node === null) throw systemError('ENOENT', call, ...said);
-    return this.resolveDotDot(call, `${posix.dirname(folder.path)}${rest}`, said);
+    const folder = this.lookUp(call, `${name}/`, { errorPaths });
+    if (folder.node === null) throw systemError('ENOENT', call, ...errorPaths);
+    return this.resolveDotDot(call, `${posix.dirname(folder.path)}${rest}`, errorPaths);
   }
 
   private getOpenFile(call: string, descriptor: number): OpenFile {

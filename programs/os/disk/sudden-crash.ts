@@ -8,14 +8,14 @@ import { SIGNALS } from '../../runtime/signals.ts';
  *
  * @throws {ExitError} in that case, as `process.exit` does
  */
-export function crashAt(moment: DiskMoment): void {
+export function crashAt(crashPoint: DiskMoment): void {
   const { kernel, process, termination } = program();
   // The plan's signals go only to the main program, not to its children.
-  const isOwn = kernel.childProcesses !== null;
-  const handled = !isOwn ? SIGNALS : process.listenerCount('SIGTERM') > 0 ? ['SIGTERM'] : [];
-  const crash = kernel.out.takeCrash?.(moment, handled) ?? null;
+  const isMainProcess = kernel.childProcesses !== null;
+  const handled = !isMainProcess ? SIGNALS : process.listenerCount('SIGTERM') > 0 ? ['SIGTERM'] : [];
+  const crash = kernel.out.takeCrash?.(crashPoint, handled) ?? null;
   if (crash === null) return;
-  kernel.isStruck = true;
+  kernel.isCrashing = true;
   kernel.losesPower = crash.signal === undefined;
   termination.signal(process, crash.signal ?? 'SIGKILL');
   throw new ExitError();

@@ -3,7 +3,7 @@ import type { Code } from '../../runtime/modules/code.ts';
 import type { InitialFiles } from '../disk/initial-files.ts';
 import { damage } from '../disk/power-loss.ts';
 import type { ProgramProcess } from '../../runtime/load-programs.ts';
-import { processOf } from '../../runtime/program-process.ts';
+import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { networkDiskOf } from './network-disk.ts';
 
@@ -25,7 +25,7 @@ export function sharedDisk(options: SharedDiskOptions = {}): ProgramProcess {
   expectKnown('sharedDisk', options, ['files']);
   const { files = {} } = options;
   const nothing: Code = { digest: '', hasAssertions: false, start: () => ({}) };
-  const server = processOf(
+  const server = createProgramProcess(
     () => Promise.resolve(nothing),
     { file: '/nfsd', args: [], env: {}, files: {} },
     null,

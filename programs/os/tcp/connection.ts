@@ -232,7 +232,7 @@ export class Connection implements Transport, Path {
 
   /** Pauses reading until {@link resume} is called. */
   hold(): void {
-    this.receiving.hold();
+    this.receiving.pause();
   }
 
   /** Resumes reading, and sends a window update if needed. */
@@ -355,21 +355,28 @@ export class Connection implements Transport, Path {
 
   sendData(at: number, data: string): void {
     const { id: connection, otherSide: to } = this;
-    const { room } = this.receiving;
+    const { window } = this.receiving;
     const request = this.side === 'server' ? this.pendingRequests.matchResponse(data) : undefined;
     const received = this.takeAckNumber();
     this.link.send(
       this.peer,
       request === undefined
-        ? { kind: 'data', connection, to, received, room, at, data }
-        : { kind: 'data', connection, to, received, room, at, data, request },
+        ? { kind: 'data', connection, to, received, room: window, at, data }
+        : { kind: 'data', connection, to, received, room: window, at, data, request },
     );
   }
 
   sendFin(at: number): void {
     const { id: connection, otherSide: to } = this;
-    const { room } = this.receiving;
-    this.link.send(this.peer, { kind: 'fin', connection, to, received: this.takeAckNumber(), room, at });
+    const { window } = this.receiving;
+    this.link.send(this.peer, {
+      kind: 'fin',
+      connection,
+      to,
+      received: this.takeAckNumber(),
+      room: window,
+      at,
+    });
   }
 
   drained(): void {
@@ -387,8 +394,8 @@ export class Connection implements Transport, Path {
 
   private sendAck(): void {
     const { id: connection, otherSide: to } = this;
-    const { room } = this.receiving;
-    this.link.send(this.peer, { kind: 'ack', connection, to, received: this.takeAckNumber(), room });
+    const { window } = this.receiving;
+    this.link.send(this.peer, { kind: 'ack', connection, to, received: this.takeAckNumber(), room: window });
   }
 
   private establish(): void {
@@ -402,7 +409,7 @@ export class Connection implements Transport, Path {
 
   private takeContent(segment: Segment & { kind: 'data' | 'fin' }): void {
     const { receiving } = this;
-    const before = receiving.count;
+    const before = receiving.nextSequence;
     const wasClosed = this.isClosed;
     if (segment.kind === 'fin') receiving.acceptFin(segment.at);
     else {
@@ -410,7 +417,7 @@ export class Connection implements Transport, Path {
       if (segment.at + segment.data.length > before) this.awaitsResponse = false;
       receiving.accept(segment.at, segment.data);
     }
-    const isNew = receiving.count > before;
+    const isNew = receiving.nextSequence > before;
     if (wasClosed && isNew) {
       // Data after close is answered with a RST.
       this.reset();
@@ -426,8 +433,8 @@ export class Connection implements Transport, Path {
   /** The acknowledgement number for an outgoing segment, which counts the FIN. Clears the owed ACK. */
   private takeAckNumber(): number {
     this.owesAcknowledgement = false;
-    const { count, hasEnded } = this.receiving;
-    return hasEnded ? count + 1 : count;
+    const { nextSequence, hasEnded } = this.receiving;
+    return hasEnded ? nextSequence + 1 : nextSequence;
   }
 
   /** Schedules an ACK for the end of the step; data sent in the same step carries it instead. */

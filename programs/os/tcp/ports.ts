@@ -314,12 +314,12 @@ export class Ports implements Link {
   }
 
   /** Takes over the closing connections of the previous start of the program. */
-  inherit({ connections, brokenIds: past }: Ports): void {
+  inherit({ connections, brokenIds }: Ports): void {
     for (const connection of connections) {
       this.add(connection);
       connection.orphan(this);
     }
-    for (const id of past) this.brokenIds.add(id);
+    for (const id of brokenIds) this.brokenIds.add(id);
   }
 
   private accept(from: NodeIndex, { connection: id, port, sender }: Segment & { kind: 'syn' }): void {

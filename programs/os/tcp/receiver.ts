@@ -17,21 +17,21 @@ export interface Reader {
 /** The receiving side of a connection: reorders segments, and buffers data while the reader is paused. */
 export class Receiver {
   /** Bytes received in order. */
-  count = 0;
+  nextSequence = 0;
   /** Whether EOF has been delivered to the reader. */
   hasEnded = false;
   reader: Reader | null = null;
-  private endAt: number | null = null;
+  private finSequence: number | null = null;
   /** Out-of-order segments by sequence number; null until the first. */
   private outOfOrder: Map<number, string> | null = null;
   private unread: string[] = [];
   private unreadBytes = 0;
   private isFlowing = true;
   /** Reading is paused, so EOF is not delivered either. */
-  private isHeld = false;
+  private isPaused = false;
 
   /** The free receive window, in bytes. */
-  get room(): number {
+  get window(): number {
     return Math.max(0, WINDOW_BYTES - this.unreadBytes);
   }
 
@@ -39,17 +39,17 @@ export class Receiver {
     return this.unreadBytes > 0;
   }
 
-  accept(at: number, data: string): void {
+  accept(sequence: number, data: string): void {
     if (this.unreadBytes >= MAX_UNREAD) return;
-    if (at > this.count) {
+    if (sequence > this.nextSequence) {
       // A retransmission may be longer than the original segment.
       this.outOfOrder ??= new Map();
-      if (data.length > (this.outOfOrder.get(at)?.length ?? 0)) this.outOfOrder.set(at, data);
+      if (data.length > (this.outOfOrder.get(sequence)?.length ?? 0)) this.outOfOrder.set(sequence, data);
       return;
     }
-    const before = this.count;
-    this.append(at, data);
-    if (this.count === before) return;
+    const before = this.nextSequence;
+    this.append(sequence, data);
+    if (this.nextSequence === before) return;
     if (this.outOfOrder !== null) this.appendOutOfOrder(this.outOfOrder);
     this.deliverEof();
   }
@@ -57,7 +57,7 @@ export class Receiver {
   /** Appends the out-of-order segments that are now in sequence. */
   private appendOutOfOrder(outOfOrder: Map<number, string>): void {
     while (outOfOrder.size > 0) {
-      const next = [...outOfOrder.keys()].find((position) => position <= this.count);
+      const next = [...outOfOrder.keys()].find((position) => position <= this.nextSequence);
       if (next === undefined) break;
       this.append(next, outOfOrder.get(next) ?? '');
       outOfOrder.delete(next);
@@ -65,37 +65,37 @@ export class Receiver {
   }
 
   /** Appends the part of a segment that is new. */
-  private append(at: number, data: string): void {
-    if (at + data.length <= this.count) return;
-    const fresh = at === this.count ? data : data.slice(this.count - at);
-    this.count += fresh.length;
+  private append(sequence: number, data: string): void {
+    if (sequence + data.length <= this.nextSequence) return;
+    const fresh = sequence === this.nextSequence ? data : data.slice(this.nextSequence - sequence);
+    this.nextSequence += fresh.length;
     this.deliver(fresh);
   }
 
   /** Handles a FIN at this sequence number. */
-  acceptFin(at: number): void {
-    this.endAt = at;
+  acceptFin(sequence: number): void {
+    this.finSequence = sequence;
     this.deliverEof();
   }
 
   /** Pauses reading until {@link resume} is called. */
-  hold(): void {
+  pause(): void {
     this.isFlowing = false;
-    this.isHeld = true;
+    this.isPaused = true;
   }
 
   /** Resumes reading. Returns whether a window update should be sent. */
   resume(): boolean {
     if (this.isFlowing) return false;
     this.isFlowing = true;
-    this.isHeld = false;
+    this.isPaused = false;
     const { unread } = this;
-    const wasShort = this.room < WINDOW_BYTES / 2;
+    const wasWindowLow = this.window < WINDOW_BYTES / 2;
     this.unread = [];
     this.unreadBytes = 0;
     for (const data of unread) this.deliver(data);
     this.deliverEof();
-    return wasShort;
+    return wasWindowLow;
   }
 
   private deliver(data: string): void {
@@ -109,7 +109,7 @@ export class Receiver {
   }
 
   private deliverEof(): void {
-    if (this.hasEnded || this.isHeld || this.endAt !== this.count || this.hasUnread) return;
+    if (this.hasEnded || this.isPaused || this.finSequence !== this.nextSequence || this.hasUnread) return;
     this.hasEnded = true;
     this.reader?.ended();
   }

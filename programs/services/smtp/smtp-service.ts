@@ -3,7 +3,7 @@ import { Server as Listener } from '../../node/net/net.ts';
 import type { Socket } from '../../node/net/socket.ts';
 import { program as current } from '../../runtime/current.ts';
 import type { ProgramProcess } from '../../runtime/load-programs.ts';
-import { processOf } from '../../runtime/program-process.ts';
+import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { serializeResponse } from '../content.ts';
@@ -78,7 +78,7 @@ export function smtpService(options: SmtpServiceOptions = {}): ProgramProcess {
     };
   };
   const node: ProgramProcess & Hosted = {
-    ...processOf(
+    ...createProgramProcess(
       () => loadMimeParser().then(() => ({ digest: '', hasAssertions: false, start })),
       { file: '/smtp', args: [], env: {}, files: {} },
       (program) => ({ messages: mailboxOf(program).messages }),

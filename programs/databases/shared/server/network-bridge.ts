@@ -4,7 +4,7 @@ import type { Socket } from '../../../node/net/socket.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
 import type { Timer } from '../../../runtime/timer-queue.ts';
 import { RealTasks } from '../real-tasks.ts';
-import { clockOf, momentOf } from './server-process.ts';
+import { clockOf, nextRoundInput } from './server-process.ts';
 import type { ServerProcess } from './server-process.ts';
 import type { Connection, Endpoint } from './server-rounds.ts';
 
@@ -58,7 +58,7 @@ export class NetworkBridge {
   enqueue(work: () => Promise<void>): void {
     const { server, program } = this;
     this.tasks.add(async () => {
-      server.set(momentOf(program));
+      server.set(nextRoundInput(program));
       try {
         await work();
         this.forward();
@@ -78,7 +78,7 @@ export class NetworkBridge {
     const writes: (() => void)[] = [];
     for (const [connection, link] of this.links) {
       const { isClosed, isReleased } = connection;
-      if (connection.said.length === 0 && !isReleased && isClosed === link.hasEnded) continue;
+      if (connection.output.length === 0 && !isReleased && isClosed === link.hasEnded) continue;
       const { socket, tap } = link;
       const data = connection.take();
       link.hasEnded = isClosed;

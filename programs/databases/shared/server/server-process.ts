@@ -7,7 +7,7 @@ import type { ServerSupervisor } from '../server-supervisor.ts';
 import { ServerRounds } from './server-rounds.ts';
 
 /** The clock of a machine, in microseconds since 1970, and the seed of its next random numbers. */
-export interface Moment {
+export interface RoundInput {
   readonly now: number;
   readonly random: number;
 }
@@ -18,7 +18,7 @@ export function clockOf({ kernel }: RunningProgram): number {
 }
 
 /** What the server of a program's machine is told before each round. */
-export function momentOf(program: RunningProgram): Moment {
+export function nextRoundInput(program: RunningProgram): RoundInput {
   return { now: clockOf(program), random: program.kernel.random.int(0, 2 ** 48) };
 }
 
@@ -33,7 +33,7 @@ export class ServerProcess {
   private readonly supervisor: ServerSupervisor;
   private readonly name: string;
   private readonly machine: MachineFile;
-  private moment: Moment = { now: 0, random: 0 };
+  private moment: RoundInput = { now: 0, random: 0 };
   /** The latest time that it was given since its start. Its clock never goes back. */
   private latest = 0;
   private outputBytes = 0;
@@ -55,7 +55,7 @@ export class ServerProcess {
   }
 
   /** Starts it on a copy of `source`; or kills it, and starts it again on what it has written. */
-  async start(moment: Moment, source?: string): Promise<void> {
+  async start(moment: RoundInput, source?: string): Promise<void> {
     const { supervisor, name, rounds } = this;
     this.latest = this.outputBytes = 0;
     this.set(moment);
@@ -65,7 +65,7 @@ export class ServerProcess {
     await rounds.begin();
   }
 
-  set(moment: Moment): void {
+  set(moment: RoundInput): void {
     this.moment = moment;
     this.latest = Math.max(this.latest, moment.now);
     this.machine.set(moment.now, moment.random);

@@ -22,7 +22,7 @@ export class Connection {
   /** Whether it has also stopped reading. */
   isReleased = false;
   /** Its output since {@link take}. */
-  readonly said: Buffer[] = [];
+  readonly output: Buffer[] = [];
 
   constructor(number: number) {
     this.number = number;
@@ -30,7 +30,7 @@ export class Connection {
 
   /** What the server has written since the last call. */
   take(): Buffer {
-    return Buffer.concat(this.said.splice(0));
+    return Buffer.concat(this.output.splice(0));
   }
 }
 
@@ -170,7 +170,7 @@ export class ServerRounds {
       this.connections.set(number, opened);
       this.requested.push({ connection: opened, to: { host, port: value % 65_536 } });
     } else if (connection === undefined) return;
-    else if (kind === DATA) connection.said.push(data);
+    else if (kind === DATA) connection.output.push(data);
     else if (kind === END) connection.isClosed = true;
     else this.release(connection);
   }

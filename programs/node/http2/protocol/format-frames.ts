@@ -21,13 +21,17 @@ const CONTROL_FRAME_NAMES: Readonly<Record<number, string>> = {
  * bytes are not frames.
  */
 export function formatFrames(bytes: Buffer): string | null {
-  const isFirst = bytes.subarray(0, PREFACE.length).equals(PREFACE);
-  const frames = new FrameReader().read(isFirst ? bytes.subarray(PREFACE.length) : bytes, MAX_FRAME_LENGTH);
+  const hasPreface = bytes.subarray(0, PREFACE.length).equals(PREFACE);
+  const frames = new FrameReader().read(
+    hasPreface ? bytes.subarray(PREFACE.length) : bytes,
+    MAX_FRAME_LENGTH,
+  );
   if (frames === null || frames.length === 0 || !frames.every(isFrame)) return null;
   const descriptions = frames.flatMap(formatContent);
-  const routine = frames.flatMap(({ type }) => CONTROL_FRAME_NAMES[type] ?? []);
+  const controlFrames = frames.flatMap(({ type }) => CONTROL_FRAME_NAMES[type] ?? []);
   return (
-    (descriptions.length > 0 ? descriptions : [...new Set(routine)]).join(', ') || 'the end of a message'
+    (descriptions.length > 0 ? descriptions : [...new Set(controlFrames)]).join(', ') ||
+    'the end of a message'
   );
 }
 

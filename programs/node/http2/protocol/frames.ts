@@ -103,13 +103,13 @@ export class FrameReader {
 
   /** Merges HEADERS and CONTINUATION frames into one. Null until the block is complete. */
   private joinContinuation(frame: Frame): Frame | null {
-    const { partialHeaders: begun } = this;
+    const { partialHeaders } = this;
     const whole =
-      frame.type === FRAME.continuation && begun !== null
+      frame.type === FRAME.continuation && partialHeaders !== null
         ? {
-            ...begun,
-            flags: begun.flags | frame.flags,
-            payload: Buffer.concat([begun.payload, frame.payload]),
+            ...partialHeaders,
+            flags: partialHeaders.flags | frame.flags,
+            payload: Buffer.concat([partialHeaders.payload, frame.payload]),
           }
         : frame;
     const isPartial = whole.type === FRAME.headers && (whole.flags & END_HEADERS) === 0;
