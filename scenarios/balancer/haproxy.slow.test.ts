@@ -5,14 +5,16 @@ import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import { BALANCER_PROFILES, SHUTDOWN_SESSIONS } from './balancer-settings.ts';
 import type { BalancerSettings } from './balancer-settings.ts';
 import { haproxyConfiguration } from './testing/haproxy-configuration.ts';
-import type { CheckAnswer, CheckedServer } from './testing/checked-server.ts';
+import type { CheckAnswer, CheckedServer, Mark } from './testing/checked-server.ts';
 import { Haproxy, HAPROXY } from './testing/haproxy.ts';
 import { simulatedChoices } from './testing/simulated-choices.ts';
 import { simulatedMarks } from './testing/simulated-marks.ts';
@@ -71,6 +73,34 @@ function failing(fall: number): readonly CheckedServer[] {
       answers: [200, ...Array.from({ length: fall }, (): CheckAnswer => answer)],
     };
   });
+}
+
+/** A longer stall of this process delays the mock servers enough to spoil a measurement. */
+const MAX_STALL_MS = 200;
+
+/**
+ * The real HAProxy's marks; a time within 10 % of the simulated one counts as equal. A measurement that differs is
+ * repeated only if this process stalled during it.
+ */
+async function measureMarks(
+  lines: readonly string[],
+  servers: readonly CheckedServer[],
+  simulated: readonly Mark[],
+  attempts = 3,
+): Promise<readonly Mark[]> {
+  const haproxy = await Haproxy.start(lines, servers);
+  const delay = monitorEventLoopDelay();
+  delay.enable();
+  const real = await haproxy.marks(simulated.length, 1.2 * SECONDS).finally(() => {
+    delay.disable();
+    haproxy.stop();
+  });
+  const seen = real.map((mark, i) => {
+    const expected = simulated[i]?.after ?? 0;
+    return Math.abs(mark.after - expected) <= 0.1 * expected ? { ...mark, after: expected } : mark;
+  });
+  const isSpoiled = delay.max / 1e6 > MAX_STALL_MS && !isDeepStrictEqual(seen, simulated);
+  return isSpoiled && attempts > 1 ? measureMarks(lines, servers, simulated, attempts - 1) : seen;
 }
 
 it.each<Partial<BalancerSettings>>([{}, { check: 'tcp', balance: 'source' }])(
@@ -161,15 +191,7 @@ describe.concurrent('HAProxy with the articles’ configuration', () => {
     const settings = { ...articles, ...more };
     const servers = failing(settings.fall);
     const simulated = simulatedMarks(settings, servers, SECONDS);
-    const haproxy = await Haproxy.start(lines, servers);
-    const real = await haproxy.marks(simulated.length, 1.2 * SECONDS).finally(() => {
-      haproxy.stop();
-    });
-    const seen = real.map((mark, i) => {
-      const expected = simulated[i]?.after ?? 0;
-      return Math.abs(mark.after - expected) <= 0.1 * expected ? { ...mark, after: expected } : mark;
-    });
-    expect(seen).toEqual(simulated);
+    expect(await measureMarks(lines, servers, simulated)).toEqual(simulated);
   });
 
   it.each([
