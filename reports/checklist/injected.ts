@@ -35,7 +35,7 @@ export function formatInjected({ latency, faults }: Injected, maxKinds = MAX_KIN
   return [
     ...(latency === undefined ? [] : [`latency ${formatRange(latency)}`]),
     ...(all.length === 0 ? ['no faults'] : faultsCounted(Object.fromEntries(named))),
-    ...(others === 0 ? [] : [counted(others, named.length === 0 ? 'fault' : 'other fault')]),
+    ...(others === 0 ? [] : [named.length === 0 ? counted(others, 'fault') : counted(others, 'other')]),
   ].join(', ');
 }
 
