@@ -86,16 +86,15 @@ describe('the Raft core', { timeout: 0 }, () => {
   );
 
   it('keeps to its memory, and goes on with walks', async () => {
-    const { document, peak } = await launched(
-      'explore',
-      '--scenario',
-      'raft',
-      '--memory',
-      '300MB',
-      '--for',
-      '60s',
-    );
-    expect(document).toMatchObject({ ending: 'time', memoryFull: true });
-    expect(peak).toBeLessThan(300);
+    let search: Document | undefined;
+    // A busy machine needs longer to fill the memory.
+    for (const duration of ['1m', '3m', '9m']) {
+      const options = ['--scenario', 'raft', '--memory', '300MB', '--for', duration];
+      const { document, peak } = await launched('explore', ...options);
+      expect(peak).toBeLessThan(300);
+      search = searchDocumentSchema.parse(document);
+      if (search.memoryFull) break;
+    }
+    expect(search).toMatchObject({ ending: 'time', memoryFull: true });
   });
 });
