@@ -43,6 +43,15 @@ describe('nobody-offline-when-slow', () => {
     }
   });
 
+  it('expects a correct record under a leader, but not while a follower only names one', () => {
+    const recordsOffline = (bench: ControllerBench): readonly string[] => {
+      for (let second = 0; second < 12; second += 1) bench.pass(SECOND).sees(0, 1, true);
+      return bench.applies(0, records(true, false)).violated;
+    };
+    expect(recordsOffline(warm().leads(2))).toContain('nobody-offline-when-slow');
+    expect(recordsOffline(warm().raft(0, { leader: 2 }))).not.toContain('nobody-offline-when-slow');
+  });
+
   it('says nothing while a node is down, a link does not carry, or an average is cold', () => {
     const down = warm()
       .pass(10 * SECOND)

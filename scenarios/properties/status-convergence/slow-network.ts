@@ -143,7 +143,9 @@ export class SlowNetwork {
     const { now } = this.view;
     const last = this.led[node] ?? { term: -1, since: now };
     const isSettled = now >= Math.max(this.healthySince, last.since) + AFTERWARDS;
-    if (isSettled || (leader >= 0 && durable.term === last.term)) return last.since;
+    // A follower names a leader that has restarted or stepped down until its election timeout.
+    const hasLeader = leader >= 0 && asController(this.view.state(leader))?.raft.role.kind === 'leader';
+    if (isSettled || (hasLeader && durable.term === last.term)) return last.since;
     this.led[node] = { term: durable.term, since: now };
     return now;
   }
