@@ -1,5 +1,5 @@
 /** Memory shared between the watchdog thread and the watched thread. */
-export const shared = new Int32Array(new SharedArrayBuffer(3 * Int32Array.BYTES_PER_ELEMENT));
+export const shared = new Int32Array(new SharedArrayBuffer(4 * Int32Array.BYTES_PER_ELEMENT));
 
 /** Index of a number that is 0 between steps, and changes with each step and each compiled module. */
 export const HEARTBEAT = 0;
@@ -9,6 +9,9 @@ export const PENDING = 1;
 
 /** Index of a flag that is set while steps may be stopped. */
 export const WATCHING = 2;
+
+/** Index of the process's uptime, in tenths of a second, from which no inspection may start; 0 if there is none. */
+export const PAUSE_AT = 3;
 
 let beats = 0;
 

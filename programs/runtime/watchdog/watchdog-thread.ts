@@ -1,5 +1,5 @@
 import { Worker, threadId } from 'node:worker_threads';
-import { HEARTBEAT, PENDING, WATCHING, shared } from './heartbeat.ts';
+import { HEARTBEAT, PAUSE_AT, PENDING, WATCHING, shared } from './heartbeat.ts';
 
 const TICK_MS = 100;
 
@@ -29,6 +29,8 @@ setInterval(() => {
   [last, stuck, size] = [beat, beat === last ? stuck + 1 : 0, Math.min(size, rss)];
   if (session !== null || beat === 0 || Atomics.load(shared, ${WATCHING}) === 0) return;
   if (stuck < ${MAX_STALLED_TICKS} && rss - size < ${MAX_GROWTH_BYTES}) return;
+  const pauseAt = Atomics.load(shared, ${PAUSE_AT});
+  if (pauseAt !== 0 && process.uptime() * 10 >= pauseAt) return;
   size = rss;
   Atomics.store(shared, ${PENDING}, 1);
   session = new (require('node:inspector').Session)();

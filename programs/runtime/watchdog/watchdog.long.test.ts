@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { temporaryProject } from '../../testing/temporary-project.ts';
+import { THREAD_STATUS } from './watchdog.ts';
 
 const SYSTEM = `
   import { defineSystem, httpClient, program } from 'lockstep';
@@ -23,8 +24,8 @@ function projectWith(handler: string, system = SYSTEM): string {
   });
 }
 
-function campaign(handler: string, jobs: number, stepLimit = '1', heapMb = 512) {
-  const cwd = projectWith(handler);
+function campaign(handler: string, jobs: number, stepLimit = '1', heapMb = 512, system = SYSTEM) {
+  const cwd = projectWith(handler, system);
   const options = [
     '--system',
     './system.mjs',
@@ -60,6 +61,28 @@ it.each([
 
 it('endless promises fail their run', { timeout: 130_000 }, () => {
   expect(campaign('for (;;) await null', 1)).toContain('blocks its event loop');
+});
+
+const ENDLESS_SCRIPT = "(await import('node:vm')).runInNewContext('for (;;);', {}, { timeout: 50 })";
+
+/** As on a busy machine, the thread is inside an inspection most of the time. */
+const SLOW_INSPECTIONS = `
+  import fs from 'node:fs';
+  import { syncBuiltinESMExports } from 'node:module';
+  const { readFileSync } = fs;
+  fs.readFileSync = (file, ...rest) => {
+    if (file === '${THREAD_STATUS}') for (const end = process.uptime() + 0.5; process.uptime() < end; );
+    return readFileSync(file, ...rest);
+  };
+  syncBuiltinESMExports();`;
+
+it('a script times out while the watchdog inspects its step', { timeout: 130_000 }, () => {
+  const report = campaign(ENDLESS_SCRIPT, 1, '60', 512, SYSTEM + SLOW_INSPECTIONS);
+  expect(report).toContain('Script execution timed out after 50ms');
+});
+
+it('a loop around scripts that time out fails its run', { timeout: 130_000 }, () => {
+  expect(campaign(`for (;;) try { ${ENDLESS_SCRIPT} } catch {}`, 1, '7')).toContain('blocks its event loop');
 });
 
 const LEAK = 'setInterval(() => kept.push(new Array(1e5).fill(1)), 1)';

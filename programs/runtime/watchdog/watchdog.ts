@@ -6,7 +6,7 @@ import { ExitError, currentProgramOrNull } from '../current.ts';
 import { hasPendingRealWork } from '../real-work.ts';
 import type { RunningProgram } from '../running-program.ts';
 import { collectGarbage, isHeapFull, usedBytes } from './heap.ts';
-import { HEARTBEAT, WATCHING, shared } from './heartbeat.ts';
+import { HEARTBEAT, PAUSE_AT, WATCHING, shared } from './heartbeat.ts';
 import { startWatchdogThread } from './watchdog-thread.ts';
 
 /** CPU time of one step, in seconds, unless `LOCKSTEP_STEP_LIMIT` states another. */
@@ -166,6 +166,7 @@ function formatFrames({ places }: RunningProgram, frames: readonly NodeJS.CallSi
 
 /** Ends the interrupted code, without running its `catch` or `finally`. */
 function discardStack(): void {
+  shared[PAUSE_AT] = 0;
   // As after any uncaught error, Node forgets the callbacks that were running: otherwise it would abort.
   (Reflect.get(process, '_fatalException') as (error: Error) => void)(new ExitError());
   const session = new Session();
