@@ -56,7 +56,7 @@ const STATUS_CONVERGENCE: readonly PropertyInfo[] = [
   {
     id: 'nobody-offline-when-slow',
     sentence:
-      'In a slow network without loss, once the averages have adapted, no controller sees, lists or records another as offline.',
+      'In a slow network without loss, once the averages have adapted, no controller sees, lists or records another as offline. A wrong record counts once a leader has had 10 s to correct it.',
     requirements: ['S1.3', 'S1.5'],
     kind: 'always',
   },
