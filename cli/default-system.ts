@@ -1,4 +1,8 @@
-import { DEFAULT_SCENARIO, FALLBACK_SCENARIO, obstacleToDefault } from '../scenarios/default-scenario.ts';
+import {
+  DEFAULT_SCENARIO,
+  FALLBACK_SCENARIO,
+  obstacleToDefault,
+} from '../scenarios/system/default-scenario.ts';
 import controllerCluster from '../scenarios/index.ts';
 import { SEARCHED } from '../scenarios/search/raft-systems.ts';
 import { scenarioFolder } from './scenario-folder.ts';

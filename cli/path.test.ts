@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { EffectList } from '../sim/world/effects.ts';
+import { EffectList } from '../sim/world/state/effects.ts';
 import { createBackend } from './create-backend.ts';
 import { ROOT } from './testing/readme.ts';
 import { Sandbox } from './testing/sandbox.ts';

@@ -3,8 +3,8 @@ import { FAMILIES } from './mutants/families.ts';
 import { clientTerms } from './raft-cluster/client-terms.ts';
 import { variationsOf } from './raft-cluster/variations.ts';
 import { clusterObserver } from './findings/cluster-observer.ts';
-import { clusterOf, familiesOf } from './prepare.ts';
-import { scenarioForm } from './scenario-form.ts';
+import { clusterOf, familiesOf } from './system/prepare.ts';
+import { scenarioForm } from './system/scenario-form.ts';
 import { clusterWords } from './labels/cluster-labels.ts';
 
 /** The system that comes with Lockstep: a cluster of controllers, or of plain Raft members, with its clients. */

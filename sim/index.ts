@@ -41,16 +41,16 @@ export type {
 export { SESSION_PHASES } from './plan/fault-plan.ts';
 export type { SessionPhase } from './plan/fault-plan.ts';
 export type { FaultKey } from './plan/fault-name.ts';
-export type { Calibration } from './system/service-input.ts';
-export type { Clue } from './world/run-spec.ts';
+export type { Calibration } from './system/generate/service-input.ts';
+export type { Clue } from './world/spec/run-spec.ts';
 export { FAULT_KINDS, endsConnection, faultKey, faultName, faultWord, phaseOf } from './plan/fault-name.ts';
 export type { FaultName, FaultWord } from './plan/fault-name.ts';
 export type { Version } from './plan/fault-plan.ts';
 export type { NodeVersion } from './process/process.ts';
-export { DEPLOYMENT_COMPLETES } from './system/deployment-steps.ts';
-export type { DeploymentSteps } from './system/deployment-steps.ts';
-export { withProcesses } from './world/system.ts';
-export type { VersionState } from './world/world-view.ts';
+export { DEPLOYMENT_COMPLETES } from './system/invariants/deployment-steps.ts';
+export type { DeploymentSteps } from './system/invariants/deployment-steps.ts';
+export { withProcesses } from './world/spec/system.ts';
+export type { VersionState } from './world/spec/world-view.ts';
 export { mapNodes, nodesOfFault } from './plan/map-nodes.ts';
 export type {
   ClockProfile,
@@ -61,7 +61,7 @@ export type {
   StateParts,
   System,
   WorldProfile,
-} from './world/system.ts';
+} from './world/spec/system.ts';
 export type {
   PropertyResult,
   RunResult,
@@ -70,9 +70,9 @@ export type {
   TraceSink,
   Violation,
   WorldCounts,
-} from './world/run-spec.ts';
-export type { LinkView, WorldView } from './world/world-view.ts';
-export { SpecError } from './world/spec-check.ts';
+} from './world/spec/run-spec.ts';
+export type { LinkView, WorldView } from './world/spec/world-view.ts';
+export { SpecError } from './world/spec/spec-check.ts';
 
 // Why clients waited.
 export { Explainer } from './explain/explainer.ts';
@@ -111,19 +111,19 @@ export {
 export type { Objectives, StatedObjectives } from './service/objectives.ts';
 
 // Systems of one's own, defined in one go.
-export { always, propertyIdOf } from './system/always.ts';
-export type { ProgramHabits } from './system/program-faults.ts';
-export type { FaultSelection } from './system/drawn-faults.ts';
-export type { FaultLimits } from './world/fault-model.ts';
+export { always, propertyIdOf } from './system/invariants/always.ts';
+export type { ProgramHabits } from './system/generate/program-faults.ts';
+export type { FaultSelection } from './system/generate/drawn-faults.ts';
+export type { FaultLimits } from './world/faults/fault-model.ts';
 export type { EventOrder, OrderedStep } from './plan/event-order.ts';
 export type { Bound, SearchBounds, SearchDefaults, SearchSubject } from './search/search-subject.ts';
-export type { InvariantDetails, InvariantView, InvariantWithMemory } from './system/always.ts';
-export type { AnsweredRequest } from './system/responses.ts';
-export type { StateView } from './system/state-view.ts';
+export type { InvariantDetails, InvariantView, InvariantWithMemory } from './system/invariants/always.ts';
+export type { AnsweredRequest } from './system/invariants/responses.ts';
+export type { StateView } from './system/invariants/state-view.ts';
 export { lookAlikeIn } from './trace/look-alikes.ts';
-export { isFrozenWrite } from './system/deep-freeze.ts';
-export { strictly } from './system/strict-run.ts';
-export type { ImpureCall, StepObserver } from './system/strict-run.ts';
+export { isFrozenWrite } from './system/values/deep-freeze.ts';
+export { strictly } from './system/definition/strict-run.ts';
+export type { ImpureCall, StepObserver } from './system/definition/strict-run.ts';
 export { LocatedError } from './process/located-error.ts';
 export { ImpureProcessError } from './process/impure-process-error.ts';
 export { defineSystem, isDefinedSystem } from './system/define-system.ts';
@@ -142,13 +142,13 @@ export type {
   InputReduction,
   ScenarioForm,
   SystemWithForm,
-} from './system/scenario-form.ts';
-export { drawnFrom } from './system/settings.ts';
-export type { Setting, SettingValues, Settings, StatedSettings } from './system/settings.ts';
-export { REQUESTS_DELIVERED } from './system/delivery.ts';
-export type { PropertyWithWorkload, Workload, WorkloadRun } from './system/workload.ts';
-export type { InputParts } from './system/input-parts.ts';
-export type { SystemInput } from './system/system-input.ts';
+} from './system/definition/scenario-form.ts';
+export { drawnFrom } from './system/input/settings.ts';
+export type { Setting, SettingValues, Settings, StatedSettings } from './system/input/settings.ts';
+export { REQUESTS_DELIVERED } from './system/invariants/delivery.ts';
+export type { PropertyWithWorkload, Workload, WorkloadRun } from './system/input/workload.ts';
+export type { InputParts } from './system/input/input-parts.ts';
+export type { SystemInput } from './system/input/system-input.ts';
 export type {
   CatalogueEntry,
   FileMistake,
@@ -165,11 +165,11 @@ export type {
   SystemModule,
   SystemScenario,
   Variables,
-} from './system/system-module.ts';
-export type { ProgramRecord, SystemRun, RunFindings, RunObserver } from './system/system-run.ts';
-export { AttemptCounter } from './system/attempts.ts';
-export type { AlikeAttempts, AttemptKind, Attempts, FailedAttempts } from './system/attempts.ts';
-export type { Finding, FindingSection, RunAccount, RunCounts } from './system/finding.ts';
+} from './system/definition/system-module.ts';
+export type { ProgramRecord, SystemRun, RunFindings, RunObserver } from './system/results/system-run.ts';
+export { AttemptCounter } from './system/results/attempts.ts';
+export type { AlikeAttempts, AttemptKind, Attempts, FailedAttempts } from './system/results/attempts.ts';
+export type { Finding, FindingSection, RunAccount, RunCounts } from './system/results/finding.ts';
 export type {
   Attention,
   NonMember,
@@ -177,7 +177,7 @@ export type {
   RefusedRequest,
   Remark,
   UnservedOperations,
-} from './system/attention.ts';
+} from './system/results/attention.ts';
 export type {
   Absence,
   DownServers,
@@ -187,10 +187,10 @@ export type {
   ServiceLevel,
   SlowestOperation,
   WorstClients,
-} from './system/service-level.ts';
-export type { Cell, Column, Ink, Paint, ReportLayout, ReportText } from './system/report-text.ts';
-export type { OperatorAnswers, SystemWords } from './system/system-words.ts';
-export { inputShrinker } from './system/simplify-input.ts';
+} from './system/results/service-level.ts';
+export type { Cell, Column, Ink, Paint, ReportLayout, ReportText } from './system/results/report-text.ts';
+export type { OperatorAnswers, SystemWords } from './system/results/system-words.ts';
+export { inputShrinker } from './system/input/simplify-input.ts';
 
 // Randomness.
 export { streams } from './random/streams.ts';
@@ -200,8 +200,8 @@ export type { Stream } from './random/stream.ts';
 // Running.
 export { run, createWorld } from './world/run.ts';
 export { World } from './world/world.ts';
-export { digestOfPayload } from './system/payloads.ts';
-export { continuedDigest, digestOfText, digestWith } from './world/rolling-hash.ts';
+export { digestOfPayload } from './system/values/payloads.ts';
+export { continuedDigest, digestOfText, digestWith } from './world/state/rolling-hash.ts';
 
 // Properties.
 export { isShare, shareOf } from './property/measure.ts';

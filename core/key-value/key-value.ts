@@ -1,4 +1,4 @@
-import type { Applied, Machine } from '../raft/machine.ts';
+import type { Applied, Machine } from '../raft/types/machine.ts';
 
 /** A key: a small non-negative integer. */
 export type Key = number;

@@ -1,7 +1,13 @@
-export type { Configuration, Member, MembershipChange, RemovedMember, Suffrage } from './configuration.ts';
-export { NO_SESSION } from './log.ts';
-export type { Durable, Entry, Log, LogIndex, Snapshot, Term } from './log.ts';
-export type { Applied, Machine, MachineTypes } from './machine.ts';
+export type {
+  Configuration,
+  Member,
+  MembershipChange,
+  RemovedMember,
+  Suffrage,
+} from './types/configuration.ts';
+export { NO_SESSION } from './types/log.ts';
+export type { Durable, Entry, Log, LogIndex, Snapshot, Term } from './types/log.ts';
+export type { Applied, Machine, MachineTypes } from './types/machine.ts';
 export type {
   AppendRequest,
   AppendResponse,
@@ -10,11 +16,11 @@ export type {
   TimeoutNow,
   VoteRequest,
   VoteResponse,
-} from './message.ts';
-export type { RaftNote } from './note.ts';
-export type { RaftOptions } from './options.ts';
-export type { RaftRequest, RaftResponse, Refusal } from './request.ts';
-export type { Session, Sessions } from './sessions.ts';
+} from './types/message.ts';
+export type { RaftNote } from './types/note.ts';
+export type { RaftOptions } from './types/options.ts';
+export type { RaftRequest, RaftResponse, Refusal } from './types/request.ts';
+export type { Session, Sessions } from './types/sessions.ts';
 export type {
   Candidate,
   CatchingUp,
@@ -30,10 +36,10 @@ export type {
   Replica,
   Role,
   Transfer,
-} from './state.ts';
-export { RAFT_DEFAULTS } from './default-options.ts';
-export { initialDurable } from './initial-durable.ts';
-export { InvariantViolation } from './invariant.ts';
+} from './types/state.ts';
+export { RAFT_DEFAULTS } from './options/default-options.ts';
+export { initialDurable } from './state/initial-durable.ts';
+export { InvariantViolation } from './types/invariant.ts';
 export {
   activeConfiguration,
   committedConfiguration,
@@ -54,9 +60,9 @@ export {
   termAt,
   voterCount,
   wasRemoved,
-} from './observers.ts';
-export { leaseDuration } from './lease.ts';
+} from './state/observers.ts';
+export { leaseDuration } from './clients/lease.ts';
 export { raft } from './raft.ts';
-export { compact } from './snapshot.ts';
-export type { RaftInput, RaftOutbox, RaftProcess } from './raft-process.ts';
-export { optionErrors, validateOptions } from './validate-options.ts';
+export { compact } from './replication/snapshot.ts';
+export type { RaftInput, RaftOutbox, RaftProcess } from './types/raft-process.ts';
+export { optionErrors, validateOptions } from './options/validate-options.ts';

@@ -1,11 +1,11 @@
-import type { Machine, MachineTypes } from './machine.ts';
-import type { RaftOptions } from './options.ts';
-import { proposeOwn } from './propose.ts';
-import type { RaftProcess } from './raft-process.ts';
-import { start } from './start.ts';
+import type { Machine, MachineTypes } from './types/machine.ts';
+import type { RaftOptions } from './types/options.ts';
+import { proposeOwn } from './clients/propose.ts';
+import type { RaftProcess } from './types/raft-process.ts';
+import { start } from './state/start.ts';
 import { step } from './step.ts';
-import { TIMERS } from './timers.ts';
-import { validateOptions } from './validate-options.ts';
+import { TIMERS } from './types/timers.ts';
+import { validateOptions } from './options/validate-options.ts';
 
 /**
  * Creates a Raft member that replicates `machine`, as a pure state machine that the simulator can run. A step throws an

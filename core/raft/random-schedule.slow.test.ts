@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { RaftOptions } from './options.ts';
+import type { RaftOptions } from './types/options.ts';
 import { Schedule } from './testing/schedule.ts';
 import type { Action, ChangeRequest, EnvironmentEvent } from './testing/schedule.ts';
 import { ms, testOptions } from './testing/test-options.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { acknowledgement, append, tell, voteRequest, word } from './testing/messages.ts';
 import { TestCluster } from './testing/test-cluster.ts';
 import { ms } from './testing/test-options.ts';
-import { APPLY, ELECTION, HEARTBEAT, TRANSFER } from './timers.ts';
+import { APPLY, ELECTION, HEARTBEAT, TRANSFER } from './types/timers.ts';
 import { until } from './testing/until.ts';
 
 /** Node 0 leads three, all quiet. */

@@ -1,22 +1,22 @@
 import type { Micros, NodeId } from '../process/process.ts';
-import { onAppendResponse } from './append-response.ts';
-import { onAppend } from './append.ts';
-import { applyBatch } from './apply.ts';
-import { onElectionTimer } from './election.ts';
-import { onHeartbeatTimer } from './heartbeat.ts';
-import { onSnapshot } from './install.ts';
-import type { MachineTypes } from './machine.ts';
-import { onChange } from './membership.ts';
-import type { RaftMessage } from './message.ts';
-import { onPropose } from './propose.ts';
-import type { RaftInput, RaftOutbox } from './raft-process.ts';
-import { onRead, serveReads } from './read.ts';
-import type { RaftRequest } from './request.ts';
-import type { RaftState } from './state.ts';
-import { refuse } from './step-down.ts';
-import { APPLY, ELECTION, HEARTBEAT, TRANSFER } from './timers.ts';
-import { onTimeoutNow, onTransfer, onTransferTimer } from './transfer.ts';
-import { onVote, onVoteResponse } from './vote.ts';
+import { onAppendResponse } from './replication/append-response.ts';
+import { onAppend } from './replication/append.ts';
+import { applyBatch } from './replication/apply.ts';
+import { onElectionTimer } from './election/election.ts';
+import { onHeartbeatTimer } from './replication/heartbeat.ts';
+import { onSnapshot } from './replication/install.ts';
+import type { MachineTypes } from './types/machine.ts';
+import { onChange } from './membership/membership.ts';
+import type { RaftMessage } from './types/message.ts';
+import { onPropose } from './clients/propose.ts';
+import type { RaftInput, RaftOutbox } from './types/raft-process.ts';
+import { onRead, serveReads } from './clients/read.ts';
+import type { RaftRequest } from './types/request.ts';
+import type { RaftState } from './types/state.ts';
+import { refuse } from './state/step-down.ts';
+import { APPLY, ELECTION, HEARTBEAT, TRANSFER } from './types/timers.ts';
+import { onTimeoutNow, onTransfer, onTransferTimer } from './election/transfer.ts';
+import { onVote, onVoteResponse } from './election/vote.ts';
 
 /** Handles one input event of a member, and returns the next state. */
 export function step<M extends MachineTypes>(

@@ -3,7 +3,7 @@ import { incarnationOf, voter } from './testing/test-disk.ts';
 import type { TestCluster } from './testing/test-cluster.ts';
 import { ms } from './testing/test-options.ts';
 import { Transcript } from './testing/transcript.ts';
-import { ELECTION, HEARTBEAT, TRANSFER } from './timers.ts';
+import { ELECTION, HEARTBEAT, TRANSFER } from './types/timers.ts';
 import { until } from './testing/until.ts';
 
 /** The transcript is compared with its golden file; `vitest -u` writes it anew, to be reviewed as a diff. */

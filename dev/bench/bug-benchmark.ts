@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import controllerCluster from '../../scenarios/index.ts';
-import { scenarioForm } from '../../scenarios/scenario-form.ts';
+import { scenarioForm } from '../../scenarios/system/scenario-form.ts';
 import { createWorld } from '../../sim/index.ts';
 import { MEASURED_BUGS } from './known-bugs.ts';
 

@@ -1,6 +1,6 @@
 import { generateRun } from '../../scenarios/generate/generate-run.ts';
 import { parseScenario } from '../../scenarios/file/parse-scenario.ts';
-import { prepare } from '../../scenarios/prepare.ts';
+import { prepare } from '../../scenarios/system/prepare.ts';
 import type { ClusterTypes } from '../../scenarios/raft-cluster/types.ts';
 import { MINUTE } from '../../sim/index.ts';
 import type { Micros, RunSpec } from '../../sim/index.ts';

@@ -28,7 +28,7 @@ describe.concurrent('imports run one way', () => {
     ['cli/planted.ts', '../bench/main.ts'],
     ['cli/planted.ts', '../core/raft/index.ts'],
     ['cli/planted.ts', '../scenarios/prepare.ts'],
-    ['cli/system/planted.ts', '../../scenarios/prepare.ts'],
+    ['cli/system/planted.ts', '../../scenarios/system/prepare.ts'],
     ['gates/planted.ts', '../scenarios/prepare.ts'],
     ['sim/planted.ts', '../scenarios/prepare.ts'],
     ['reports/planted.ts', '../scenarios/prepare.ts'],

@@ -3,7 +3,7 @@ import { blankSlice } from '../../core/controller/index.ts';
 import type { ControllerDurable } from '../../core/controller/index.ts';
 import { generateRun } from '../../scenarios/generate/generate-run.ts';
 import { openScenario } from '../../scenarios/generate/testing/open-scenario.ts';
-import { prepare } from '../../scenarios/prepare.ts';
+import { prepare } from '../../scenarios/system/prepare.ts';
 import type { ClusterTypes } from '../../scenarios/raft-cluster/types.ts';
 import { SECOND, run } from '../../sim/index.ts';
 import type { Monitor } from '../../sim/index.ts';

@@ -1,6 +1,6 @@
 import { generateRun } from '../generate/generate-run.ts';
 import type { Scenario } from '../file/scenario.ts';
-import { prepare } from '../prepare.ts';
+import { prepare } from '../system/prepare.ts';
 import { createWorld, isShare, summarise } from '../../sim/index.ts';
 import type { Sliced, Summary } from '../../sim/index.ts';
 import type { Way } from './ways.ts';

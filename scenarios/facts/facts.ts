@@ -1,7 +1,7 @@
 import type { Finding, NodeIndex } from '../../sim/index.ts';
 import { enumerated } from '../../sim/format/text/enumeration.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
-import { contextOf } from '../prepare.ts';
+import { contextOf } from '../system/prepare.ts';
 import type { ClusterMonitor, View, ClusterContext } from '../properties/cluster.ts';
 import { Absences } from './absences.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { VOCABULARY } from '../known-properties.ts';
+import { VOCABULARY } from '../system/known-properties.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { describeProblem } from '../../sim/format/yaml/problem.ts';
 import { actionShape, scenarioShape } from './scenario-shape.ts';

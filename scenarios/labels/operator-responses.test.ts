@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createWorld } from '../../sim/index.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
-import { prepare } from '../prepare.ts';
+import { prepare } from '../system/prepare.ts';
 import { clusterWords } from './cluster-labels.ts';
 
 it('says what each controller lists, whether it leads, and what it warns of', () => {

@@ -2,7 +2,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { SCENARIO_NAMES } from '../testing/scenario-files.ts';
-import { ALL_PROPERTIES } from '../known-properties.ts';
+import { ALL_PROPERTIES } from '../system/known-properties.ts';
 import { FAMILIES } from './families.ts';
 
 /** A known bug as a small change of `core`'s sources. */

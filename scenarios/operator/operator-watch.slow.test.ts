@@ -5,7 +5,7 @@ import type { OperatorView } from './operator-view.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { generateRun } from '../generate/generate-run.ts';
-import { prepare } from '../prepare.ts';
+import { prepare } from '../system/prepare.ts';
 import { operatorWatch } from './operator-watch.ts';
 
 interface Watched {

@@ -6,7 +6,7 @@ import type { ClusterMonitor, View, ClusterContext } from '../properties/cluster
 import { asController } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
-import { contextOf } from '../prepare.ts';
+import { contextOf } from '../system/prepare.ts';
 import { hasArticlesSettings } from '../properties/status-convergence/status-convergence.ts';
 import { WORKING_LOSS } from '../properties/bounds.ts';
 import type { AuditedChange, LoggedLine, OperatorView, MeasureBound } from './operator-view.ts';

@@ -3,7 +3,7 @@ import { MINUTE, run } from '../../sim/index.ts';
 import type { Charter, FoundingDurable } from '../../core/controller/index.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
-import { prepare } from '../prepare.ts';
+import { prepare } from '../system/prepare.ts';
 import { FoundingRecord } from './founding-record.ts';
 import type { Ballot, BallotRecord } from './founding-record.ts';
 

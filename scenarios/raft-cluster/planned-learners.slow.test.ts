@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { asController } from './types.ts';
 import { createWorld } from '../../sim/index.ts';
-import { VOCABULARY } from '../known-properties.ts';
+import { VOCABULARY } from '../system/known-properties.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import type { Scenario } from '../file/scenario.ts';
-import { prepare } from '../prepare.ts';
+import { prepare } from '../system/prepare.ts';
 
 function scenarioOf(cluster: string, faults: readonly string[]): Scenario {
   const lines = [

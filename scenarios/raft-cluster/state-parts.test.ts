@@ -3,7 +3,7 @@ import { asController } from './types.ts';
 import type { ClusterTypes } from './types.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
-import { prepare } from '../prepare.ts';
+import { prepare } from '../system/prepare.ts';
 import { run } from '../../sim/index.ts';
 import type { Monitor } from '../../sim/index.ts';
 import { stateParts } from './state-parts.ts';

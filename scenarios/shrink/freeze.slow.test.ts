@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { VOCABULARY } from '../known-properties.ts';
+import { VOCABULARY } from '../system/known-properties.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import { fileOf } from './shrink-run.ts';

@@ -8,7 +8,7 @@ import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { Candidate } from './candidate.ts';
-import { scenarioForm } from '../scenario-form.ts';
+import { scenarioForm } from '../system/scenario-form.ts';
 import { specOf } from './testing/candidate-spec.ts';
 
 /** Violated as soon as a member does anything after two seconds. */

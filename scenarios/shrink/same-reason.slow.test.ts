@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { run } from '../../sim/index.ts';
-import { VOCABULARY } from '../known-properties.ts';
+import { VOCABULARY } from '../system/known-properties.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
-import { prepare } from '../prepare.ts';
+import { prepare } from '../system/prepare.ts';
 import { play } from '../regressions/testing/play.ts';
-import { scenarioForm } from '../scenario-form.ts';
+import { scenarioForm } from '../system/scenario-form.ts';
 import { specOf } from './testing/candidate-spec.ts';
 
 /** Three voters, of whom an operator removes one before another one loses its disk: each by itself does no harm. */

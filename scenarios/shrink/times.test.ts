@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { simplerFaults, SECOND } from '../../sim/index.ts';
 import type { TimedFault } from '../../sim/index.ts';
-import { VOCABULARY } from '../known-properties.ts';
+import { VOCABULARY } from '../system/known-properties.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { openScenario } from '../generate/testing/open-scenario.ts';
 import { parseScenario } from '../file/parse-scenario.ts';

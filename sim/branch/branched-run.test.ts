@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { SECOND } from '../clock/micros.ts';
 import { registerRun } from '../testing/register-run.ts';
 import { createWorld } from '../world/run.ts';
-import type { KeptPlan } from '../world/agenda.ts';
-import type { TraceEvent } from '../world/run-spec.ts';
+import type { KeptPlan } from '../world/events/agenda.ts';
+import type { TraceEvent } from '../world/spec/run-spec.ts';
 import { BranchedRun } from './branched-run.ts';
 
 function eventsOf(after: number, seed: string, until = Infinity, kept?: KeptPlan): readonly TraceEvent[] {

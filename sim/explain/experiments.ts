@@ -1,7 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import { mapNodes, nodesOfFault } from '../plan/map-nodes.ts';
-import type { SystemInput } from '../system/system-input.ts';
-import type { KeptPlan } from '../world/agenda.ts';
+import type { SystemInput } from '../system/input/system-input.ts';
+import type { KeptPlan } from '../world/events/agenda.ts';
 import { harmIn } from './baseline.ts';
 import type { Baseline, Disturbance } from './baseline.ts';
 import type { Trial, TrialOutcome } from './trial.ts';

@@ -2,7 +2,7 @@ import { faultWord } from '../plan/fault-name.ts';
 import type { FaultWord } from '../plan/fault-name.ts';
 import type { ClientTerms } from '../service/client-waits.ts';
 import { lengthOf } from '../service/client-waits.ts';
-import type { SystemInput } from '../system/system-input.ts';
+import type { SystemInput } from '../system/input/system-input.ts';
 import {
   ZERO_BASELINE,
   baselineOf,

@@ -1,7 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import type { MicrosRange, SessionPhase, Version } from '../plan/fault-plan.ts';
 import type { PropertyFamily } from '../property/property.ts';
-import type { SystemWords } from '../system/system-words.ts';
+import type { SystemWords } from '../system/results/system-words.ts';
 
 /** Index of a node in {@link System.nodes}, from 0. */
 export type NodeIndex = number;

@@ -5,7 +5,7 @@ import { runScripted } from '../testing/scripted-run.ts';
 import type { ScriptedRun } from '../testing/scripted-run.ts';
 import { counterOf } from './property.ts';
 import type { Monitor, PropertyFamily, Reporter } from './property.ts';
-import type { WorldView } from '../world/world-view.ts';
+import type { WorldView } from '../world/spec/world-view.ts';
 
 type MonitorOf = (view: WorldView<ScriptTypes>, report: Reporter) => Monitor<ScriptTypes>;
 

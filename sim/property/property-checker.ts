@@ -1,8 +1,8 @@
 import type { Micros } from '../clock/micros.ts';
 import { LocatedError } from '../process/located-error.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
-import type { PropertyResult, Violation } from '../world/run-spec.ts';
-import type { WorldView } from '../world/world-view.ts';
+import type { PropertyResult, Violation } from '../world/spec/run-spec.ts';
+import type { WorldView } from '../world/spec/world-view.ts';
 import { shareOf } from './measure.ts';
 import type { Measure } from './measure.ts';
 import { BUILT_IN, NO_CRASH, NO_STORM } from './built-in.ts';

@@ -1,7 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import type { Disk, NodeIndex, ProcessTypes } from '../process/process.ts';
-import { CLEAR_TIMER, HALT, RESPOND, SAVE, SEND, SET_TIMER } from '../world/effects.ts';
-import type { EffectList } from '../world/effects.ts';
+import { CLEAR_TIMER, HALT, RESPOND, SAVE, SEND, SET_TIMER } from '../world/state/effects.ts';
+import type { EffectList } from '../world/state/effects.ts';
 import { NOT_SET } from './parts.ts';
 import type { NodeCondition } from './parts.ts';
 

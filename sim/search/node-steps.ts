@@ -1,7 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import { FIRST_READING, incarnationInOrder } from '../plan/event-order.ts';
 import type { Input, NodeIndex, ProcessTypes } from '../process/process.ts';
-import { EffectList, RecordingOutbox } from '../world/effects.ts';
+import { EffectList, RecordingOutbox } from '../world/state/effects.ts';
 import type { NeedWatch } from './assumptions.ts';
 import { DigestMap, joined } from './digest.ts';
 import type { Digests } from './digest.ts';

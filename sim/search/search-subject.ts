@@ -1,7 +1,7 @@
 import type { ProcessTypes } from '../process/process.ts';
-import type { Invariant } from '../system/always.ts';
-import type { FaultModel } from '../world/fault-model.ts';
-import type { NodeSpec } from '../world/system.ts';
+import type { Invariant } from '../system/invariants/always.ts';
+import type { FaultModel } from '../world/faults/fault-model.ts';
+import type { NodeSpec } from '../world/spec/system.ts';
 
 /** Max occurrences on one path of a search. */
 export type Bound = number | 'any';

@@ -1,7 +1,7 @@
 import type { EventOrder } from '../plan/event-order.ts';
-import { inputShrinker } from '../system/simplify-input.ts';
-import type { SystemInput } from '../system/system-input.ts';
-import type { Violation } from '../world/run-spec.ts';
+import { inputShrinker } from '../system/input/simplify-input.ts';
+import type { SystemInput } from '../system/input/system-input.ts';
+import type { Violation } from '../world/spec/run-spec.ts';
 import { SearchError } from './search-error.ts';
 
 /**

@@ -1,7 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { Monitor } from '../property/property.ts';
-import type { WorldView } from '../world/world-view.ts';
+import type { WorldView } from '../world/spec/world-view.ts';
 
 /** What a system's clients ask for, and which answers serve them. */
 export interface ClientTerms {

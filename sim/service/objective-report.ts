@@ -2,7 +2,7 @@ import { moment } from '../clock/duration.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { Reporter, ViolationDetail } from '../property/property.ts';
-import type { WorldView } from '../world/world-view.ts';
+import type { WorldView } from '../world/spec/world-view.ts';
 import { isOpen } from './client-waits.ts';
 import type { ClientWait, ClientWaits } from './client-waits.ts';
 

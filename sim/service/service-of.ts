@@ -1,8 +1,8 @@
 import { SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex } from '../process/process.ts';
-import type { Outage } from '../system/attention.ts';
-import type { ServedOperations, ServiceLevel, WorstClients } from '../system/service-level.ts';
+import type { Outage } from '../system/results/attention.ts';
+import type { ServedOperations, ServiceLevel, WorstClients } from '../system/results/service-level.ts';
 import { lengthOf, outagesIn } from './client-waits.ts';
 import type { ClientWait } from './client-waits.ts';
 

@@ -1,5 +1,5 @@
 import type { MicrosRange } from '../plan/fault-plan.ts';
-import type { WorldProfile } from '../world/system.ts';
+import type { WorldProfile } from '../world/spec/system.ts';
 import { rounderTimes } from './simpler-number.ts';
 
 /** Calmer profiles: without loss, without duplicates, in order, with right clocks, and with constant delays. */

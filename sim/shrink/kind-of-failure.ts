@@ -1,5 +1,5 @@
 import type { ProcessTypes } from '../process/process.ts';
-import type { RunSpec, Violation } from '../world/run-spec.ts';
+import type { RunSpec, Violation } from '../world/spec/run-spec.ts';
 import { signatureOf } from './signature.ts';
 
 /**

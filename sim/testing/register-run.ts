@@ -2,8 +2,8 @@ import { MILLISECOND, SECOND } from '../clock/micros.ts';
 import type { TimedFault } from '../plan/fault-plan.ts';
 import { streams } from '../random/streams.ts';
 import { worldFidelity } from '../property/fidelity/world-fidelity.ts';
-import type { RunSpec } from '../world/run-spec.ts';
-import type { WorldProfile } from '../world/system.ts';
+import type { RunSpec } from '../world/spec/run-spec.ts';
+import type { WorldProfile } from '../world/spec/system.ts';
 import { durability, registerSystem } from './replicated-register.ts';
 import type { RegisterBug, RegisterTypes } from './replicated-register.ts';
 

@@ -1,8 +1,8 @@
 import { MILLISECOND } from '../clock/micros.ts';
 import type { Disk, Input, NodeIndex, Outbox, Process } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
-import { digestOfText } from '../world/rolling-hash.ts';
-import type { System } from '../world/system.ts';
+import { digestOfText } from '../world/state/rolling-hash.ts';
+import type { System } from '../world/spec/system.ts';
 
 /*
  * A register kept by a primary and its backups, to show that the simulator serves other protocols than the one it

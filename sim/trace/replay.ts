@@ -1,5 +1,5 @@
 import type { ProcessTypes } from '../process/process.ts';
-import type { RunResult, RunSpec, TraceEvent, Violation } from '../world/run-spec.ts';
+import type { RunResult, RunSpec, TraceEvent, Violation } from '../world/spec/run-spec.ts';
 import { createWorld } from '../world/run.ts';
 import type { World } from '../world/world.ts';
 import { footerOf } from './trace-format.ts';

@@ -1,6 +1,6 @@
 import type { FaultPlan } from '../plan/fault-plan.ts';
 import type { Measure } from '../property/measure.ts';
-import type { RunResult, TraceEvent, Violation } from '../world/run-spec.ts';
+import type { RunResult, TraceEvent, Violation } from '../world/spec/run-spec.ts';
 
 /** The version of the trace format that is written, and the only one that is read. */
 export const TRACE_SCHEMA = 1;

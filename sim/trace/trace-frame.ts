@@ -1,6 +1,6 @@
 import type { FaultPlan, SkippedItem } from '../plan/fault-plan.ts';
 import type { Measure } from '../property/measure.ts';
-import type { Violation } from '../world/run-spec.ts';
+import type { Violation } from '../world/spec/run-spec.ts';
 import { isRecord } from './line-reader.ts';
 import type { LineReader } from './line-reader.ts';
 import { TRACE_SCHEMA } from './trace-format.ts';

@@ -1,4 +1,4 @@
-import { RollingHash } from '../world/rolling-hash.ts';
+import { RollingHash } from '../world/state/rolling-hash.ts';
 import { toPortable } from './portable-json.ts';
 
 /** The fields that people look for first, in the order in which a line shows them; the others follow by name. */

@@ -1,6 +1,6 @@
 import type { Sliced } from '../slices/sliced.ts';
 import { atOnce } from '../slices/sliced.ts';
-import type { TraceEvent } from '../world/run-spec.ts';
+import type { TraceEvent } from '../world/spec/run-spec.ts';
 import { findJsonFault } from './json-syntax.ts';
 import { fromPortable } from './portable-json.ts';
 import type { Json } from './portable-json.ts';

@@ -1,4 +1,4 @@
-import type { TraceEvent, TraceSink } from '../world/run-spec.ts';
+import type { TraceEvent, TraceSink } from '../world/spec/run-spec.ts';
 import { footerOf } from './trace-format.ts';
 import type { TraceHeader, TracedResult } from './trace-format.ts';
 import { digestOfLine, traceLine } from './trace-line.ts';

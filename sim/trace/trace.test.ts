@@ -5,7 +5,7 @@ import { say } from '../testing/scripted-process.ts';
 import { specOf } from '../testing/scripted-run.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { Reporter } from '../property/property.ts';
-import type { RunResult, RunSpec } from '../world/run-spec.ts';
+import type { RunResult, RunSpec } from '../world/spec/run-spec.ts';
 import { run } from '../world/run.ts';
 import { replayTrace } from './replay.ts';
 import { TraceError } from './trace-error.ts';

@@ -5,11 +5,11 @@ import type { Input, NodeIndex, Outbox, Process, ProcessTypes } from '../process
 import type { Watch } from '../property/property.ts';
 import { RepeatedDraws, drawKey } from '../random/repeated-draws.ts';
 import { createWorld } from '../world/run.ts';
-import type { RunSpec } from '../world/run-spec.ts';
-import type { System } from '../world/system.ts';
-import type { Payload } from '../world/world-event.ts';
+import type { RunSpec } from '../world/spec/run-spec.ts';
+import type { System } from '../world/spec/system.ts';
+import type { Payload } from '../world/state/world-event.ts';
 import type { World } from '../world/world.ts';
-import type { WorldView } from '../world/world-view.ts';
+import type { WorldView } from '../world/spec/world-view.ts';
 
 /** A step that a node has taken. */
 export interface SeenStep {

@@ -1,6 +1,6 @@
 import type { ProcessTypes } from '../process/process.ts';
 import type { Streams } from '../random/streams.ts';
-import type { RunResult, RunSpec } from './run-spec.ts';
+import type { RunResult, RunSpec } from './spec/run-spec.ts';
 import { World } from './world.ts';
 
 /**

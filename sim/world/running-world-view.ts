@@ -1,9 +1,9 @@
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
-import { durableOf } from './machine.ts';
-import type { Network } from './network.ts';
-import type { WorldState } from './world-state.ts';
-import type { LinkView, VersionState, WorldView } from './world-view.ts';
+import { durableOf } from './state/machine.ts';
+import type { Network } from './network/network.ts';
+import type { WorldState } from './state/world-state.ts';
+import type { LinkView, VersionState, WorldView } from './spec/world-view.ts';
 
 /** {@link WorldView} over a running world. */
 export class RunningWorldView<T extends ProcessTypes> implements WorldView<T> {

@@ -5,30 +5,30 @@ import type { ProcessTypes } from '../process/process.ts';
 import { PropertyChecker } from '../property/property-checker.ts';
 import { streams } from '../random/streams.ts';
 import type { Streams } from '../random/streams.ts';
-import { Additions } from './additions.ts';
-import { Agenda } from './agenda.ts';
-import type { KeptPlan } from './agenda.ts';
-import { EventRecorder } from './event-recorder.ts';
-import { EffectListPool, RecordingOutbox } from './effects.ts';
-import { FaultInjector } from './fault-injector.ts';
-import { FaultResolver } from './fault-resolver.ts';
-import { GivenOrder, NO_CHANCE } from './given-order.ts';
-import { Hooks } from './hooks.ts';
-import { peerOf } from './host.ts';
-import { incarnations } from './incarnations.ts';
-import { EventDispatcher, PROGRAMS_TAKE_TIME } from './event-dispatcher.ts';
-import { LinkFaults } from './link-faults.ts';
-import type { Machine } from './machine.ts';
-import { machineOf } from './machines.ts';
-import { Network } from './network.ts';
-import { EffectExecutor } from './effect-executor.ts';
-import { NodePower } from './node-power.ts';
-import { ReadyList } from './ready-list.ts';
-import type { RunResult, RunSpec } from './run-spec.ts';
-import { checkSpec } from './spec-check.ts';
-import { WorldState } from './world-state.ts';
-import { StallWatch } from './stall-watch.ts';
-import { StormWatch, defaultEventsPerSecond } from './storm-watch.ts';
+import { Additions } from './events/additions.ts';
+import { Agenda } from './events/agenda.ts';
+import type { KeptPlan } from './events/agenda.ts';
+import { EventRecorder } from './state/event-recorder.ts';
+import { EffectListPool, RecordingOutbox } from './state/effects.ts';
+import { FaultInjector } from './faults/fault-injector.ts';
+import { FaultResolver } from './faults/fault-resolver.ts';
+import { GivenOrder, NO_CHANCE } from './events/given-order.ts';
+import { Hooks } from './state/hooks.ts';
+import { peerOf } from './state/host.ts';
+import { incarnations } from './nodes/incarnations.ts';
+import { EventDispatcher, PROGRAMS_TAKE_TIME } from './events/event-dispatcher.ts';
+import { LinkFaults } from './faults/link-faults.ts';
+import type { Machine } from './state/machine.ts';
+import { machineOf } from './nodes/machines.ts';
+import { Network } from './network/network.ts';
+import { EffectExecutor } from './events/effect-executor.ts';
+import { NodePower } from './nodes/node-power.ts';
+import { ReadyList } from './nodes/ready-list.ts';
+import type { RunResult, RunSpec } from './spec/run-spec.ts';
+import { checkSpec } from './spec/spec-check.ts';
+import { WorldState } from './state/world-state.ts';
+import { StallWatch } from './limits/stall-watch.ts';
+import { StormWatch, defaultEventsPerSecond } from './limits/storm-watch.ts';
 import { RunningWorldView } from './running-world-view.ts';
 import {
   CLIENT_REQUEST,
@@ -44,9 +44,9 @@ import {
   RESUME,
   START,
   TIMER,
-} from './world-event.ts';
-import type { WorldEvent } from './world-event.ts';
-import type { WorldView } from './world-view.ts';
+} from './state/world-event.ts';
+import type { WorldEvent } from './state/world-event.ts';
+import type { WorldView } from './spec/world-view.ts';
 
 /** A run in progress. */
 export class World<T extends ProcessTypes> {

@@ -1,4 +1,4 @@
-import type { RaftState } from '../state.ts';
+import type { RaftState } from '../types/state.ts';
 import type { Words } from './test-machine.ts';
 
 /** Whether a field of two states differs; a role that is a new object must differ in a field of its own. */

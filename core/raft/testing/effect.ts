@@ -1,9 +1,9 @@
 import type { Micros, NodeId } from '../../process/process.ts';
-import { assert } from '../invariant.ts';
-import type { Durable } from '../log.ts';
-import type { RaftNote } from '../note.ts';
-import type { RaftOutbox } from '../raft-process.ts';
-import type { RaftResponse } from '../request.ts';
+import { assert } from '../types/invariant.ts';
+import type { Durable } from '../types/log.ts';
+import type { RaftNote } from '../types/note.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import type { RaftResponse } from '../types/request.ts';
 import type { Message } from './test-network.ts';
 import type { Words } from './test-machine.ts';
 

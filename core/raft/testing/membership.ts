@@ -1,6 +1,6 @@
-import type { MembershipChange } from '../configuration.ts';
-import type { RaftResponse } from '../request.ts';
-import { HEARTBEAT } from '../timers.ts';
+import type { MembershipChange } from '../types/configuration.ts';
+import type { RaftResponse } from '../types/request.ts';
+import { HEARTBEAT } from '../types/timers.ts';
 import { TestCluster } from './test-cluster.ts';
 import { incarnationOf, voter } from './test-disk.ts';
 import type { Words } from './test-machine.ts';

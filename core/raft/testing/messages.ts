@@ -1,7 +1,7 @@
 import type { NodeId } from '../../process/process.ts';
-import { assert } from '../invariant.ts';
-import type { Entry, LogIndex, Term } from '../log.ts';
-import type { AppendRequest, AppendResponse, VoteRequest, VoteResponse } from '../message.ts';
+import { assert } from '../types/invariant.ts';
+import type { Entry, LogIndex, Term } from '../types/log.ts';
+import type { AppendRequest, AppendResponse, VoteRequest, VoteResponse } from '../types/message.ts';
 import { incarnationOf } from './test-disk.ts';
 import type { TestCluster } from './test-cluster.ts';
 import type { Message } from './test-network.ts';

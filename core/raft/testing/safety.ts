@@ -1,8 +1,8 @@
 import type { NodeId } from '../../process/process.ts';
-import { assert } from '../invariant.ts';
-import { entryAt, lastIndex, termAt } from '../log-view.ts';
-import type { Entry, LogIndex, Term } from '../log.ts';
-import { holdsLease, isVoter } from '../observers.ts';
+import { assert } from '../types/invariant.ts';
+import { entryAt, lastIndex, termAt } from '../state/log-view.ts';
+import type { Entry, LogIndex, Term } from '../types/log.ts';
+import { holdsLease, isVoter } from '../state/observers.ts';
 import type { State, TestCluster } from './test-cluster.ts';
 import type { Words } from './test-machine.ts';
 

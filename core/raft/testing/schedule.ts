@@ -1,8 +1,8 @@
 import type { Micros } from '../../process/process.ts';
 import { voter } from './test-disk.ts';
-import type { MembershipChange } from '../configuration.ts';
-import { assert } from '../invariant.ts';
-import type { RaftOptions } from '../options.ts';
+import type { MembershipChange } from '../types/configuration.ts';
+import { assert } from '../types/invariant.ts';
+import type { RaftOptions } from '../types/options.ts';
 import { Safety } from './safety.ts';
 import { TestCluster } from './test-cluster.ts';
 

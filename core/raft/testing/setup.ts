@@ -1,8 +1,8 @@
 import type { Micros, NodeId } from '../../process/process.ts';
-import type { Member } from '../configuration.ts';
-import type { Term } from '../log.ts';
-import type { RaftOptions } from '../options.ts';
-import type { RaftInput } from '../raft-process.ts';
+import type { Member } from '../types/configuration.ts';
+import type { Term } from '../types/log.ts';
+import type { RaftOptions } from '../types/options.ts';
+import type { RaftInput } from '../types/raft-process.ts';
 import type { VisibleEffect } from './effect.ts';
 import type { Words } from './test-machine.ts';
 

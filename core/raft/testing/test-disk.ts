@@ -1,9 +1,9 @@
 import type { NodeId } from '../../process/process.ts';
-import type { Member } from '../configuration.ts';
-import { makeDurable } from '../constructors.ts';
-import { initialDurable } from '../initial-durable.ts';
-import { appendEntries } from '../log-view.ts';
-import type { Durable, Entry, Term } from '../log.ts';
+import type { Member } from '../types/configuration.ts';
+import { makeDurable } from '../state/constructors.ts';
+import { initialDurable } from '../state/initial-durable.ts';
+import { appendEntries } from '../state/log-view.ts';
+import type { Durable, Entry, Term } from '../types/log.ts';
 import { words } from './test-machine.ts';
 import type { Words } from './test-machine.ts';
 

@@ -1,4 +1,4 @@
-import type { Machine } from '../machine.ts';
+import type { Machine } from '../types/machine.ts';
 
 /** A log of words, so that a test sees what was applied, how often and in which order. */
 export interface Words {

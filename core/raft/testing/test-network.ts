@@ -1,6 +1,6 @@
 import type { NodeId } from '../../process/process.ts';
-import { assert } from '../invariant.ts';
-import type { RaftMessage } from '../message.ts';
+import { assert } from '../types/invariant.ts';
+import type { RaftMessage } from '../types/message.ts';
 import type { Words } from './test-machine.ts';
 
 /** What test members send each other. */

@@ -1,4 +1,4 @@
-import type { RaftOptions } from '../options.ts';
+import type { RaftOptions } from '../types/options.ts';
 
 /** One millisecond. */
 export const ms = 1000;

@@ -1,4 +1,4 @@
-import { assert } from '../invariant.ts';
+import { assert } from '../types/invariant.ts';
 
 /** Acts again and again until it is so; fails when that takes too long. */
 export function until(isSo: () => boolean, act: () => void): void {

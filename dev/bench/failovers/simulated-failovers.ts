@@ -1,6 +1,6 @@
 import { parseScenario } from '../../../scenarios/file/parse-scenario.ts';
 import { generateRun } from '../../../scenarios/generate/generate-run.ts';
-import { prepare } from '../../../scenarios/prepare.ts';
+import { prepare } from '../../../scenarios/system/prepare.ts';
 import { createWorld } from '../../../sim/index.ts';
 import type { BalancerMode } from '../../../live/testing/haproxy-files.ts';
 import type { ProcessFault } from '../../../live/testing/leader-fall.ts';

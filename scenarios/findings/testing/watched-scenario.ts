@@ -1,10 +1,10 @@
 import { createWorld } from '../../../sim/index.ts';
 import type { Attention, RunFacts, RunResult } from '../../../sim/index.ts';
 import type { OperatorView } from '../../operator/operator-view.ts';
-import { VOCABULARY } from '../../known-properties.ts';
+import { VOCABULARY } from '../../system/known-properties.ts';
 import { generateRun } from '../../generate/generate-run.ts';
 import { parseScenario } from '../../file/parse-scenario.ts';
-import { prepare } from '../../prepare.ts';
+import { prepare } from '../../system/prepare.ts';
 import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 import { operatorWatch } from '../../operator/operator-watch.ts';
 import { findingsWatch } from '../cluster-observer.ts';

@@ -1,5 +1,5 @@
 import { scenarioText } from '../../testing/scenario-files.ts';
-import { VOCABULARY } from '../../known-properties.ts';
+import { VOCABULARY } from '../../system/known-properties.ts';
 import { parseScenario } from '../../file/parse-scenario.ts';
 import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 import type { Scenario } from '../../file/scenario.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { generateRun } from '../../generate/generate-run.ts';
 import { openScenario } from '../../generate/testing/open-scenario.ts';
-import { clusterOf } from '../../prepare.ts';
+import { clusterOf } from '../../system/prepare.ts';
 import type { Payload } from '../cluster.ts';
 import { Bench } from '../testing/bench.ts';
 import { prepared } from '../testing/building.ts';

@@ -1,9 +1,9 @@
 import { run } from '../../../sim/index.ts';
 import type { RunResult } from '../../../sim/index.ts';
-import { VOCABULARY } from '../../known-properties.ts';
+import { VOCABULARY } from '../../system/known-properties.ts';
 import { generateRun } from '../../generate/generate-run.ts';
 import { parseScenario } from '../../file/parse-scenario.ts';
-import { prepare } from '../../prepare.ts';
+import { prepare } from '../../system/prepare.ts';
 import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 
 /** The run that a scenario's text and a seed make. */

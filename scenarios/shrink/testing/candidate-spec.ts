@@ -1,6 +1,6 @@
 import type { RunSpec } from '../../../sim/index.ts';
 import { generateRun } from '../../generate/generate-run.ts';
-import { prepare } from '../../prepare.ts';
+import { prepare } from '../../system/prepare.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { Candidate } from '../candidate.ts';
 

@@ -1,7 +1,7 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { NetworkProfile } from '../../world/system.ts';
-import type { WorldView } from '../../world/world-view.ts';
+import type { NetworkProfile } from '../../world/spec/system.ts';
+import type { WorldView } from '../../world/spec/world-view.ts';
 import type { FaultTracker } from './fault-tracker.ts';
 import { LinkRecord } from './link-record.ts';
 

@@ -1,5 +1,5 @@
 import type { ProcessTypes } from '../../process/process.ts';
-import type { WorldProfile } from '../../world/system.ts';
+import type { WorldProfile } from '../../world/spec/system.ts';
 import type { PropertyFamily } from '../property.ts';
 import { FidelityMonitor } from './fidelity-monitor.ts';
 

@@ -2,7 +2,7 @@ import { MINUTE, run } from '../../../../sim/index.ts';
 import type { Outbox, Process, RunResult } from '../../../../sim/index.ts';
 import { generateRun } from '../../../generate/generate-run.ts';
 import { openScenario } from '../../../generate/testing/open-scenario.ts';
-import { prepare } from '../../../prepare.ts';
+import { prepare } from '../../../system/prepare.ts';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import type { DiscoveryKeys } from '../../../file/scenario-shape.ts';
 

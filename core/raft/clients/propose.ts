@@ -1,0 +1,185 @@
+import type { Micros } from '../../process/process.ts';
+import { advanceCommit } from '../replication/commit.ts';
+import { makeLeader, makeState, withProposals, withRole } from '../state/constructors.ts';
+import type { Configuration } from '../types/configuration.ts';
+import { appendEntry, entryAt, lastIndex } from '../state/log-view.ts';
+import { NO_SESSION } from '../types/log.ts';
+import type { Durable, Entry, Log, Term } from '../types/log.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import { setBy } from '../state/members.ts';
+import { peersUnder } from '../state/peers.ts';
+import { quorumSentAt } from '../state/quorum.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import { sendNew } from '../replication/replicate.ts';
+import type { RaftRequest } from '../types/request.ts';
+import { saveLog, withLog } from '../replication/snapshot.ts';
+import type { Asker, Leader, Proposal, RaftState } from '../types/state.ts';
+import { refuse } from '../state/step-down.ts';
+
+type ClientProposal<M extends MachineTypes> = Extract<RaftRequest<M>, { kind: 'command' | 'open-session' }>;
+
+/**
+ * Handles a client's command or session request. A retry waits for the pending entry instead of appending another.
+ * Otherwise clients that retry faster than a backlogged log responds would sustain the backlog long after its cause
+ * is gone.
+ */
+export function onPropose<M extends MachineTypes>(
+  state: RaftState<M>,
+  id: number,
+  request: ClientProposal<M>,
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const role = state.role;
+  if (role.kind !== 'leader') {
+    refuse(out, id, request.tag, 'NOT_LEADER', state.leader);
+    return state;
+  }
+  if (role.transfer !== null || role.proposals.length >= state.fixed.options.maxPending) {
+    refuse(out, id, request.tag, 'BUSY', state.leader);
+    return state;
+  }
+  const at = positionOfRepeated(role.proposals, request, state.durable.log);
+  const pending = role.proposals[at];
+  if (pending !== undefined) {
+    const { index, kind, client = NOBODY.client } = pending;
+    const waiting: Proposal = { index, request: id, tag: request.tag, client, kind };
+    return withRole(state, withProposals(role, role.proposals.toSpliced(at + 1, 0, waiting)));
+  }
+  const asker = { request: id, tag: request.tag, client: clientOf(request) };
+  return appendOwn(state, role, entryFor(request, state.durable.term), asker, now, out);
+}
+
+function clientOf<M extends MachineTypes>(request: ClientProposal<M>): number {
+  return request.kind === 'open-session' ? (request.client ?? NOBODY.client) : NOBODY.client;
+}
+
+/** Position of the pending proposal that this request is a retry of; -1 for none. */
+function positionOfRepeated<M extends MachineTypes>(
+  proposals: readonly Proposal[],
+  request: ClientProposal<M>,
+  log: Log<M>,
+): number {
+  if (request.kind === 'open-session') {
+    const client = clientOf(request);
+    return client === NOBODY.client ? -1 : proposals.findLastIndex((each) => each.client === client);
+  }
+  const { session, sequence } = request;
+  if (session === NO_SESSION) return -1;
+  return proposals.findLastIndex(({ kind, index }) => {
+    if (kind !== 'command') return false;
+    const entry = entryAt(log, index);
+    return entry.kind === 'command' && entry.session === session && entry.sequence === sequence;
+  });
+}
+
+function entryFor<M extends MachineTypes>(request: ClientProposal<M>, term: Term): Entry<M> {
+  if (request.kind === 'open-session') return { kind: 'open-session', term };
+  const { session, sequence, command } = request;
+  return { kind: 'command', term, session, sequence, command };
+}
+
+/** Commands that this member proposes itself, in one append and one save, unless it does not lead (see {@link RaftProcess.propose}). */
+export function proposeOwn<M extends MachineTypes>(
+  state: RaftState<M>,
+  commands: readonly M['Command'][],
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const role = state.role;
+  if (role.kind !== 'leader' || role.transfer !== null || commands.length === 0) return state;
+  const term = state.durable.term;
+  let log = state.durable.log;
+  for (const command of commands) {
+    log = appendEntry(log, { kind: 'command', term, session: NO_SESSION, sequence: 0, command });
+  }
+  return appended(state, role, log, state.configuration, role.proposals, now, out);
+}
+
+/** The requester of an entry that the leader appends on its own: no response is sent. */
+export const NOBODY = { request: -1, tag: -1, client: -1 } as const satisfies Asker;
+
+/** Appends an entry at the leader: sends it to the peers, saves it, and only then counts its own copy. */
+export function appendOwn<M extends MachineTypes>(
+  state: RaftState<M>,
+  role: Leader<M>,
+  entry: Entry<M>,
+  asker: Asker,
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const log = appendEntry(state.durable.log, entry);
+  const index = lastIndex(log);
+  const configuration = entry.kind === 'configuration' ? setBy(entry, index) : state.configuration;
+  const { request, tag, client = NOBODY.client } = asker;
+  const proposal: Proposal = { index, request, tag, client, kind: proposalKind(entry) };
+  const proposals = asker === NOBODY ? role.proposals : [...role.proposals, proposal];
+  return appended(state, role, log, configuration, proposals, now, out);
+}
+
+function appended<M extends MachineTypes>(
+  state: RaftState<M>,
+  role: Leader<M>,
+  log: Durable<M>['log'],
+  configuration: Configuration,
+  proposals: Leader<M>['proposals'],
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const fixed = state.fixed;
+  const before = state.durable;
+  const reconfigured = configuration !== state.configuration;
+  const peers = reconfigured
+    ? peersUnder(state.configuration, configuration, role.progress, configuration.index, fixed.self, now)
+    : role.progress;
+  const dispatch = {
+    options: fixed.options,
+    term: before.term,
+    round: role.round,
+    sentAt: now,
+    log,
+    snapshot: before.snapshot,
+    commit: state.commit,
+  };
+  const progress = sendNew(dispatch, peers, out);
+  const durable = withLog(fixed, state.replica, before, before.term, before.vote, log, before.removed);
+  saveLog(before, durable, out);
+  if (reconfigured) out.note({ kind: 'configuration', configuration, committed: false });
+  const leading = makeLeader({
+    progress,
+    firstIndex: role.firstIndex,
+    electedAt: role.electedAt,
+    round: role.round,
+    quorumSentAt: reconfigured ? quorumSentAt(configuration, progress, fixed.self, now) : role.quorumSentAt,
+    transfer: role.transfer,
+    leaseForfeited: role.leaseForfeited,
+    proposals,
+    reads: role.reads,
+  });
+  return advanceCommit(
+    makeState({
+      fixed,
+      durable,
+      configuration,
+      role: leading,
+      leader: state.leader,
+      heardAt: state.heardAt,
+      commit: state.commit,
+      replica: state.replica,
+    }),
+    now,
+    out,
+  );
+}
+
+function proposalKind<M extends MachineTypes>(entry: Entry<M>): Proposal['kind'] {
+  switch (entry.kind) {
+    case 'command':
+    case 'open-session':
+      return entry.kind;
+    case 'configuration':
+      return 'change';
+    case 'noop':
+      return 'command';
+  }
+}

@@ -1,0 +1,218 @@
+import type { Micros } from '../../process/process.ts';
+import { FOLLOWER, makeDurable, makeLeader, makeState } from '../state/constructors.ts';
+import { advanceCommit } from '../replication/commit.ts';
+import { assert } from '../types/invariant.ts';
+import { appendEntry, lastIndex, lastTerm } from '../state/log-view.ts';
+import type { Term } from '../types/log.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import { isVoter } from '../state/observers.ts';
+import { quorumSize } from '../state/quorum.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import { peersAtElection } from '../state/peers.ts';
+import { probe } from '../replication/replicate.ts';
+import { saveLog, withLog } from '../replication/snapshot.ts';
+import type { PreCandidate, RaftState } from '../types/state.ts';
+import { refuse } from '../state/step-down.ts';
+import { armElectionTimer, ELECTION, HEARTBEAT, TRANSFER } from '../types/timers.ts';
+
+/** Election timeout: no contact with a leader, or an undecided election (paper, 5.2). */
+export function onElectionTimer<M extends MachineTypes>(
+  state: RaftState<M>,
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  if (state.role.kind === 'leader') return state;
+  const options = state.fixed.options;
+  if (now < state.heardAt + options.heartbeatTimeout) {
+    armElectionTimer(options, out);
+    return state;
+  }
+  if (isVoter(state)) return startPreVote(state, now, out);
+  // A learner or non-member forgets the leader, but never campaigns.
+  armElectionTimer(options, out);
+  return forgetLeader(state, out);
+}
+
+/** Starts a pre-vote (dissertation, 9.6); the only voter elects itself at once. */
+function startPreVote<M extends MachineTypes>(
+  state: RaftState<M>,
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  if (quorumSize(state.configuration) === 1) return electOnlyVoter(state, state.durable.term + 1, now, out);
+  const options = state.fixed.options;
+  const term = state.durable.term + 1;
+  const forgotten = forgetLeader(state, out);
+  out.setTimer(ELECTION, options.electionTimeout, 2 * options.electionTimeout);
+  out.note({ kind: 'pre-candidate', term });
+  requestVotes(forgotten, term, true, false, out);
+  const role: PreCandidate = { kind: 'pre-candidate', granted: [state.fixed.self] };
+  return makeState({
+    fixed: forgotten.fixed,
+    durable: forgotten.durable,
+    configuration: forgotten.configuration,
+    role,
+    leader: -1,
+    heardAt: forgotten.heardAt,
+    commit: forgotten.commit,
+    replica: forgotten.replica,
+  });
+}
+
+/** Forgets the leader, and fails a pending transfer, because its target was not elected. */
+function forgetLeader<M extends MachineTypes>(state: RaftState<M>, out: RaftOutbox<M>): RaftState<M> {
+  const role = state.role;
+  const transfer = role.kind === 'follower' ? role.transfer : null;
+  if (state.leader === -1 && transfer === null) return state;
+  if (transfer !== null) {
+    out.clearTimer(TRANSFER);
+    refuse(out, transfer.request, transfer.tag, 'TRANSFER_FAILED', -1);
+  }
+  if (state.leader !== -1) out.note({ kind: 'leader-known', term: state.durable.term, leader: -1 });
+  return makeState({
+    fixed: state.fixed,
+    durable: state.durable,
+    configuration: state.configuration,
+    role: role.kind === 'follower' ? FOLLOWER : role,
+    leader: -1,
+    heardAt: state.heardAt,
+    commit: state.commit,
+    replica: state.replica,
+  });
+}
+
+/** Starts an election in `term`: after a granted pre-vote, or at once on TimeoutNow (dissertation, 3.10). */
+export function startElection<M extends MachineTypes>(
+  state: RaftState<M>,
+  term: Term,
+  transfer: boolean,
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  assert(isVoter(state), 'only a voter of its own active configuration stands for election');
+  if (quorumSize(state.configuration) === 1) return electOnlyVoter(state, term, now, out);
+  const { options, self } = state.fixed;
+  const before = state.durable;
+  const durable = makeDurable({
+    incarnation: before.incarnation,
+    term,
+    vote: self,
+    log: before.log,
+    snapshot: before.snapshot,
+    removed: before.removed,
+  });
+  out.save(durable);
+  const forgotten = forgetLeader(state, out);
+  out.setTimer(ELECTION, options.electionTimeout, 2 * options.electionTimeout);
+  out.note({ kind: 'candidate', term, transfer });
+  requestVotes(forgotten, term, false, transfer, out);
+  return makeState({
+    fixed: state.fixed,
+    durable,
+    configuration: state.configuration,
+    role: { kind: 'candidate', transfer, granted: [self] },
+    leader: -1,
+    heardAt: state.heardAt,
+    commit: state.commit,
+    replica: state.replica,
+  });
+}
+
+function requestVotes<M extends MachineTypes>(
+  state: RaftState<M>,
+  term: Term,
+  preVote: boolean,
+  transfer: boolean,
+  out: RaftOutbox<M>,
+): void {
+  const { log, incarnation } = state.durable;
+  for (const member of state.configuration.members) {
+    if (member.suffrage !== 'voter' || member.id === state.fixed.self) continue;
+    out.send(member.id, {
+      kind: 'vote',
+      term,
+      to: member.incarnation,
+      incarnation,
+      preVote,
+      transfer,
+      lastIndex: lastIndex(log),
+      lastTerm: lastTerm(log),
+    });
+  }
+}
+
+/** The only voter needs no votes: it saves term, vote and first entry together, then leads. */
+function electOnlyVoter<M extends MachineTypes>(
+  state: RaftState<M>,
+  term: Term,
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const forgotten = forgetLeader(state, out);
+  return advanceCommit(becomeLeader(forgotten, term, now, out), now, out);
+}
+
+/** A quorum has voted for this candidate. */
+export function onElectionWon<M extends MachineTypes>(
+  state: RaftState<M>,
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  return becomeLeader(state, state.durable.term, now, out);
+}
+
+/** Starts to lead `term` with an entry of that term, so that earlier entries can be committed (paper, 5.4.2 and 8). */
+function becomeLeader<M extends MachineTypes>(
+  state: RaftState<M>,
+  term: Term,
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  assert(isVoter(state), 'a leader is a voter');
+  const before = state.durable;
+  const log = appendEntry(before.log, { kind: 'noop', term });
+  const durable = withLog(state.fixed, state.replica, before, term, state.fixed.self, log, before.removed);
+  // Peers may store the entry before this node does, but no message of a new term is sent before the term is durable.
+  const early = term === before.term;
+  if (!early) saveLog(before, durable, out);
+  const dispatch = {
+    options: state.fixed.options,
+    term,
+    round: 1,
+    sentAt: now,
+    log,
+    snapshot: before.snapshot,
+    commit: state.commit,
+  };
+  const contact = quorumSize(state.configuration) === 1 ? now : -1;
+  const progress = peersAtElection(state, now).slice();
+  for (let id = 0; id < progress.length; id += 1) {
+    const peer = progress[id];
+    if (peer !== undefined) progress[id] = probe(dispatch, id, peer, peer.next, out);
+  }
+  if (early) saveLog(before, durable, out);
+  out.clearTimer(ELECTION);
+  out.setTimer(HEARTBEAT, state.fixed.options.heartbeatInterval, state.fixed.options.heartbeatInterval);
+  out.note({ kind: 'leadership-gained', term });
+  out.note({ kind: 'leader-known', term, leader: state.fixed.self });
+  return makeState({
+    fixed: state.fixed,
+    durable,
+    configuration: state.configuration,
+    role: makeLeader<M>({
+      progress,
+      firstIndex: lastIndex(log),
+      electedAt: now,
+      round: 1,
+      quorumSentAt: contact,
+      transfer: null,
+      leaseForfeited: false,
+      proposals: [],
+      reads: [],
+    }),
+    leader: state.fixed.self,
+    heardAt: state.heardAt,
+    commit: state.commit,
+    replica: state.replica,
+  });
+}

@@ -1,0 +1,119 @@
+import type { Micros, NodeId } from '../../process/process.ts';
+import { FOLLOWER, withRole, withTransfer } from '../state/constructors.ts';
+import { startElection } from './election.ts';
+import { lastIndex } from '../state/log-view.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import { hasVoter, memberWithId } from '../state/members.ts';
+import type { TimeoutNow } from '../types/message.ts';
+import { isVoter } from '../state/observers.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import type { RaftRequest } from '../types/request.ts';
+import type { Leader, RaftState } from '../types/state.ts';
+import { refuse, stepDown } from '../state/step-down.ts';
+import { TRANSFER } from '../types/timers.ts';
+
+/** Handles a leadership transfer request (dissertation, 3.10). Proposals are refused until it succeeds or fails. */
+export function onTransfer<M extends MachineTypes>(
+  state: RaftState<M>,
+  id: number,
+  request: Extract<RaftRequest<M>, { kind: 'transfer' }>,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const role = state.role;
+  const self = state.fixed.self;
+  if (role.kind !== 'leader') {
+    refuse(out, id, request.tag, 'NOT_LEADER', state.leader);
+    return state;
+  }
+  if (role.transfer !== null) {
+    refuse(out, id, request.tag, 'BUSY', self);
+    return state;
+  }
+  const target = request.target ?? mostUpToDate(state, role);
+  const incarnation = memberWithId(state.configuration, target)?.incarnation ?? 0;
+  if (target === self || !hasVoter(state.configuration, target, incarnation)) {
+    refuse(out, id, request.tag, 'INVALID_CHANGE', self);
+    return state;
+  }
+  return beginTransfer(state, role, target, id, request.tag, out);
+}
+
+/** Begins the transfer of leadership to `target`, another voter. `request` gets the outcome, -1 for none. */
+export function beginTransfer<M extends MachineTypes>(
+  state: RaftState<M>,
+  role: Leader<M>,
+  target: NodeId,
+  request: number,
+  tag: number,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const { electionTimeout } = state.fixed.options;
+  out.setTimer(TRANSFER, electionTimeout, electionTimeout);
+  out.note({ kind: 'transfer-started', term: state.durable.term, target });
+  const transfer = { target, request, tag, announced: false };
+  return announceTransfer(withRole(state, withTransfer(role, transfer, role.leaseForfeited)), out);
+}
+
+/** The voter, other than the leader itself, whose log is known to reach furthest; -1 if there is none. */
+export function mostUpToDate<M extends MachineTypes>(state: RaftState<M>, role: Leader<M>): NodeId {
+  let best = -1;
+  let match = -1;
+  for (const member of state.configuration.members) {
+    if (member.suffrage !== 'voter' || member.id === state.fixed.self) continue;
+    const reached = role.progress[member.id]?.match ?? -1;
+    if (reached <= match) continue;
+    best = member.id;
+    match = reached;
+  }
+  return best;
+}
+
+/**
+ * Sends TimeoutNow once the target has the whole log. From then on another leader may exist, so the lease is
+ * forfeited.
+ */
+export function announceTransfer<M extends MachineTypes>(
+  state: RaftState<M>,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const role = state.role;
+  if (role.kind !== 'leader' || role.transfer === null || role.transfer.announced) return state;
+  const { target, request, tag } = role.transfer;
+  const peer = role.progress[target];
+  if (peer === undefined || peer.match < lastIndex(state.durable.log)) return state;
+  out.send(target, { kind: 'timeout-now', term: state.durable.term, to: peer.incarnation });
+  return withRole(state, withTransfer(role, { target, request, tag, announced: true }, true));
+}
+
+/**
+ * Transfer timeout. If no TimeoutNow was sent, this node stays leader. Otherwise it has forfeited its lease, and
+ * steps down.
+ */
+export function onTransferTimer<M extends MachineTypes>(
+  state: RaftState<M>,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const role = state.role;
+  if (role.kind === 'follower' && role.transfer !== null) {
+    refuse(out, role.transfer.request, role.transfer.tag, 'TRANSFER_FAILED', state.leader);
+    return withRole(state, FOLLOWER);
+  }
+  if (role.kind !== 'leader' || role.transfer === null) return state;
+  if (!role.transfer.announced) {
+    refuse(out, role.transfer.request, role.transfer.tag, 'TRANSFER_FAILED', state.leader);
+    return withRole(state, withTransfer(role, null, role.leaseForfeited));
+  }
+  return stepDown(state, role, 'transfer-failed', out);
+}
+
+/** Handles TimeoutNow: campaigns at once, in the next term. */
+export function onTimeoutNow<M extends MachineTypes>(
+  state: RaftState<M>,
+  message: TimeoutNow,
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  if (message.to !== state.durable.incarnation || message.term < state.durable.term) return state;
+  if (state.role.kind === 'leader' || state.role.kind === 'candidate' || !isVoter(state)) return state;
+  return startElection(state, message.term + 1, true, now, out);
+}

@@ -1,0 +1,35 @@
+import type { Micros } from '../../process/process.ts';
+import { withMembershipChange, withProgress, withRole } from '../state/constructors.ts';
+import type { LogIndex } from '../types/log.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import { noteCommitted } from './removal.ts';
+import { dispatchOf, sendNew } from '../replication/replicate.ts';
+import type { RaftState } from '../types/state.ts';
+
+/**
+ * Called when a leader's commit index has advanced from `before`. If that commits the active configuration, sends it
+ * to the peers from which it was withheld.
+ */
+export function configurationCommitted<M extends MachineTypes>(
+  state: RaftState<M>,
+  before: LogIndex,
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const role = state.role;
+  const index = state.configuration.index;
+  if (role.kind !== 'leader' || index <= before) return state;
+  noteCommitted(state.durable.log, state.configuration, before, state.commit, out);
+  if (index > state.commit) return state;
+  const released = role.progress.map((peer) =>
+    peer?.membershipChange?.kind === 'withheld'
+      ? withMembershipChange(
+          peer,
+          peer.membershipChange.removed ? { kind: 'leaving', index, since: now } : null,
+        )
+      : peer,
+  );
+  const progress = sendNew(dispatchOf(state, role.round, now), released, out);
+  return withRole(state, withProgress(role, progress));
+}

@@ -1,0 +1,230 @@
+import type { Micros } from '../../process/process.ts';
+import type { Configuration, Member, MembershipChange, Suffrage } from '../types/configuration.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import { withMembershipChange, withProgress, withRole } from '../state/constructors.ts';
+import { lastIndex } from '../state/log-view.ts';
+import type { ConfigurationEntry, LogIndex } from '../types/log.ts';
+import { memberWithId, voterCount, wasRemoved } from '../state/members.ts';
+import { appendOwn, NOBODY } from '../clients/propose.ts';
+import { quorumSentAt } from '../state/quorum.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import type { RaftRequest, Refusal } from '../types/request.ts';
+import type { Leader, Progress, RaftState } from '../types/state.ts';
+import { refuse } from '../state/step-down.ts';
+import { beginTransfer, mostUpToDate } from '../election/transfer.ts';
+
+/**
+ * Handles a membership change (dissertation, 4.1 and 4.2): one member at a time.
+ *
+ * No member holds an uncommitted configuration that removes its own vote: a leader transfers leadership before it is
+ * removed or demoted, and other members receive such a configuration only when it is committed. So a leader is always
+ * a voter, and a member that must win an election for the cluster to make progress can campaign. The dissertation
+ * (4.2.2) lets such a leader continue, and must then accept candidates that are not voters in their own
+ * configuration: otherwise the member with the longest log neither campaigns nor votes, and an even number of voters
+ * is stuck although half of them plus one are up.
+ */
+export function onChange<M extends MachineTypes>(
+  state: RaftState<M>,
+  id: number,
+  request: Extract<RaftRequest<M>, { kind: 'change' }>,
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const role = state.role;
+  const { self, options } = state.fixed;
+  if (role.kind !== 'leader') {
+    refuse(out, id, request.tag, 'NOT_LEADER', state.leader);
+    return state;
+  }
+  if (role.transfer !== null || role.proposals.length >= options.maxPending) {
+    refuse(out, id, request.tag, 'BUSY', self);
+    return state;
+  }
+  if (!mayChange(state, role)) {
+    refuse(out, id, request.tag, 'CHANGE_IN_PROGRESS', self);
+    return state;
+  }
+  const outcome = changed(state, role, request.change, now);
+  if (typeof outcome === 'string') {
+    refuse(out, id, request.tag, outcome, self);
+    return state;
+  }
+  if (outcome === state.configuration) {
+    out.respond(id, { kind: 'changed', tag: request.tag, index: state.configuration.index });
+    return state;
+  }
+  if (request.change.id === self) {
+    // A leader transfers leadership before it loses its vote; the next leader makes the change on the retry.
+    const handingOver = beginTransfer(state, role, mostUpToDate(state, role), -1, -1, out);
+    refuse(out, id, request.tag, 'BUSY', self);
+    return handingOver;
+  }
+  const asker = { request: id, tag: request.tag, client: -1 };
+  return appendOwn(state, role, entryFor(state, outcome), asker, now, out);
+}
+
+/**
+ * A change may start once the previous one and an entry of the leader's own term are committed. Without the second
+ * condition, two leaders could each use a configuration unknown to the other (the single-server change bug of 2015).
+ */
+function mayChange<M extends MachineTypes>(state: RaftState<M>, role: Leader<M>): boolean {
+  return state.configuration.index <= state.commit && role.firstIndex <= state.commit;
+}
+
+/** A configuration without its index: the members, and all removed members. */
+type Roll = Pick<Configuration, 'members' | 'removed'>;
+
+function entryFor<M extends MachineTypes>(state: RaftState<M>, roll: Roll): ConfigurationEntry {
+  return {
+    kind: 'configuration',
+    term: state.durable.term,
+    members: roll.members,
+    removed: roll.removed,
+  };
+}
+
+/**
+ * The members after the change; the active configuration itself if the change is a no-op; or the reason for refusing
+ * it.
+ */
+function changed<M extends MachineTypes>(
+  state: RaftState<M>,
+  role: Leader<M>,
+  change: MembershipChange,
+  now: Micros,
+): Roll | Refusal {
+  const configuration = state.configuration;
+  const { members, removed } = configuration;
+  const member = memberWithId(configuration, change.id);
+  switch (change.kind) {
+    case 'add': {
+      if (member === undefined) {
+        if (wasRemoved(configuration, change.id, change.incarnation)) return 'INCARNATION_REMOVED';
+        const added: Member = { id: change.id, incarnation: change.incarnation, suffrage: change.as };
+        return { members: [...members, added].sort((a, b) => a.id - b.id), removed };
+      }
+      // A staging member may have been promoted since the first attempt.
+      const present =
+        member.suffrage === change.as || (change.as === 'staging' && member.suffrage === 'voter');
+      return member.incarnation === change.incarnation && present ? configuration : 'INVALID_CHANGE';
+    }
+    case 'promote': {
+      if (member === undefined) return 'INVALID_CHANGE';
+      if (member.suffrage === 'voter') return configuration;
+      if (keepsUp(state, role.progress[member.id], now)) {
+        const promoted = withSuffrage(configuration, member, 'voter');
+        if (hasQuorumContact(state, role, promoted, now)) return promoted;
+      }
+      return member.suffrage === 'learner' ? withSuffrage(configuration, member, 'staging') : 'NOT_CAUGHT_UP';
+    }
+    case 'demote':
+      if (member === undefined) return 'INVALID_CHANGE';
+      if (member.suffrage === 'learner') return configuration;
+      if (isLastVoter(configuration, member)) return 'INVALID_CHANGE';
+      return leftWithQuorum(state, role, withSuffrage(configuration, member, 'learner'), now);
+    case 'remove':
+      if (member === undefined) return configuration;
+      if (isLastVoter(configuration, member)) return 'INVALID_CHANGE';
+      return leftWithQuorum(
+        state,
+        role,
+        {
+          members: members.filter((other) => other.id !== member.id),
+          removed: [...removed, { id: member.id, incarnation: member.incarnation }],
+        },
+        now,
+      );
+  }
+}
+
+/**
+ * Accepts the loss of a voter only if a quorum of the remaining ones has responded within the lease timeout. Of three
+ * voters, one of which has lost its disk, only that one may be removed: without one of the others nothing could ever
+ * commit again, neither this change nor one that undoes it.
+ */
+function leftWithQuorum<M extends MachineTypes>(
+  state: RaftState<M>,
+  role: Leader<M>,
+  roll: Roll,
+  now: Micros,
+): Roll | Refusal {
+  const contact = quorumSentAt(roll, role.progress, state.fixed.self, now);
+  return now - contact <= state.fixed.options.leaderLeaseTimeout ? roll : 'NOT_CAUGHT_UP';
+}
+
+function isLastVoter(configuration: Configuration, member: Member): boolean {
+  return member.suffrage === 'voter' && voterCount(configuration) === 1;
+}
+
+function withSuffrage(configuration: Configuration, member: Member, suffrage: Suffrage): Roll {
+  const altered: Member = { id: member.id, incarnation: member.incarnation, suffrage };
+  const members = configuration.members.map((other) => (other.id === member.id ? altered : other));
+  return { members, removed: configuration.removed };
+}
+
+/** Whether the peer has all committed entries and has acknowledged a message sent within the last election timeout. */
+function keepsUp<M extends MachineTypes>(
+  state: RaftState<M>,
+  peer: Progress | undefined,
+  now: Micros,
+): boolean {
+  if (peer === undefined || peer.ackedSentAt < 0) return false;
+  return peer.match >= state.commit && now - peer.ackedSentAt <= state.fixed.options.electionTimeout;
+}
+
+/**
+ * Whether the leader would still pass check-quorum with the new voter. A voter that is working off a backlog may have
+ * all entries while its responses are old: as the second voter of two, or the fourth of six with two down, it would
+ * make the leader step down at the next heartbeat.
+ */
+function hasQuorumContact<M extends MachineTypes>(
+  state: RaftState<M>,
+  role: Leader<M>,
+  roll: Roll,
+  now: Micros,
+): boolean {
+  const { self, options } = state.fixed;
+  const contact = Math.max(quorumSentAt(roll, role.progress, self, now), role.electedAt);
+  return now - contact + options.heartbeatInterval <= options.leaderLeaseTimeout;
+}
+
+/**
+ * Called after a staging peer's response. At the end of a catch-up round, promotes the peer if the round took less
+ * than an election timeout and the leader keeps quorum contact; otherwise starts the next round (dissertation,
+ * 4.2.1).
+ */
+export function catchUp<M extends MachineTypes>(
+  state: RaftState<M>,
+  id: number,
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const role = state.role;
+  if (role.kind !== 'leader') return state;
+  const peer = role.progress[id];
+  const membershipChange = peer?.membershipChange;
+  if (peer === undefined || membershipChange?.kind !== 'catching-up' || peer.match < membershipChange.target)
+    return state;
+  const member = memberWithId(state.configuration, id);
+  const quick = now - membershipChange.since <= state.fixed.options.electionTimeout;
+  if (quick && member !== undefined && role.transfer === null && mayChange(state, role)) {
+    const promoted = withSuffrage(state.configuration, member, 'voter');
+    if (hasQuorumContact(state, role, promoted, now)) {
+      return appendOwn(state, role, entryFor(state, promoted), NOBODY, now, out);
+    }
+  }
+  return withRole(state, nextRound(role, id, peer, lastIndex(state.durable.log), now));
+}
+
+function nextRound<M extends MachineTypes>(
+  role: Leader<M>,
+  id: number,
+  peer: Progress,
+  target: LogIndex,
+  now: Micros,
+): Leader<M> {
+  return withProgress(
+    role,
+    role.progress.with(id, withMembershipChange(peer, { kind: 'catching-up', target, since: now })),
+  );
+}

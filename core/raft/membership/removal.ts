@@ -1,0 +1,92 @@
+import type { Configuration } from '../types/configuration.ts';
+import { FOLLOWER, makeDurable, makeState } from '../state/constructors.ts';
+import { entryAt } from '../state/log-view.ts';
+import type { Log, LogIndex } from '../types/log.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import { configurationAt, setBy, wasRemoved } from '../state/members.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import type { RaftState } from '../types/state.ts';
+import { refuse } from '../state/step-down.ts';
+import { APPLY, ELECTION, TRANSFER } from '../types/timers.ts';
+
+/**
+ * Whether this follower learns, as its commit index moves to `commit`, that it was removed. Configurations from before a
+ * new member joined do not list it as removed. `active` is the latest in the log.
+ */
+export function isRemovedBy<M extends MachineTypes>(
+  state: RaftState<M>,
+  log: Log<M>,
+  active: Configuration,
+  commit: LogIndex,
+): boolean {
+  if (active.index <= state.commit) return false;
+  const committed = active.index <= commit ? active : configurationAt(log, state.durable.snapshot, commit);
+  return wasRemoved(committed, state.fixed.self, state.durable.incarnation);
+}
+
+/** Emits a note for each configuration committed in `(before, commit]`; `active` is the latest in the log. */
+export function noteCommitted<M extends MachineTypes>(
+  log: Log<M>,
+  active: Configuration,
+  before: LogIndex,
+  commit: LogIndex,
+  out: RaftOutbox<M>,
+): void {
+  if (active.index <= before) return;
+  for (let index = Math.max(before, log.baseIndex) + 1; index <= commit; index += 1) {
+    const entry = entryAt(log, index);
+    if (entry.kind === 'configuration') {
+      out.note({ kind: 'configuration', configuration: setBy(entry, index), committed: true });
+    }
+  }
+}
+
+/** Makes a removed member passive. Call after its removal is saved. `index` is that of the configuration without it. */
+export function retire<M extends MachineTypes>(
+  state: RaftState<M>,
+  index: LogIndex,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  out.clearTimer(ELECTION);
+  out.clearTimer(APPLY);
+  out.note({ kind: 'removed', index });
+  const transfer = state.role.kind === 'follower' ? state.role.transfer : null;
+  if (transfer !== null) {
+    out.clearTimer(TRANSFER);
+    refuse(out, transfer.request, transfer.tag, 'TRANSFER_FAILED', -1);
+  }
+  if (state.leader !== -1) out.note({ kind: 'leader-known', term: state.durable.term, leader: -1 });
+  return makeState({
+    fixed: state.fixed,
+    durable: state.durable,
+    configuration: state.configuration,
+    role: FOLLOWER,
+    leader: -1,
+    heardAt: state.heardAt,
+    commit: state.commit,
+    replica: state.replica,
+  });
+}
+
+/** The state with the persistent `removed` flag set; the caller saves it. */
+export function asRemoved<M extends MachineTypes>(state: RaftState<M>): RaftState<M> {
+  const before = state.durable;
+  const durable = makeDurable({
+    incarnation: before.incarnation,
+    term: before.term,
+    vote: before.vote,
+    log: before.log,
+    snapshot: before.snapshot,
+    removed: true,
+  });
+  return makeState({
+    fixed: state.fixed,
+    durable,
+    configuration: state.configuration,
+    role: state.role,
+    leader: state.leader,
+    heardAt: state.heardAt,
+    commit: state.commit,
+    replica: state.replica,
+  });
+}

@@ -1,0 +1,138 @@
+import { makeState, withProposals } from '../state/constructors.ts';
+import { entryAt } from '../state/log-view.ts';
+import { NO_SESSION } from '../types/log.ts';
+import type { Entry, LogIndex } from '../types/log.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import { findSession, openSession, recordResult } from '../state/session-table.ts';
+import type { Proposal, RaftState, Replica } from '../types/state.ts';
+import { refuse } from '../state/step-down.ts';
+import { APPLY } from '../types/timers.ts';
+
+/**
+ * Applies after the commit index has moved from `before`. When a batch is still waiting for the timer, the new entries
+ * wait behind it.
+ */
+export function applyCommitted<M extends MachineTypes>(
+  state: RaftState<M>,
+  before: LogIndex,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  return state.replica.applied < before ? state : applyBatch(state, out);
+}
+
+/** Applies the next batch and responds to its proposals. Sets the timer if entries remain. */
+export function applyBatch<M extends MachineTypes>(state: RaftState<M>, out: RaftOutbox<M>): RaftState<M> {
+  const { maxApplyBatch, applyDelay } = state.fixed.options;
+  const applied = state.replica.applied;
+  if (applied >= state.commit) return state;
+  const last = applyDelay === 0 ? state.commit : Math.min(state.commit, applied + maxApplyBatch);
+  if (last < state.commit) out.setTimer(APPLY, applyDelay, applyDelay);
+
+  const proposals = state.role.kind === 'leader' ? state.role.proposals : NO_PROPOSALS;
+  let answered = 0;
+  let replica = state.replica;
+  for (let index = applied + 1; index <= last; index += 1) {
+    const entry = entryAt(state.durable.log, index);
+    const first = answered;
+    while (proposals[answered]?.index === index) answered += 1;
+    const waiting = answered === first ? NO_PROPOSALS : proposals.slice(first, answered);
+    replica = applyEntry(state, replica, entry, index, waiting, out);
+  }
+
+  const role =
+    state.role.kind === 'leader' && answered > 0
+      ? withProposals(state.role, proposals.slice(answered))
+      : state.role;
+  return makeState({
+    fixed: state.fixed,
+    durable: state.durable,
+    configuration: state.configuration,
+    role,
+    leader: state.leader,
+    heardAt: state.heardAt,
+    commit: state.commit,
+    replica,
+  });
+}
+
+const NO_PROPOSALS: readonly Proposal[] = [];
+
+function applyEntry<M extends MachineTypes>(
+  state: RaftState<M>,
+  replica: Replica<M>,
+  entry: Entry<M>,
+  index: LogIndex,
+  waiting: readonly Proposal[],
+  out: RaftOutbox<M>,
+): Replica<M> {
+  const { machine, sessions } = replica;
+  switch (entry.kind) {
+    case 'noop':
+      return { applied: index, machine, sessions };
+    case 'configuration':
+      for (const { request, tag } of waiting) out.respond(request, { kind: 'changed', tag, index });
+      return { applied: index, machine, sessions };
+    case 'open-session':
+      for (const { request, tag } of waiting) out.respond(request, { kind: 'session', tag, session: index });
+      return {
+        applied: index,
+        machine,
+        sessions: openSession(sessions, index, state.fixed.options.maxSessions),
+      };
+    case 'command':
+      return applyCommand(state, replica, entry, index, waiting, out);
+  }
+}
+
+/** Applies a command unless its session shows that it has been applied before (dissertation, 6.3). */
+function applyCommand<M extends MachineTypes>(
+  state: RaftState<M>,
+  replica: Replica<M>,
+  entry: Extract<Entry<M>, { kind: 'command' }>,
+  index: LogIndex,
+  waiting: readonly Proposal[],
+  out: RaftOutbox<M>,
+): Replica<M> {
+  const { machine, sessions } = replica;
+  if (entry.session === NO_SESSION) {
+    const { state: after, result } = state.fixed.machine.apply(machine, entry.command);
+    answer(waiting, index, result, out);
+    return { applied: index, machine: after, sessions };
+  }
+  const position = findSession(sessions, entry.session);
+  const session = sessions[position];
+  if (session === undefined) {
+    for (const { request, tag } of waiting) refuse(out, request, tag, 'SESSION_EXPIRED', state.fixed.self);
+    return { applied: index, machine, sessions };
+  }
+  if (entry.sequence < session.sequence) {
+    for (const { request, tag } of waiting) refuse(out, request, tag, 'STALE_SEQUENCE', state.fixed.self);
+    return { applied: index, machine, sessions };
+  }
+  if (entry.sequence === session.sequence) {
+    const result = session.result;
+    answer(waiting, index, result, out);
+    return {
+      applied: index,
+      machine,
+      sessions: recordResult(sessions, position, session.sequence, result, index),
+    };
+  }
+  const applied = state.fixed.machine.apply(machine, entry.command);
+  answer(waiting, index, applied.result, out);
+  return {
+    applied: index,
+    machine: applied.state,
+    sessions: recordResult(sessions, position, entry.sequence, applied.result, index),
+  };
+}
+
+function answer<M extends MachineTypes>(
+  waiting: readonly Proposal[],
+  index: LogIndex,
+  result: M['Result'] | undefined,
+  out: RaftOutbox<M>,
+): void {
+  for (const { request, tag } of waiting) out.respond(request, { kind: 'result', tag, index, result });
+}

@@ -1,0 +1,42 @@
+import type { Micros } from '../../process/process.ts';
+import { applyCommitted } from './apply.ts';
+import { makeState } from '../state/constructors.ts';
+import { lastIndex } from '../state/log-view.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import { configurationCommitted } from '../membership/configuration-commit.ts';
+import { quorumHoldsMore, quorumMatch } from '../state/quorum.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import { releaseReads } from '../clients/read.ts';
+import type { RaftState } from '../types/state.ts';
+
+/**
+ * Commits the entries that a quorum of the active configuration holds, if the last is of the leader's own term
+ * (paper, 5.4.2). The leader counts its own log as durable, because no input is handled before the previous step's
+ * save completes. A step that saves must therefore call this after the save.
+ */
+export function advanceCommit<M extends MachineTypes>(
+  state: RaftState<M>,
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const role = state.role;
+  if (role.kind !== 'leader') return state;
+  const own = lastIndex(state.durable.log);
+  // Most responses do not complete a quorum: counting shows that more cheaply than finding the index.
+  if (!quorumHoldsMore(state.configuration, role.progress, state.fixed.self, own, state.commit)) return state;
+  const index = quorumMatch(state.configuration, role.progress, state.fixed.self, own);
+  if (index < role.firstIndex) return state;
+  const committed = makeState({
+    fixed: state.fixed,
+    durable: state.durable,
+    configuration: state.configuration,
+    role,
+    leader: state.leader,
+    heardAt: state.heardAt,
+    commit: index,
+    replica: state.replica,
+  });
+  const applied = applyCommitted(committed, state.commit, out);
+  const released = releaseReads(applied, state.commit, now, out);
+  return configurationCommitted(released, state.commit, now, out);
+}

@@ -1,0 +1,60 @@
+import type { Micros } from '../../process/process.ts';
+import { makeLeader, withProgress, withRole } from '../state/constructors.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import { quorumSize } from '../state/quorum.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import { startRound } from './replicate.ts';
+import type { Leader, RaftState } from '../types/state.ts';
+import { stepDown } from '../state/step-down.ts';
+import { HEARTBEAT } from '../types/timers.ts';
+
+/**
+ * Sends a leader's next heartbeat round, or steps down after too long without quorum contact (check-quorum;
+ * dissertation, 6.2).
+ */
+export function onHeartbeatTimer<M extends MachineTypes>(
+  state: RaftState<M>,
+  now: Micros,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  if (state.role.kind !== 'leader') return state;
+  const options = state.fixed.options;
+  const role = dropSilentPeers(recordOwnContact(state, state.role, now), now, 2 * options.electionTimeout);
+  const contact = role.quorumSentAt > role.electedAt ? role.quorumSentAt : role.electedAt;
+  if (now - contact > options.leaderLeaseTimeout) return stepDown(state, role, 'check-quorum', out);
+  out.setTimer(HEARTBEAT, options.heartbeatInterval, options.heartbeatInterval);
+  return withRole(state, startRound(state, role, now, out));
+}
+
+/** A single voter is its own quorum, so it always has quorum contact. */
+function recordOwnContact<M extends MachineTypes>(
+  state: RaftState<M>,
+  role: Leader<M>,
+  now: Micros,
+): Leader<M> {
+  if (quorumSize(state.configuration) !== 1) return role;
+  return makeLeader({
+    progress: role.progress,
+    firstIndex: role.firstIndex,
+    electedAt: role.electedAt,
+    round: role.round,
+    quorumSentAt: now,
+    transfer: role.transfer,
+    leaseForfeited: role.leaseForfeited,
+    proposals: role.proposals,
+    reads: role.reads,
+  });
+}
+
+/** Stops replicating to removed peers that have not acknowledged their removal within the timeout. */
+function dropSilentPeers<M extends MachineTypes>(role: Leader<M>, now: Micros, patience: Micros): Leader<M> {
+  let changed: typeof role.progress | null = null;
+  for (let id = 0; id < role.progress.length; id += 1) {
+    const membershipChange = role.progress[id]?.membershipChange;
+    if (membershipChange === undefined || membershipChange === null || membershipChange.kind !== 'leaving')
+      continue;
+    if (now - membershipChange.since < patience) continue;
+    changed = (changed ?? role.progress).with(id, undefined);
+  }
+  return changed === null ? role : withProgress(role, changed);
+}

@@ -1,0 +1,79 @@
+import type { Micros, NodeId } from '../../process/process.ts';
+import type { Configuration } from '../types/configuration.ts';
+import { lastIndex as lastIndexOf, lastTerm as lastTermOf } from './log-view.ts';
+import type { LogIndex, Term } from '../types/log.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import { configurationAt, memberWithId } from './members.ts';
+import type { RaftState } from '../types/state.ts';
+
+export { entryAt, termAt } from './log-view.ts';
+export { configurationAt, hasMember, hasVoter, memberWithId, voterCount, wasRemoved } from './members.ts';
+export { quorumSize } from './quorum.ts';
+
+/** Whether this member believes that it is the leader of its term. */
+export function isLeader<M extends MachineTypes>(state: RaftState<M>): boolean {
+  return state.role.kind === 'leader';
+}
+
+/**
+ * Local time at which a leader's lease ends (exclusive); -1 without a lease: not a leader, no quorum has responded
+ * yet, or leadership is being transferred.
+ */
+export function leaseUntil<M extends MachineTypes>(state: RaftState<M>): Micros {
+  const role = state.role;
+  if (role.kind !== 'leader' || role.leaseForfeited || role.quorumSentAt < 0) return -1;
+  return role.quorumSentAt + state.fixed.lease;
+}
+
+/** Whether this member is leader and no other can be at this moment. */
+export function holdsLease<M extends MachineTypes>(state: RaftState<M>, now: Micros): boolean {
+  return now < leaseUntil(state);
+}
+
+/**
+ * Local time until which this member grants no vote or pre-vote, and does not campaign: one heartbeat timeout after
+ * its last contact with the leader, or its start. A leader counts from its last quorum contact, or its election.
+ */
+export function guardUntil<M extends MachineTypes>(state: RaftState<M>): Micros {
+  const role = state.role;
+  const guard = state.fixed.options.heartbeatTimeout;
+  if (role.kind !== 'leader') return state.heardAt + guard;
+  return (role.quorumSentAt > role.electedAt ? role.quorumSentAt : role.electedAt) + guard;
+}
+
+/** The configuration in effect on this member: the latest in its log or snapshot, committed or not. */
+export function activeConfiguration<M extends MachineTypes>(state: RaftState<M>): Configuration {
+  return state.configuration;
+}
+
+/** The latest configuration that this member knows to be committed. */
+export function committedConfiguration<M extends MachineTypes>(state: RaftState<M>): Configuration {
+  if (state.configuration.index <= state.commit) return state.configuration;
+  return configurationAt(state.durable.log, state.durable.snapshot, state.commit);
+}
+
+/** Whether node `id` (default: this member) is in this member's active configuration. */
+export function isMember<M extends MachineTypes>(
+  state: RaftState<M>,
+  id: NodeId = state.fixed.self,
+): boolean {
+  const member = memberWithId(state.configuration, id);
+  return (
+    member !== undefined && (id !== state.fixed.self || member.incarnation === state.durable.incarnation)
+  );
+}
+
+/** Whether node `id` (default: this member) is a voter in this member's active configuration. */
+export function isVoter<M extends MachineTypes>(state: RaftState<M>, id: NodeId = state.fixed.self): boolean {
+  return isMember(state, id) && memberWithId(state.configuration, id)?.suffrage === 'voter';
+}
+
+/** Index of the last entry in this member's log. */
+export function lastIndex<M extends MachineTypes>(state: RaftState<M>): LogIndex {
+  return lastIndexOf(state.durable.log);
+}
+
+/** Term of the last entry in this member's log. */
+export function lastTerm<M extends MachineTypes>(state: RaftState<M>): Term {
+  return lastTermOf(state.durable.log);
+}

@@ -1,0 +1,81 @@
+import type { Micros, NodeId } from '../../process/process.ts';
+import type { Configuration, Member } from '../types/configuration.ts';
+import { makeProgress, NO_INFLIGHT, withMembershipChange } from './constructors.ts';
+import { lastIndex } from './log-view.ts';
+import type { LogIndex } from '../types/log.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import { configurationAt, memberWithId } from './members.ts';
+import type { Progress, RaftState } from '../types/state.ts';
+
+type Peers = readonly (Progress | undefined)[];
+
+/** The initial progress of a new leader's peers. */
+export function peersAtElection<M extends MachineTypes>(state: RaftState<M>, now: Micros): Peers {
+  const active = state.configuration;
+  const { log, snapshot } = state.durable;
+  const previous = active.index <= state.commit ? active : configurationAt(log, snapshot, active.index - 1);
+  return peersUnder(previous, active, [], lastIndex(log) + 1, state.fixed.self, now);
+}
+
+/**
+ * The peers' progress when configuration `active` follows `previous`. New peers are assumed to match the leader's log
+ * before `next`.
+ */
+export function peersUnder(
+  previous: Configuration,
+  active: Configuration,
+  known: Peers,
+  next: LogIndex,
+  self: NodeId,
+  now: Micros,
+): Peers {
+  const peers = known.slice();
+  for (const member of previous.members) {
+    const later = memberWithId(active, member.id);
+    const removed = later?.incarnation !== member.incarnation;
+    if (member.id === self || !(removed || losesVote(member, later))) continue;
+    place(peers, member, next, { kind: 'withheld', before: active.index, removed });
+  }
+  for (const member of active.members) {
+    if (member.id === self || losesVote(memberWithId(previous, member.id), member)) continue;
+    const membershipChange = peers[member.id]?.membershipChange ?? null;
+    if (member.suffrage !== 'staging') place(peers, member, next, null);
+    else if (membershipChange?.kind === 'catching-up') place(peers, member, next, membershipChange);
+    else place(peers, member, next, { kind: 'catching-up', target: next, since: now });
+  }
+  return peers;
+}
+
+function losesVote(member: Member | undefined, later: Member | undefined): boolean {
+  return (
+    member?.suffrage === 'voter' && later?.incarnation === member.incarnation && later.suffrage !== 'voter'
+  );
+}
+
+/** Stores a member's progress at its id, keeping any existing progress, and leaves no holes in the array. */
+function place(
+  peers: (Progress | undefined)[],
+  member: Member,
+  next: LogIndex,
+  membershipChange: Progress['membershipChange'],
+): void {
+  while (peers.length <= member.id) peers.push(undefined);
+  const known = peers[member.id];
+  peers[member.id] =
+    known === undefined || known.incarnation !== member.incarnation
+      ? makeProgress({
+          incarnation: member.incarnation,
+          mode: 'probe',
+          match: 0,
+          next,
+          inflight: NO_INFLIGHT,
+          ackedRound: -1,
+          ackedSentAt: -1,
+          sentAt: -1,
+          since: -1,
+          membershipChange,
+        })
+      : known.membershipChange === membershipChange
+        ? known
+        : withMembershipChange(known, membershipChange);
+}

@@ -1,0 +1,173 @@
+import type { NodeId } from '../../process/process.ts';
+import { FOLLOWER, makeDurable, makeState } from './constructors.ts';
+import { assert } from '../types/invariant.ts';
+import type { Term } from '../types/log.ts';
+import type { MachineTypes } from '../types/machine.ts';
+import { hasMember } from './members.ts';
+import type { RaftNote } from '../types/note.ts';
+import type { RaftOutbox } from '../types/raft-process.ts';
+import type { Refusal } from '../types/request.ts';
+import type { Follower, Leader, RaftState } from '../types/state.ts';
+import { armElectionTimer, HEARTBEAT, TRANSFER } from '../types/timers.ts';
+
+type Reason = Extract<RaftNote, { kind: 'leadership-lost' }>['reason'];
+
+/** Responds with a refusal; does nothing for request -1. */
+export function refuse<M extends MachineTypes>(
+  out: RaftOutbox<M>,
+  request: number,
+  tag: number,
+  reason: Refusal,
+  leader: NodeId,
+): void {
+  if (request < 0) return;
+  out.respond(request, { kind: 'refused', tag, reason, leader: leader < 0 ? null : leader });
+}
+
+/**
+ * Ends this node's leadership: responds to pending requests and resets the timers. Call after any save of the new
+ * term. `successor` is the next leader, or -1 if unknown.
+ */
+function endLeadership<M extends MachineTypes>(
+  state: RaftState<M>,
+  role: Leader<M>,
+  reason: Reason,
+  successor: NodeId,
+  out: RaftOutbox<M>,
+): Follower {
+  out.clearTimer(HEARTBEAT);
+  armElectionTimer(state.fixed.options, out);
+  for (const proposal of role.proposals) {
+    if (proposal.kind === 'change' && proposal.index <= state.commit) {
+      // Committed but not applied yet, because applying is delayed: its outcome is known all the same.
+      out.respond(proposal.request, { kind: 'changed', tag: proposal.tag, index: proposal.index });
+    } else refuse(out, proposal.request, proposal.tag, 'UNKNOWN_OUTCOME', successor);
+  }
+  for (const read of role.reads) refuse(out, read.request, read.tag, 'NOT_LEADER', successor);
+  out.note({ kind: 'leadership-lost', term: state.durable.term, reason });
+  const transfer = role.transfer;
+  if (transfer === null) return FOLLOWER;
+  // The higher term may be the target's: wait for its election, or for the transfer timeout.
+  if (transfer.announced && reason === 'higher-term') return { kind: 'follower', transfer };
+  out.clearTimer(TRANSFER);
+  refuse(out, transfer.request, transfer.tag, 'TRANSFER_FAILED', successor);
+  return FOLLOWER;
+}
+
+/**
+ * Steps down without changing the term, which then has no leader. The vote is kept, because it was cast in this term.
+ */
+export function stepDown<M extends MachineTypes>(
+  state: RaftState<M>,
+  role: Leader<M>,
+  reason: Exclude<Reason, 'higher-term'>,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const follower = endLeadership(state, role, reason, -1, out);
+  out.note({ kind: 'leader-known', term: state.durable.term, leader: -1 });
+  return makeState({
+    fixed: state.fixed,
+    durable: state.durable,
+    configuration: state.configuration,
+    role: follower,
+    leader: -1,
+    heardAt: state.heardAt,
+    commit: state.commit,
+    replica: state.replica,
+  });
+}
+
+/** The follower that any role turns into on a higher term. To be called after the save of that term. */
+function endRole<M extends MachineTypes>(state: RaftState<M>, leader: NodeId, out: RaftOutbox<M>): Follower {
+  const role = state.role;
+  switch (role.kind) {
+    case 'follower':
+      return role;
+    case 'pre-candidate':
+    case 'candidate':
+      armElectionTimer(state.fixed.options, out);
+      return FOLLOWER;
+    case 'leader':
+      return endLeadership(state, role, 'higher-term', leader, out);
+  }
+}
+
+/**
+ * Becomes a follower with no known leader, in a higher term or after giving up a candidacy. Call after the term is
+ * saved.
+ */
+export function becomeFollower<M extends MachineTypes>(
+  state: RaftState<M>,
+  term: Term,
+  out: RaftOutbox<M>,
+): Follower {
+  const role = endRole(state, -1, out);
+  if (state.leader !== -1) out.note({ kind: 'leader-known', term, leader: -1 });
+  return role;
+}
+
+/** Becomes or stays the follower of `leader` in `term`. Call after the term is saved. */
+export function followLeader<M extends MachineTypes>(
+  state: RaftState<M>,
+  leader: NodeId,
+  term: Term,
+  out: RaftOutbox<M>,
+): Follower {
+  const raised = term > state.durable.term;
+  assert(raised || state.role.kind !== 'leader', 'a leader hears of no other leader in its term');
+  assert(raised || state.leader === -1 || state.leader === leader, 'a term has one leader');
+  const role = endRole(state, leader, out);
+  if (raised || state.leader !== leader) out.note({ kind: 'leader-known', term, leader });
+  const transfer = role.transfer;
+  if (transfer === null) return role;
+  out.clearTimer(TRANSFER);
+  if (leader !== transfer.target) {
+    refuse(out, transfer.request, transfer.tag, 'TRANSFER_FAILED', leader);
+  } else if (transfer.request >= 0) {
+    out.respond(transfer.request, { kind: 'transferred', tag: transfer.tag });
+  }
+  return FOLLOWER;
+}
+
+/**
+ * Handles a response with a higher term. A leader or candidate adopts it, unless the sender is not a member: a node
+ * that has missed its removal must not depose the leader. A follower waits for a message from that term's leader.
+ */
+export function onLaterTerm<M extends MachineTypes>(
+  state: RaftState<M>,
+  from: NodeId,
+  answer: { readonly term: Term; readonly incarnation: number },
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const heeded = state.role.kind !== 'follower' && hasMember(state.configuration, from, answer.incarnation);
+  return heeded ? adoptTerm(state, answer.term, out) : state;
+}
+
+function adoptTerm<M extends MachineTypes>(
+  state: RaftState<M>,
+  term: Term,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const before = state.durable;
+  assert(term > before.term, 'terms only rise');
+  const durable = makeDurable({
+    incarnation: before.incarnation,
+    term,
+    vote: -1,
+    log: before.log,
+    snapshot: before.snapshot,
+    removed: before.removed,
+  });
+  out.save(durable);
+  const role = becomeFollower(state, term, out);
+  return makeState({
+    fixed: state.fixed,
+    durable,
+    configuration: state.configuration,
+    role,
+    leader: -1,
+    heardAt: state.heardAt,
+    commit: state.commit,
+    replica: state.replica,
+  });
+}

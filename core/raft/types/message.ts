@@ -1,0 +1,97 @@
+import type { Entry, LogIndex, Snapshot, Term } from './log.ts';
+import type { MachineTypes } from './machine.ts';
+import type { Micros } from '../../process/process.ts';
+
+/**
+ * A message between members. `term` is the sender's term, or for a pre-vote the term that it would campaign in. `to`
+ * and `incarnation` are the incarnations of receiver and sender, so that a node that lost its disk is never mistaken
+ * for its former self.
+ */
+export type RaftMessage<M extends MachineTypes> =
+  | VoteRequest
+  | VoteResponse
+  | AppendRequest<M>
+  | AppendResponse
+  | SnapshotRequest<M>
+  | TimeoutNow;
+
+/** RequestVote (paper, figure 2) and its pre-vote form (dissertation, 9.6). */
+export interface VoteRequest {
+  readonly kind: 'vote';
+  readonly term: Term;
+  /** Incarnation of the voter that this is addressed to. */
+  readonly to: number;
+  /** The candidate's incarnation. */
+  readonly incarnation: number;
+  readonly preVote: boolean;
+  /** The election follows a TimeoutNow from the leader of `term - 1`: voters in that term skip their vote guard. */
+  readonly transfer: boolean;
+  readonly lastIndex: LogIndex;
+  readonly lastTerm: Term;
+}
+
+/** The response to a vote request. */
+export interface VoteResponse {
+  readonly kind: 'vote-response';
+  /** The voter's term; for a granted pre-vote, the requested term. */
+  readonly term: Term;
+  /** The candidate's incarnation. */
+  readonly to: number;
+  /** The voter's incarnation. */
+  readonly incarnation: number;
+  readonly preVote: boolean;
+  readonly granted: boolean;
+  /**
+   * Notice of removal: the index of a committed configuration that lists the candidate's incarnation
+   * among the removed members. 0 otherwise.
+   */
+  readonly removedAt: LogIndex;
+}
+
+/** AppendEntries; without entries it is the heartbeat. */
+export interface AppendRequest<M extends MachineTypes> {
+  readonly kind: 'append';
+  readonly term: Term;
+  /** Incarnation of the member that this is addressed to. */
+  readonly to: number;
+  /** The leader's round number and local send time: only echoed by other nodes. */
+  readonly round: number;
+  readonly sentAt: Micros;
+  readonly prevIndex: LogIndex;
+  readonly prevTerm: Term;
+  readonly entries: readonly Entry<M>[];
+  readonly commit: LogIndex;
+}
+
+/** The response to AppendEntries or InstallSnapshot. */
+export interface AppendResponse {
+  readonly kind: 'append-response';
+  readonly term: Term;
+  /** The follower's incarnation. */
+  readonly incarnation: number;
+  readonly round: number;
+  readonly sentAt: Micros;
+  readonly success: boolean;
+  /** On success: the follower's durable log equals the leader's up to here. On a conflict: the `prevIndex` refused. */
+  readonly index: LogIndex;
+  /** On a conflict: the term of the follower's entry at `index` and that term's first index; 0 and last index + 1 when its log is shorter (paper, end of section 5.3). */
+  readonly conflictTerm: Term;
+  readonly conflictIndex: LogIndex;
+}
+
+/** InstallSnapshot, with the whole snapshot. Chunking is left to the transport. */
+export interface SnapshotRequest<M extends MachineTypes> {
+  readonly kind: 'snapshot';
+  readonly term: Term;
+  readonly to: number;
+  readonly round: number;
+  readonly sentAt: Micros;
+  readonly snapshot: Snapshot<M>;
+}
+
+/** Makes an up-to-date follower campaign at once, in `term + 1` (dissertation, 3.10). */
+export interface TimeoutNow {
+  readonly kind: 'timeout-now';
+  readonly term: Term;
+  readonly to: number;
+}

@@ -1,0 +1,67 @@
+import type { NodeId } from '../../process/process.ts';
+import type { MembershipChange } from './configuration.ts';
+import type { LogIndex } from './log.ts';
+import type { MachineTypes } from './machine.ts';
+
+/** A request of a client or an operator to a member. */
+export type RaftRequest<M extends MachineTypes> =
+  /**
+   * Opens a session. `tag` is echoed. `client`, a unique number from 0, lets the leader deduplicate retries while it is
+   * opening the session; without it, each retry opens another, which can evict those of other clients.
+   */
+  | { readonly kind: 'open-session'; readonly tag: number; readonly client?: number }
+  /** Applied exactly once for each (session, sequence). `tag` is echoed. */
+  | {
+      readonly kind: 'command';
+      readonly tag: number;
+      readonly session: number;
+      readonly sequence: number;
+      readonly command: M['Command'];
+    }
+  /** A linearizable read. */
+  | { readonly kind: 'read'; readonly tag: number; readonly query: M['Query'] }
+  | { readonly kind: 'change'; readonly tag: number; readonly change: MembershipChange }
+  /** Transfers leadership to `target`, or to the most up-to-date voter. */
+  | { readonly kind: 'transfer'; readonly tag: number; readonly target: NodeId | null };
+
+/**
+ * The reason for a refused request. All but `UNKNOWN_OUTCOME` mean that the request had no effect. `SESSION_EXPIRED`,
+ * `STALE_SEQUENCE`, `INCARNATION_REMOVED` and `INVALID_CHANGE` are permanent; after the others, a retry can succeed.
+ */
+export type Refusal =
+  /** Retry at `leader`, if it is known. */
+  | 'NOT_LEADER'
+  /** Too much is pending, or leadership is being transferred. */
+  | 'BUSY'
+  /** The leader stepped down, or the change was overtaken: it may or may not take effect. */
+  | 'UNKNOWN_OUTCOME'
+  /** Another membership change is under way, or the leader has not committed in its own term yet. */
+  | 'CHANGE_IN_PROGRESS'
+  /** The learner lags too far to vote, or a majority of the remaining voters is unreachable. */
+  | 'NOT_CAUGHT_UP'
+  /** The leadership transfer timed out. */
+  | 'TRANSFER_FAILED'
+  /** The session is unknown or was dropped: open a new one. The command was not applied by this request. */
+  | 'SESSION_EXPIRED'
+  /** A later command of the session has been applied; this one's result is gone. */
+  | 'STALE_SEQUENCE'
+  /** The member to be added was removed before: its node can rejoin only with an empty disk. */
+  | 'INCARNATION_REMOVED'
+  /** The change is invalid: an existing or unknown member, the last voter, or the leader as transfer target. */
+  | 'INVALID_CHANGE';
+
+/** A member's response to a {@link RaftRequest}. */
+export type RaftResponse<M extends MachineTypes> =
+  | { readonly kind: 'session'; readonly tag: number; readonly session: number }
+  | { readonly kind: 'result'; readonly tag: number; readonly index: LogIndex; readonly result: M['Result'] }
+  /** `index`: the read reflects every entry up to here. */
+  | { readonly kind: 'answer'; readonly tag: number; readonly index: LogIndex; readonly answer: M['Answer'] }
+  /** The change is committed at `index`, or was already in effect. */
+  | { readonly kind: 'changed'; readonly tag: number; readonly index: LogIndex }
+  | { readonly kind: 'transferred'; readonly tag: number }
+  | {
+      readonly kind: 'refused';
+      readonly tag: number;
+      readonly reason: Refusal;
+      readonly leader: NodeId | null;
+    };

@@ -1,0 +1,51 @@
+import { describe, expect, it } from 'vitest';
+import { scenarioForm } from './scenario-form.ts';
+import { SCENARIO_NAMES, scenarioText } from '../testing/scenario-files.ts';
+
+describe('the scenarios that come with the controller cluster', () => {
+  it('are those that the command promises', () => {
+    expect(SCENARIO_NAMES).toEqual([
+      'calm',
+      'changes-at-elections',
+      'chaos',
+      'contested-logs',
+      'controller-chaos',
+      'crash-restart',
+      'deposed-leaders',
+      'dynamic-membership',
+      'eviction',
+      'flapping-leader',
+      'held-back-handovers',
+      'isolation',
+      'jitter',
+      'join-validation',
+      'late-answers',
+      'leader-failover',
+      'leaderless-warning',
+      'lost-disks',
+      'lying-discovery',
+      'membership',
+      'one-way',
+      'partial-partition',
+      'partition',
+      'preferred-leader',
+      'replacement-in-place',
+      'rolling-replacement',
+      'single-leader',
+      'slow-network',
+      'small-clusters',
+      'status-accuracy',
+      'status-convergence',
+      'stress-11',
+      'stress-25',
+      'swarm',
+      'two-clusters-one-node',
+      'wiped-twice',
+    ]);
+  });
+
+  it.each(SCENARIO_NAMES)('include %s, which is read without a problem and under its own name', (name) => {
+    const reading = scenarioForm.read(`${name}.yaml`, scenarioText(name));
+    expect(reading).toMatchObject({ value: { name } });
+  });
+});

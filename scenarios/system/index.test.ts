@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { createBackend } from '../../cli/create-backend.ts';
+import { Sandbox } from '../../cli/testing/sandbox.ts';
+import { generateRun } from '../generate/generate-run.ts';
+import { openScenario } from '../generate/testing/open-scenario.ts';
+
+it.each(['calm', 'leader-failover', 'lying-discovery'])(
+  'a run of %s counts the clients that were drawn, and no operator, balancer or service',
+  (name) => {
+    const sandbox = new Sandbox();
+    sandbox.remove();
+    const generated = generateRun(openScenario(name), 1);
+    const changes = { nodes: null, durationMicros: null, config: null, properties: null };
+    const { nodes, clients } = createBackend(sandbox.host()).open(name, changes).prepare(1);
+    expect({ nodes, clients }).toEqual({
+      nodes: generated.voters + generated.spares,
+      clients: generated.clients,
+    });
+  },
+);

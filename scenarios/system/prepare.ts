@@ -1,0 +1,81 @@
+import { BUILT_IN, objectiveFamily, worldFidelity } from '../../sim/index.ts';
+import type { PropertyFamily, RunSpec, System } from '../../sim/index.ts';
+import type { GeneratedRun } from '../generate/generated-run.ts';
+import { clusterFamilies } from '../properties/index.ts';
+import type { ClusterContext } from '../properties/index.ts';
+import { clientTerms } from '../raft-cluster/client-terms.ts';
+import { joinsForeign } from '../raft-cluster/foreign-controller.ts';
+import { plannedLearners } from '../raft-cluster/planned-learners.ts';
+import { raftCluster } from '../raft-cluster/system.ts';
+import type { ClusterTypes } from '../raft-cluster/types.ts';
+
+/** Everything that can be checked in a generated run: the cluster's properties, and the world's own. */
+export function familiesOf(generated: GeneratedRun): readonly PropertyFamily<ClusterTypes>[] {
+  const { objectives, profile, plan } = generated;
+  return [
+    ...clusterFamilies(contextOf(generated)),
+    worldFidelity<ClusterTypes>(profile),
+    ...(objectives === undefined ? [] : [objectiveFamily(objectives, clientTerms, plan.requests)]),
+  ];
+}
+
+/** The context of a run for its properties and other observers. */
+export function contextOf(generated: GeneratedRun): ClusterContext {
+  const { options, profile, clients, clientSettings, controller, balancer } = generated;
+  const { patience: clientPatience, attemptTimeout: clientAttempt } = clientSettings;
+  const above =
+    controller === undefined ? {} : { controller, learners: plannedLearners(generated.plan, generated) };
+  const asked = clients === 0 ? {} : { clientPatience, clientAttempt };
+  const before = balancer === undefined ? {} : { balancer };
+  const chance = generated.drawnTimeouts === undefined ? {} : { drawnTimeouts: generated.drawnTimeouts };
+  return { options, profile, ...chance, ...above, ...before, ...asked };
+}
+
+const clusters = new WeakMap<GeneratedRun, System<ClusterTypes>>();
+
+/** The nodes of a generated run. */
+export function clusterOf(generated: GeneratedRun): System<ClusterTypes> {
+  const known = clusters.get(generated);
+  if (known !== undefined) return known;
+  const { voters, spares, clients, options, controller, clientSettings, balancer, discovery, through } =
+    generated;
+  const above = {
+    ...(generated.perNode === undefined ? {} : { perNode: generated.perNode }),
+    ...(controller === undefined ? {} : { controller, learners: plannedLearners(generated.plan, generated) }),
+    ...(controller !== undefined && joinsForeign(generated.plan) && { foreign: true }),
+    ...(balancer === undefined ? {} : { balancer }),
+    ...(discovery === undefined ? {} : { discovery }),
+    ...(through === undefined ? {} : { through }),
+  };
+  const staggered = generated.staggered === undefined ? {} : { staggered: generated.staggered };
+  const shape = { voters, spares, clients, options, ...above, ...staggered, client: clientSettings };
+  const cluster = raftCluster(shape);
+  clusters.set(generated, cluster);
+  return cluster;
+}
+
+/**
+ * Prepares a run from what was generated: nothing is left to chance here, so the same input gives the same run. `properties`
+ * are the ids to check instead of the scenario's; those of controllers say nothing where plain members were generated.
+ */
+export function prepare(generated: GeneratedRun, properties?: readonly string[]): RunSpec<ClusterTypes> {
+  const { seed, profile, plan, span } = generated;
+  const families = familiesOf(generated);
+  const selected = applicable(properties ?? generated.properties, families);
+  return {
+    ...{ seed, system: clusterOf(generated), profile, plan, span, families },
+    ...(selected === undefined ? {} : { properties: selected }),
+  };
+}
+
+/** Of the ids of properties those that can be checked in this run. */
+function applicable(
+  ids: readonly string[] | undefined,
+  families: readonly PropertyFamily<ClusterTypes>[],
+): readonly string[] | undefined {
+  if (ids === undefined) return undefined;
+  const known = new Set(
+    [BUILT_IN, ...families.map(({ properties }) => properties)].flat().map(({ id }) => id),
+  );
+  return ids.filter((id) => known.has(id));
+}

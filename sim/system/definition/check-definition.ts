@@ -1,0 +1,251 @@
+import type { DrawnFault } from '../../plan/fault-name.ts';
+import { BUILT_IN } from '../../property/built-in.ts';
+import { complaintAboutBounds, isCount } from '../../search/search-subject.ts';
+import type { FaultLimits } from '../../world/faults/fault-model.ts';
+import { objectiveProperties } from '../../service/objectives.ts';
+import type { StatedObjectives } from '../../service/objectives.ts';
+import { entriesAsWritten, looksLikeInteger } from '../values/as-written.ts';
+import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
+import type { ProcessTypes } from '../../process/process.ts';
+import { headlineFormError } from './check-headlines.ts';
+import type { SystemDefinition, SystemTemplate } from '../define-system.ts';
+import { REQUESTS_DELIVERED } from '../invariants/delivery.ts';
+import { complaintAboutDeployment, complaintAboutNext } from '../invariants/deployment-steps.ts';
+import { findNoJson } from '../values/plain-json.ts';
+import { complaintAboutFunction } from './pure-process.ts';
+import { complaintAboutSettings } from '../input/settings.ts';
+import type { SystemWords } from '../results/system-words.ts';
+
+/** A definition whose parts no longer depend on settings. */
+export type SettledDefinition = Omit<SystemDefinition, 'faults'> & Pick<SystemTemplate, 'faults'>;
+
+const FUNCTION_OR_ABSENT: readonly string[] = ['undefined', 'function'];
+
+const WORDS: readonly (keyof SystemWords)[] = ['message', 'note', 'state', 'label'];
+
+const FAULTS: Readonly<Record<DrawnFault, true>> = {
+  crash: true,
+  kill: true,
+  clientCrash: true,
+  isolate: true,
+  partition: true,
+  pause: true,
+  cut: true,
+  clog: true,
+  slow: true,
+  lossy: true,
+  duplicate: true,
+  flap: true,
+  drift: true,
+  diskSlow: true,
+  diskFull: true,
+  restart: true,
+  heal: true,
+  suspend: true,
+  diskWipe: true,
+  diskCorrupt: true,
+  start: true,
+  upgrade: true,
+  downgrade: true,
+  reset: true,
+  terminate: true,
+  dns: true,
+  startup: true,
+};
+
+const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
+  nodes: true,
+  properties: true,
+  headlines: true,
+  requests: true,
+  faults: true,
+  atMost: true,
+  isRecovering: true,
+  explore: true,
+  chaos: true,
+  recovery: true,
+  generate: true,
+  simplify: true,
+  messageKinds: true,
+  words: true,
+  settings: true,
+  findings: true,
+  scenarios: true,
+  knownBugs: true,
+  isServed: true,
+  objectives: true,
+  deployment: true,
+};
+
+/** The keys that the scenario files of every system have. */
+const SCENARIO_KEYS = [
+  ...['name', 'summary', 'system', 'seed', 'network', 'disk', 'clocks', 'duration', 'recovery', 'generate'],
+  ...['faults', 'requests', 'properties', 'objectives', 'upgradeFrom', 'steps', 'shrunkWith'],
+];
+
+/**
+ * Checks what has to be known before the other parts can be asked for.
+ *
+ * @throws {TypeError} with one sentence that says what is wrong
+ */
+export function checkSettings(definition: SystemTemplate): void {
+  const { settings, scenarios, knownBugs } = definition;
+  const complaint = settings === undefined ? null : complaintAboutSettings(settings, SCENARIO_KEYS);
+  if (complaint !== null) throw new TypeError(`defineSystem: ${complaint}`);
+  if (!FUNCTION_OR_ABSENT.includes(typeof definition.findings))
+    throw new TypeError('defineSystem: findings must be a function');
+  for (const [part, folder] of [['scenarios', scenarios] as const, ['knownBugs', knownBugs] as const])
+    if (folder !== undefined && typeof folder !== 'string')
+      throw new TypeError(`defineSystem: ${part} must be the path of a folder`);
+}
+
+/**
+ * Checks what a system is defined with: it may come from JavaScript, where anything can stand.
+ *
+ * @throws {TypeError} with one sentence that says what is wrong, and what to do
+ */
+export function checkDefinition(definition: SettledDefinition): void {
+  const complaint = complaintAbout(definition);
+  if (complaint !== null) throw new TypeError(`defineSystem: ${complaint}`);
+}
+
+function complaintAbout(definition: SettledDefinition): string | null {
+  const { nodes, properties, requests = {}, words, objectives = {} } = definition;
+  // A misspelt part would be ignored, and the system tested otherwise than it says.
+  const unknown = Object.keys(definition)
+    .sort()
+    .find((name) => !Object.hasOwn(PARTS, name));
+  if (unknown !== undefined)
+    return `there is no part '${unknown}' of a system; available: ${Object.keys(PARTS).join(', ')}`;
+  if (!isRecord(nodes) || Object.keys(nodes).length === 0) return 'nodes must name at least one node';
+  const named = entriesAsWritten<unknown>(nodes);
+  let stated = Object.keys(objectives).length;
+  const machines = new Map<string, unknown>();
+  const timers = new Set<string>();
+  for (const [name, given] of named) {
+    if (looksLikeInteger(name))
+      return `a node cannot be named '${name}': numeric keys change the order of nodes; name it node${name}`;
+    if (!isRecord(given)) return `the node '${name}' must be a process, or { process, group }`;
+    const process: unknown = 'process' in given ? given['process'] : given;
+    if (!isRecord(process)) return `the node '${name}' has no process`;
+    for (const part of ['start', 'step'] as const) {
+      const complaint = complaintAboutFunction(name, part, process[part]);
+      if (complaint !== null) return complaint;
+    }
+    if (!Array.isArray(process['timers']))
+      return `the process of '${name}' has no list of timers; without any, write timers: []`;
+    const ofNext = complaintAboutNext(name, given);
+    if (ofNext !== null) return ofNext;
+    for (const timer of process['timers']) timers.add(String(timer));
+    machines.set(name, process['machine']);
+    if (typeof process['defaultProperties'] === 'function') stated += 1;
+    if (Array.isArray(process['invariants'])) stated += process['invariants'].length;
+  }
+  for (const [name, machine] of machines)
+    if (typeof machine === 'string' && machines.has(machine) && machines.get(machine) !== machine)
+      return `'${name}' is on the machine '${machine}', and the node '${machine}' is not: give both the same machine`;
+  if (!Array.isArray(properties) || properties.length + stated === 0)
+    return 'properties must contain at least one property, or objectives one objective: a run that checks nothing shows nothing';
+  const hook = (['generate', 'simplify', 'isRecovering'] as const).find(
+    (name) => !FUNCTION_OR_ABSENT.includes(typeof definition[name]),
+  );
+  if (hook !== undefined) return `${hook} must be a function`;
+  return (
+    complaintAboutFaults(definition.faults ?? []) ??
+    complaintAboutLimits(definition) ??
+    complaintAboutSearch(definition.explore ?? {}, [...timers]) ??
+    complaintAboutProperties(properties, objectives) ??
+    headlineFormError(definition.headlines ?? []) ??
+    complaintAboutWords(words) ??
+    complaintAboutDeployment(definition.deployment, [...machines.keys()]) ??
+    complaintAboutRequests(
+      requests,
+      named.map(([name]) => name),
+    )
+  );
+}
+
+function complaintAboutFaults(faults: unknown): string | null {
+  const {
+    except = [],
+    also = [],
+    ...others
+  } = isRecord(faults) && !Array.isArray(faults) ? faults : { also: faults };
+  if (!Array.isArray(except) || !Array.isArray(also) || Object.keys(others).length > 0)
+    return 'faults must be a list of kinds of fault, or { except, also } with such lists';
+  const kinds = [except, also].flat().map(String);
+  const strange = kinds.find((kind) => !Object.hasOwn(FAULTS, kind));
+  if (strange === undefined) return null;
+  return `there is no kind of fault '${strange}'; available: ${Object.keys(FAULTS).join(', ')}`;
+}
+
+const LIMITS: readonly string[] = [
+  'down',
+  'clientsDown',
+  'crashes',
+  'lostDisks',
+] satisfies (keyof FaultLimits)[];
+
+function complaintAboutLimits({ atMost = {}, isRecovering }: SettledDefinition): string | null {
+  if (!isRecord(atMost)) return 'atMost must be an object, such as { down: 1 }';
+  for (const [name, limit] of entriesAsWritten<unknown>(atMost)) {
+    if (!LIMITS.includes(name)) return `atMost has no limit '${name}'; available: ${LIMITS.join(', ')}`;
+    if (!isCount(limit)) return `atMost.${name} must be a whole number from 0`;
+  }
+  if (isRecovering !== undefined && atMost['down'] === undefined)
+    return 'isRecovering has no effect without a limit such as atMost: { down: 1 }';
+  return null;
+}
+
+function complaintAboutSearch(explore: unknown, timers: readonly string[]): string | null {
+  if (!isRecord(explore)) return 'explore must be an object, such as { crashes: 1, timers: 2 }';
+  const { within, ...bounds } = explore;
+  if (!FUNCTION_OR_ABSENT.includes(typeof within)) return 'explore.within must be a function';
+  const complaint = complaintAboutBounds(bounds, timers);
+  return complaint === null ? null : `explore: ${complaint}`;
+}
+
+function complaintAboutProperties(
+  families: readonly PropertyFamily<ProcessTypes>[],
+  objectives: StatedObjectives,
+): string | null {
+  const ids = new Set([...BUILT_IN, ...objectiveProperties(objectives)].map(({ id }) => id));
+  ids.add(REQUESTS_DELIVERED);
+  for (const [at, family] of families.entries()) {
+    if (!isRecord(family) || typeof family.monitor !== 'function')
+      return `properties[${at}] must be created with always('…', …), or be a monitor with its properties`;
+    const stated: readonly PropertyInfo[] = family.properties;
+    if (!Array.isArray(stated) || stated.length === 0)
+      return `properties[${at}] ('${family.name}') states no property: nothing that its monitor reports would count`;
+    for (const { id, sentence } of family.properties) {
+      if (ids.has(id)) return `two properties have the id '${id}' ('${sentence}'): reword one of them`;
+      ids.add(id);
+    }
+  }
+  return null;
+}
+
+function complaintAboutWords(words: unknown): string | null {
+  if (words === undefined) return null;
+  if (!isRecord(words)) return 'words must be an object with functions: { message, note, state, label }';
+  const strange = WORDS.find((name) => !FUNCTION_OR_ABSENT.includes(typeof words[name]));
+  return strange === undefined ? null : `words.${strange} must be a function`;
+}
+
+function complaintAboutRequests(
+  requests: Readonly<Record<string, readonly unknown[]>>,
+  nodes: readonly string[],
+): string | null {
+  for (const [name, bodies] of entriesAsWritten(requests)) {
+    if (!nodes.includes(name))
+      return `requests names '${name}', and there is no such node; available: ${nodes.join(', ')}`;
+    if (!Array.isArray(bodies)) return `requests.${name} must be a list of requests for the node`;
+    const strange = bodies.findIndex((body) => findNoJson(body) !== null);
+    if (strange >= 0) return `requests.${name}[${strange}] must be plain JSON, because traces store it`;
+  }
+  return null;
+}
+
+function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null;
+}

@@ -1,0 +1,199 @@
+import type { FaultPlan } from '../../plan/fault-plan.ts';
+import { isSettling } from '../../process/process.ts';
+import type { Process, ProcessTypes, SettlingProcess } from '../../process/process.ts';
+import type { PropertyFamily } from '../../property/property.ts';
+import { fromPortable, toPortable } from '../../trace/portable-json.ts';
+import type { SearchSubject } from '../../search/search-subject.ts';
+import type { FaultModel } from '../../world/faults/fault-model.ts';
+import type { NodeSpec, System } from '../../world/spec/system.ts';
+import { isInvariant } from '../invariants/always.ts';
+import { entriesAsWritten } from '../values/as-written.ts';
+import { checkDefinition } from './check-definition.ts';
+import type { SettledDefinition } from './check-definition.ts';
+import { drawnFaults, sparesClients } from '../generate/drawn-faults.ts';
+import { PayloadKinds, digestOfPayload } from '../values/payloads.ts';
+import { pureProcess } from './pure-process.ts';
+import type { SettingValues, Settings } from '../input/settings.ts';
+import type { SystemInput } from '../input/system-input.ts';
+import type { Given, SystemTemplate } from '../define-system.ts';
+
+/** The parts of a system with the settings of a run. */
+export interface ConfiguredSystem {
+  readonly nodes: readonly { readonly name: string; readonly process: Process<ProcessTypes> }[];
+  readonly specs: readonly NodeSpec<ProcessTypes>[];
+  readonly deployment: readonly (readonly string[])[];
+  readonly names: readonly string[];
+  readonly members: readonly string[];
+  readonly clients: readonly string[];
+  /** The nodes that run programs and are no clients. */
+  readonly servers: readonly string[];
+  /** The servers that are databases. */
+  readonly databases: readonly string[];
+  readonly programs: readonly SettlingProcess<ProcessTypes>[];
+  readonly requests: Readonly<Record<string, readonly unknown[]>>;
+  readonly properties: readonly PropertyFamily<ProcessTypes>[];
+  systemFor(input: Pick<SystemInput, 'plan'>): System<ProcessTypes>;
+  searchSubject(): SearchSubject;
+}
+
+/** The system with the settings of a run; those of the last run are kept. */
+export function configuring(definition: SystemTemplate): (values?: SettingValues) => ConfiguredSystem {
+  let last: { readonly key: string; readonly system: ConfiguredSystem } | null = null;
+  return (values = {}) => {
+    const key = JSON.stringify(values);
+    if (last?.key !== key) {
+      const given = <Part>(part: Given<Settings, Part>): Part =>
+        typeof part === 'function' ? (part as (settings: SettingValues) => Part)(values) : part;
+      last = {
+        key,
+        system: configuredSystem({
+          ...definition,
+          nodes: given(definition.nodes),
+          properties: given(definition.properties),
+          requests: given(definition.requests ?? {}),
+        }),
+      };
+    }
+    return last.system;
+  };
+}
+
+function configuredSystem(definition: SettledDefinition): ConfiguredSystem {
+  checkDefinition(definition);
+  const { requests = {}, messageKinds = [] } = definition;
+  const nodes = nodesOf(definition);
+  const programs = nodes.map(({ process }) => process).filter((process) => isSettling(process));
+  const databases = nodes
+    .filter(({ process }) => isSettling(process) && process.isDatabase === true)
+    .map(({ name }) => name);
+  const asked = entriesAsWritten(requests).flatMap(([, bodies]) => bodies);
+  const properties = statesNothing(definition, programs)
+    ? (programs[0]?.defaultProperties?.({ requests: asked, hasDatabase: databases.length > 0 }) ?? [])
+    : definition.properties;
+  const deployment = (definition.deployment ?? []).map((step) => [step].flat());
+  const digestOf = programs[0]?.digestOf ?? digestOfPayload;
+  return {
+    nodes: entriesAsWritten(definition.nodes).map(([name, given]) => ({
+      name,
+      process: 'process' in given ? given.process : given,
+    })),
+    specs: nodes,
+    deployment,
+    names: nodes.map(({ name }) => name),
+    members: nodes.filter(({ group }) => group === 'member').map(({ name }) => name),
+    clients: nodes.filter(({ group }) => group === 'client').map(({ name }) => name),
+    servers: nodes
+      .filter(({ group, process }) => group !== 'client' && isSettling(process) && process.isClient !== true)
+      .map(({ name }) => name),
+    databases,
+    programs,
+    requests,
+    properties,
+    systemFor: ({ plan }) => ({
+      ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...kindsAwaited(plan)])]),
+      ...(deployment.length > 0 && { deployment }),
+      requests: asked,
+      sources: () => sourcesOf(definition),
+      ...(definition.atMost !== undefined && { faultModel: faultModelOf(definition) }),
+    }),
+    searchSubject: () => searchSubjectOf(definition, nodes),
+  };
+}
+
+/** Whether a system has neither properties, objectives nor invariants of its nodes. */
+function statesNothing(
+  { properties, objectives = {} }: SettledDefinition,
+  programs: readonly SettlingProcess<ProcessTypes>[],
+): boolean {
+  return (
+    properties.length + Object.keys(objectives).length === 0 &&
+    programs.every(({ invariants = [] }) => invariants.length === 0)
+  );
+}
+
+function faultModelOf({ atMost, isRecovering }: SettledDefinition): FaultModel {
+  return {
+    ...atMost,
+    ...(isRecovering !== undefined && { isRecovering }),
+  };
+}
+
+function searchSubjectOf(
+  definition: SettledDefinition,
+  nodes: readonly NodeSpec<ProcessTypes>[],
+): SearchSubject {
+  const { requests = {}, properties, explore = {}, words } = definition;
+  const faults = drawnFaults(definition.faults, definition.atMost);
+  const crashes = faults.includes('crash') || faults.includes('kill');
+  const ofClients =
+    definition.atMost?.clientsDown !== 0 &&
+    (faults.includes('clientCrash') || (crashes && !sparesClients(definition.faults)));
+  return {
+    nodes: nodes.map((node) => ({
+      ...node,
+      requests: (requests[node.name] ?? []).map((body) => fromPortable(toPortable(body))),
+      mayCrash: node.group === 'client' ? ofClients : crashes,
+    })),
+    invariants: properties.flatMap((family) =>
+      isInvariant(family) ? [{ ...family.invariant, id: family.name }] : [],
+    ),
+    faultModel: faultModelOf(definition),
+    defaults: explore,
+    ...(words?.label !== undefined && { label: (state) => words.label?.(state) }),
+  };
+}
+
+/** The kinds of message that faults of a plan wait for. */
+function kindsAwaited({ faults }: FaultPlan): readonly string[] {
+  return faults.flatMap(({ fault }) => {
+    const when = 'when' in fault ? fault.when : undefined;
+    return when?.on === 'send' && when.message !== undefined ? [when.message] : [];
+  });
+}
+
+/** The code of the programs; of other processes, that of their functions. */
+function sourcesOf({ nodes }: SettledDefinition): readonly string[] {
+  const found = entriesAsWritten(nodes).flatMap(([, given]) => {
+    const process = 'process' in given ? given.process : given;
+    return isSettling(process)
+      ? (process.sources?.() ?? [])
+      : [process.start.toString(), process.step.toString()];
+  });
+  return [...new Set(found)];
+}
+
+function nodesOf({ nodes }: SettledDefinition): readonly NodeSpec<ProcessTypes>[] {
+  return entriesAsWritten(nodes).map(([name, given]) => {
+    const {
+      process,
+      next,
+      group = 'member',
+      disk = { kind: 'blank' },
+      autostart = true,
+    } = 'process' in given ? given : { process: given };
+    const versions = { process: pureProcess(name, process), ...(next && { next: pureProcess(name, next) }) };
+    return { name, group, ...versions, disk, autostart };
+  });
+}
+
+/** Made anew for each run, for it remembers the kinds of message that it has seen. */
+function systemOf(
+  nodes: readonly NodeSpec<ProcessTypes>[],
+  digestOf: (payload: unknown) => number,
+  messageKinds: readonly string[],
+): System<ProcessTypes> {
+  const kinds = new PayloadKinds(messageKinds);
+  const positions = new Map(nodes.map(({ name }, position) => [name, position]));
+  return {
+    nodes,
+    messageKinds: kinds.names,
+    kindOf: (payload) => kinds.of(payload),
+    digestOf,
+    resolve: () => [],
+    translate(name, body) {
+      const node = positions.get(name);
+      // A trace sorts the keys: a program that sends or logs the request as a text has to do the same in a replay.
+      return node === undefined ? null : { node, body: fromPortable(toPortable(body)) };
+    },
+  };
+}

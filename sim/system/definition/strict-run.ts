@@ -1,0 +1,157 @@
+import { ImpureProcessError } from '../../process/impure-process-error.ts';
+import { isSettling } from '../../process/process.ts';
+import type {
+  Input,
+  NamedOutbox,
+  NamedProcess,
+  NodeIndex,
+  Process,
+  ProcessTypes,
+} from '../../process/process.ts';
+import type { RunSpec } from '../../world/spec/run-spec.ts';
+import { withProcesses } from '../../world/spec/system.ts';
+import { DeepFreeze, isFrozenWrite } from '../values/deep-freeze.ts';
+import { kindOfPayload } from '../values/payloads.ts';
+
+/** A call whose result no seed decides. */
+export interface ImpureCall {
+  /** What was called, as source code has it: `Math.random`. */
+  readonly name: string;
+  /** What to do instead, as a sentence. */
+  readonly remedy: string;
+  /** Its stack is that of the call. */
+  readonly at: Error;
+}
+
+/** Executes one step of a process, and reports the calls of clocks and random numbers in it. */
+export type StepObserver = <S>(step: () => S, called: (call: ImpureCall) => void) => S;
+
+/**
+ * The same run, with processes held to being pure. Whatever a process is given, returns, saves or sends is frozen: changed in
+ * place, a state would be on the disk without a save, and at other nodes without a message. `observe` sees each step.
+ *
+ * The run ends with an {@link ImpureProcessError} where a process does what it may not.
+ */
+export function strictly<T extends ProcessTypes>(
+  spec: RunSpec<T>,
+  observe: StepObserver = (step) => step(),
+): RunSpec<T> {
+  const { system } = spec;
+  const names = system.nodes.map(({ name }) => name);
+  const freeze = new DeepFreeze();
+  const nodes = system.nodes.map((node) => {
+    // A program is no pure function, and may do what it likes with its own values.
+    if (isSettling(node.process)) return node;
+    return withProcesses(node, (process) =>
+      strictProcess(process, { node: node.name, names, freeze, observe }),
+    );
+  });
+  return { ...spec, system: { ...system, nodes } };
+}
+
+interface Strictness {
+  /** The name of the process's node. */
+  readonly node: string;
+  /** The names of all nodes, in their order. */
+  readonly names: readonly string[];
+  readonly freeze: DeepFreeze;
+  readonly observe: StepObserver;
+}
+
+function strictProcess<T extends ProcessTypes>(
+  process: Process<T>,
+  { node, names, freeze, observe }: Strictness,
+): NamedProcess<T> {
+  /** `when`: what happens to the node, for messages. */
+  const held = (when: () => string, step: () => T['State']): T['State'] => {
+    const found: { call: ImpureCall | null } = { call: null };
+    try {
+      const state = observe(step, (call) => {
+        found.call ??= call;
+      });
+      if (found.call === null) return freeze.of(state);
+    } catch (error) {
+      if (isFrozenWrite(error)) throw changeInPlace(node, when(), error);
+      if (found.call === null) throw error;
+    }
+    throw impureCall(node, when(), found.call);
+  };
+  return {
+    timers: process.timers,
+    start: (self, disk, incarnation, now, out) =>
+      held(
+        () => 'starts',
+        () => process.start(self, freeze.of(disk), incarnation, now, new FreezingOutbox(out, freeze)),
+      ),
+    step: (state, input, now, out) =>
+      held(
+        () => eventOf(input, process.timers, names),
+        () => process.step(state, freeze.of(input), now, new FreezingOutbox(out, freeze)),
+      ),
+  };
+}
+
+function changeInPlace(node: string, event: string, error: TypeError): ImpureProcessError {
+  const message = `${node} changes a value in place when it ${event} (${error.message}): states, messages and saved data are immutable; create a new value, such as { ...state, count: state.count + 1 }`;
+  return new ImpureProcessError('change', message, error);
+}
+
+function impureCall(node: string, event: string, { name, remedy, at }: ImpureCall): ImpureProcessError {
+  const message = `${node} calls ${name} when it ${event}: only the seed may determine what a run does. ${remedy}`;
+  return new ImpureProcessError('call', message, at);
+}
+
+/** What happens to a node. */
+function eventOf<T extends ProcessTypes>(
+  input: Input<T>,
+  timers: readonly string[],
+  names: readonly string[],
+): string {
+  switch (input.kind) {
+    case 'receive':
+      return `receives ${kindOfPayload(input.message)} from ${names[input.from]}`;
+    case 'timer':
+      return `handles its timer ${timers[input.timer]}`;
+    case 'request':
+      return `receives request ${kindOfPayload(input.body)}`;
+  }
+}
+
+/** Freezes what a process wants done. */
+class FreezingOutbox<T extends ProcessTypes> implements NamedOutbox<T> {
+  private readonly out: NamedOutbox<T>;
+  private readonly freeze: DeepFreeze;
+
+  constructor(out: NamedOutbox<T>, freeze: DeepFreeze) {
+    this.out = out;
+    this.freeze = freeze;
+  }
+
+  send(to: NodeIndex, message: T['Message']): void {
+    this.out.send(to, this.freeze.of(message));
+  }
+
+  save(durable: T['Durable']): void {
+    this.out.save(this.freeze.of(durable));
+  }
+
+  setTimer(timer: number | string, min: number, max: number): void {
+    this.out.setTimer(timer, min, max);
+  }
+
+  clearTimer(timer: number | string): void {
+    this.out.clearTimer(timer);
+  }
+
+  respond(request: number, body: T['Response']): void {
+    this.out.respond(request, this.freeze.of(body));
+  }
+
+  note(observation: T['Note']): void {
+    this.out.note(this.freeze.of(observation));
+  }
+
+  halt(reason: string): void {
+    this.out.halt(reason);
+  }
+}

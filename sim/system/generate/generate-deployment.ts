@@ -1,0 +1,93 @@
+import { MILLISECOND } from '../../clock/micros.ts';
+import type { Micros } from '../../clock/micros.ts';
+import type { DrawnFault } from '../../plan/fault-name.ts';
+import type { TimedFault, Version } from '../../plan/fault-plan.ts';
+import type { Stream } from '../../random/stream.ts';
+import { streams } from '../../random/streams.ts';
+import { changeOf } from '../../world/state/machine.ts';
+import type { ConfiguredSystem } from '../definition/configured-system.ts';
+import type { SystemInput } from '../input/system-input.ts';
+
+/** A node that a deployment changes. */
+interface Deployed {
+  readonly node: string;
+  readonly isMigration: boolean;
+  /** Whether a step of the deployment names it. */
+  readonly isOrdered: boolean;
+}
+
+type Change = readonly [deployed: Deployed, to: Version];
+
+/**
+ * The input with a deployment among its faults: one that goes to its end, stops half-way, or is rolled back. Without a next
+ * version of any node, it is the same input. `kinds`: the kinds of fault that the system allows.
+ */
+export function withDeployment(
+  input: SystemInput,
+  system: ConfiguredSystem,
+  kinds: readonly DrawnFault[],
+): SystemInput {
+  const stream = streams(input.seed).stream('generate/deployment');
+  const order = orderFrom(stream, system);
+  if (order.length === 0 || input.span.chaos === 0) return input;
+  // Who names the upgrade alone has no way back.
+  const changes = changesFrom(stream, order, kinds.includes('downgrade') || !kinds.includes('upgrade'));
+  const times = timesFrom(stream, changes.length, input.span.chaos);
+  const drawn = changes.flatMap(([{ node, isMigration }, version], position): TimedFault[] => {
+    const at = times[position] ?? 0;
+    const crashes = isMigration ? crashesFrom(stream, node, kinds) : [];
+    return [...crashes, { kind: 'restart', node, version } as const].map((fault) => ({ at, fault }));
+  });
+  const faults = [...input.plan.faults, ...drawn].toSorted((a, b) => a.at - b.at);
+  return { ...input, plan: { ...input.plan, faults } };
+}
+
+/** The steps in their order, the nodes of each in any. Those of no step come anywhere. */
+function orderFrom(stream: Stream, { specs, deployment }: ConfiguredSystem): readonly Deployed[] {
+  const all = specs.flatMap((spec): Deployed[] => {
+    const change = changeOf(spec);
+    const isOrdered = deployment.some((step) => step.includes(spec.name));
+    return change === null ? [] : [{ node: spec.name, isMigration: change === 'migration', isOrdered }];
+  });
+  const order = deployment.flatMap((step) => stream.shuffle(all.filter(({ node }) => step.includes(node))));
+  for (const each of all) if (!each.isOrdered) order.splice(stream.int(0, order.length), 0, each);
+  return order;
+}
+
+function changesFrom(stream: Stream, order: readonly Deployed[], rollsBack: boolean): readonly Change[] {
+  const upgrades = (nodes: readonly Deployed[]): Change[] => nodes.map((each) => [each, 'next']);
+  const course = stream.weighted([
+    ['whole', 6],
+    ['half-way', 1],
+    ['back', rollsBack ? 3 : 0],
+  ] as const);
+  if (course === 'whole') return upgrades(order);
+  if (course === 'half-way') return upgrades(order.slice(0, stream.int(1, Math.max(1, order.length - 1))));
+  const done = order.slice(0, stream.int(1, order.length));
+  // The way back ends at a migration that had to come after the nodes before it.
+  const last = done.findLastIndex(({ isMigration, isOrdered }) => isMigration && isOrdered);
+  const back = done.slice(last + 1).filter(({ isMigration }) => !isMigration);
+  return [
+    ...upgrades(done),
+    ...back.toReversed().map((each): Change => [each, 'old']),
+    ...(stream.chance(0.5) ? upgrades([...back, ...order.slice(done.length)]) : []),
+  ];
+}
+
+/** The old version has time to leave data, and the last change has time to show. Some deployments are quick. */
+function timesFrom(stream: Stream, count: number, chaos: Micros): readonly Micros[] {
+  const within = (from: number, to: number): Micros =>
+    Math.floor(stream.int(Math.floor(from), Math.floor(to)) / MILLISECOND) * MILLISECOND;
+  const first = within(chaos / 20, chaos / 3);
+  const last = first + chaos / stream.pick([2, 2, 10]);
+  return [first, ...Array.from({ length: count - 1 }, () => within(first, last))].sort((a, b) => a - b);
+}
+
+/** A migration is over too soon for other faults to hit it: this one waits until it has sent a statement. */
+function crashesFrom(stream: Stream, node: string, kinds: readonly DrawnFault[]): TimedFault['fault'][] {
+  if (!(kinds.includes('crash') || kinds.includes('kill')) || stream.chance(0.5)) return [];
+  const when = { on: 'send', n: stream.int(1, stream.pick([3, 12])), message: 'data' } as const;
+  return kinds.includes('crash') && stream.chance(0.5)
+    ? [{ kind: 'crash', node, when, for: stream.int(100, 3000) * MILLISECOND }]
+    : [{ kind: 'crash', node, signal: 'SIGKILL', when }];
+}

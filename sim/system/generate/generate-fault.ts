@@ -1,0 +1,149 @@
+import { MILLISECOND } from '../../clock/micros.ts';
+import type { Micros } from '../../clock/micros.ts';
+import type { GeneralFault } from './drawn-faults.ts';
+import type { Fault, LinkRef, NodeRef, StrikePoint } from '../../plan/fault-plan.ts';
+import type { Stream } from '../../random/stream.ts';
+import { canStop } from '../../world/faults/fault-model.ts';
+import { durationForPrograms, momentForPrograms, signalForPrograms } from './program-faults.ts';
+import type { ProgramHabits } from './program-faults.ts';
+
+/** The nodes that a fault may hit. */
+export interface FaultTargets {
+  readonly nodes: readonly string[];
+  /** Those of them that are members of the cluster. */
+  readonly members: readonly string[];
+  /** Those of the group `client`. */
+  readonly clients: readonly string[];
+  /** Whether only `clientCrash` takes them down. */
+  readonly sparesClients?: boolean;
+  /** What is known of the ordinary programs that the nodes run; null if they run none. */
+  readonly programs: ProgramHabits | null;
+}
+
+/** The greatest error of a clock in parts per million. */
+const MAX_DRIFT = 500;
+
+/** A fault of a kind, drawn from a stream; null if it makes no sense among so few nodes. */
+export function generateFault(kind: GeneralFault, targets: FaultTargets, stream: Stream): Fault | null {
+  const { nodes, clients } = targets;
+  if (kind === 'clientCrash')
+    return clients.length === 0
+      ? null
+      : faultOf('crash', { ...targets, nodes: clients, members: [] }, stream);
+  const fault = faultOf(kind, targets, stream);
+  if (fault === null || targets.sparesClients !== true) return fault;
+  if (!canStop(fault) || !clients.includes(fault.node)) return fault;
+  // It hits another node instead. That takes no draw, so the faults that follow stay what they are.
+  const others = nodes.filter((node) => !clients.includes(node));
+  const node = others[clients.indexOf(fault.node) % others.length];
+  return node === undefined ? null : { ...fault, node };
+}
+
+function faultOf(
+  kind: Exclude<GeneralFault, 'clientCrash'>,
+  { nodes, members, programs }: FaultTargets,
+  stream: Stream,
+): Fault | null {
+  // The cluster is often smaller than the crowd of its clients, and it is what is to be tested.
+  const node = stream.pick(members.length > 0 && stream.chance(0.5) ? members : nodes);
+  const lasts =
+    programs !== null && stream.chance(0.5) ? durationForPrograms(stream, programs) : durationFrom(stream);
+  switch (kind) {
+    case 'crash':
+      return programs === null
+        ? { kind, node, ...momentFrom(stream), for: lasts }
+        : crashOfProgram(stream, node, programs, lasts);
+    case 'kill':
+      return programs === null
+        ? { kind: 'crash', node, ...momentFrom(stream), for: lasts }
+        : { kind: 'crash', node, signal: 'SIGKILL', ...momentForPrograms(stream, node, programs) };
+    case 'isolate':
+      if (members.length < 1 || nodes.length < 2) return null;
+      return {
+        kind,
+        node: stream.pick(members),
+        ...(stream.chance(0.5) ? { clients: true } : {}),
+        for: lasts,
+      };
+    case 'partition': {
+      if (nodes.length < 2) return null;
+      const order = stream.shuffle(nodes);
+      const at = stream.int(1, nodes.length - 1);
+      const groups = [order.slice(0, at), order.slice(at)];
+      return { kind, groups, ...(stream.chance(0.25) ? { oneWay: true } : {}), for: lasts };
+    }
+    case 'pause':
+    case 'diskFull':
+    case 'diskWipe':
+    case 'diskCorrupt':
+      return { kind, node, for: lasts };
+    case 'suspend':
+      return { kind: 'pause', node, for: lasts, clock: 'stopped' };
+    case 'cut':
+    case 'clog':
+      return nodes.length < 2 ? null : { kind, link: linkFrom(stream, nodes), for: lasts };
+    case 'slow':
+      return { kind, target: targetFrom(stream, nodes), latency: [0, durationFrom(stream)], for: lasts };
+    case 'lossy':
+      return { kind, target: targetFrom(stream, nodes), loss: stream.int(1, 20) / 20, for: lasts };
+    case 'duplicate':
+      return { kind, target: targetFrom(stream, nodes), rate: stream.int(1, 20) / 20, for: lasts };
+    case 'flap': {
+      const [up, down] = [durationFrom(stream), durationFrom(stream)];
+      return { kind, target: targetFrom(stream, nodes), up, down, for: lasts };
+    }
+    case 'drift':
+      return { kind, node, ppm: stream.pick([-MAX_DRIFT, MAX_DRIFT, stream.int(-MAX_DRIFT, MAX_DRIFT)]) };
+    case 'diskSlow':
+      return { kind, node, latency: [0, durationFrom(stream)], for: lasts };
+    case 'restart':
+    case 'start':
+      return { kind, node };
+    // A deployment is drawn as a whole.
+    case 'upgrade':
+    case 'downgrade':
+      return null;
+    case 'heal':
+      return { kind, target: stream.pick(['all', node]) };
+  }
+}
+
+/**
+ * The fault, such that all it has slowed down has arrived when the faults are over. On a link that keeps order, a message that is
+ * under way for long holds up all that is sent after it, and what must come true in the recovery would come too late.
+ */
+export function overInTime(fault: Fault, left: Micros): Fault {
+  if (fault.kind !== 'slow' && fault.kind !== 'diskSlow') return fault;
+  const slowest = Math.min(fault.latency[1], Math.floor(left / 2));
+  return { ...fault, latency: [0, slowest], for: Math.min(fault.for ?? left, left - slowest) };
+}
+
+/** The machine loses power, or only the process ends. */
+function crashOfProgram(stream: Stream, node: string, programs: ProgramHabits, lasts: Micros): Fault {
+  const signal = signalForPrograms(stream);
+  const moment = momentForPrograms(stream, node, programs);
+  return signal === undefined
+    ? { kind: 'crash', node, ...moment, for: lasts }
+    : { kind: 'crash', node, signal, ...moment };
+}
+
+/** From 10 ms to 30 s, short ones as often as long ones: which of them matters to the protocol is not known here. */
+function durationFrom(stream: Stream): Micros {
+  return stream.pick([10, 100, 1000]) * stream.int(1, 30) * MILLISECOND;
+}
+
+/** At once most of the time, else in the middle of a save or of its messages. */
+function momentFrom(stream: Stream): { readonly when?: StrikePoint } {
+  if (stream.chance(0.75)) return {};
+  return { when: { on: stream.pick(['save', 'saved', 'send'] as const), n: stream.int(1, 5) } };
+}
+
+/** A link between two different nodes. */
+function linkFrom(stream: Stream, nodes: readonly string[]): LinkRef {
+  const [from = '', to = ''] = stream.shuffle(nodes);
+  return { from, to };
+}
+
+function targetFrom(stream: Stream, nodes: readonly string[]): NodeRef | LinkRef {
+  return nodes.length < 2 || stream.chance(0.5) ? stream.pick(nodes) : linkFrom(stream, nodes);
+}

@@ -1,0 +1,88 @@
+import { describe, expect, it } from 'vitest';
+import { SECOND } from '../../clock/micros.ts';
+import { FAULT_KINDS } from '../../plan/fault-name.ts';
+import type { Fault, TimedFault } from '../../plan/fault-plan.ts';
+import { generateInput } from './generate-input.ts';
+import type { ProgramHabits } from './program-faults.ts';
+
+const NODES = ['server', 'ann', 'bob'];
+
+/** The faults of many seeds. */
+function faultsFor(habits: ProgramHabits): readonly TimedFault[] {
+  return Array.from({ length: 200 }, (_, seed) =>
+    generateInput(seed, {
+      nodes: NODES,
+      members: NODES,
+      clients: [],
+      faults: FAULT_KINDS,
+      requests: {},
+      span: { chaos: 60 * SECOND, recovery: 0 },
+      programs: habits,
+    }),
+  ).flatMap(({ plan }) => plan.faults);
+}
+
+/** Share of the faults for which something is true. */
+function share(faults: readonly Fault[], isSo: (fault: Fault) => boolean): number {
+  return faults.filter(isSo).length / faults.length;
+}
+
+describe('faults for ordinary programs', () => {
+  const waiting = faultsFor({ delays: [6 * SECOND], syncing: ['server'] }).map(({ fault }) => fault);
+  const unknown = faultsFor({ delays: [], syncing: [] }).map(({ fault }) => fault);
+  const crashes = waiting.filter((fault) => fault.kind === 'crash');
+
+  it('last a little shorter and longer than the programs wait', () => {
+    const lasts = (least: number, most: number) => (fault: Fault) => {
+      const time = 'for' in fault ? (fault.for ?? 0) : 0;
+      return time > least * SECOND && time < most * SECOND;
+    };
+    const cuts = (faults: readonly Fault[]): readonly Fault[] =>
+      faults.filter(({ kind }) => kind === 'isolate');
+    expect(share(cuts(waiting), lasts(1.7, 5.8))).toBeGreaterThan(0.2);
+    expect(share(cuts(waiting), lasts(6.2, 18.1))).toBeGreaterThan(0.2);
+    expect(share(cuts(unknown), lasts(8, 18.1))).toBeLessThan(share(cuts(waiting), lasts(8, 18.1)) / 1.5);
+  });
+
+  it('strike after a node has told others something, or while it syncs a file, if it does', () => {
+    const on = (moment: string) => (fault: Fault) =>
+      fault.kind === 'crash' && fault.when !== undefined && fault.when.on === moment;
+    expect(share(crashes, on('send'))).toBeGreaterThan(0.4);
+    expect(share(crashes, on('save'))).toBeGreaterThan(0.03);
+    expect(crashes.filter(on('save')).every(({ node }) => node === 'server')).toBe(true);
+    expect(unknown.some(on('save'))).toBe(false);
+  });
+
+  it('send signals, too', () => {
+    expect(share(crashes, (fault) => fault.kind === 'crash' && fault.signal === 'SIGTERM')).toBeGreaterThan(
+      0.05,
+    );
+    expect(share(crashes, (fault) => fault.kind === 'crash' && fault.signal === undefined)).toBeGreaterThan(
+      0.5,
+    );
+  });
+
+  it('hold up the callbacks of one node all the time, in some runs', () => {
+    const pauses = share(waiting, (fault) => fault.kind === 'pause' && fault.for <= SECOND / 2);
+    expect(pauses).toBeGreaterThan(0.1);
+  });
+});
+
+it('programs are asked on for a while after the last fault, and other processes are not', () => {
+  const late = (programs: ProgramHabits | null): readonly number[] =>
+    generateInput(1, {
+      nodes: NODES,
+      members: NODES,
+      clients: [],
+      faults: FAULT_KINDS,
+      requests: { ann: ['lock'] },
+      span: { chaos: 60 * SECOND, recovery: 10 * SECOND },
+      programs,
+    })
+      .plan.requests.map(({ at }) => at / SECOND)
+      .filter((at) => at >= 60);
+  const times = late({ delays: [], syncing: [] });
+  expect(times.length).toBeGreaterThanOrEqual(5);
+  expect(Math.max(...times)).toBeLessThan(65);
+  expect(late(null)).toEqual([]);
+});

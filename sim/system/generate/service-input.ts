@@ -1,0 +1,99 @@
+import { MILLISECOND, SECOND } from '../../clock/micros.ts';
+import type { Micros } from '../../clock/micros.ts';
+import type { SessionPhase, TimedRequest } from '../../plan/fault-plan.ts';
+import type { Stream } from '../../random/stream.ts';
+import { streams } from '../../random/streams.ts';
+import type { WorldProfile } from '../../world/spec/system.ts';
+import type { ConfiguredSystem } from '../definition/configured-system.ts';
+import type { ProgramHabits } from './program-faults.ts';
+import type { SystemInput } from '../input/system-input.ts';
+
+/** What a fault-free run has shown of a service: a system with a database or an HTTP client. */
+export interface Calibration {
+  /** When requests and faults start, in microseconds: the service is ready by then. */
+  readonly start: Micros;
+  /** How long one request keeps the service from serving others, in microseconds. */
+  readonly serviceTime: Micros;
+  /** False if a program fails at every start: faults would only hide that. */
+  readonly starts: boolean;
+  /** By database, the phases that its sessions have reached. */
+  readonly phases: ReadonlyMap<string, readonly SessionPhase[]>;
+  readonly habits: ProgramHabits;
+}
+
+/** The slowest network and disks that a service gets without a fault. It is calibrated on these. */
+export const SLOWEST_DATA_CENTER: WorldProfile = {
+  network: { latency: [100, 2 * MILLISECOND], loss: 0, duplicate: 0, order: 'fifo' },
+  disk: { latency: [0, 5 * MILLISECOND] },
+  clocks: { driftPpm: 0 },
+};
+
+/** A burst is served within half of a request's default timeout, even one request at a time. */
+const MAX_BURST_TIME = 2.5 * SECOND;
+
+/** The input with the network of a data center, and with a load that the service keeps up with. */
+export function asService(
+  input: SystemInput,
+  { names, requests }: ConfiguredSystem,
+  { serviceTime }: Calibration,
+): SystemInput {
+  const random = streams(input.seed);
+  const hardware = random.stream('generate/data-center');
+  const { chaos, recovery } = input.span;
+  const asked = names.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body })));
+  const load = random.stream('generate/load');
+  const within = (from: Micros, length: Micros): readonly TimedRequest[] =>
+    asked.length === 0
+      ? []
+      : burstTimes(load, length, serviceTime).map((at) => ({ at: from + at, ...load.pick(asked) }));
+  return {
+    ...input,
+    profile: {
+      network: { ...SLOWEST_DATA_CENTER.network, latency: [100, hardware.pick([500, 1000, 2000])] },
+      disk: { latency: [0, hardware.pick([0, 1, 5]) * MILLISECOND] },
+      clocks: input.profile.clocks,
+    },
+    // Requests go on for half of the recovery, to see that the service works again.
+    plan: { ...input.plan, requests: [...within(0, chaos), ...within(chaos, Math.floor(recovery / 2))] },
+  };
+}
+
+/** The size of the largest burst that the service can take. Two requests always overlap. */
+export function maxBurst(serviceTime: Micros): number {
+  return Math.max(2, Math.floor(MAX_BURST_TIME / Math.max(1, serviceTime)));
+}
+
+/** Times of requests in bursts, each followed by twice the time that it takes to serve. */
+function burstTimes(stream: Stream, length: Micros, serviceTime: Micros): readonly Micros[] {
+  const meanPause = stream.pick([400, 1000, 2500]) * MILLISECOND;
+  const times: Micros[] = [];
+  for (let at = 0; at < length;) {
+    // Many races happen only once, as for the last item in stock or a table that is created on demand.
+    const isFirst = at === 0;
+    const wanted = isFirst
+      ? stream.int(2, 4)
+      : stream.weighted([
+          [1, 8],
+          [2, 6],
+          [4, 4],
+          [12, 1],
+        ] as const);
+    const size = Math.min(wanted, maxBurst(serviceTime));
+    const spread = Math.floor(serviceTime * stream.pick(isFirst ? [0, 0.25] : [0, 0.25, 1, 2]));
+    for (let i = 0; i < size; i += 1) times.push(at + stream.int(0, spread));
+    at += Math.ceil((2 * size * serviceTime + stream.int(1, 2 * meanPause)) / MILLISECOND) * MILLISECOND;
+  }
+  return times.filter((at) => at < length).sort((a, b) => a - b);
+}
+
+/** The input with its whole plan delayed until the service is ready. */
+export function afterStartup(input: SystemInput, { start, serviceTime, starts }: Calibration): SystemInput {
+  const { plan, span } = input;
+  const later = <A extends { readonly at: Micros }>(item: A): A => ({ ...item, at: item.at + start });
+  return {
+    ...input,
+    plan: { ...plan, faults: starts ? plan.faults.map(later) : [], requests: plan.requests.map(later) },
+    span: { ...span, chaos: span.chaos + start },
+    calibration: { start, serviceTime },
+  };
+}

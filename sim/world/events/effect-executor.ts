@@ -1,0 +1,342 @@
+import type { ArmableFault } from '../../plan/fault-plan.ts';
+import type { Input, NodeIndex, ProcessTypes, ToldAction } from '../../process/process.ts';
+import {
+  CHANGED,
+  CLEAR_TIMER,
+  HALT,
+  KEEP,
+  NOTE,
+  PHASE,
+  RESPOND,
+  SAVE,
+  SAVE_BEGINS,
+  SAVE_ENDS,
+  SEND,
+  SET_TIMER,
+  TELL,
+  WAKE,
+} from '../state/effects.ts';
+import type { EffectList, EffectListPool, RecordingOutbox } from '../state/effects.ts';
+import { diskLatency, durableOf } from '../state/machine.ts';
+import type { ArmedFault, Machine } from '../state/machine.ts';
+import type { Network } from '../network/network.ts';
+import type { NodePower } from '../nodes/node-power.ts';
+import type { ReadyList } from '../nodes/ready-list.ts';
+import type { WorldState } from '../state/world-state.ts';
+import { scheduleSaved } from '../nodes/save-end.ts';
+import { armTimer, disarmTimer, sendSignal } from '../nodes/timer-slot.ts';
+import { DURABLE } from '../state/world-event.ts';
+import type { WorldEvent } from '../state/world-event.ts';
+import { faultKey } from '../../plan/fault-name.ts';
+
+/** What an {@link EffectExecutor} works with. */
+export interface EffectExecutorParts<T extends ProcessTypes> {
+  readonly world: WorldState<T>;
+  readonly network: Network<T>;
+  readonly power: NodePower<T>;
+  readonly readyList: ReadyList<T>;
+  readonly lists: EffectListPool<T>;
+  readonly outbox: RecordingOutbox<T>;
+  readonly isolate: (fault: ArmableFault & { readonly kind: 'isolate' }) => void;
+}
+
+/** Performs the effects of steps, in order, and holds back what follows a save until that is durable. */
+export class EffectExecutor<T extends ProcessTypes> {
+  private readonly world: WorldState<T>;
+  private readonly network: Network<T>;
+  private readonly power: NodePower<T>;
+  private readonly readyList: ReadyList<T>;
+  private readonly lists: EffectListPool<T>;
+  private readonly outbox: RecordingOutbox<T>;
+  private readonly isolate: (fault: ArmableFault & { readonly kind: 'isolate' }) => void;
+
+  constructor({ world, network, power, readyList, lists, outbox, isolate }: EffectExecutorParts<T>) {
+    this.world = world;
+    this.network = network;
+    this.power = power;
+    this.readyList = readyList;
+    this.lists = lists;
+    this.outbox = outbox;
+    this.isolate = isolate;
+  }
+
+  /** The process has returned from a step: its state is released now, or once its saves are durable. */
+  stepped(machine: Machine<T>, state: T['State'], input: Input<T> | null): void {
+    const { list } = this.outbox;
+    machine.state = state;
+    if (list.saves === 0) {
+      this.release(machine, input);
+      if (list.length === 0) return;
+    }
+    this.perform(machine, list, 0, list.saves, input);
+    if (machine.held === list) {
+      this.outbox.list = this.lists.take();
+    } else {
+      list.clear();
+    }
+  }
+
+  /** The save under way is durable. Returns whether it still was under way. */
+  saveDone(event: WorldEvent<T>): boolean {
+    const { world } = this;
+    const machine = world.machine(event.node);
+    const stale = event !== machine.saving;
+    world.pool.release(event);
+    if (stale) return false;
+    world.handle(DURABLE, machine.index, 0, machine.run);
+    if (world.recorder !== null) world.recorder.begin('durable', { node: machine.name });
+    const image = machine.pendingSave;
+    machine.pendingSave = undefined;
+    machine.saving = null;
+    machine.savingSince = -1;
+    this.becameDurable(machine, image);
+    // Only now is a disk that a fault made slow as fast as before.
+    const recovered = machine.savingSlowly && machine.diskSlow.length === 0;
+    machine.savingSlowly = false;
+    if (machine.up && !machine.paused) this.goOn(machine);
+    if (recovered) world.conditionsChanged();
+    return true;
+  }
+
+  /** Ends a pause: the node goes on where it was. */
+  resume(machine: Machine<T>): void {
+    machine.paused = false;
+    if (machine.held !== null && machine.saving === null) {
+      this.goOn(machine);
+    } else {
+      this.readyList.settle(machine);
+    }
+  }
+
+  /** Goes on with what a save held up. */
+  private goOn(machine: Machine<T>): void {
+    const list = machine.held;
+    if (list === null) return;
+    const input = machine.heldInput;
+    const saves = machine.heldSaves;
+    machine.held = null;
+    machine.heldInput = null;
+    const { run } = machine;
+    if (saves === 0) this.release(machine, input);
+    this.perform(machine, list, machine.heldAt, saves, input);
+    if (machine.held !== list) this.lists.release(list);
+    if (machine.run === run) this.readyList.settle(machine);
+  }
+
+  /** Performs effects from a position on, until they are done, a save takes time, or the node goes down. */
+  private perform(
+    machine: Machine<T>,
+    list: EffectList<T>,
+    start: number,
+    saves: number,
+    input: Input<T> | null,
+  ): void {
+    const { world } = this;
+    const { recorder } = world;
+    const { run } = machine;
+    let savesLeft = saves;
+    for (let i = start; i < list.length; i += 1) {
+      const target = list.target[i] ?? 0;
+      const body = list.body[i];
+      switch (list.op[i] ?? 0) {
+        case SEND:
+          this.send(machine, target, body);
+          break;
+        case SET_TIMER: {
+          const min = list.min[i] ?? 0;
+          const max = list.max[i] ?? 0;
+          const due = armTimer(world, machine, target, min, max);
+          world.hooks.timerSet(machine.index, target, min, max);
+          if (recorder !== null) recorder.effect({ timer: machine.process.timers[target], due });
+          break;
+        }
+        case CLEAR_TIMER:
+          disarmTimer(machine, target);
+          world.hooks.timerClear(machine.index, target);
+          if (recorder !== null) recorder.effect({ clear: machine.process.timers[target] });
+          break;
+        case RESPOND:
+          this.respond(machine, target, body);
+          break;
+        case NOTE:
+          if (recorder !== null) recorder.effect({ note: body });
+          world.hooks.note(machine.index, body);
+          break;
+        case SAVE: {
+          const latency = this.beginSave(machine, body);
+          if (machine.run !== run) return;
+          savesLeft -= 1;
+          if (latency > 0) {
+            this.hold(machine, list, i + 1, savesLeft, input);
+            machine.pendingSave = body;
+            machine.savingSince = world.now;
+            scheduleSaved(world, machine, world.now + latency);
+            return;
+          }
+          this.becameDurable(machine, body);
+          if (machine.run !== run) return;
+          if (savesLeft === 0) this.release(machine, input);
+          break;
+        }
+        case KEEP:
+          this.keep(machine, target, body);
+          break;
+        case CHANGED:
+          if (machine.armed.length > 0) this.strikeArmed(machine, 'change', -1);
+          break;
+        case PHASE:
+          this.strikeInPhase(world.machine(target));
+          break;
+        case WAKE:
+          if (world.machine(target).up) armTimer(world, world.machine(target), 0, 0, 0);
+          break;
+        case TELL:
+          recorder?.effect(body as ToldAction & Readonly<Record<string, unknown>>);
+          break;
+        case HALT:
+          this.power.off(machine, typeof body === 'string' ? body : '');
+          return;
+        default:
+          throw new Error(`unknown effect ${String(list.op[i])}`);
+      }
+      if (machine.run !== run) return;
+    }
+  }
+
+  private hold(
+    machine: Machine<T>,
+    list: EffectList<T>,
+    at: number,
+    saves: number,
+    input: Input<T> | null,
+  ): void {
+    machine.held = list;
+    machine.heldAt = at;
+    machine.heldSaves = saves;
+    machine.heldInput = input;
+    machine.busy = true;
+  }
+
+  /** Returns how long the save takes; or the node is down afterwards. */
+  private beginSave(machine: Machine<T>, image: T['Durable']): number {
+    const { world } = this;
+    world.counts.saves += 1;
+    if (machine.armed.length > 0 && this.strikeArmed(machine, 'save', -1)) return 0;
+    // A program learns of a full disk when it writes, and goes on.
+    if (machine.diskFull > 0 && machine.program === null) {
+      world.counts.crashes += 1;
+      machine.downForRoom = true;
+      this.power.off(machine, 'disk full');
+      return 0;
+    }
+    machine.savingSlowly = machine.diskSlow.length > 0;
+    const [min, max] = diskLatency(machine, world.profile.disk.latency);
+    const latency = min === max ? min : machine.diskStream.int(min, max);
+    if (world.recorder !== null) world.recorder.effect({ save: latency });
+    world.hooks.saving(machine.index, image);
+    return latency;
+  }
+
+  /** The process has changed its durable image itself. */
+  private keep(machine: Machine<T>, moment: number, image: T['Durable']): void {
+    for (const each of machine.host.nodes) each.disk = { kind: 'durable', durable: image };
+    if (moment === SAVE_BEGINS) this.world.counts.saves += 1;
+    if (machine.armed.length === 0) return;
+    if (moment === SAVE_BEGINS) this.strikeArmed(machine, 'save', -1);
+    else if (moment === SAVE_ENDS) this.strikeArmed(machine, 'saved', -1);
+  }
+
+  private becameDurable(machine: Machine<T>, image: T['Durable']): void {
+    const before = durableOf(machine.disk);
+    machine.disk = { kind: 'durable', durable: image };
+    this.world.hooks.durable(machine.index, before, image);
+    if (machine.armed.length > 0) this.strikeArmed(machine, 'saved', -1);
+  }
+
+  private release(machine: Machine<T>, input: Input<T> | null): void {
+    const before = machine.released;
+    const after = machine.state;
+    machine.released = after;
+    this.world.hooks.step(machine.index, before, after, input);
+  }
+
+  private send(machine: Machine<T>, to: NodeIndex, payload: T['Message'] | T['Response']): void {
+    const { world } = this;
+    const kind = world.system.kindOf(payload);
+    this.network.transmit(machine.index, to, payload, kind);
+    if (world.recorder !== null) {
+      const { fate } = this.network;
+      world.recorder.effect({ send: world.recorder.name(to), message: payload, fate });
+    }
+    if (machine.armed.length > 0) this.strikeArmed(machine, 'send', kind);
+  }
+
+  private respond(machine: Machine<T>, id: number, body: T['Response']): void {
+    const { world } = this;
+    const origin = machine.requests.get(id) ?? this.takenOver(machine, id);
+    if (origin === undefined) return;
+    machine.requests.delete(id);
+    world.counts.responses += 1;
+    if (world.recorder !== null) world.recorder.effect({ respond: id, body });
+    world.hooks.respond(machine.index, id, body, origin);
+    if (origin >= 0) this.send(machine, origin, body);
+  }
+
+  /** Who has made a request that another node was asked, if it is still open; it is not from now on. */
+  private takenOver(machine: Machine<T>, id: number): NodeIndex | undefined {
+    const { machines, orphans } = this.world;
+    const asked = machines.find(({ requests }) => requests.has(id));
+    const origin = asked?.requests.get(id);
+    if (asked?.requests.delete(id) === true) return origin;
+    const orphan = orphans.get(id);
+    // A node has lost its own requests with its memory.
+    if (orphan === undefined || orphan.node === machine.index) return undefined;
+    orphans.delete(id);
+    return orphan.origin;
+  }
+
+  /** Completes the faults whose phase a database has reached. It has ended connections itself; a kill is still to be sent. */
+  private strikeInPhase(machine: Machine<T>): void {
+    const { world } = this;
+    const due = machine.armed.filter(({ left }) => left === 0);
+    machine.armed = machine.armed.filter(({ left }) => left > 0);
+    for (const { fault } of due) {
+      const name = fault.kind === 'crash' ? 'crash' : faultKey(fault);
+      world.counts.faults.set(name, (world.counts.faults.get(name) ?? 0) + 1);
+      world.recorder?.effect({ fired: fault });
+      if (fault.kind === 'crash') sendSignal(world, machine, fault.signal);
+      world.hooks.fault(fault, false);
+    }
+  }
+
+  /** Lets armed faults see what the node does. Returns whether one of them brought it down. */
+  private strikeArmed(machine: Machine<T>, on: ArmedFault['on'], kind: number): boolean {
+    const struck = machine.armed.filter((armed) => hits(armed, on, kind));
+    if (struck.length === 0) return false;
+    machine.armed = machine.armed.filter((armed) => !struck.includes(armed));
+    const { world } = this;
+    for (const { fault, isTaken = false } of struck) {
+      if (fault.kind === 'isolate') {
+        this.isolate(fault);
+        continue;
+      }
+      world.counts.faults.set('crash', (world.counts.faults.get('crash') ?? 0) + 1);
+      if ((isTaken && fault.signal !== undefined) || sendSignal(world, machine, fault.signal)) {
+        world.hooks.fault(fault, false);
+        continue;
+      }
+      this.power.crash(machine, fault.for);
+      world.hooks.fault(fault, false);
+      // The node is down: no other armed fault can strike it.
+      return true;
+    }
+    return false;
+  }
+}
+
+/** Counts what an armed fault waits for; true when it is time. */
+function hits(armed: ArmedFault, on: ArmedFault['on'], kind: number): boolean {
+  if (armed.on !== on || (armed.messageKind >= 0 && armed.messageKind !== kind)) return false;
+  armed.left -= 1;
+  return armed.left <= 0;
+}

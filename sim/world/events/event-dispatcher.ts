@@ -1,0 +1,279 @@
+import { ImpureProcessError } from '../../process/impure-process-error.ts';
+import type { Input, NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { RecordingOutbox } from '../state/effects.ts';
+import { diskConditionOf } from '../state/machine.ts';
+import type { Machine } from '../state/machine.ts';
+import type { Network } from '../network/network.ts';
+import type { EffectExecutor } from './effect-executor.ts';
+import type { ReadyList } from '../nodes/ready-list.ts';
+import type { WorldState } from '../state/world-state.ts';
+import { CLIENT_REQUEST, DROP, MESSAGE, START, TIMER } from '../state/world-event.ts';
+import type { WorldEvent } from '../state/world-event.ts';
+
+/** Why a step cannot go on when its world is asked for the next event. */
+export const PROGRAMS_TAKE_TIME =
+  'a system with programs cannot run synchronously: use runSystem, a gate or the command';
+
+/** Is notified of starts and crashes of processes. */
+export interface ProcessObserver {
+  nodeStarted(): void;
+  /** A process threw an error out of a step. */
+  nodeCrashed(node: NodeIndex, error: unknown): void;
+}
+
+/** What an {@link EventDispatcher} works with. */
+export interface EventDispatcherParts<T extends ProcessTypes> {
+  readonly world: WorldState<T>;
+  readonly network: Network<T>;
+  readonly executor: EffectExecutor<T>;
+  readonly readyList: ReadyList<T>;
+  readonly outbox: RecordingOutbox<T>;
+  readonly nextIncarnation: (machine: Machine<T>) => number;
+  readonly observer: ProcessObserver;
+}
+
+/** Hands the processes their input, one at a time; what comes while a node is busy waits in its inbox. */
+export class EventDispatcher<T extends ProcessTypes> {
+  private readonly world: WorldState<T>;
+  private readonly network: Network<T>;
+  private readonly executor: EffectExecutor<T>;
+  private readonly readyList: ReadyList<T>;
+  private readonly outbox: RecordingOutbox<T>;
+  private readonly nextIncarnation: (machine: Machine<T>) => number;
+  private readonly observer: ProcessObserver;
+  private requestsSoFar = 0;
+  /** The node whose step goes on after the call has returned, and what the step was for. */
+  private unsettled: { readonly machine: Machine<T>; readonly input: Input<T> | null } | null = null;
+
+  constructor({
+    world,
+    network,
+    executor,
+    readyList,
+    outbox,
+    nextIncarnation,
+    observer,
+  }: EventDispatcherParts<T>) {
+    this.world = world;
+    this.network = network;
+    this.executor = executor;
+    this.readyList = readyList;
+    this.outbox = outbox;
+    this.nextIncarnation = nextIncarnation;
+    this.observer = observer;
+  }
+
+  /** Whether a step goes on. Nothing else may happen until {@link settle} has been called. */
+  get isUnsettled(): boolean {
+    return this.unsettled !== null;
+  }
+
+  /** The step that went on is over: its effects are performed. */
+  settle(): void {
+    if (this.unsettled === null) throw new Error('there is no pending step');
+    const { machine, input } = this.unsettled;
+    this.unsettled = null;
+    let after = machine.state;
+    try {
+      after = machine.program?.settled(after);
+    } catch (error) {
+      this.crashed(machine, error);
+      return;
+    }
+    this.executor.stepped(machine, after, input);
+  }
+
+  /** Handles one input that has waited, if there is one: those go before anything in the queue. */
+  takeWaiting(): boolean {
+    for (let event = this.readyList.next(); event !== null; event = this.readyList.next()) {
+      if (this.take(this.world.machine(event.node), event)) return true;
+    }
+    return false;
+  }
+
+  /** A message or request has come to its node. Returns whether that was handled now. */
+  arrive(event: WorldEvent<T>): boolean {
+    const machine = this.world.machine(event.node);
+    if (!machine.up || (event.from >= 0 && this.network.isLate(event))) {
+      this.drop(event, machine.up ? 'cut' : 'down');
+      return true;
+    }
+    if (machine.busy) {
+      machine.enqueue(event);
+      return false;
+    }
+    return this.take(machine, event);
+  }
+
+  /** A timer's event is due. Returns whether the timer fired now. */
+  timerDue(event: WorldEvent<T>): boolean {
+    const machine = this.world.machine(event.node);
+    const slot = machine.timers[event.number];
+    if (slot === undefined || slot.queued !== event) {
+      this.world.pool.release(event);
+      return false;
+    }
+    slot.queued = null;
+    if (!slot.armed) {
+      this.world.pool.release(event);
+      return false;
+    }
+    if (slot.deadline > event.time) {
+      // It was armed again meanwhile: it takes its place among equals from here.
+      event.time = slot.deadline;
+      slot.queued = event;
+      this.world.queue.push(event);
+      return false;
+    }
+    slot.armed = false;
+    event.stamp = slot.generation;
+    if (machine.busy) {
+      machine.enqueue(event);
+      return false;
+    }
+    return this.take(machine, event);
+  }
+
+  /** Powers a node on. Returns whether it was off, and still in the run that the event was meant to follow. */
+  powerOn(event: WorldEvent<T>): boolean {
+    const { world } = this;
+    const machine = world.machine(event.node);
+    const stale = event.number !== machine.run || machine.up;
+    world.pool.release(event);
+    if (stale) return false;
+    world.handle(START, machine.index, 0, machine.starts);
+    if (machine.starts > 0) world.counts.restarts += 1;
+    machine.up = true;
+    machine.run += 1;
+    machine.starts += 1;
+    machine.downForRoom = false;
+    const incarnation = this.nextIncarnation(machine);
+    const { version } = machine;
+    if (version !== null) {
+      version.running = version.installed;
+      version.isChanging &&= version.isMigration;
+    }
+    if (world.recorder !== null) {
+      world.recorder.begin('start', {
+        node: machine.name,
+        disk: machine.disk.kind,
+        incarnation,
+        ...(version?.isMigration === false && { version: version.running }),
+      });
+    }
+    this.observer.nodeStarted();
+    world.hooks.start(machine.index, machine.disk);
+    world.conditionsChanged();
+    const outbox = this.outboxOf(machine);
+    let state: T['State'];
+    try {
+      const now = machine.clock.read(world.now);
+      state = machine.process.start(machine.index, machine.disk, incarnation, now, outbox);
+    } catch (error) {
+      this.crashed(machine, error);
+      return true;
+    }
+    if (machine.program === null) this.executor.stepped(machine, state, null);
+    else this.goesOn(machine, state, null);
+    return true;
+  }
+
+  /** Hands one input to a node that is free. Returns false if it was a timer that is out of date. */
+  private take(machine: Machine<T>, event: WorldEvent<T>): boolean {
+    const { world } = this;
+    const { recorder } = world;
+    const node = machine.index;
+    let input: Input<T>;
+    if (event.kind === MESSAGE) {
+      const { from, sentAt, number: kind } = event;
+      const message = event.payload;
+      world.pool.release(event);
+      world.handle(MESSAGE, node, from, world.system.digestOf(message));
+      world.counts.delivered += 1;
+      if (recorder !== null) {
+        recorder.begin('deliver', { node: machine.name, from: recorder.name(from), sentAt, message });
+      }
+      world.hooks.deliver(from, node, message, sentAt, kind);
+      input = { kind: 'receive', from, message };
+    } else if (event.kind === TIMER) {
+      const timer = event.number;
+      const stale = machine.timers[timer]?.generation !== event.stamp;
+      world.pool.release(event);
+      if (stale) return false;
+      world.handle(TIMER, node, 0, timer);
+      world.counts.timers += 1;
+      const name = machine.process.timers[timer] ?? '';
+      if (recorder !== null) recorder.begin('timer', { node: machine.name, timer: name });
+      world.hooks.timer(node, timer);
+      input = { kind: 'timer', timer, name };
+    } else {
+      const { from, sentAt } = event;
+      const body = event.payload;
+      world.pool.release(event);
+      world.handle(CLIENT_REQUEST, node, from, world.system.digestOf(body));
+      world.counts.requests += 1;
+      if (from >= 0) world.counts.delivered += 1;
+      this.requestsSoFar += 1;
+      const id = this.requestsSoFar;
+      machine.requests.set(id, from);
+      if (recorder !== null) {
+        const origin = from < 0 ? null : recorder.name(from);
+        recorder.begin('request', { node: machine.name, from: origin, id, body });
+      }
+      world.hooks.request(node, id, body, from, sentAt);
+      input = { kind: 'request', id, body };
+    }
+    const outbox = this.outboxOf(machine);
+    let state: T['State'];
+    try {
+      state = machine.process.step(machine.state, input, machine.clock.read(world.now), outbox);
+    } catch (error) {
+      this.crashed(machine, error);
+      return true;
+    }
+    // Called from here and not through another function: this happens at every event.
+    if (machine.program === null) this.executor.stepped(machine, state, input);
+    else this.goesOn(machine, state, input);
+    return true;
+  }
+
+  private outboxOf(machine: Machine<T>): RecordingOutbox<T> {
+    const { outbox } = this;
+    outbox.timers = machine.process.timers;
+    if (machine.program !== null) {
+      outbox.disk = diskConditionOf(machine, this.world.profile.disk.latency);
+      outbox.node = machine.index;
+      outbox.powerLosses = machine.host.powerLosses;
+      outbox.armed = machine.armed;
+      outbox.version = machine.version;
+      outbox.event = this.world.events;
+    }
+    return outbox;
+  }
+
+  /** The call of a program has returned, but its step is over only when all that it has begun has settled. */
+  private goesOn(machine: Machine<T>, state: T['State'], input: Input<T> | null): void {
+    machine.state = state;
+    this.unsettled = { machine, input };
+    if (machine.program?.goesOn(state) === false) this.settle();
+  }
+
+  /** @throws {ImpureProcessError} if the error is one: then the program is wrong, whatever its nodes do */
+  private crashed(machine: Machine<T>, error: unknown): void {
+    if (error instanceof ImpureProcessError) throw error;
+    this.outbox.list.clear();
+    this.observer.nodeCrashed(machine.index, error);
+  }
+
+  private drop(event: WorldEvent<T>, why: 'cut' | 'down'): void {
+    const { world } = this;
+    const { recorder } = world;
+    world.handle(DROP, event.node, event.from, event.kind);
+    world.counts.dropped += 1;
+    if (recorder !== null) {
+      const from = event.from < 0 ? null : recorder.name(event.from);
+      recorder.begin('drop', { node: recorder.name(event.node), from, why });
+    }
+    world.pool.release(event);
+  }
+}

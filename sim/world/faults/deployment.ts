@@ -1,0 +1,69 @@
+import { MILLISECOND } from '../../clock/micros.ts';
+import type { Micros } from '../../clock/micros.ts';
+import type { Version } from '../../plan/fault-plan.ts';
+import type { ProcessTypes } from '../../process/process.ts';
+import { TimerSlot } from '../state/machine.ts';
+import type { Machine } from '../state/machine.ts';
+import type { NodePower } from '../nodes/node-power.ts';
+import { sendSignal } from '../nodes/timer-slot.ts';
+import type { WorldState } from '../state/world-state.ts';
+
+/** After so long a change of version looks again whether its turn has come. */
+export const TURN_MICROS: Micros = 100 * MILLISECOND;
+
+/**
+ * Changes the versions of nodes, one at a time and in the order of the system's steps. The world keeps that order, so that neither
+ * a fault nor shrinking makes a deployment that the system rules out.
+ */
+export class Deployment<T extends ProcessTypes> {
+  private readonly world: WorldState<T>;
+  private readonly power: NodePower<T>;
+
+  constructor(world: WorldState<T>, power: NodePower<T>) {
+    this.world = world;
+    this.power = power;
+  }
+
+  /** Whether the node can change to this version, but only after others have. */
+  mustWait(machine: Machine<T>, to: Version): boolean {
+    if (!canChange(machine, to)) return false;
+    const steps = this.world.system.deployment ?? [];
+    const stepOf = ({ name }: Machine<T>): number => steps.findIndex((names) => names.includes(name));
+    const own = stepOf(machine);
+    return this.world.machines.some((other) => {
+      const { version } = other;
+      if (other === machine || version === null) return false;
+      if (version.isChanging) return true;
+      const step = stepOf(other);
+      // Upgrades go through the steps from the first, and downgrades from the last.
+      return own >= 0 && step >= 0 && version.installed !== to && (to === 'next' ? step < own : step > own);
+    });
+  }
+
+  /** Has the node start again with this version, or with its next start if it is down. False: nothing changes. */
+  change(machine: Machine<T>, to: Version): boolean {
+    const { version } = machine;
+    if (version === null || !canChange(machine, to) || this.mustWait(machine, to)) return false;
+    version.installed = to;
+    version.isChanging = machine.starts > 0 || version.isMigration;
+    if (machine.program !== null) {
+      if (machine.up) sendSignal(this.world, machine, 'SIGTERM');
+      return true;
+    }
+    if (machine.up) {
+      this.power.off(machine, null);
+      this.power.scheduleStart(machine, this.world.now);
+    }
+    const { process, next = process } = machine.spec;
+    machine.process = to === 'next' ? next : process;
+    machine.timers = machine.process.timers.map(
+      (timer) => new TimerSlot<T>(this.world.streams.stream(`timers/${machine.name}/${timer}`)),
+    );
+    return true;
+  }
+}
+
+/** A migration is not taken back. */
+function canChange<T extends ProcessTypes>({ version }: Machine<T>, to: Version): boolean {
+  return version !== null && version.installed !== to && !(version.isMigration && to === 'old');
+}

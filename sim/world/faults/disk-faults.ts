@@ -1,0 +1,65 @@
+import type { Fault } from '../../plan/fault-plan.ts';
+import type { ProcessTypes } from '../../process/process.ts';
+import type { Machine } from '../state/machine.ts';
+import type { NodePower } from '../nodes/node-power.ts';
+import { hastenSave } from '../nodes/save-end.ts';
+import type { WorldState } from '../state/world-state.ts';
+
+/** A fault that acts on a disk for a while. */
+type DiskFault = Fault & { readonly kind: 'diskSlow' | 'diskFull' };
+
+interface ActiveDiskFault<T extends ProcessTypes> {
+  readonly serial: number;
+  readonly fault: DiskFault;
+  readonly machine: Machine<T>;
+}
+
+/** The faults that act on disks at present. */
+export class DiskFaults<T extends ProcessTypes> {
+  private readonly world: WorldState<T>;
+  private readonly power: NodePower<T>;
+  private active: ActiveDiskFault<T>[] = [];
+
+  constructor(world: WorldState<T>, power: NodePower<T>) {
+    this.world = world;
+    this.power = power;
+  }
+
+  impose(serial: number, fault: DiskFault, machine: Machine<T>): void {
+    for (const each of machine.host.nodes) {
+      if (fault.kind === 'diskFull') each.diskFull += 1;
+      else each.diskSlow.push(fault.latency);
+    }
+    this.active.push({ serial, fault, machine });
+  }
+
+  /** Ends a fault. Returns it, or null if there is none of that number. */
+  end(serial: number): DiskFault | null {
+    const found = this.active.find((active) => active.serial === serial);
+    if (found === undefined) return null;
+    this.lift(found);
+    return found.fault;
+  }
+
+  /** Ends them all, and returns them. */
+  heal(): DiskFault[] {
+    const healed = this.active;
+    for (const active of healed) this.lift(active);
+    return healed.map(({ fault }) => fault);
+  }
+
+  private lift(lifted: ActiveDiskFault<T>): void {
+    const { fault, machine } = lifted;
+    this.active = this.active.filter((other) => other !== lifted);
+    if (fault.kind === 'diskSlow') {
+      for (const { diskSlow } of machine.host.nodes) diskSlow.splice(diskSlow.indexOf(fault.latency), 1);
+      hastenSave(this.world, machine);
+      return;
+    }
+    for (const each of machine.host.nodes) each.diskFull -= 1;
+    // A node that a full disk brought down restarts when there is space again.
+    if (machine.diskFull === 0 && machine.downForRoom && !machine.up) {
+      this.power.scheduleStart(machine, this.world.now);
+    }
+  }
+}

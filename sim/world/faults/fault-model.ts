@@ -1,0 +1,76 @@
+import type { Fault } from '../../plan/fault-plan.ts';
+import type { ProcessTypes } from '../../process/process.ts';
+import type { Machine } from '../state/machine.ts';
+import type { WorldState } from '../state/world-state.ts';
+
+/**
+ * A fault model: the most failures that a system is designed to tolerate. An omitted key has no limit.
+ *
+ * ```ts
+ * const oneOfThree: FaultLimits = { down: 1 };
+ * ```
+ */
+export interface FaultLimits {
+  /** Max members that are down or recovering at the same time. */
+  readonly down?: number;
+  /** Max clients that are down at the same time. Above 0, seeds and the model checker also crash clients. */
+  readonly clientsDown?: number;
+  /** Max crashes per run. */
+  readonly crashes?: number;
+  /** Max wiped or corrupted disks per run. */
+  readonly lostDisks?: number;
+}
+
+/** Fault limits, with a test for whether a node is still recovering. */
+export interface FaultModel<State = unknown> extends FaultLimits {
+  isRecovering?(this: void, state: State): boolean;
+}
+
+/** Whether a fault may strike a node now. A crash that waits for its moment, and a full disk, count from the start. */
+export function isWithinModel<T extends ProcessTypes>(
+  world: WorldState<T>,
+  fault: Fault,
+  machine: Machine<T>,
+): boolean {
+  const { faultModel: model } = world.system;
+  if (model === undefined || !canStop(fault)) return true;
+  const struck = (kind: string): number => world.counts.faults.get(kind) ?? 0;
+  const waiting = world.machines.filter(waitsForCrash).length;
+  if (fault.kind === 'crash' && struck('crash') + waiting >= (model.crashes ?? Infinity)) return false;
+  const losesDisk = fault.kind === 'diskWipe' || fault.kind === 'diskCorrupt';
+  if (losesDisk && struck('diskWipe') + struck('diskCorrupt') >= (model.lostDisks ?? Infinity)) return false;
+  const isDown = (each: Machine<T>): boolean =>
+    each.host === machine.host ||
+    (each.up ? waitsForCrash(each) || each.diskFull > 0 || isRecovering(model, each) : each.starts > 0);
+  const limit = limitOf(machine);
+  if (limit === null) return true;
+  const down = world.machines.filter((each) => limitOf(each) === limit && isDown(each));
+  return down.length <= (model[limit] ?? Infinity);
+}
+
+/** The limit that a node counts for when it is down; none for a service. */
+function limitOf<T extends ProcessTypes>({
+  asks,
+  program,
+  member,
+}: Machine<T>): 'down' | 'clientsDown' | null {
+  if (asks || program?.isClient === true) return 'clientsDown';
+  return member ? 'down' : null;
+}
+
+/** Whether a fault takes its node down, now or later. */
+export function canStop(fault: Fault): fault is Extract<Fault, { readonly kind: (typeof STOPPING)[number] }> {
+  return (STOPPING as readonly string[]).includes(fault.kind);
+}
+
+const STOPPING = ['crash', 'diskFull', 'diskWipe', 'diskCorrupt'] as const;
+
+function waitsForCrash<T extends ProcessTypes>({ armed }: Machine<T>): boolean {
+  return armed.some(({ fault }) => fault.kind === 'crash');
+}
+
+/** A node that has started again, and whose first save is still under way, has no released state yet. */
+function isRecovering<T extends ProcessTypes>(model: FaultModel<T['State']>, machine: Machine<T>): boolean {
+  if (model.isRecovering === undefined || !machine.member) return false;
+  return machine.released === undefined ? machine.starts > 1 : model.isRecovering(machine.released);
+}

@@ -1,0 +1,118 @@
+import { describe, expect, it } from 'vitest';
+import { MILLISECOND, SECOND } from '../../clock/micros.ts';
+import type { Fault } from '../../plan/fault-plan.ts';
+import { say } from '../../testing/scripted-process.ts';
+import type { Script } from '../../testing/scripted-process.ts';
+import { happenings, runScripted } from '../../testing/scripted-run.ts';
+import type { ScriptedRunResult, ScriptedRun } from '../../testing/scripted-run.ts';
+
+const TICK = 10 * MILLISECOND;
+
+/** What node a did, by true time and by its own clock since its first start. */
+interface Observed {
+  readonly run: ScriptedRunResult;
+  /** When its timer fired, in true time. */
+  readonly ticks: readonly number[];
+  /** What its own clock showed at each input. */
+  readonly clock: readonly number[];
+}
+
+function observed(faults: readonly (readonly [number, Fault])[], rest: ScriptedRun = {}): Observed {
+  const clock: number[] = [];
+  let first = -1;
+  const script: Script = {
+    timers: ['tick'],
+    start(self, out, _state, now) {
+      if (self !== 0) return;
+      if (first < 0) first = now;
+      out.setTimer(0, TICK, TICK);
+    },
+    input(input, out, state, now) {
+      if (state.self !== 0) return;
+      clock.push(now - first);
+      if (input.kind === 'timer') out.setTimer(0, TICK, TICK);
+    },
+  };
+  const run = runScripted({ script, faults, ...rest });
+  const ticks = happenings(run, 'timer').flatMap(([at, node]) => (node === 'a' ? [at] : []));
+  return { run, ticks, clock };
+}
+
+const suspend = (lasts: number): Fault => ({ kind: 'pause', node: 'a', for: lasts, clock: 'stopped' });
+
+describe('a suspended machine', () => {
+  it('processes nothing, and its clock stands still; its timers go on with the time that they had left', () => {
+    const { run, ticks, clock } = observed([[506_000, suspend(100_000)]]);
+    const at = ticks.indexOf(500_000);
+    // 4 of 10 ms were left.
+    expect(ticks.slice(at, at + 3)).toEqual([500_000, 610_000, 620_000]);
+    expect(clock.slice(at, at + 3)).toEqual([500_000, 510_000, 520_000]);
+    expect(happenings(run, 'resume')).toEqual([[606_000, 'a']]);
+    expect(run.result.counts.faults).toEqual({ suspend: 1 });
+  });
+
+  it('finds what has arrived meanwhile, before its own clock has gone on', () => {
+    const requests = [{ at: 550_000, node: 'a', body: say('ask') }];
+    const { run, clock } = observed([[506_000, suspend(100_000)]], { requests });
+    expect(happenings(run, 'request')).toEqual([[606_000, 'a']]);
+    expect(clock).toContain(506_000);
+  });
+
+  it('is woken by a general healing, and so is its clock', () => {
+    const { ticks } = observed([
+      [506_000, suspend(400_000)],
+      [526_000, { kind: 'heal', target: 'all' }],
+    ]);
+    const at = ticks.indexOf(500_000);
+    expect(ticks.slice(at, at + 3)).toEqual([500_000, 530_000, 540_000]);
+  });
+
+  it('runs again after a crash, with a clock that has lost the time until then', () => {
+    const { ticks, clock } = observed([
+      [506_000, suspend(400_000)],
+      [526_000, { kind: 'crash', node: 'a', for: 10_000 }],
+    ]);
+    const at = ticks.indexOf(500_000);
+    expect(ticks.slice(at, at + 3)).toEqual([500_000, 546_000, 556_000]);
+    expect(clock.slice(at, at + 2)).toEqual([500_000, 526_000]);
+  });
+
+  it('may be paused for longer, while its clock runs again', () => {
+    for (const faults of [
+      [[506_000, suspend(20_000)] as const, [510_000, { kind: 'pause', node: 'a', for: 90_000 }] as const],
+      [[500_500, { kind: 'pause', node: 'a', for: 99_500 }] as const, [506_000, suspend(20_000)] as const],
+    ]) {
+      const { ticks, clock } = observed(faults);
+      const at = ticks.indexOf(500_000);
+      expect(ticks[at + 1]).toBe(600_000);
+      expect(clock[at + 1]).toBe(580_000);
+    }
+  });
+
+  it('can drift all the same, from the time at which it goes on', () => {
+    const { ticks } = observed([
+      [500_500, suspend(100_000)],
+      [550_000, { kind: 'drift', node: 'a', ppm: 100_000 }],
+    ]);
+    const at = ticks.indexOf(500_000);
+    // 9.5 ms of its own clock are 8.637 ms of true time.
+    expect(ticks[at + 1]).toBe(609_137);
+  });
+
+  it('has no effect on a node that is down, or suspended for longer', () => {
+    const { run } = observed([
+      [300_000, { kind: 'crash', node: 'a', for: 100_000 }],
+      [350_000, suspend(10_000)],
+      [500_000, suspend(100_000)],
+      [550_000, suspend(10_000)],
+    ]);
+    expect(run.result.counts.faults).toEqual({ crash: 1, suspend: 1 });
+  });
+
+  it('differs from a stall by one word', () => {
+    const odd = JSON.parse('{"kind":"pause","node":"a","for":5,"clock":"slow"}') as Fault;
+    expect(() => runScripted({ faults: [[SECOND / 2, odd]] })).toThrow(
+      'plan.faults[0].fault.clock: must be "stopped" or absent, found "slow"',
+    );
+  });
+});

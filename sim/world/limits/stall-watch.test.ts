@@ -1,0 +1,43 @@
+import { describe, expect, it } from 'vitest';
+import { MILLISECOND, SECOND } from '../../clock/micros.ts';
+import { talk } from '../../testing/conversation.ts';
+import { runScripted } from '../../testing/scripted-run.ts';
+import type { ScriptedRun } from '../../testing/scripted-run.ts';
+
+const talking: ScriptedRun = { script: talk, chaos: SECOND, recovery: 10 * SECOND, stall: 500 * MILLISECOND };
+
+describe('a run whose system makes no progress', () => {
+  it('ends early in the recovery, having been judged, and says what it waits for', () => {
+    let judgedAt = -1;
+    const { result } = runScripted({
+      ...talking,
+      progress: (view) => Math.min(view.now, 3 * SECOND),
+      pending: () => 'an answer to everything',
+      families: [
+        {
+          name: 'judge',
+          properties: [{ id: 'judged', sentence: 'It is judged.', requirements: [], kind: 'eventually' }],
+          monitor: (view) => ({
+            onEnd: () => {
+              judgedAt = view.now;
+            },
+          }),
+        },
+      ],
+    });
+    expect(result).toMatchObject({ stalled: true, waitingFor: 'an answer to everything', verdict: 'passed' });
+    expect(result.virtualMicros).toBe(3_500 * MILLISECOND);
+    expect(judgedAt).toBe(result.virtualMicros);
+  });
+
+  it('goes on to the end while there is progress, and through all of the chaos whatever happens', () => {
+    const lively = runScripted({ ...talking, progress: (view) => view.events }).result;
+    expect([lively.stalled, lively.virtualMicros]).toEqual([undefined, 11 * SECOND]);
+    const dead = runScripted({ ...talking, chaos: 20 * SECOND, progress: () => 0 }).result;
+    expect([dead.stalled, dead.virtualMicros]).toEqual([true, 20.5 * SECOND]);
+  });
+
+  it('cannot be asked for of a system that does not tell its progress', () => {
+    expect(() => runScripted(talking)).toThrow('span.stall: needs a system that reports its progress');
+  });
+});

@@ -1,0 +1,186 @@
+import type { Micros } from '../../clock/micros.ts';
+import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { Stream } from '../../random/stream.ts';
+import { LOOPBACK, Link } from '../state/link.ts';
+import type { LinkProfile } from '../state/link.ts';
+import { hastenMessages } from './slowed-messages.ts';
+import type { WorldState } from '../state/world-state.ts';
+import type { NetworkProfile } from '../spec/system.ts';
+import { CLIENT_REQUEST, MESSAGE } from '../state/world-event.ts';
+import type { Payload, WorldEvent } from '../state/world-event.ts';
+
+const MICROS_PER_SECOND = 1_000_000;
+
+/** The fate of a message when it was sent: for the trace. */
+type Fate = 'sent' | 'cut' | 'lost' | 'held';
+
+/** All directed links, and what travels on them. */
+export class Network<T extends ProcessTypes> {
+  private readonly world: WorldState<T>;
+  private nodeCount: number;
+  private links: (Link<T> | undefined)[];
+  private readonly between: LinkProfile;
+  private readonly toClients: LinkProfile;
+  private readonly fifo: boolean;
+  /** Bytes a second; 0 is unlimited. */
+  private readonly bandwidth: number;
+  /** The fate of the message sent last. */
+  fate: Fate = 'sent';
+
+  constructor(world: WorldState<T>, profile: NetworkProfile) {
+    this.world = world;
+    this.nodeCount = world.machines.length;
+    this.links = new Array<Link<T> | undefined>(this.nodeCount * this.nodeCount).fill(undefined);
+    const { latency, loss, duplicate } = profile;
+    this.between = { latency, loss, duplicate };
+    this.toClients = { latency: profile.clientLatency ?? latency, loss, duplicate };
+    this.fifo = profile.order === 'fifo';
+    this.bandwidth = profile.bandwidth ?? 0;
+  }
+
+  /** The link from one node to another; built when it is first asked for. */
+  link(from: NodeIndex, to: NodeIndex): Link<T> {
+    return this.links[from * this.nodeCount + to] ?? this.open(from, to);
+  }
+
+  /** Makes room for the links of nodes that have been added. */
+  grow(): void {
+    const known = this.links;
+    this.nodeCount = this.world.machines.length;
+    this.links = new Array<Link<T> | undefined>(this.nodeCount * this.nodeCount).fill(undefined);
+    for (const link of known) if (link !== undefined) this.links[link.from * this.nodeCount + link.to] = link;
+  }
+
+  /** Takes a payload from its sender. Delay, loss and duplication draw from streams of their own, so none shifts another. */
+  transmit(from: NodeIndex, to: NodeIndex, payload: Payload<T>, kind: number): void {
+    const world = this.world;
+    const link = this.links[from * this.nodeCount + to] ?? this.open(from, to);
+    world.counts.sent += 1;
+    world.hooks.send(from, to, payload, kind);
+    // The delay is drawn whatever becomes of the message: so a loss or a cut changes no other message's delay.
+    const stream = link.delays[kind] ?? this.openStream(link, link.delays, kind, '');
+    const min = link.latencyMin;
+    const delay = min === link.latencyMax ? min : stream.int(min, link.latencyMax);
+    if (link.cut) {
+      world.counts.dropped += 1;
+      this.fate = 'cut';
+      return;
+    }
+    const leaves = this.bandwidth > 0 ? this.departure(link, payload) : world.now;
+    if (
+      link.loss > 0 &&
+      (link.losses[kind] ?? this.openStream(link, link.losses, kind, '/loss')).chance(link.loss)
+    ) {
+      world.counts.lost += 1;
+      world.hooks.lost(from, to);
+      this.fate = 'lost';
+      return;
+    }
+    this.dispatch(link, leaves, delay, payload, kind);
+    if (link.duplicate > 0) {
+      const twice = link.duplicates[kind] ?? this.openStream(link, link.duplicates, kind, '/duplicate');
+      if (twice.chance(link.duplicate)) {
+        world.counts.duplicated += 1;
+        this.dispatch(link, leaves, twice.int(min, link.latencyMax), payload, kind);
+      }
+    }
+  }
+
+  /** Whether what arrives now was sent before its link was last cut. */
+  isLate(event: WorldEvent<T>): boolean {
+    return this.link(event.from, event.node).epoch !== event.stamp;
+  }
+
+  /** To be called after a link's condition has changed: drops or releases what a clog held, and hastens what a fault slowed. */
+  settle(link: Link<T>): void {
+    if (link.cut) {
+      // What was under way is lost, so nothing that is sent later has to wait for it.
+      link.lastArrival = 0;
+      link.freeAt = 0;
+      link.slowed = [];
+    } else if (this.fifo) {
+      hastenMessages(this.world, link);
+    }
+    if (link.heldHead === null || (link.clogged && !link.cut)) return;
+    let event: WorldEvent<T> | null = link.heldHead;
+    link.heldHead = null;
+    link.heldTail = null;
+    let earliest = this.world.now;
+    while (event !== null) {
+      const next: WorldEvent<T> | null = event.next;
+      if (link.cut) {
+        this.world.counts.dropped += 1;
+        this.world.pool.release(event);
+      } else {
+        earliest = Math.max(earliest, event.time);
+        event.time = earliest;
+        this.enqueue(link, event);
+      }
+      event = next;
+    }
+    if (earliest > link.lastArrival) link.lastArrival = earliest;
+  }
+
+  private dispatch(link: Link<T>, leaves: Micros, delay: Micros, payload: Payload<T>, kind: number): void {
+    const world = this.world;
+    const arrival = leaves + delay;
+    const event = world.pool.take(arrival, link.asks ? CLIENT_REQUEST : MESSAGE, link.to);
+    event.from = link.from;
+    event.number = kind;
+    event.stamp = link.epoch;
+    event.sentAt = world.now;
+    event.leftAt = leaves;
+    event.payload = payload;
+    if (this.fifo) {
+      if (arrival < link.lastArrival) event.time = link.lastArrival;
+      link.lastArrival = event.time;
+    }
+    if (link.clogged) {
+      event.next = null;
+      if (link.heldTail === null) {
+        link.heldHead = event;
+      } else {
+        link.heldTail.next = event;
+      }
+      link.heldTail = event;
+      this.fate = 'held';
+      return;
+    }
+    this.enqueue(link, event);
+    this.fate = 'sent';
+  }
+
+  private enqueue(link: Link<T>, event: WorldEvent<T>): void {
+    if (this.fifo && link.latencyMax > link.usualLatencyMax) link.slowed.push({ event, arrival: event.time });
+    this.world.queue.push(event);
+  }
+
+  /** When the last byte of a payload has left, after all that was sent before it. */
+  private departure(link: Link<T>, payload: Payload<T>): Micros {
+    const { system, now } = this.world;
+    const size = system.sizeOf === undefined ? 0 : system.sizeOf(payload);
+    const start = link.freeAt > now ? link.freeAt : now;
+    link.freeAt = start + Math.ceil((size * MICROS_PER_SECOND) / this.bandwidth);
+    return link.freeAt;
+  }
+
+  private open(from: NodeIndex, to: NodeIndex): Link<T> {
+    const sender = this.world.machine(from);
+    const receiver = this.world.machine(to);
+    const remote = sender.member && receiver.member ? this.between : this.toClients;
+    const profile = from !== to && sender.host === receiver.host ? LOOPBACK : remote;
+    const link = new Link<T>(from, to, sender.asks && receiver.member, profile);
+    this.links[from * this.nodeCount + to] = link;
+    return link;
+  }
+
+  private openStream(link: Link<T>, into: (Stream | undefined)[], kind: number, purpose: string): Stream {
+    const { streams, system, machines } = this.world;
+    const name = system.messageKinds[kind];
+    if (name === undefined) throw new Error(`kindOf returned ${kind}, which is no position in messageKinds`);
+    const path = `network/${machines[link.from]?.name}→${machines[link.to]?.name}/${name}${purpose}`;
+    const stream = streams.stream(path);
+    into[kind] = stream;
+    return stream;
+  }
+}

@@ -1,0 +1,113 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { MILLISECOND, SECOND } from '../../clock/micros.ts';
+import type { Fault } from '../../plan/fault-plan.ts';
+import { worldFidelity } from '../../property/fidelity/world-fidelity.ts';
+import { talk } from '../../testing/conversation.ts';
+import { deliveries, runScripted, specOf } from '../../testing/scripted-run.ts';
+import type { ScriptedRun } from '../../testing/scripted-run.ts';
+import { run } from '../run.ts';
+
+const HOUR = 3_600 * SECOND;
+const link = { from: 'a', to: 'b' };
+const stuck = { kind: 'slow', target: link, latency: [HOUR, HOUR] } as const;
+
+/** What `b` hears from `a`: when, and the number of the word, which is that of the 10 ms in which it was sent. */
+function heard(setup: ScriptedRun): (readonly [at: number, word: number])[] {
+  const all = deliveries(runScripted({ script: talk, recovery: SECOND, ...setup }), 'word');
+  return all.flatMap(([at, to, , word]) => (to === 'b' ? [[at / MILLISECOND, word] as const] : []));
+}
+
+describe('a link that keeps order', () => {
+  const fifo: ScriptedRun = { network: { order: 'fifo', latency: [2_000, 5_000] } };
+
+  it.each<[string, number, NonNullable<ScriptedRun['faults']>]>([
+    ['its end', 700, [[500_000, { ...stuck, for: 200_000 }]]],
+    [
+      'heal',
+      700,
+      [
+        [500_000, stuck],
+        [700_000, { kind: 'heal', target: link }],
+      ],
+    ],
+    ['the recovery', 1_000, [[500_000, stuck]]],
+    [
+      'its end within a clog',
+      800,
+      [
+        [500_000, { ...stuck, for: 200_000 }],
+        [600_000, { kind: 'clog', link, for: 200_000 }],
+      ],
+    ],
+  ])(
+    'delivers what a fault slowed within its usual delay after %s, all of it, in order',
+    (_name, end, faults) => {
+      const words = heard({ ...fifo, faults });
+      const late = words.filter(([at]) => at > 506 && at <= end + 5);
+      expect(late.length).toBeGreaterThanOrEqual((end - 500) / 10 - 1);
+      expect(late.every(([at]) => at >= (end === 800 ? 700 : end))).toBe(true);
+      const numbers = words.map(([, word]) => word);
+      expect(numbers).toEqual(numbers.map((_, at) => (numbers[0] ?? 0) + at));
+    },
+  );
+
+  it('does not wait for messages that a cut has lost', () => {
+    const faults: NonNullable<ScriptedRun['faults']> = [
+      [500_000, stuck],
+      [600_000, { kind: 'cut', link, for: 50_000 }],
+      [640_000, { kind: 'heal', target: link }],
+    ];
+    const words = heard({ ...fifo, faults });
+    expect(words.filter(([at]) => at > 506 && at < 656)).toHaveLength(2);
+  });
+
+  it('sends what the bandwidth holds up no sooner than that allows', () => {
+    const network = { order: 'fifo', latency: [1_000, 1_000], bandwidth: 1_000 } as const;
+    const faults: NonNullable<ScriptedRun['faults']> = [[100_000, { ...stuck, for: 200_000 }]];
+    const words = heard({ network, sizeOf: () => 20, faults });
+    // One takes 20 ms: at 300 ms about 15 have left, and the others follow one by one.
+    expect(words.filter(([at]) => at > 300 && at <= 301).length).toBeLessThan(12);
+    expect(words.filter(([at]) => at > 301 && at <= 402)).toHaveLength(5);
+  });
+
+  it('keeps order and time under any faults', () => {
+    const faults = fc.array(
+      fc.tuple(
+        fc.integer({ min: 0, max: 900_000 }),
+        fc.oneof(
+          fc.record({
+            kind: fc.constant('slow' as const),
+            target: fc.constant(link),
+            latency: fc.constantFrom([100, 200] as const, [50_000, 90_000] as const, [HOUR, HOUR] as const),
+            for: fc.integer({ min: 1, max: 400_000 }),
+          }),
+          fc.record({
+            kind: fc.constantFrom('clog' as const, 'cut' as const),
+            link: fc.constant(link),
+            for: fc.integer({ min: 1, max: 100_000 }),
+          }),
+          fc.constant<Fault>({ kind: 'heal', target: link }),
+        ),
+      ),
+      { maxLength: 6 },
+    );
+    fc.assert(
+      fc.property(faults, fc.integer({ min: 0, max: 99 }), (struck, seed) => {
+        const network = { order: 'fifo', latency: [2_000, 40_000] } as const;
+        const spec = specOf({ script: talk, recovery: SECOND, network, faults: struck, seed });
+        expect(run({ ...spec, families: [worldFidelity(spec.profile)] }).violation).toBe(null);
+      }),
+      { numRuns: 300, seed: 1 },
+    );
+  });
+});
+
+describe('a link that keeps no order', () => {
+  it('delivers what a fault slowed as late as it was to arrive, and the rest on time', () => {
+    const slow = { ...stuck, latency: [800_000, 800_000], for: 100_000 } as const;
+    const words = heard({ network: { latency: [1_000, 1_000] }, faults: [[500_000, slow]] });
+    const within = (from: number): number => words.filter(([at]) => at > from - 5 && at < from + 95).length;
+    expect([500, 600, 1_200, 1_300, 1_400].map(within)).toEqual([0, 10, 10, 20, 10]);
+  });
+});

@@ -1,0 +1,125 @@
+import type { Micros } from '../../clock/micros.ts';
+import type { EventOrder } from '../../plan/event-order.ts';
+import type { FaultPlan } from '../../plan/fault-plan.ts';
+import type { ProcessTypes } from '../../process/process.ts';
+import type { Measure, PropertyFamily, PropertyKind, Watch } from '../../property/property.ts';
+import type { RunSpan, System, WorldProfile } from './system.ts';
+import type { VersionState } from './world-view.ts';
+
+/** Everything that determines a run. The same spec gives the same events on every machine. */
+export interface RunSpec<T extends ProcessTypes> {
+  /** An integer from 0 to 2^53−1, or any string. */
+  readonly seed: number | string;
+  readonly system: System<T>;
+  readonly profile: WorldProfile;
+  readonly plan: FaultPlan;
+  readonly span: RunSpan;
+  /** An explicit order of all events, which overrides `profile`, `plan` and `span`. Default: the seed decides. */
+  readonly order?: EventOrder;
+  /** The properties, with their monitors. */
+  readonly families: readonly PropertyFamily<T>[];
+  /** Ids of the properties to check. Default: all of `families`. */
+  readonly properties?: readonly string[];
+  /** Factories of monitors that observe the run without checking it. Default: none. */
+  readonly watch?: Watch<T> | readonly Watch<T>[];
+  /** Receives every event as a flat record, in order. Default: no trace is built. */
+  readonly trace?: TraceSink;
+}
+
+/** Receives a run's events as JSON-serialisable records (see `reports/trace-format.md`). Return false to stop the run. */
+export interface TraceSink {
+  event(record: TraceEvent): boolean;
+}
+
+/** One line of a trace. `t` is true time in microseconds; which other fields there are depends on `e`. */
+export interface TraceEvent {
+  readonly n: number;
+  readonly t: Micros;
+  readonly e: string;
+  readonly [field: string]: unknown;
+}
+
+/** The result of one property in one run. */
+export interface PropertyResult {
+  readonly id: string;
+  readonly requirements: readonly string[];
+  readonly kind: PropertyKind;
+  readonly status: 'held' | 'violated' | 'not-exercised';
+  /** Number of checks in which its precondition held. */
+  readonly exercised: number;
+}
+
+/** A violation of a property. */
+export interface Violation {
+  /** Id of the property. */
+  readonly property: string;
+  /** True time, in microseconds since the start of the run. */
+  readonly atMicros: Micros;
+  /** Name of the node involved; `others` names further ones. */
+  readonly node: string | null;
+  readonly others: readonly string[];
+  readonly message: string;
+  readonly expected: string;
+  readonly seen: string;
+  /** The cause, if several can produce the same message. */
+  readonly cause?: string;
+  /** For a supporting property: the id of the property at stake. */
+  readonly protects?: string;
+  /** A hint for the fix, if the configuration made the violation inevitable. */
+  readonly remedy?: string;
+  /** The message without this run's names and values. Violations with the same pattern count as one failure. */
+  readonly pattern?: string;
+  /** Number of the event after which it was detected. */
+  readonly event: number;
+  /** Numbers of earlier events that prove it. Missing if it follows from the nodes' states. */
+  readonly evidence?: readonly number[];
+  /** The version that each upgradable node was running, by name. */
+  readonly versions?: Readonly<Record<string, VersionState>>;
+  /** What else was observed that may explain it. */
+  readonly clues?: readonly Clue[];
+}
+
+/** An observation that reports show beside a violation, such as the holder of a lock. */
+export interface Clue {
+  /** At most 9 characters, such as `waits for`. */
+  readonly label: string;
+  readonly lines: readonly string[];
+}
+
+/** Event counts of a run. */
+export interface WorldCounts {
+  readonly sent: number;
+  readonly delivered: number;
+  readonly lost: number;
+  readonly duplicated: number;
+  readonly dropped: number;
+  readonly timers: number;
+  readonly saves: number;
+  readonly crashes: number;
+  readonly restarts: number;
+  readonly requests: number;
+  readonly responses: number;
+  /** Injected faults, by kind. */
+  readonly faults: Readonly<Record<string, number>>;
+}
+
+/** The result of a run. */
+export interface RunResult {
+  readonly verdict: 'passed' | 'violated';
+  readonly virtualMicros: Micros;
+  readonly events: number;
+  /** Rolling hash of all events, as 16 hexadecimal digits. Equal hashes mean equal runs. */
+  readonly hash: string;
+  readonly properties: readonly PropertyResult[];
+  readonly measures: Readonly<Record<string, Measure>>;
+  readonly violation: Violation | null;
+  readonly counts: WorldCounts;
+  /** Set if the run ended early for lack of progress; see {@link RunSpan.stall}. */
+  readonly stalled?: true;
+  /** The node whose program failed at every start, if the run ended for that reason. It has tested nothing. */
+  readonly neverStarted?: string;
+  /** Numbers of the steps of {@link RunSpec.order} that could not occur, from 1. */
+  readonly skippedSteps?: readonly number[];
+  /** What the system was still waiting for at the end; null if nothing, or unknown. */
+  readonly waitingFor: string | null;
+}

@@ -1,0 +1,134 @@
+import type { Micros } from '../../clock/micros.ts';
+import type { MicrosRange, NodeRef } from '../../plan/fault-plan.ts';
+import type { Disk, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
+import type { FaultModel } from '../faults/fault-model.ts';
+import type { WorldView } from './world-view.ts';
+
+/** One node of a {@link System}. */
+export interface NodeSpec<T extends ProcessTypes> {
+  /** Unique name in plans, traces and reports, such as `ctrl1`. */
+  readonly name: string;
+  /**
+   * `member`: a node of the cluster. `client`: its messages reach a member as requests, and responses return over the
+   * network as messages. `service`: outside the cluster, but exchanges plain messages with members.
+   */
+  readonly group: 'member' | 'client' | 'service';
+  readonly process: Process<T>;
+  /** The process after an upgrade. Default: none; a program holds both of its versions itself. */
+  readonly next?: Process<T>;
+  /** Disk content before the first start. */
+  readonly disk: Disk<T>;
+  /** Whether the node runs from the start of the run. Otherwise a `start` fault powers it on. */
+  readonly autostart: boolean;
+}
+
+/** The node with another process in the place of each of its versions. */
+export function withProcesses<T extends ProcessTypes>(
+  node: NodeSpec<T>,
+  changed: (process: Process<T>) => Process<T>,
+): NodeSpec<T> {
+  return { ...node, process: changed(node.process), ...(node.next && { next: changed(node.next) }) };
+}
+
+/** Network behaviour in the absence of faults. Rates are fractions from 0 to 1. */
+export interface NetworkProfile {
+  /** One-way latency between members, in microseconds: uniform, inclusive. */
+  readonly latency: MicrosRange;
+  /** One-way latency between a member and a client or service. Default: `latency`. */
+  readonly clientLatency?: MicrosRange;
+  readonly loss: number;
+  readonly duplicate: number;
+  /** `any`: messages can be reordered. `fifo`: each link preserves their order. */
+  readonly order: 'any' | 'fifo';
+  /** Bytes per second on each link, measured by {@link System.sizeOf}. Default: unlimited. */
+  readonly bandwidth?: number;
+}
+
+/** Disk behaviour in the absence of faults. */
+export interface DiskProfile {
+  /** Time until a save is durable, in microseconds. With `[0, 0]`, it is durable within the step. */
+  readonly latency: MicrosRange;
+}
+
+/** Clock behaviour in the absence of faults. */
+export interface ClockProfile {
+  /** Max clock drift, in parts per million. Each node's constant drift is uniform within ± this value. */
+  readonly driftPpm: number;
+}
+
+/** The network, disks and clocks of a run, as JSON. */
+export interface WorldProfile {
+  readonly network: NetworkProfile;
+  readonly disk: DiskProfile;
+  readonly clocks: ClockProfile;
+}
+
+/**
+ * Low-level description of a system for {@link RunSpec}: its nodes, and how to classify and hash their messages.
+ * `defineSystem` derives one.
+ */
+export interface System<T extends ProcessTypes> {
+  readonly nodes: readonly NodeSpec<T>[];
+  /** Node names in the order of a rolling upgrade, one list per step. Unlisted nodes upgrade in any order. */
+  readonly deployment?: readonly (readonly string[])[];
+  /** The requests from which plans are drawn, if known. Programs use them to tell which nodes are servers. */
+  readonly requests?: readonly unknown[];
+  /** Kinds of message, request and response. Each kind has its own random streams on every link. */
+  readonly messageKinds: readonly string[];
+  /** Index in {@link messageKinds} of a payload's kind. */
+  kindOf(payload: T['Message'] | T['Request'] | T['Response']): number;
+  /** A 32-bit digest of a payload, for the run's hash. Called on every delivery, so it must be cheap. */
+  digestOf(payload: T['Message'] | T['Request'] | T['Response']): number;
+  /** Size in bytes, for links with limited bandwidth. */
+  sizeOf?(payload: T['Message'] | T['Request'] | T['Response']): number;
+  /** The state parts that monitors can name in {@link Monitor.stepsOf}. Default: none; monitors receive every step. */
+  readonly stateParts?: StateParts<T>;
+  /**
+   * Resolves a symbol such as `@leader` to its current nodes, best match first. If there is none, the fault is skipped.
+   */
+  resolve(symbol: NodeRef, view: WorldView<T>): readonly NodeIndex[];
+  /** A fault that would exceed these limits is skipped. Default: no limits. */
+  readonly faultModel?: FaultModel<T['State']>;
+  /** The symbols that stand for one node at a time, such as `@leader`. Default: none. */
+  readonly roles?: readonly NodeRef[];
+  /** Maps a request of the plan to its receiver and body at this moment. Null skips the request. */
+  translate(
+    node: NodeRef,
+    body: unknown,
+    view: WorldView<T>,
+  ): { readonly node: NodeIndex; readonly body: T['Request'] } | null;
+  /** A number that changes whenever the system makes progress, such as a commit. Used by {@link RunSpan.stall}. */
+  progress?(view: WorldView<T>): number;
+  /** Source texts of the nodes' code, if known. Reports use them to separate a message's fixed text from its values. */
+  sources?(): readonly string[];
+  /** Describes what the system is still waiting for, or null if nothing. Shown when a run stalls. */
+  pending?(view: WorldView<T>): string | null;
+}
+
+/** The parts of a state, for monitors that need the changes of some of them only. */
+export interface StateParts<T extends ProcessTypes> {
+  /** At most 30. */
+  readonly names: readonly string[];
+  /** Which of them a step has made others: a bit for each, by position in {@link names}. Called after every step. */
+  changed(before: T['State'], after: T['State']): number;
+}
+
+/** The phases of a run, in microseconds of true time. */
+export interface RunSpan {
+  /** Duration of fault injection: faults occur in `[0, chaos)`. Requests can also come during the recovery. */
+  readonly chaos: Micros;
+  /**
+   * Duration of the recovery, in which all faults are healed, all nodes run, and liveness properties must come true.
+   */
+  readonly recovery: Micros;
+  /**
+   * Ends the recovery early after this long without {@link System.progress}; detected within twice this time. Must
+   * exceed every property's time bound. Default: no limit.
+   */
+  readonly stall?: Micros;
+  /**
+   * Max events per virtual second. A busier system violates `no-storm`, which ends the run. Checked in blocks of this
+   * many events. Default: 500,000, plus 5,000 per node.
+   */
+  readonly eventsPerSecond?: number;
+}

@@ -1,0 +1,225 @@
+import type { Micros } from '../../clock/micros.ts';
+import type {
+  DiskCondition,
+  DiskMoment,
+  HostOutbox,
+  NodeIndex,
+  NodeVersion,
+  PeerCondition,
+  ProcessTypes,
+  ToldAction,
+} from '../../process/process.ts';
+import type { ArmedFault } from './machine.ts';
+import type { SessionPhase } from '../../plan/fault-plan.ts';
+
+/** What an effect is: small integers, for the switch that performs them. */
+export const SEND = 1;
+export const SAVE = 2;
+export const SET_TIMER = 3;
+export const CLEAR_TIMER = 4;
+export const RESPOND = 5;
+export const NOTE = 6;
+export const HALT = 7;
+export const KEEP = 8;
+export const TELL = 9;
+export const CHANGED = 10;
+export const WAKE = 11;
+/** A fault that is armed at the target has reached its phase of a session. */
+export const PHASE = 12;
+
+/** What a {@link KEEP} stands for, as its target. */
+export const SAVE_BEGINS = 1;
+export const SAVE_ENDS = 2;
+
+type Body<T extends ProcessTypes> =
+  | T['Message']
+  | T['Durable']
+  | T['Response']
+  | T['Note']
+  | ToldAction
+  | string
+  | undefined;
+
+/** The effects of one step, in order, as parallel lists that are used again and again. */
+export class EffectList<T extends ProcessTypes> {
+  length = 0;
+  saves = 0;
+  readonly op: number[] = [];
+  /** Receiver, timer, request, or the moment of a save. */
+  readonly target: number[] = [];
+  readonly min: Micros[] = [];
+  readonly max: Micros[] = [];
+  readonly body: Body<T>[] = [];
+
+  add(op: number, target: number, body: Body<T>): void {
+    const at = this.length;
+    this.op[at] = op;
+    this.target[at] = target;
+    this.body[at] = body;
+    this.length = at + 1;
+  }
+
+  addRange(op: number, target: number, min: Micros, max: Micros): void {
+    const at = this.length;
+    this.op[at] = op;
+    this.target[at] = target;
+    this.min[at] = min;
+    this.max[at] = max;
+    this.body[at] = undefined;
+    this.length = at + 1;
+  }
+
+  /** How often the step has reached a moment. */
+  count(moment: DiskMoment): number {
+    const kept = moment === 'save' ? SAVE_BEGINS : SAVE_ENDS;
+    let count = moment === 'change' ? 0 : this.saves;
+    for (let at = 0; at < this.length; at += 1) {
+      const op = this.op[at];
+      if (moment === 'change' ? op === CHANGED : op === KEEP && this.target[at] === kept) count += 1;
+    }
+    return count;
+  }
+
+  clear(): void {
+    this.length = 0;
+    this.saves = 0;
+  }
+}
+
+/** Keeps used lists for another use. */
+export class EffectListPool<T extends ProcessTypes> {
+  private readonly spare: EffectList<T>[] = [];
+
+  take(): EffectList<T> {
+    return this.spare.pop() ?? new EffectList<T>();
+  }
+
+  release(list: EffectList<T>): void {
+    list.clear();
+    this.spare.push(list);
+  }
+}
+
+/** Writes down what a process wants done. Refuses what cannot be meant, by throwing into the process. */
+export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T> {
+  list: EffectList<T>;
+  readonly nodes: readonly string[];
+  /** The timers of the process that takes the step. */
+  timers: readonly string[] = [];
+  /** The disk of its node; kept up to date for programs alone. */
+  disk: DiskCondition = { isFull: false, latency: [0, 0] };
+  /** The faults that wait for its node; likewise. */
+  armed: readonly ArmedFault[] = [];
+  powerLosses = 0;
+  version: NodeVersion | null = null;
+  event = 0;
+  /** The node that takes the step. */
+  node: NodeIndex = 0;
+  /** What one node finds at another; null: nothing is known of that. */
+  peers: ((node: NodeIndex, other: NodeIndex) => PeerCondition<T>) | null = null;
+  statedRequests: readonly unknown[] = [];
+  followsFault = (): boolean => false;
+  isRecovering = (): boolean => false;
+  isDnsDown = (): boolean => false;
+  /** The faults that are armed at any node. */
+  armedAt = (_node: NodeIndex): readonly ArmedFault[] => [];
+  private readonly isTraced: boolean;
+
+  constructor(list: EffectList<T>, nodes: readonly string[], isTraced = false) {
+    this.list = list;
+    this.nodes = nodes;
+    this.isTraced = isTraced;
+  }
+
+  send(to: NodeIndex, message: T['Message']): void {
+    // A node is its position in the system, and its name is easily taken for that.
+    if (!(to >= 0 && to < this.nodes.length)) {
+      const known = this.nodes.map((name, position) => `${position} (${name})`).join(', ');
+      throw new Error(`send: there is no node ${to}; available: ${known}`);
+    }
+    this.list.add(SEND, to, message);
+  }
+
+  save(durable: T['Durable']): void {
+    this.list.saves += 1;
+    this.list.add(SAVE, 0, durable);
+  }
+
+  keep(durable: T['Durable'], moment?: 'save' | 'saved'): void {
+    this.list.add(KEEP, moment === undefined ? 0 : moment === 'save' ? SAVE_BEGINS : SAVE_ENDS, durable);
+  }
+
+  wake(node: NodeIndex): void {
+    this.list.add(WAKE, node, undefined);
+  }
+
+  peer(node: NodeIndex): PeerCondition<T> {
+    if (this.peers === null) throw new Error('peer: this outbox belongs to no world');
+    return this.peers(this.node, node);
+  }
+
+  changed(): void {
+    this.list.add(CHANGED, 0, undefined);
+  }
+
+  reach(phase: SessionPhase, client: NodeIndex): 'connection' | 'session' | null {
+    let ended: 'connection' | 'session' | null = null;
+    for (const node of client === this.node ? [client] : [this.node, client]) {
+      // A session can be ended only once: further faults wait for the next one.
+      for (const armed of this.armedAt(node)) {
+        if (ended !== null || armed.on !== phase || armed.left === 0) continue;
+        armed.left -= 1;
+        if (armed.left > 0) continue;
+        this.list.add(PHASE, node, undefined);
+        if (armed.fault.kind === 'isolate') ended = armed.fault.only === 'session' ? 'session' : 'connection';
+      }
+    }
+    return ended;
+  }
+
+  takeCrash(moment: DiskMoment, handled: readonly string[]): { readonly signal?: string } | null {
+    for (const armed of this.armed) {
+      const { fault, on, left } = armed;
+      if (fault.kind !== 'crash' || on !== moment || left !== this.list.count(moment)) continue;
+      if (fault.signal !== undefined && handled.includes(fault.signal)) continue;
+      armed.isTaken = true;
+      return fault;
+    }
+    return null;
+  }
+
+  setTimer(timer: number | string, min: Micros, max: Micros): void {
+    const at = this.timerAt(timer, 'setTimer');
+    if (!(min >= 0 && min <= max && Number.isSafeInteger(min) && Number.isSafeInteger(max))) {
+      throw new Error(`setTimer: [${min}, ${max}] is not a range of whole microseconds`);
+    }
+    this.list.addRange(SET_TIMER, at, min, max);
+  }
+
+  clearTimer(timer: number | string): void {
+    this.list.addRange(CLEAR_TIMER, this.timerAt(timer, 'clearTimer'), 0, 0);
+  }
+
+  private timerAt(timer: number | string, asked: string): number {
+    const at = typeof timer === 'string' ? this.timers.indexOf(timer) : timer;
+    if (at >= 0 && at < this.timers.length) return at;
+    const timers = this.timers.length === 0 ? 'the process has none' : `available: ${this.timers.join(', ')}`;
+    throw new Error(`${asked}: there is no timer ${timer}; ${timers}`);
+  }
+
+  respond(request: number, body: T['Response']): void {
+    this.list.add(RESPOND, request, body);
+  }
+
+  note(observation: T['Note']): void {
+    this.list.add(NOTE, 0, observation);
+  }
+
+  tell(action: () => ToldAction): void {
+    if (this.isTraced) this.list.add(TELL, 0, action());
+  }
+
+  halt(reason: string): void {
+    this.list.add(HALT, 0, reason);
+  }
+}
