@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=schema/scenario.schema.json
 name: chaos
 summary: controllers with the documented settings on a 50–200 ms network, under partitions, isolation and crashes; every run exercises the four documented properties
-requirements: [C2, C3, C4, S0.3, S0.7, S1.5, S1.6, S1.7, S2.2, S2.8, S4.2, S4.3]
+requirements: [C2, C3, C4, S0.3, S0.7, S1.5, S1.6, S1.7, S2.1, S2.2, S2.8, S4.2, S4.3]
 system: controllers
 cluster:
   nodes: 3..5
@@ -24,7 +24,7 @@ duration: 2m..4m
 recovery: 20s
 chaos:
   # In every run.
-  episodes: [joinBlank, joinInitialized, isolateLeader, loseQuorum]
+  episodes: [joinWithoutApi, joinBlank, joinInitialized, isolateLeader, loseQuorum]
   # Further faults, as the seed decides.
   every: 2s..10s
   lasts: 500ms..20s

@@ -172,6 +172,11 @@ function onRequest(
       out.respond(id, { kind: 'refused', tag, reason: 'INVALID_CHANGE', leader: state.raft.leader });
       return state;
     }
+    case 'api-outage': {
+      const apiDownUntil = Math.max(state.membership.apiDownUntil, now + body.for);
+      const membership = withParts(state.membership, { apiDownUntil });
+      return withMembership(state, membership, controllerContext(state, now), port);
+    }
     case 'init':
     case 'join':
     case 'operate': {

@@ -23,7 +23,18 @@ export type ControllerRequest =
   | HttpRequest
   | ListRequest
   | MembersRequest
-  | MembershipRequest;
+  | MembershipRequest
+  | ApiOutage;
+
+/**
+ * The host's notice that this controller's API, which the network check of a join probes, is down. The outage ends
+ * earlier if the process restarts. There is no response.
+ */
+interface ApiOutage {
+  readonly kind: 'api-outage';
+  /** The duration of the outage in local time. */
+  readonly for: Micros;
+}
 
 /** A response to an operator's membership request. */
 export type MembershipResponse = FoundingResponse | JoinResponse | OperateResponse;

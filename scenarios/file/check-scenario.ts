@@ -269,6 +269,12 @@ function checkOperator({ system, faults, chaos }: Scenario, complain: ReportProb
     if (!('operator' in action)) return;
     const { operator } = action;
     if (operator.kind === 'init') complain(['faults', index, 'init'], 'init', expected);
+    if (operator.kind === 'apiDown')
+      complain(
+        ['faults', index, 'apiDown'],
+        'apiDown',
+        'system: controllers, because plain Raft members have no API',
+      );
     if (operator.kind !== 'join') return;
     if (operator.node === FOREIGN) complain(['faults', index, 'join', 'node'], FOREIGN, expected);
     if (operator.via !== undefined) complain(['faults', index, 'join', 'via'], operator.via, expected);

@@ -1,7 +1,7 @@
 import type { Micros, NodeRef } from '../../sim/index.ts';
 import type { OperatorActionOf, OperatorKind, ScenarioAction } from './scenario.ts';
 import type { Variant } from '../../sim/format/yaml/keyed-union.ts';
-import { given, at } from '../../sim/format/faults/fault-variant.ts';
+import { given, at, span } from '../../sim/format/faults/fault-variant.ts';
 import { asker, joiner, member } from './node-shapes.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
 import { oneOf, text } from '../../sim/format/yaml/scalars.ts';
@@ -51,6 +51,24 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
   ofNode(
     'init',
     'Bootstraps a cluster with this controller alone; refused while it sees one of its deployment.',
+  ),
+  variant(
+    'apiDown',
+    record('apiDown', [
+      at,
+      required(
+        'apiDown',
+        member,
+        "Takes this controller's API down while its Raft port stays up, so that it fails the network check of a join.",
+      ),
+      required(
+        'for',
+        span,
+        "How long the API is down, by the controller's clock; a restart ends the outage.",
+      ),
+    ]),
+    (outage) => ({ kind: 'apiDown', node: outage.apiDown, for: outage.for }),
+    (action) => ({ apiDown: action.node, for: action.for }),
   ),
   ofNode('remove', 'Removes this member from the cluster.'),
   ofNode('promote', 'Makes this learner a voter.'),

@@ -109,7 +109,13 @@ export const CHAOS_KINDS = [
 export type ChaosKind = (typeof CHAOS_KINDS)[number];
 
 /** Sequences of faults and requests that a scenario can have in every run. */
-export const EPISODES = ['joinBlank', 'joinInitialized', 'isolateLeader', 'loseQuorum'] as const;
+export const EPISODES = [
+  'joinBlank',
+  'joinInitialized',
+  'isolateLeader',
+  'loseQuorum',
+  'joinWithoutApi',
+] as const;
 
 /** One of {@link EPISODES}. */
 export type Episode = (typeof EPISODES)[number];

@@ -59,10 +59,16 @@ export class RefusedRequests implements ClusterMonitor {
 
   /** The plan asks a client or a controller for something. */
   onRequest(node: number, id: number, body: ClusterTypes['Request'], origin: number, at: Micros): void {
+    // An outage has no response: it only comes to nothing if the controller does not run.
+    if (body.kind === 'api-outage') this.arrived('apiDown', at);
     const words = formatRequest(body, (each) => this.view.name(each));
     if (origin >= 0 || words === undefined) return;
     this.open.set(id, { ...words, node, at });
-    const position = this.planned.findIndex((each) => each.at === at && each.action.kind === words.verb);
+    this.arrived(words.verb, at);
+  }
+
+  private arrived(verb: OperatorAction['kind'], at: Micros): void {
+    const position = this.planned.findIndex((each) => each.at === at && each.action.kind === verb);
     if (position >= 0) this.planned.splice(position, 1);
   }
 

@@ -55,7 +55,7 @@ export function operationsAmong(kinds: Kinds): readonly (readonly [kind: Operati
 }
 
 /** An operator's action that chaos may draw. */
-export type Operation = Exclude<OperatorKind, 'init'>;
+export type Operation = Exclude<OperatorKind, 'init' | 'apiDown'>;
 
 /** Hits the leader that transfers leadership, or the target, at about the time of the TimeoutNow message. */
 function generateTransferCrash(

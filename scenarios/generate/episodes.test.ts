@@ -30,10 +30,11 @@ describe('the default scenario', () => {
 
   it('injects nothing else until the isolated leader has had time to warn', () => {
     for (let seed = 1; seed <= 50; seed += 1) {
-      const { options, plan } = generateRun(chaos, seed);
-      const [start, isolation, next] = plan.faults;
-      expect([start?.fault.kind, isolation?.fault]).toMatchObject([
-        'start',
+      const { options, plan, voters } = generateRun(chaos, seed);
+      const [isolation, next] = plan.faults.slice(3);
+      expect(plan.faults.slice(0, 4).map(({ fault }) => fault)).toMatchObject([
+        // The spare starts without its API, is stopped, and starts again.
+        ...['start', 'crash', 'start'].map((kind) => ({ kind, node: `ctrl${voters + 1}` })),
         { kind: 'isolate', node: '@leader' },
       ]);
       expect((next?.at ?? 0) - (isolation?.at ?? 0)).toBeGreaterThan(
@@ -45,7 +46,7 @@ describe('the default scenario', () => {
   it('varies sizes, times and targets with the seed', () => {
     const runs = Array.from({ length: 30 }, (_, seed) => generateRun(chaos, seed));
     expect(new Set(runs.map(({ voters }) => voters))).toEqual(new Set([3, 4, 5]));
-    expect(new Set(runs.map(({ plan }) => plan.faults[1]?.at)).size).toBe(runs.length);
+    expect(new Set(runs.map(({ plan }) => plan.faults[3]?.at)).size).toBe(runs.length);
   });
 
   it('lasts longer for a longer threshold of the warning, up to a limit, unless a duration is given', () => {

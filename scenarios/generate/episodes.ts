@@ -1,4 +1,4 @@
-import { MINUTE, SECOND } from '../../sim/index.ts';
+import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
 import type { Micros, NodeRef, Stream, Streams } from '../../sim/index.ts';
 import type { Episode, ScenarioAction } from '../file/scenario.ts';
 import { FOREIGN } from '../raft-cluster/foreign-controller.ts';
@@ -45,6 +45,7 @@ const GENERATORS: Readonly<Record<Episode, (context: EpisodeContext, stream: Str
   joinInitialized,
   isolateLeader,
   loseQuorum,
+  joinWithoutApi,
 };
 
 /** Generates the episodes that a scenario has in every run. Their quiet parts follow each other in the order given. */
@@ -97,6 +98,24 @@ function joinBlank({ size }: EpisodeContext, stream: Stream): EpisodeParts {
     { at: requested, operator: join },
   ];
   return { quiet: { actions, length: requested + times(stream, SECOND, 3, 4) } };
+}
+
+/**
+ * The first spare starts while its API is down, and is asked to join. It is stopped again before its API comes up, so it is
+ * still blank for a later episode.
+ */
+function joinWithoutApi({ size }: EpisodeContext, stream: Stream): EpisodeParts {
+  if (size.spares === 0) return {};
+  const node = memberName(size.voters);
+  const requested = times(stream, SECOND, 0.1, 0.5);
+  const length = requested + 2 * SECOND;
+  const actions: readonly ScenarioAction[] = [
+    { at: 0, fault: { kind: 'start', node } },
+    { at: MILLISECOND, operator: { kind: 'apiDown', node, for: length + SECOND } },
+    { at: requested, operator: { kind: 'join', node, via: anyVoter(size, stream) } },
+    { at: length, fault: { kind: 'crash', node } },
+  ];
+  return { quiet: { actions, length } };
 }
 
 /**

@@ -266,6 +266,12 @@ function planOf(wanted: Wanted, size: Size, streams: Streams, { chaos, recovery 
       skipped.push({ what: { at: action.at, node: OPERATOR, body: operator }, why });
       continue;
     }
+    if (operator.kind === 'apiDown') {
+      // No client sends it, and like a fault it ends when the recovery begins.
+      const body = { ...operator, for: Math.min(operator.for, chaos - action.at) };
+      asked.push({ at: action.at, node: OPERATOR, body });
+      continue;
+    }
     // Now and then another client asks, so that two changes can be pending at once.
     const node = by ?? (carrier.chance(0.3) ? carrier.pick(carriers) : OPERATOR);
     asked.push({ at: action.at, node, body: operator });

@@ -13,7 +13,7 @@ export interface Allowance {
 /** Generates an operator's action of a kind, with what must go before it; none if no node qualifies. */
 export function generateOperation(
   context: FaultContext,
-  kind: Exclude<OperatorKind, 'init'>,
+  kind: Exclude<OperatorKind, 'init' | 'apiDown'>,
   at: Micros,
   stream: Stream,
   allowance: Allowance,

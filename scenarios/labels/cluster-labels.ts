@@ -1,4 +1,5 @@
 import type { ControllerNote } from '../../core/controller/index.ts';
+import { formatDuration } from '../../sim/index.ts';
 import type { SystemWords } from '../../sim/index.ts';
 import { isVoter, lastIndex } from '../../core/raft/index.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
@@ -52,6 +53,8 @@ export function formatAction(action: OperatorAction): string {
       return joining(action.node, action.as ?? 'voter');
     case 'init':
       return `bootstrap a cluster with ${action.node}`;
+    case 'apiDown':
+      return `take the API of ${action.node} down for ${formatDuration(action.for)}`;
     case 'transfer':
       return `transfer leadership to ${action.to ?? 'any voter'}`;
     case 'remove':

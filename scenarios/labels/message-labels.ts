@@ -1,6 +1,7 @@
 import type { Configuration, Entry, MembershipChange } from '../../core/raft/index.ts';
 import { goDuration, leaderlessLine, logLineText } from '../../core/controller/index.ts';
 import type { ClusterEvent, ControllerNote, LeaderView, Replicated } from '../../core/controller/index.ts';
+import { formatDuration } from '../../sim/index.ts';
 import type { Lie } from '../discovery/service-state.ts';
 import type { ClientOperation, ClientOutcome } from '../raft-cluster/client-state.ts';
 import { isMembershipNote, isMembershipPayload } from '../raft-cluster/membership-words.ts';
@@ -111,6 +112,8 @@ export class MessageWords {
         return `list of ${payload.members.length} members`;
       case 'balancer-refusal':
         return payload.reason === 'CLOSED' ? 'connection closed' : 'no server is up';
+      case 'api-outage':
+        return `API down for ${formatDuration(payload.for)}`;
       case 'lie':
         return `${LIE_WORDS[payload.lie]}, for ${payload.for / 1_000_000} s`;
       case 'operation':

@@ -42,6 +42,7 @@ export const payloadKinds = [
   'lie',
   'connect',
   'connected',
+  'api-outage',
 ] as const satisfies readonly Payload['kind'][];
 
 const kindIndex: ReadonlyMap<string, number> = new Map(payloadKinds.map((kind, index) => [kind, index]));
@@ -143,6 +144,8 @@ export function digestOf(payload: Payload): number {
       return mixValue(mix(33, payload.tag), payload.members);
     case 'balancer-refusal':
       return mix(mix(30, payload.tag), payload.reason.length);
+    case 'api-outage':
+      return mixValue(34, payload);
     case 'lie':
       return mixValue(32, payload);
     case 'operation':

@@ -1,13 +1,13 @@
-import type { MembershipRequest, OperatorVerb } from '../../core/controller/index.ts';
+import type { ControllerRequest, OperatorVerb } from '../../core/controller/index.ts';
 import type { ClientOperation } from './client-state.ts';
 import { asImage } from './types.ts';
 import type { ClusterTypes } from './types.ts';
-import type { NodeIndex, NodeRef, WorldView } from '../../sim/index.ts';
+import type { Micros, NodeIndex, NodeRef, WorldView } from '../../sim/index.ts';
 
 /** What an operator does at a controller itself, with no client in between. */
 interface DirectRequest {
   readonly node: NodeIndex;
-  readonly body: MembershipRequest;
+  readonly body: ControllerRequest;
 }
 
 /** What an operator can be told to do in a plan, as JSON. Nodes are named, or symbols such as `@leader`. */
@@ -25,6 +25,8 @@ export type OperatorAction =
     }
   /** Founds a cluster with this controller alone. */
   | { readonly kind: 'init'; readonly node: NodeRef }
+  /** Takes a controller's API down while its Raft port stays up. */
+  | { readonly kind: 'apiDown'; readonly node: NodeRef; readonly for: Micros }
   | { readonly kind: 'remove'; readonly node: NodeRef }
   | { readonly kind: 'promote'; readonly node: NodeRef }
   | { readonly kind: 'demote'; readonly node: NodeRef }
@@ -56,14 +58,17 @@ export function operationOf(
     case 'demote':
       return { kind: 'operation', op: 'change', change: { kind: action.kind, id } };
     case 'init':
-      // The cluster of plain members is there from the start.
+    case 'apiDown':
+      // The cluster of plain members is there from the start, and they have no API.
       return null;
   }
 }
 
 /** Whether the operator does it at one controller itself, with no client in between. */
 export function isDirectRequest(action: OperatorAction): boolean {
-  return action.kind === 'init' || (action.kind === 'join' && action.via !== undefined);
+  return action.kind === 'join'
+    ? action.via !== undefined
+    : action.kind === 'init' || action.kind === 'apiDown';
 }
 
 /** The action as it is carried out at one controller itself; null if it makes no sense at present. */
@@ -75,6 +80,10 @@ export function directRequest(
   if (action.kind === 'init') {
     const node = find(action.node);
     return node === undefined ? null : { node, body: { kind: 'init' } };
+  }
+  if (action.kind === 'apiDown') {
+    const node = find(action.node);
+    return node === undefined ? null : { node, body: { kind: 'api-outage', for: action.for } };
   }
   if (action.kind !== 'join' || action.via === undefined) return null;
   const node = find(action.node);
@@ -115,6 +124,7 @@ export function verbOf(
     case 'demote':
       return operate({ verb: 'set-suffrage', node, suffrage: 'learner' });
     case 'init':
+    case 'apiDown':
       return null;
   }
 }

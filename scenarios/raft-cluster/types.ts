@@ -174,6 +174,7 @@ export function asRaftRequest(body: ClusterTypes['Request']): RaftRequest<Replic
     case 'list-members':
     case 'operation':
     case 'lie':
+    case 'api-outage':
       return undefined;
   }
 }

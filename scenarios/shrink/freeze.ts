@@ -112,7 +112,8 @@ function frozenActions(scenario: Scenario, { plan, voters }: GeneratedRun): read
   const faults = plan.faults.filter(({ fault }) => fault.kind !== 'start' || !off.delete(fault.node));
   const asked = plan.requests.flatMap(({ at, node, body }): ScenarioAction[] => {
     const operator = actionOf(body as ClusterRequest);
-    return operator === undefined || node === BALANCER ? [] : [{ at, operator, by: node }];
+    if (operator === undefined || node === BALANCER) return [];
+    return [operator.kind === 'apiDown' ? { at, operator } : { at, operator, by: node }];
   });
   return [...faults, ...asked].toSorted((a, b) => a.at - b.at);
 }

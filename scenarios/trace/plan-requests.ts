@@ -19,6 +19,7 @@ const OPERATIONS: Readonly<Record<Exclude<ClientOperation['op'], 'change' | 'tra
 const ACTIONS: Readonly<Record<Exclude<ClusterRequest['kind'], 'operation'>, Demands>> = {
   init: { node: 'text' },
   join: { node: 'text', as: 'learner?', via: 'text?', address: 'text?' },
+  apiDown: { node: 'text', for: 'number' },
   remove: { node: 'text' },
   promote: { node: 'text' },
   demote: { node: 'text' },

@@ -83,8 +83,8 @@ function begin(
 
 /** Handles a request to join the leader itself: it is a member, so only its identity is checked against the request. */
 function joinsItself(leading: Leading, job: Job, context: JoinContext, tell: Tell, out: JoinOutbox): Leading {
-  const { self, cluster, incarnation } = context;
-  const checked = onFinding(leading, self, job.join, { layer: 'network', api: true }, context, tell, out);
+  const { self, cluster, incarnation, apiReady: api } = context;
+  const checked = onFinding(leading, self, job.join, { layer: 'network', api }, context, tell, out);
   return onFinding(checked, self, job.join, { layer: 'state', cluster, incarnation }, context, tell, out);
 }
 

@@ -238,13 +238,16 @@ abstract class RequestContext {
 
 /** The context of joins. */
 export class ControllerJoinContext extends RequestContext implements JoinContext {
-  readonly apiReady = true;
   private joinSettings: JoinSettings | undefined;
   private activeMembers: readonly MemberView[] | undefined;
   private committedMembers: readonly MemberView[] | undefined;
 
   get settings(): JoinSettings {
     return (this.joinSettings ??= withParser(this.controller.settings.join));
+  }
+
+  get apiReady(): boolean {
+    return this.now >= this.state.apiDownUntil;
   }
 
   get address(): string {

@@ -466,6 +466,7 @@ function beforeStart(disk: MembershipDurable, controller: ControllerContext): Me
     sightings: [],
     leaseSince: -1,
     joins: false,
+    apiDownUntil: 0,
   };
 }
 

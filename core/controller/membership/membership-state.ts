@@ -25,6 +25,8 @@ export interface MembershipState {
   readonly leaseSince: Micros;
   /** Whether this node's own join request is pending. */
   readonly joins: boolean;
+  /** Local time until which this node's API does not respond, although its Raft port does; 0 after a start. */
+  readonly apiDownUntil: Micros;
 }
 
 /**
@@ -43,6 +45,7 @@ export function withParts(state: MembershipState, parts: Partial<MembershipState
     sightings: parts.sightings ?? state.sightings,
     leaseSince: parts.leaseSince ?? state.leaseSince,
     joins: parts.joins ?? state.joins,
+    apiDownUntil: parts.apiDownUntil ?? state.apiDownUntil,
   };
 }
 

@@ -37,6 +37,12 @@ export const CONTENT_MISTAKES: readonly Mistake[] = [
     found: 'init',
   },
   {
+    what: 'an outage of the API of a plain member',
+    lines: ['faults: [{ at: 1s, apiDown: ctrl1, for: 1s }]'],
+    at: [3, 29],
+    found: 'apiDown',
+  },
+  {
     what: 'evictions by plain members',
     lines: ['cluster: { config: { eviction: { after: 30s } } }'],
     at: [3, 32],

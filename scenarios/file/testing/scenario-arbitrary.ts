@@ -163,6 +163,9 @@ const action: fc.Arbitrary<ScenarioAction> = fc.oneof(
       ),
     )
     .map(([at, o, by]): ScenarioAction => ({ at, operator: o, ...by })),
+  fc
+    .tuple(moment, member, span)
+    .map(([at, node, time]): ScenarioAction => ({ at, operator: { kind: 'apiDown', node, for: time } })),
 );
 
 const key = fc.integer({ min: 0, max: 9 });

@@ -17,6 +17,7 @@ import { Connectivity } from '../connectivity.ts';
 import { OperatorRequests } from '../operator-requests.ts';
 import { hasMember } from '../log-reading.ts';
 import { Answering } from './answering.ts';
+import { ApiOutages } from './api-outages.ts';
 import { JoinChecks } from './join-checks.ts';
 import { Fitting } from './fitting.ts';
 import { Promises, Reservations } from './promises.ts';
@@ -42,7 +43,7 @@ const JOIN_VALIDATION: readonly PropertyInfo[] = [
   {
     id: 'join-rejects-unreachable',
     sentence:
-      'A check passes only with a response from the node that has arrived during the same join, and a node enters a configuration only if its responses to all checks have arrived.',
+      "A check passes only with a response that has arrived during the same join, and the network check only if the node's API is up. A node enters a configuration only after it has responded to all checks.",
     requirements: ['S2.1', 'S2.8'],
     kind: 'always',
   },
@@ -128,6 +129,7 @@ class JoinValidation implements ClusterMonitor {
   private readonly promises: Promises;
   private readonly reservations: Reservations;
   private readonly fitting: Fitting;
+  private readonly outages: ApiOutages;
   private readonly requests: OperatorRequests;
   /** Members that a leader has said it removes, as `node/incarnation`: they are dead, or cannot be bound. */
   private readonly givenUp = new Set<string>();
@@ -144,6 +146,7 @@ class JoinValidation implements ClusterMonitor {
     this.conduct = new JoinChecks(view, report, this.promises);
     this.reservations = new Reservations(view, this.promises);
     this.fitting = new Fitting(view, report);
+    this.outages = new ApiOutages(view, report);
     const { connectivity, committedMembers, promises } = this;
     this.settling = new Settling(context, controller, view, report, connectivity, committedMembers, promises);
     this.answering = new Answering(view, report, connectivity, controller.join);
@@ -210,6 +213,7 @@ class JoinValidation implements ClusterMonitor {
     if (note.kind === 'join-audit') {
       this.conduct.audited(node, note);
       this.fitting.audited(node, note);
+      this.outages.audited(node, note);
       this.answering.audited(node, note);
     }
     if (note.kind === 'join-given-up') this.givenUp.add(`${note.node}/${note.ticket}`);
@@ -247,12 +251,14 @@ class JoinValidation implements ClusterMonitor {
     } else if (kind === 'join-finding') {
       this.conduct.says(from, to, payload);
       this.fitting.says(from, payload);
+      this.outages.responded(from, to, payload);
     } else if (kind === 'join-reserved' || kind === 'join-bound') this.promises.says(from, payload);
     else if (kind === 'join-release') this.settling.released(from, to, payload.ticket);
   }
 
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
-    if (body.kind === 'join') {
+    if (body.kind === 'api-outage') this.outages.began(node, body.for);
+    else if (body.kind === 'join') {
       this.times.begin(body.node);
       this.answering.asked(node, id, body.node);
       this.suffrage.request(body.node, body.suffrage);
@@ -265,6 +271,7 @@ class JoinValidation implements ClusterMonitor {
 
   onStop(node: number): void {
     this.answering.stopped(node);
+    this.outages.stopped(node);
     this.settling.stopped(node);
   }
 

@@ -138,6 +138,7 @@ export class Durability {
       case 'list-members':
       case 'members':
       case 'lie':
+      case 'api-outage':
       case 'open-session':
       case 'command':
       case 'read':

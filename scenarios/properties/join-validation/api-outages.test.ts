@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import { SECOND, run } from '../../../sim/index.ts';
+import type { PropertyFamily } from '../../../sim/index.ts';
+import { parseScenario } from '../../file/parse-scenario.ts';
+import { generateRun } from '../../generate/generate-run.ts';
+import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { VOCABULARY } from '../../system/known-properties.ts';
+import { prepare } from '../../system/prepare.ts';
+
+function generate(faults: readonly string[]): ReturnType<typeof generateRun> {
+  const text = [
+    'name: outage',
+    'summary: An API is down.',
+    'system: controllers',
+    'cluster: { nodes: 1, spares: 1 }',
+    'workload: { clients: 0 }',
+    'duration: 30s',
+    'recovery: 20s',
+    `faults: [${faults.join(', ')}]`,
+  ].join('\n');
+  const parsed = parseScenario('outage.yaml', text, VOCABULARY);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  return generateRun(parsed.scenario, 1);
+}
+
+/** The outcomes of a run's joins, with their times in seconds. The run must pass. */
+function joins(...faults: readonly string[]): readonly { outcome: string; at: number }[] {
+  const ended: { outcome: string; at: number }[] = [];
+  const recorder: PropertyFamily<ClusterTypes> = {
+    name: 'recorder',
+    properties: [{ id: 'recorded', sentence: 'Joins are recorded.', requirements: [], kind: 'always' }],
+    monitor: (view) => ({
+      onNote(_node, note) {
+        if (note.kind === 'join-ended') ended.push({ outcome: note.outcome, at: view.now / SECOND });
+      },
+    }),
+  };
+  const spec = prepare(generate(faults));
+  expect(run({ ...spec, families: [...(spec.families ?? []), recorder] }).violation).toBeNull();
+  return ended;
+}
+
+const START = '{ at: 9999ms, start: ctrl2 }';
+
+describe('an outage of the API (S2.1)', () => {
+  it('makes joins fail as UNREACHABLE until it ends', () => {
+    const ended = joins(START, '{ at: 10s, apiDown: ctrl2, for: 8s }');
+    expect(ended[0]?.outcome).toBe('UNREACHABLE');
+    expect(ended.at(-1)?.outcome).toBe('joined');
+    expect(ended.at(-1)?.at).toBeGreaterThan(18);
+  });
+
+  it('ends with a restart', () => {
+    const ended = joins(START, '{ at: 10s, apiDown: ctrl2, for: 20s }', '{ at: 12s, crash: ctrl2, for: 1s }');
+    expect(ended[0]?.outcome).toBe('UNREACHABLE');
+    expect(ended.find(({ outcome }) => outcome === 'joined')?.at).toBeLessThan(30);
+  });
+
+  it('ends when the recovery begins', () => {
+    const { requests } = generate([START, '{ at: 10s, apiDown: ctrl2, for: 1h }']).plan;
+    expect(requests.map(({ body }) => body)).toEqual([{ kind: 'apiDown', node: 'ctrl2', for: 20 * SECOND }]);
+  });
+
+  it('also fails the check of a leader that is asked to join itself', () => {
+    const join = (at: string): string => `{ at: ${at}, join: { node: ctrl1, via: ctrl1 } }`;
+    const ended = joins('{ at: 10s, apiDown: ctrl1, for: 5s }', join('11s'), join('16s'));
+    // The request may have added a node that is a member already, so its outcome is unknown.
+    expect(ended.map(({ outcome }) => outcome)).toEqual(['TIMEOUT', 'repeated']);
+  });
+});
