@@ -109,7 +109,7 @@ export default defineConfig({
   options: { typeAware: true, respectEslintDisableDirectives: false },
   ignorePatterns: [
     'dev/released/**/declarations.d.ts',
-    'dev/released/ac490a1c/project/',
+    'dev/released/*/project/',
     // They use packages that the project does not have.
     'programs/compatibility/libraries/*.ts',
   ],

@@ -5,7 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import { Sandbox } from '../../../cli/testing/sandbox.ts';
 
 /** The `project/` folder of each release, oldest first. A later one holds only the files that it adds or writes differently. */
-const PROJECTS = ['../project', '../ac490a1c/project'].map((path) =>
+const PROJECTS = ['../project', '../ac490a1c/project', '../77f6d5b6/project'].map((path) =>
   fileURLToPath(new URL(path, import.meta.url)),
 );
 

@@ -1,0 +1,52 @@
+import { readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { lockstep } from '../../cli/check/testing/projects.ts';
+import { inRepository } from '../../live/testing/repository.ts';
+import { missingOutput } from './testing/missing-output.ts';
+import { releasedProject, unpacked } from './testing/released-project.ts';
+
+const FINDING = 'race POST /orders (items)';
+const NAME = 'race-post-orders-items-84fd';
+
+const sandbox = releasedProject();
+const service = join(sandbox.directory, 'service');
+symlinkSync(inRepository('node_modules'), join(service, 'node_modules'));
+afterAll(() => {
+  sandbox.remove();
+});
+
+it('the trace of a finding is replayed to its violation', async () => {
+  const trace = unpacked(sandbox, `service/reports/out/check/${NAME}/trace.jsonl.gz`);
+  const { stdout } = await lockstep(service, 'replay', join(sandbox.directory, trace), '--json');
+  expect(JSON.parse(stdout)).toMatchObject({ verdict: 'violated', violation: { property: 'no-race' } });
+});
+
+it('check reads the recording, and check.yaml accepts the finding', async () => {
+  const { code, stdout } = await lockstep(service, 'check', '--jobs', '1', '--json');
+  expect(JSON.parse(stdout)).toMatchObject({ source: 'recording', requests: 1, accepted: [FINDING] });
+  expect(missingOutput('documents/check-accepted.json', stdout)).toEqual([]);
+  expect(code).toBe(0);
+});
+
+it('without check.yaml, the finding has its id and every field', async () => {
+  rmSync(join(service, 'lockstep/check.yaml'));
+  const { code, stdout } = await lockstep(service, 'check', '--jobs', '1', '--json');
+  expect(JSON.parse(stdout)).toMatchObject({ findings: [{ id: FINDING }] });
+  expect(missingOutput('documents/check.json', stdout)).toEqual([]);
+  expect(code).toBe(1);
+});
+
+it('the kept experiment fails until the race is fixed', async () => {
+  const options = ['--system', `lockstep/experiments/${NAME}.mjs`, '--seed', '1', '--no-shrink', '--json'];
+  const run = async (): Promise<unknown> => JSON.parse((await lockstep(service, ...options)).stdout);
+  expect(await run()).toMatchObject({ violation: { property: 'no-race' } });
+
+  const server = join(service, 'server.js');
+  const fixed = readFileSync(server, 'utf8').replace(
+    /await (pool\.query\(`update .*)`\);\n {2}return 201;/,
+    'return (await $1 and stock > 0`)).rowCount === 1 ? 201 : 409;',
+  );
+  writeFileSync(server, fixed);
+  expect(await run()).toMatchObject({ verdict: 'passed' });
+});
