@@ -40,18 +40,18 @@ export type {
 } from './plan/fault-plan.ts';
 export { SESSION_PHASES } from './plan/fault-plan.ts';
 export type { SessionPhase } from './plan/fault-plan.ts';
-export type { FaultKey } from './plan/fault-name.ts';
+export type { FaultKey } from './faults/fault-key.ts';
 export type { Calibration } from './system/generate/service-input.ts';
 export type { Clue } from './world/spec/run-spec.ts';
-export { FAULT_KINDS, endsConnection, faultKey, faultName, faultWord, phaseOf } from './plan/fault-name.ts';
-export type { FaultName, FaultWord } from './plan/fault-name.ts';
+export { FAULT_KINDS, endsConnection, faultKey, faultName, faultWord, phaseOf } from './faults/fault-key.ts';
+export type { FaultName, FaultWord } from './faults/fault-key.ts';
 export type { Version } from './plan/fault-plan.ts';
 export type { NodeVersion } from './process/process.ts';
 export { DEPLOYMENT_COMPLETES } from './system/invariants/deployment-steps.ts';
 export type { DeploymentSteps } from './system/invariants/deployment-steps.ts';
 export { withProcesses } from './world/spec/system.ts';
 export type { VersionState } from './world/spec/world-view.ts';
-export { mapNodes, nodesOfFault } from './plan/map-nodes.ts';
+export { mapNodes, nodesOfFault } from './faults/map-nodes.ts';
 export type {
   ClockProfile,
   DiskProfile,
@@ -259,7 +259,7 @@ export { intervalsOf, prolonged, retimed, roundDuration, withIntervals } from '.
 export { isShrunk, shrunkTitle } from './shrink/shrunk-title.ts';
 export { signatureOf, withCause } from './shrink/signature.ts';
 export { simplerFaults } from './shrink/simpler-fault.ts';
-export { rounderTimes, smallerNumbers } from './shrink/simpler-number.ts';
+export { rounderTimes, smallerNumbers } from './plan/simpler-number.ts';
 
 // Histories of operations, of any system.
 export { atOnce } from './slices/sliced.ts';

@@ -1,5 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
-import { mapNodes, nodesOfFault } from '../plan/map-nodes.ts';
+import { mapNodes, nodesOfFault } from '../faults/map-nodes.ts';
 import type { SystemInput } from '../system/input/system-input.ts';
 import type { KeptPlan } from '../world/events/agenda.ts';
 import { harmIn } from './baseline.ts';

@@ -1,5 +1,5 @@
-import { faultWord } from '../plan/fault-name.ts';
-import type { FaultWord } from '../plan/fault-name.ts';
+import { faultWord } from '../faults/fault-key.ts';
+import type { FaultWord } from '../faults/fault-key.ts';
 import type { ClientTerms } from '../service/client-waits.ts';
 import { lengthOf } from '../service/client-waits.ts';
 import type { SystemInput } from '../system/input/system-input.ts';

@@ -1,6 +1,6 @@
 import type { MicrosRange } from '../plan/fault-plan.ts';
 import type { WorldProfile } from '../world/spec/system.ts';
-import { rounderTimes } from './simpler-number.ts';
+import { rounderTimes } from '../plan/simpler-number.ts';
 
 /** Calmer profiles: without loss, without duplicates, in order, with right clocks, and with constant delays. */
 export function* calmerProfiles(profile: WorldProfile): Generator<WorldProfile> {

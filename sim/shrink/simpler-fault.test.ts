@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Fault, TimedFault } from '../plan/fault-plan.ts';
 import { simplerFaults } from './simpler-fault.ts';
-import { rounderTimes, smallerNumbers } from './simpler-number.ts';
+import { rounderTimes, smallerNumbers } from '../plan/simpler-number.ts';
 
 const END = 100_000_000;
 const time = fc.integer({ min: 1, max: 60_000_000 });

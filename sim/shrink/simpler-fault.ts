@@ -1,6 +1,6 @@
 import type { Micros } from '../clock/micros.ts';
 import type { ArmableFault, Fault, LinkRef, NodeRef, TimedFault } from '../plan/fault-plan.ts';
-import { rounderTimes, smallerNumbers } from './simpler-number.ts';
+import { rounderTimes, smallerNumbers } from '../plan/simpler-number.ts';
 
 /**
  * Simpler faults instead of a fault, the simplest first: of a plainer kind, at once rather than armed, among fewer

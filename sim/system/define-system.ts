@@ -1,7 +1,7 @@
 import { MINUTE, SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
-import type { FaultName } from '../plan/fault-name.ts';
-import { mapNodes } from '../plan/map-nodes.ts';
+import type { FaultName } from '../faults/fault-key.ts';
+import { mapNodes } from '../faults/map-nodes.ts';
 import type { Disk, Process, ProcessTypes, SettlingProcess } from '../process/process.ts';
 import type { Monitor, PropertyFamily, PropertyInfo } from '../property/property.ts';
 import { BUILT_IN } from '../property/built-in.ts';

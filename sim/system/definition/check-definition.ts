@@ -1,4 +1,4 @@
-import type { DrawnFault } from '../../plan/fault-name.ts';
+import type { DrawnFault } from '../../faults/fault-key.ts';
 import { BUILT_IN } from '../../property/built-in.ts';
 import { complaintAboutBounds, isCount } from '../../search/search-subject.ts';
 import type { FaultLimits } from '../../world/faults/fault-model.ts';

@@ -1,4 +1,4 @@
-import { nodesOfFault } from '../../plan/map-nodes.ts';
+import { nodesOfFault } from '../../faults/map-nodes.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import { streams } from '../../random/streams.ts';
 import { SpecError, checkSpec } from '../../world/spec/spec-check.ts';

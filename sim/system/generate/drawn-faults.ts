@@ -1,5 +1,5 @@
-import { FAULT_KINDS, SERVICE_FAULTS } from '../../plan/fault-name.ts';
-import type { DrawnFault, ServiceFault } from '../../plan/fault-name.ts';
+import { FAULT_KINDS, SERVICE_FAULTS } from '../../faults/fault-key.ts';
+import type { DrawnFault, ServiceFault } from '../../faults/fault-key.ts';
 import type { FaultLimits } from '../../world/faults/fault-model.ts';
 
 /**

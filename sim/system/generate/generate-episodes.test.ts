@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import { FAULT_KINDS } from '../../plan/fault-name.ts';
-import type { DrawnFault } from '../../plan/fault-name.ts';
+import { FAULT_KINDS } from '../../faults/fault-key.ts';
+import type { DrawnFault } from '../../faults/fault-key.ts';
 import type { TimedFault } from '../../plan/fault-plan.ts';
 import { withEpisodes } from './generate-episodes.ts';
 import { generateInput } from './generate-input.ts';

@@ -1,6 +1,6 @@
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
-import type { DrawnFault } from '../../plan/fault-name.ts';
+import type { DrawnFault } from '../../faults/fault-key.ts';
 import type { Fault, TimedFault } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
 import { streams } from '../../random/streams.ts';

@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
-import { faultWord } from '../../plan/fault-name.ts';
-import type { DrawnFault } from '../../plan/fault-name.ts';
+import { faultWord } from '../../faults/fault-key.ts';
+import type { DrawnFault } from '../../faults/fault-key.ts';
 import type { Fault, SessionPhase, TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
 import type { Stream } from '../../random/stream.ts';
 import { streams } from '../../random/streams.ts';

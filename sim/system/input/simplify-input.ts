@@ -10,7 +10,7 @@ import { farFewerItems, fewerItems, lastItems } from '../../shrink/shrink-list.t
 import type { ListOf } from '../../shrink/shrink-list.ts';
 import { Shrinker } from '../../shrink/shrinker.ts';
 import { simplerFaults } from '../../shrink/simpler-fault.ts';
-import { rounderTimes } from '../../shrink/simpler-number.ts';
+import { rounderTimes } from '../../plan/simpler-number.ts';
 import type { Violation } from '../../world/spec/run-spec.ts';
 import type { SystemInput } from './system-input.ts';
 

@@ -27,7 +27,7 @@ import { scheduleSaved } from '../nodes/save-end.ts';
 import { armTimer, disarmTimer, sendSignal } from '../nodes/timer-slot.ts';
 import { DURABLE } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';
-import { faultKey } from '../../plan/fault-name.ts';
+import { faultKey } from '../../faults/fault-key.ts';
 
 /** What an {@link EffectExecutor} works with. */
 export interface EffectExecutorParts<T extends ProcessTypes> {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../clock/micros.ts';
-import { faultWord } from '../../plan/fault-name.ts';
+import { faultWord } from '../../faults/fault-key.ts';
 import type { TimedFault, Version } from '../../plan/fault-plan.ts';
 import type { NamedProcess, ProcessTypes } from '../../process/process.ts';
 import { worldFidelity } from '../../property/fidelity/world-fidelity.ts';

@@ -1,6 +1,6 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { ArmableFault, Fault, StrikePoint } from '../../plan/fault-plan.ts';
-import { endsConnection, faultKey } from '../../plan/fault-name.ts';
+import { endsConnection, faultKey } from '../../faults/fault-key.ts';
 import type { Disk, ProcessTypes } from '../../process/process.ts';
 import { Deployment } from './deployment.ts';
 import { DiskFaults } from './disk-faults.ts';

@@ -1,5 +1,5 @@
 import type { Fault, LinkRef, NodeRef } from '../../plan/fault-plan.ts';
-import { mapNodes } from '../../plan/map-nodes.ts';
+import { mapNodes } from '../../faults/map-nodes.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { WorldState } from '../state/world-state.ts';
 import type { WorldView } from '../spec/world-view.ts';

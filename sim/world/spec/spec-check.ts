@@ -2,7 +2,7 @@ import type { ArmableFault, Fault, LinkRef, MicrosRange, NodeRef } from '../../p
 import { isSettling } from '../../process/process.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { RunSpec } from './run-spec.ts';
-import { endsConnection, phaseOf } from '../../plan/fault-name.ts';
+import { endsConnection, phaseOf } from '../../faults/fault-key.ts';
 import { SESSION_PHASES } from '../../plan/fault-plan.ts';
 
 /** Thrown by `run` for an invalid {@link RunSpec}. */

@@ -1,4 +1,4 @@
-import type { Fault, SessionPhase } from './fault-plan.ts';
+import type { Fault, SessionPhase } from '../plan/fault-plan.ts';
 
 /**
  * The name of a fault in reports and options: its kind, or `suspend` for a pause that also stops the clock.

@@ -1,4 +1,4 @@
-import type { Fault, LinkRef, NodeRef } from './fault-plan.ts';
+import type { Fault, LinkRef, NodeRef } from '../plan/fault-plan.ts';
 
 /** What a node of a fault, or a link, becomes; null where it becomes nothing. */
 interface NodeMapping {
