@@ -38,14 +38,15 @@ export function createBackend(host: Host): SimulationBackend {
     open(nameOrPath, changes) {
       const isDefault = nameOrPath === catalogue.standard;
       const mutant = host.mutant === null ? undefined : bench.mutants().find(({ id }) => id === host.mutant);
-      const { scenario, notes } = isDefault
+      const { scenario, notes, ...named } = isDefault
         ? defaultScenario(changes, mutant, fileURLToPath(ROOT))
         : { scenario: scenarioNamed(nameOrPath, form, catalogue, host.directory), notes: [] };
-      if (changes.config === null) return { ...openSystem({ loaded, scenario }, changes, host), notes };
+      if (changes.config === null)
+        return { ...openSystem({ loaded, scenario, ...named }, changes, host), notes };
       const { value, ignored = [] } = configurationIn(changes.config, form, host, (configuration, ...file) =>
         configuration.applied(scenario, ...file),
       );
-      const opened = openSystem({ loaded, scenario: value }, changes, host);
+      const opened = openSystem({ loaded, scenario: value, ...named }, changes, host);
       // The default guarantees what it exercises for its own settings; others may promise no bound, for instance.
       const required = isDefault ? (changes.properties ?? []) : opened.required;
       return { ...opened, required, notes: [...notes, ...notesOf(changes.config, ignored)] };

@@ -58,6 +58,19 @@ describe('the default scenario', () => {
     expect(planOf('chaos', changes)).toEqual(planOf('swarm', changes));
   });
 
+  it('names the scenario that ran in the heading of a run, its replay and a campaign', async () => {
+    const run = (...argv: string[]) => sandbox.run(createBackend(sandbox.host()), ...argv);
+    const options = ['--nodes', '1', '--duration', '5s'];
+    expect(await run('--seed', '1', '--trace', ...options)).toBe(0);
+    expect(sandbox.stdout).toMatch(/^PASSED {2}swarm \(instead of chaos\), seed 1/m);
+    expect(sandbox.stdout).toMatch(/^ {2}time +duration 5 s, then .+ of recovery without faults$/m);
+    expect(await run('replay', 'reports/out/chaos-1/trace.jsonl')).toBe(0);
+    expect(sandbox.stdout).toContain('swarm (instead of chaos), seed 1');
+    await run('--seeds', '1..2', '--jobs', '1', ...options);
+    expect(sandbox.stdout).toContain('  swarm (instead of chaos): 2 runs');
+    expect(sandbox.stdout).toMatch(/^ {2}time +duration 5 s, then /m);
+  });
+
   it('shows a selected property as not exercised where the seed has no controllers', async () => {
     const argv = ['--seed', '1', '--nodes', '1', '--properties', 'converges-in-3s'];
     expect(await sandbox.run(createBackend(sandbox.host()), ...argv)).toBe(0);

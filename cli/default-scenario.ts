@@ -6,6 +6,8 @@ import { scenarioNamed } from './scenario-loader.ts';
 /** A scenario, and what the user has to know about its choice. */
 export interface ChosenScenario {
   readonly scenario: CommonScenario;
+  /** The name of the scenario that runs under that of the default; absent: the default itself runs. */
+  readonly substitute?: string;
   readonly notes: readonly string[];
 }
 
@@ -25,6 +27,7 @@ export function defaultScenario(
   const read = (nameOrPath: string): CommonScenario => scenarioNamed(nameOrPath, form, catalogue, root);
   const instead = (other: CommonScenario, reason: string): ChosenScenario => ({
     scenario: { ...other, name },
+    substitute: other.name,
     notes: [`note: ${reason}.`, `      The scenario ${other.name} runs instead, under the name ${name}.`],
   });
   if (mutant !== undefined && mutant.scenario !== name) {

@@ -103,6 +103,8 @@ export interface ScenarioChanges extends ScenarioChoices {
 /** A scenario that was read and checked. */
 export interface OpenScenario {
   readonly name: string;
+  /** The scenario that ran under that name instead; absent: none. */
+  readonly substitute?: string;
   /** Digest of what it says, a configuration of the user's included. */
   readonly digest: string;
   /** What the code of a user's system has read so far besides its modules; absent: there is no such code. */
@@ -165,6 +167,8 @@ export interface ShrunkRun {
 /** A run that only has to be started; started again, it is the same run. */
 export interface PreparedRun {
   readonly scenario: string;
+  /** The scenario that ran under that name instead; absent: none. */
+  readonly substitute?: string;
   readonly seed: Seed;
   /** Members of the cluster, spares included. */
   readonly nodes: number;

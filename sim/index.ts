@@ -95,6 +95,7 @@ export {
   waitedIn,
 } from './service/client-waits.ts';
 export { clientObserver } from './service/client-observer.ts';
+export { formatOutageFault } from './service/outage-fault.ts';
 export type { ClientTerms, ClientWait, Span } from './service/client-waits.ts';
 
 // What clients are promised.

@@ -1,5 +1,12 @@
 import { resolve } from 'node:path';
-import { STALE_CAMPAIGN_NOTE, CampaignTally, MAX_SEED, campaignSuite, counted } from '../../reports/index.ts';
+import {
+  STALE_CAMPAIGN_NOTE,
+  CampaignTally,
+  MAX_SEED,
+  campaignSuite,
+  counted,
+  substituteOf,
+} from '../../reports/index.ts';
 import type { CampaignFrame } from '../../reports/index.ts';
 import { CommandError } from '../command-error.ts';
 import { concludeCampaign } from './conclude-campaign.ts';
@@ -53,6 +60,7 @@ async function executed(
   const { from, to, shard } = request;
   const frame: CampaignFrame = {
     scenario: scenario.name,
+    ...substituteOf(scenario),
     from,
     to,
     properties: scenario.properties,

@@ -99,7 +99,9 @@ describe('the documented trace format', () => {
     const others = records.filter((record) => !('e' in record));
     for (const record of others) {
       const table = 'schema' in record ? headers : footers;
-      expect(Object.keys(record).sort()).toEqual([...table.keys()].sort());
+      // None of these runs has a substitute for its scenario.
+      const fields = [...table.keys()].filter((field) => field !== 'substitute');
+      expect(Object.keys(record).sort()).toEqual(fields.sort());
     }
     expect(others).toHaveLength(8);
   });

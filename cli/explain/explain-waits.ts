@@ -7,6 +7,7 @@ import type { Interrupt } from '../interrupt.ts';
 import type { PreparedRun } from '../simulation-backend.ts';
 import { inTime, limited } from '../run/time-limit.ts';
 import type { YieldNow } from '../run/slices.ts';
+import { substituteOf } from '../../reports/index.ts';
 
 /** The command to explain a run is not worth a longer wait: most are looked at in a hundredth of this. */
 const LOOK_MS = 10_000;
@@ -32,6 +33,7 @@ export async function explainWaits(prepared: PreparedRun, course: Course): Promi
   };
   return {
     scenario,
+    ...substituteOf(prepared),
     seed,
     usual,
     waits: disturbances.flatMap((time) => {

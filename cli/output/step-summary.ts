@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { reasonOf } from '../command-error.ts';
 import type { Host } from '../host.ts';
 import { ProtectedFiles } from '../input/inputs.ts';
+import { printable } from '../../reports/index.ts';
 
 /** Where GitHub Actions shows text beside the steps of a workflow. */
 const VARIABLE = 'GITHUB_STEP_SUMMARY';
@@ -27,7 +28,7 @@ export function addStepSummary(lines: readonly string[], host: Host, inputs: rea
 
 /** The lines as they are: whatever stands in them, nothing is taken for Markdown. */
 function markdownOf(lines: readonly string[]): string {
-  const text = lines.join('\n');
+  const text = printable(lines.join('\n'));
   const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));
   const fence = '`'.repeat(longest + 1);
   return `### Lockstep\n\n${fence}text\n${text}\n${fence}\n\n`;

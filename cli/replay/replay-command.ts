@@ -9,6 +9,8 @@ import {
   runSuite,
   runSuiteName,
   shellWord,
+  asCalled,
+  substituteOf,
 } from '../../reports/index.ts';
 import type { RunResult } from '../../sim/index.ts';
 import { SpecError, isShrunk } from '../../sim/index.ts';
@@ -26,7 +28,6 @@ import type { Host } from '../host.ts';
 import type { Divergence, OpenTrace, Replayed, SimulationBackend } from '../simulation-backend.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 import { SHOWING } from '../subcommand.ts';
-import { asCalled } from '../../reports/index.ts';
 import { MAX_LINES_BYTES } from '../input/input-file.ts';
 import type { JunitOptions } from '../options/command-request.ts';
 import { junitOf } from '../options/raw-options.ts';
@@ -73,6 +74,7 @@ async function executed(
   const { prepared } = trace;
   const report: RunReport = {
     scenario: prepared.scenario,
+    ...substituteOf(prepared),
     seed: prepared.seed,
     nodes: prepared.nodes,
     clients: prepared.clients,

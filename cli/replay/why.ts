@@ -1,6 +1,12 @@
 import { openTrace } from '../mutants/expect-mutants.ts';
 import type { DecisiveEvent, DescribedEvent } from '../../reports/index.ts';
-import { decisiveEventReport, describeEvent, whyCommand } from '../../reports/index.ts';
+import {
+  decisiveEventReport,
+  describeEvent,
+  whyCommand,
+  asCalled,
+  substituteOf,
+} from '../../reports/index.ts';
 import { DecisiveEventSearch, SECOND } from '../../sim/index.ts';
 import type { Trace, Violation } from '../../sim/index.ts';
 import { CommandError } from '../command-error.ts';
@@ -16,7 +22,6 @@ import { readTrace } from './trace-file.ts';
 import { sameRun, writeTracePage } from './trace-page.ts';
 import type { Request, Subcommand } from '../subcommand.ts';
 import { SHOWING } from '../subcommand.ts';
-import { asCalled } from '../../reports/index.ts';
 import { MAX_LINES_BYTES } from '../input/input-file.ts';
 import { isSystemConfiguration } from '../system/plain-form.ts';
 import { durationValue, pathValue } from '../options/values.ts';
@@ -67,6 +72,7 @@ export async function why(
     const page = request.page ? await writeTracePage(request, opened, run, host, curve) : null;
     const found: DecisiveEvent = {
       scenario: prepared.scenario,
+      ...substituteOf(prepared),
       seed: prepared.seed,
       property: violation.property,
       last: violation.event,

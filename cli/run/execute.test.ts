@@ -45,6 +45,15 @@ describe('a run that violates a property', () => {
     for (const line of summary.split('\n').slice(6, -4)) expect(report).toContain(line);
   });
 
+  it('has control characters escaped in report.txt and in the summary of a workflow step', async () => {
+    const { violation, ...result } = resultOf(17, true);
+    bench.outcome = () => ({ ...result, violation: violation && { ...violation, seen: '\x1b[31mred' } });
+    sandbox.environment = { GITHUB_STEP_SUMMARY: 'step.md' };
+    await run('--seed', '17');
+    for (const file of ['reports/out/chaos-17/report.txt', 'step.md'])
+      expect(readFileSync(join(sandbox.directory, file), 'utf8')).toContain('\\u{1b}[31mred');
+  });
+
   it('names the options that make it again', async () => {
     await run(
       '--seed=-5',

@@ -20,6 +20,8 @@ import {
   runCommand,
   runDirectory,
   withRun,
+  substituteOf,
+  printableFile,
 } from '../../reports/index.ts';
 import type { RunResult, TraceEvent, Violation } from '../../sim/index.ts';
 import { SpecError, isShrunk } from '../../sim/index.ts';
@@ -132,6 +134,7 @@ function reportOf(
   const { result, operator, account } = outcome;
   return {
     scenario: prepared.scenario,
+    ...substituteOf(prepared),
     seed: prepared.seed,
     nodes: prepared.nodes,
     clients: prepared.clients,
@@ -178,8 +181,8 @@ async function writeFailureFiles(
       files: { ...failed.files, report: path },
       ...(replay === undefined ? {} : { replay }),
     };
-    const text = failureReport(whole, context, plainPaint).join('\n');
-    writeFileWhole(resolve(execution.host.directory, path), `${text}\n`);
+    const text = printableFile(failureReport(whole, context, plainPaint));
+    writeFileWhole(resolve(execution.host.directory, path), text);
     const files = { ...whole.files, ...(await writePage(whole, context, failed, execution)) };
     return { report: { ...whole, files }, context };
   } catch (error) {

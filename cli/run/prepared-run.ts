@@ -1,4 +1,10 @@
-import { ReportedEvents, RunRecorder, finalNodeStates, vocabularyOf } from '../../reports/index.ts';
+import {
+  ReportedEvents,
+  RunRecorder,
+  finalNodeStates,
+  vocabularyOf,
+  substituteOf,
+} from '../../reports/index.ts';
 import { BranchedRun, TRACE_SCHEMA, createWorld, isSettling, kindOfFailure } from '../../sim/index.ts';
 import type { ProcessTypes, RunSpec, SystemRun, TraceEvent, TraceHeader, Watch } from '../../sim/index.ts';
 import { explained } from './explained.ts';
@@ -30,6 +36,7 @@ export function preparedRun<T extends ProcessTypes>(
   ).length;
   return {
     scenario,
+    ...substituteOf(run),
     seed,
     nodes: members,
     ...(clientNodes > 0 && { clientNodes }),
@@ -94,9 +101,16 @@ async function made<T extends ProcessTypes>(
   return { world, outcome };
 }
 
-function headerOf<T extends ProcessTypes>(
-  { scenario, seed, plan, configuration }: SystemRun<T>,
-  { version, codeDigest }: Host,
-): TraceHeader {
-  return { schema: TRACE_SCHEMA, lockstep: version, scenario, seed, plan, configuration, codeDigest };
+function headerOf<T extends ProcessTypes>(run: SystemRun<T>, { version, codeDigest }: Host): TraceHeader {
+  const { scenario, seed, plan, configuration } = run;
+  return {
+    schema: TRACE_SCHEMA,
+    lockstep: version,
+    scenario,
+    ...substituteOf(run),
+    seed,
+    plan,
+    configuration,
+    codeDigest,
+  };
 }

@@ -21,12 +21,15 @@ import { formOf, observerOf, specOf, systemRun } from './system-run.ts';
 import { blamed } from './blame.ts';
 import type { RunRecipe } from './system-run.ts';
 import { moduleNamedIn, releaseNamedIn } from './system-scenario.ts';
+import { substituteOf } from '../../reports/index.ts';
 
 /** A system, and what is to be run of it. */
 interface OpenedSystem {
   readonly loaded: LoadedSystem;
   /** Null: whatever a seed generates. */
   readonly scenario: CommonScenario | null;
+  /** The scenario that ran under that name instead; absent: none. */
+  readonly substitute?: string;
 }
 
 /**
@@ -90,7 +93,7 @@ async function openedSystem(
  * @throws {CommandError} of kind `usage` if the changes do not fit it
  */
 export function openSystem(
-  { loaded, scenario: stated }: OpenedSystem,
+  { loaded, scenario: stated, ...named }: OpenedSystem,
   changes: ScenarioChanges,
   host: Host,
 ): OpenScenario {
@@ -112,6 +115,7 @@ export function openSystem(
       : JSON.stringify([loaded.digest, stated], asFirstReleased('duration', 'loss', 'duplicate', 'drift'));
   const opened = (inputOf: typeof statedInput): OpenScenario => ({
     name,
+    ...substituteOf(named),
     digest: createHash('sha256').update(said).digest('hex').slice(0, 16),
     ...(loaded.inputs === undefined ? {} : { inputs: loaded.inputs }),
     ...(loaded.upgrade && { notes: [loaded.upgrade.note] }),
@@ -119,7 +123,12 @@ export function openSystem(
     required: form.required(scenario, changes.properties).filter((id) => checked.has(id)),
     ...(stated === null ? {} : { seeds: seedsOfScenario(stated) }),
     prepare: (seed, quick) =>
-      systemRun(loaded, { scenario: name, input: inputOf(seed, quick), selected, properties }, host, quick),
+      systemRun(
+        loaded,
+        { scenario: name, ...substituteOf(named), input: inputOf(seed, quick), selected, properties },
+        host,
+        quick,
+      ),
     searchable: (seed) => searchableOf(loaded, { name, seed, input: inputOf(seed, true), properties }, host),
     shrink(seed, violation, directory) {
       const reduction = form.reduce(scenario, inputOf(seed), violation, directory, simulator());
@@ -188,7 +197,7 @@ export function openSystemTrace(
   expectUneditedHeader(trace, file);
   const properties = checkedOf(form.propertiesIn(chosen.input), chosen.selected);
   return {
-    prepared: systemRun(loaded, { scenario, ...chosen, properties }, host),
+    prepared: systemRun(loaded, { scenario, ...substituteOf(header), ...chosen, properties }, host),
     codeDigest,
     ...opened,
     async replay(yieldNow) {

@@ -33,11 +33,14 @@ import { located } from './located.ts';
 import { plainForm } from './plain-form.ts';
 import { repeatLater, strictRun } from './repeat-later.ts';
 import { blamed, blame } from './blame.ts';
+import { substituteOf } from '../../reports/index.ts';
 
 /** What a run of a system is made from, beside the system. */
 export interface RunRecipe extends ChosenInput<SystemInput> {
   /** What the run is called. */
   readonly scenario: string;
+  /** The scenario that ran under that name instead; absent: none. */
+  readonly substitute?: string;
   /** What is checked. */
   readonly properties: readonly PropertyInfo[];
 }
@@ -56,6 +59,7 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
   const { system } = loaded;
   const run: SystemRun<ProcessTypes> = {
     scenario,
+    ...substituteOf(recipe),
     seed: input.seed,
     plan: input.plan,
     properties,
@@ -138,7 +142,7 @@ export function observerOf(
       const findings = [...skippedIn(result), ...found.flatMap((each) => each.findings ?? [])];
       const counts = found.flatMap((each) => each.counts ?? []);
       return Object.assign(
-        { latency: input.profile.network.latency },
+        { latency: input.profile.network.latency, duration: input.span.chaos },
         ...found,
         findings.length > 0 && { findings },
         counts.length > 0 && { counts: Object.assign({}, ...counts) as RunCounts },

@@ -3,7 +3,7 @@ import { setAside } from '../../cli/output/earlier-output.ts';
 import { ProtectedFiles } from '../../cli/input/inputs.ts';
 import { OutputFile, writeFileWhole } from '../../cli/output/output-file.ts';
 import { readTrace } from '../../cli/replay/trace-file.ts';
-import { counted } from '../../reports/index.ts';
+import { counted, printable, printableFile } from '../../reports/index.ts';
 import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
@@ -64,8 +64,8 @@ export function reportCounterexample<D, T extends ProcessTypes>(
     );
   }
   const left = leftOver(found, spec);
-  writeFileWhole(resolve(HERE, files.report), `${[...reported.lines, '', ...left].join('\n')}\n`);
-  return [...reported.summary, '', ...left];
+  writeFileWhole(resolve(HERE, files.report), printableFile([...reported.lines, '', ...left]));
+  return [...reported.summary, '', ...left].map(printable);
 }
 
 /** How the counterexample was found, and the value that it follows from. */

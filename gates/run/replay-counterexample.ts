@@ -5,6 +5,7 @@ import type { TestLocation } from '../test-location.ts';
 import { gateInputOf, replayed } from './gate-trace.ts';
 import { reportedRun } from './reported-run.ts';
 import type { ReportOptions } from './reported-run.ts';
+import { printable } from '../../reports/index.ts';
 
 /** How a replay came out. */
 interface GateReplay {
@@ -53,7 +54,8 @@ export function replayOf<D, T extends ProcessTypes>(
           'Current verdict:',
           '',
         ];
-  const verdict = again.summary.length > 0 ? again.summary : [`PASSED  ${scenario}, hash ${result.hash}`];
+  const verdict =
+    again.summary.length > 0 ? again.summary.map(printable) : [`PASSED  ${scenario}, hash ${result.hash}`];
   return { violated: result.verdict === 'violated', hash: result.hash, lines: [...preface, ...verdict] };
 }
 

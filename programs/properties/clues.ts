@@ -10,6 +10,7 @@ import { LogTail, linesOf } from './log-tail.ts';
 import { runningPrograms } from './running-nodes.ts';
 import { Silences } from './silences.ts';
 import { waitsIn } from './waits.ts';
+import { NeverListened } from './never-listened.ts';
 
 /** An error repeats if it has occurred so often, and within this time before the violation. */
 const MIN_REPEATS = 3;
@@ -30,15 +31,16 @@ interface RepeatedError {
 
 /**
  * Adds to a violation what programs wait for, the database that they no longer use, the error that keeps repeating, and the
- * last log lines before an exit.
+ * last log lines of a program that has exited or never listened.
  */
 export const programClues: Watch<ProcessTypes> = (view) => {
   const tail = new LogTail();
+  const neverListened = new NeverListened();
   const silences = new Silences(view);
   const logged = new Map<string, RepeatedError>();
   let lastExit: { readonly node: NodeIndex; readonly at: Micros } | null = null;
   return {
-    parts: [tail, silences],
+    parts: [tail, neverListened, silences],
     onNote(node, observed) {
       const note = observed as LogNote | EndNote | null;
       if (note?.kind === 'end' && note.signal === null && note.exitCode !== 0)
@@ -66,7 +68,15 @@ export const programClues: Watch<ProcessTypes> = (view) => {
             ...(lastLines.length > 0 ? [] : repeatedLogs(view, [...logged.values()])),
           ],
         },
-        { label: 'last log', lines: lastLines.map((line) => `${view.name(exit ?? 0)}: ${line}`) },
+        {
+          label: 'last log',
+          lines: [
+            ...lastLines.map((line) => `${view.name(exit ?? 0)}: ${line}`),
+            ...neverListened
+              .programs()
+              .flatMap(({ node, log }) => log.map((line) => `${view.name(node)}: ${line}`)),
+          ],
+        },
       ];
       return clues.filter(({ lines }) => lines.length > 0);
     },

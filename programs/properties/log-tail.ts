@@ -6,7 +6,7 @@ import type { EndNote, StartNote } from '../runtime/termination.ts';
 
 const MAX_LINES = 4;
 
-/** Keeps what each program has logged last before it exited with an error. */
+/** Keeps what each program has logged last, and what it logged before it exited with an error. */
 export class LogTail {
   private readonly recent = new Map<NodeIndex, string[]>();
   private readonly atExit = new Map<NodeIndex, readonly string[]>();
@@ -28,8 +28,22 @@ export class LogTail {
 
   /** The last lines before the node's last failed exit, without stack frames. */
   beforeExit(node: NodeIndex): readonly string[] {
-    return (this.atExit.get(node) ?? []).flatMap((text) => linesOf(text).slice(0, 2)).slice(-MAX_LINES);
+    return lastLines(this.atExit.get(node));
   }
+
+  /** The last lines since the node's program started, without stack frames and repetitions. */
+  latest(node: NodeIndex): readonly string[] {
+    return [...new Set(lastLines(this.recent.get(node)))];
+  }
+
+  /** Whether the node's program has ever exited with an error. */
+  hasFailed(node: NodeIndex): boolean {
+    return this.atExit.has(node);
+  }
+}
+
+function lastLines(texts: readonly string[] = []): readonly string[] {
+  return texts.flatMap((text) => linesOf(text).slice(0, 2)).slice(-MAX_LINES);
 }
 
 /** The lines of a log entry that say something, without stack frames. */

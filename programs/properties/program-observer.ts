@@ -7,12 +7,14 @@ import { uncheckedInvariants } from './unchecked-invariants.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 import { backlogs } from './backlog.ts';
 import { programClues } from './clues.ts';
+import { neverListened } from './never-listened.ts';
 
 /** Finds out what a report says of programs beside the verdict. */
 export function programObserver(): RunObserver<ProcessTypes> {
   const observers = [
     programRecords(),
     programAttempts(),
+    neverListened(),
     caughtRefusals(),
     uncheckedInvariants(),
     serverErrors(),

@@ -26,6 +26,7 @@ import { programLabels } from './labels/labels.ts';
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import { defaultProperties } from '../properties/default-properties.ts';
 import { programOf, programsByState } from './program-states.ts';
+import { serviceFaultIn } from '../services/service-faults.ts';
 
 /** Marker that replaces the state JSON of a program that has run to completion. */
 const FINISHED = 'finished';
@@ -130,6 +131,7 @@ export function createProgramProcess(
     properties: () => (code?.hasAssertions === false ? [] : [assertionsHold]),
     isServed,
     runsAfter,
+    faultIn: serviceFaultIn,
     requestProperties: responseProperties,
     defaultProperties,
     async load(folderOf, earlier) {

@@ -4,6 +4,7 @@ import { duration } from '../../sim/format/text/number-format.ts';
 import type { RunResult, SystemWords } from '../../sim/index.ts';
 import { lastEvents } from './last-events.ts';
 import type { RecordedEvents } from './recorded-events.ts';
+import { printable } from '../../reports/index.ts';
 
 /** How a script has ended: it has thrown something, or it waits for ever. */
 export type Failure = { readonly error: unknown } | 'unfinished';
@@ -30,7 +31,7 @@ export function errorOf(failure: Failure, { seed, result, trace, words, calledAt
   trace.write(file, { name, place, seed, result });
   const details = [
     `seed ${seed}, after ${duration(result.virtualMicros / 1000)} of virtual time. The last events:`,
-    ...lastEvents(trace.events, words),
+    ...lastEvents(trace.events, words).map(printable),
     `All events: ${file}`,
   ].join('\n');
   const { violation } = result;

@@ -23,9 +23,15 @@ export type ServiceNote =
   | { readonly kind: 'mishap'; readonly mishap: ServiceFault; readonly text: string }
   | { readonly kind: 'service'; readonly text: string };
 
+/** The injected fault that a trace note records; undefined for any other note. */
+export function serviceFaultIn(note: unknown): ServiceFault | undefined {
+  const serviceNote = note as ServiceNote | null | undefined;
+  return serviceNote?.kind === 'mishap' ? serviceNote.mishap : undefined;
+}
+
 /** Whether a trace note records an injected fault. */
 export function isServiceFault(note: unknown): boolean {
-  return (note as Partial<ServiceNote> | null)?.kind === 'mishap';
+  return serviceFaultIn(note) !== undefined;
 }
 
 /** Adds a note to the trace. Reports print `text` after the name of the service. */

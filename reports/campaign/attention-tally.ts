@@ -1,4 +1,4 @@
-import type { Finding, Micros, RunCounts } from '../../sim/index.ts';
+import type { Finding, Outage, RunCounts } from '../../sim/index.ts';
 import type { Seed } from '../seed.ts';
 
 /** Something that runs of a campaign have had in common. */
@@ -19,7 +19,7 @@ export type UnservedRuns = NonNullable<RunCounts['unserved']> & InRuns;
 /** Runs in which no client was served for long, and the longest of these times. */
 export interface OutageRuns {
   readonly runs: number;
-  readonly longest: { readonly from: Micros; readonly length: Micros };
+  readonly longest: Outage;
   readonly seed: Seed;
 }
 

@@ -48,6 +48,8 @@ export type CampaignEnd = 'ended' | 'interrupted' | 'broken-off';
 /** What a campaign has shown, so far or in the end. */
 export interface CampaignSummary {
   readonly scenario: string;
+  /** The scenario that ran under that name instead; absent: none. */
+  readonly substitute?: string;
   readonly seeds: { readonly from: number; readonly to: number; readonly done: number };
   /** Whether all of `seeds` were wanted; false where time alone bounds the campaign. */
   readonly ranged: boolean;

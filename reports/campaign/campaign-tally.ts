@@ -26,6 +26,7 @@ import { FailureList } from './failure-list.ts';
 import { NOTHING_TESTED, nothingTested } from './nothing-tested.ts';
 import type { PooledState } from './pooled-measure.ts';
 import { PooledMeasure } from './pooled-measure.ts';
+import { substituteOf } from '../text/scenario-title.ts';
 
 /** What a campaign keeps of one run. */
 export interface TalliedRun extends RunEvidence {
@@ -42,6 +43,8 @@ export interface TalliedRun extends RunEvidence {
 /** What is known of a campaign before its first run. */
 export interface CampaignFrame {
   readonly scenario: string;
+  /** The scenario that ran under that name instead; absent: none. */
+  readonly substitute?: string;
   readonly from: number;
   /** Last seed, or null where only time bounds the campaign. */
   readonly to: number | null;
@@ -273,6 +276,7 @@ export class CampaignTally {
     });
     return {
       scenario,
+      ...substituteOf(this.frame),
       seeds: { from, to: to ?? Math.max(from, from + this.done - 1), done: this.done },
       ranged: to !== null,
       end,

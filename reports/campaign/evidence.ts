@@ -19,12 +19,12 @@ export interface Evidence {
 /** What an observer has found in any run, as plain data. */
 export type RunEvidence = Pick<
   RunFindings,
-  'attempts' | 'programs' | 'findings' | 'counts' | 'service' | 'isRoutine' | 'latency'
+  'attempts' | 'programs' | 'findings' | 'counts' | 'service' | 'isRoutine' | 'latency' | 'duration'
 >;
 
 /** What is known of that, without anything else that an object has. */
 export function evidenceIn(run: RunEvidence): RunEvidence {
-  const { attempts, programs, findings, counts, service, isRoutine, latency } = run;
+  const { attempts, programs, findings, counts, service, isRoutine, latency, duration } = run;
   return {
     ...(attempts && { attempts }),
     ...(programs && { programs }),
@@ -33,6 +33,7 @@ export function evidenceIn(run: RunEvidence): RunEvidence {
     ...(service && { service }),
     ...(isRoutine && { isRoutine }),
     ...(latency && { latency }),
+    ...(duration !== undefined && { duration }),
   };
 }
 

@@ -6,6 +6,10 @@ import { faultsCounted } from '../text/fault-count.ts';
 export interface Injected {
   /** The lowest and highest one-way latency of the network without a fault; absent: not known. */
   readonly latency?: MicrosRange;
+  /** The shortest and longest time with faults, of the runs that passed and had a recovery; absent: there were none. */
+  readonly duration?: MicrosRange;
+  /** The same for the recovery that followed, including any time that a property needed for its verdict. */
+  readonly recovery?: MicrosRange;
   /** Number of faults by kind. */
   readonly faults: Readonly<Record<string, number>>;
 }
@@ -23,8 +27,25 @@ export function addInjected(a: Injected, b: Injected): Injected {
   const faults = Object.fromEntries(
     kinds.map((kind) => [kind, (a.faults[kind] ?? 0) + (b.faults[kind] ?? 0)]),
   );
-  const bounds = [...(a.latency ?? []), ...(b.latency ?? [])];
-  return bounds.length === 0 ? { faults } : { latency: [Math.min(...bounds), Math.max(...bounds)], faults };
+  const latency = widened(a.latency, b.latency);
+  const duration = widened(a.duration, b.duration);
+  const recovery = widened(a.recovery, b.recovery);
+  return {
+    ...(latency && { latency }),
+    ...(duration && { duration }),
+    ...(recovery && { recovery }),
+    faults,
+  };
+}
+
+function widened(a: MicrosRange | undefined, b: MicrosRange | undefined): MicrosRange | undefined {
+  return a && b ? [Math.min(a[0], b[0]), Math.max(a[1], b[1])] : (a ?? b);
+}
+
+/** Why a run lasts longer than its `duration`: `duration 1 min, then 3 min of recovery without faults`. Null if it does not. */
+export function formatPhases({ duration, recovery }: Injected): string | null {
+  if (duration === undefined || recovery === undefined) return null;
+  return `duration ${formatRange(duration)}, then ${formatRange(recovery)} of recovery without faults`;
 }
 
 /** `latency 50–200 ms, 3 partitions, 2 isolations`. With more than `maxKinds` kinds, only the main ones are named. */
@@ -44,5 +65,7 @@ function formatRange([min, max]: MicrosRange): string {
   const [low, high] = [durationOfMicros(min), durationOfMicros(max)];
   if (low === high) return low;
   const unit = / \S+$/.exec(high)?.[0] ?? '';
-  return low.endsWith(unit) ? `${low.slice(0, -unit.length)}–${high}` : `${low} to ${high}`;
+  return low.endsWith(unit) && `${low} ${high}`.split(' ').length === 4
+    ? `${low.slice(0, -unit.length)}–${high}`
+    : `${low} to ${high}`;
 }

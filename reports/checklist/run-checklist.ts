@@ -29,6 +29,15 @@ export function runChecklist({
 }
 
 /** What was injected into a single run. */
-export function runInjected({ latency, result }: Part<'latency', 'counts'>): Injected {
-  return { ...(latency !== undefined && { latency }), faults: result.counts.faults };
+export function runInjected({
+  latency,
+  duration = Infinity,
+  result,
+}: Part<'latency' | 'duration', 'counts' | 'violation' | 'virtualMicros'>): Injected {
+  const recovery = result.violation === null ? result.virtualMicros - duration : 0;
+  return {
+    ...(latency !== undefined && { latency }),
+    ...(recovery > 0 && { duration: [duration, duration], recovery: [recovery, recovery] }),
+    faults: result.counts.faults,
+  };
 }

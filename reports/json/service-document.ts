@@ -4,6 +4,8 @@ import type { Outage, ServedOperations, ServiceLevel } from '../../sim/index.ts'
 export interface OutageDocument {
   readonly fromMs: number;
   readonly ms: number;
+  /** The fault before it, and how long it went on after that fault had ended. Absent: there was none. */
+  readonly fault?: { readonly name: string; readonly atMs: number; readonly outlastedByMs: number };
 }
 
 /** Requests of clients, and the response times of those that were served; without times if none was. */
@@ -29,7 +31,7 @@ export interface ServiceDocument extends ServedDocument {
     readonly late: number;
     readonly lateOfOthers: number;
   };
-  readonly slowest?: OutageDocument & { readonly client: string };
+  readonly slowest?: Omit<OutageDocument, 'fault'> & { readonly client: string };
   readonly clients?: readonly (ServedDocument & { readonly client: string })[];
 }
 
@@ -63,8 +65,14 @@ export function serviceDocument(service: ServiceLevel): ServiceDocument {
 }
 
 /** The same of an outage. */
-export function outageDocument({ from, length }: Outage): OutageDocument {
-  return { fromMs: from / 1000, ms: length / 1000 };
+export function outageDocument({ from, length, fault }: Outage): OutageDocument {
+  return {
+    fromMs: from / 1000,
+    ms: length / 1000,
+    ...(fault && {
+      fault: { name: fault.name, atMs: fault.at / 1000, outlastedByMs: fault.outlastedBy / 1000 },
+    }),
+  };
 }
 
 function servedDocument({ asked, served, p50, p99 }: ServedOperations): ServedDocument {

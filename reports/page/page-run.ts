@@ -15,11 +15,13 @@ import { STEPS_MAX } from './story.ts';
 import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import type { PageRun, PageViolation } from './page-data.ts';
+import { scenarioTitle } from '../text/scenario-title.ts';
 
 /** A run as far as its page tells of it: a replay knows less than the report of a run. */
 export interface PagedRun extends Pick<
   RunReport,
   | 'scenario'
+  | 'substitute'
   | 'seed'
   | 'plan'
   | 'properties'
@@ -46,13 +48,13 @@ export function pageRunOf(
   context: Pick<FailureContext, 'chain'> | null,
   role: PageRun['role'],
 ): PageRun {
-  const { scenario, seed, result, plan, files, rerun, mutant, replay } = report;
+  const { seed, result, plan, files, rerun, mutant, replay } = report;
   const { counts } = result;
   const clients = clientLines(report.service, evidenceOf(report)).map((parts) => parts.join('; '));
   const findings = report.account?.().summary ?? mostUsefulFirst(report.findings ?? []);
   return {
     role,
-    scenario,
+    scenario: scenarioTitle(report),
     seed,
     verdict: result.verdict,
     hash: result.hash,
@@ -63,7 +65,7 @@ export function pageRunOf(
     chain: mostTelling(context?.chain ?? [], result.violation?.event ?? 0),
     checklist: checklistEntries(runChecklist(report), 'held'),
     ...(counts !== undefined && {
-      injected: formatInjected(runInjected({ ...report, result: { counts } }), Infinity),
+      injected: formatInjected(runInjected({ ...report, result: { ...result, counts } }), Infinity),
     }),
     ...(clients.length > 0 && { clients }),
     ...(findings.length > 0 && {

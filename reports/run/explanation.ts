@@ -4,6 +4,8 @@ import type { Seed } from '../seed.ts';
 /** What experiments have told of the waits of a run. */
 export interface Explanation {
   readonly scenario: string;
+  /** The scenario that ran under that name instead; absent: none. */
+  readonly substitute?: string;
   readonly seed: Seed;
   /** How long clients waited without a fault, at most. Null: nothing could have disturbed them, or time was up before. */
   readonly usual: { readonly start: Micros; readonly outage: Micros; readonly answer: Micros } | null;

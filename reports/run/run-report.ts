@@ -10,6 +10,8 @@ import type { ShrunkReport } from './shrunk-report.ts';
 export interface RunReport extends RunEvidence {
   /** The scenario's name. */
   readonly scenario: string;
+  /** The scenario that ran under that name instead; absent: none. */
+  readonly substitute?: string;
   readonly seed: Seed;
   /** Members of the cluster, spares included. */
   readonly nodes: number;

@@ -4,6 +4,7 @@ import { hanging } from './columns.ts';
 import { count, counted, duration } from '../../sim/format/text/number-format.ts';
 import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import { SUMMARY_WIDTH } from './summary-facts.ts';
+import { outageFaultLines } from './client-lines.ts';
 
 /** Most lines. `--verbose` has all. */
 const LINES = 8;
@@ -46,6 +47,7 @@ export function campaignClientLines({ unserved, outages }: AttentionSummary): st
       ? []
       : [
           `outages in ${counted(outages.runs, 'run')}, longest ${duration(outages.longest.length / 1000)} (seed ${outages.seed})`,
+          ...outageFaultLines(outages.longest),
         ]),
   ].flatMap((line) => hanging(line, SUMMARY_WIDTH));
 }

@@ -19,6 +19,7 @@ import { untestedLines } from './summary-facts.ts';
 import { shrunkLine } from './shrunk-tables.ts';
 import { pace } from './speed.ts';
 import { violationTexts } from '../text/violation-texts.ts';
+import { scenarioTitle } from '../text/scenario-title.ts';
 
 /** Failures listed for each property. */
 const FAILURES_LISTED = 5;
@@ -68,7 +69,8 @@ function skippedLines({ skipped: { items, runs } }: CampaignSummary): string[] {
 
 /** One line that says how a campaign ended. */
 export function campaignVerdictLine(summary: CampaignSummary, paint: Paint): string {
-  const { scenario, seeds, failed, virtualMs } = summary;
+  const { seeds, failed, virtualMs } = summary;
+  const scenario = scenarioTitle(summary);
   const failures = failed === 0 ? 'no failure' : counted(failed, 'failure');
   const seen = summary.untilCovered ? `, ${formatSeen(summary.coverage)}` : '';
   const shown = `${failures}, ${duration(virtualMs)} of virtual time${seen}`;

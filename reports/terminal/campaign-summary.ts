@@ -21,7 +21,14 @@ import { some, violationLines } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
 import { count, counted, duration } from '../../sim/format/text/number-format.ts';
 import { robustnessLines, shrunkLine } from './shrunk-tables.ts';
-import { SUMMARY_WIDTH, injectedLines, missedLines, summaryFacts, vacuousLines } from './summary-facts.ts';
+import {
+  SUMMARY_WIDTH,
+  injectedLines,
+  missedLines,
+  summaryFacts,
+  timeLines,
+  vacuousLines,
+} from './summary-facts.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 
 /** Most kinds of failures that are named, and seeds of each; `--verbose` has more. */
@@ -38,7 +45,10 @@ export function campaignSummary(summary: CampaignSummary, rerun: Rerun, paint: P
   return [
     ...folded(campaignVerdictLine(summary, paint)),
     ...summaryFacts(
-      [['injected', injected === null || summary.seeds.done === 0 ? [] : injectedLines(injected)]],
+      [
+        ['time', timeLines(injected)],
+        ['injected', injected === null || summary.seeds.done === 0 ? [] : injectedLines(injected)],
+      ],
       paint.dim,
     ),
     ...checklistLines(checklist, paint),

@@ -36,6 +36,16 @@ describe('what a report says of clients', () => {
     ]);
   });
 
+  it.each([
+    [0, 'during a fault: crash db at 0:05'],
+    [23.5, '23.5 s of it after the last fault had ended: crash db at 0:05'],
+  ])('names the fault that the longest outage outlasted by %d s', (seconds, line) => {
+    const fault = { name: 'crash db', at: 5 * SECOND, outlastedBy: seconds * SECOND };
+    const longest = { from: 5 * SECOND, length: 24 * SECOND, fault };
+    const outages = { times: 1, longest, all: [longest] };
+    expect(clientLines({ asked: 1, served: 1, outages }, nothing).at(-1)).toEqual([line]);
+  });
+
   it('has the number of outages, their total and the longest', () => {
     const outage = (minute: number, seconds: number) => ({
       from: minute * 60 * SECOND,

@@ -5,7 +5,8 @@ import {
   minuteAndSecond,
   percentage,
 } from '../../sim/format/text/number-format.ts';
-import type { Micros, ServedOperations, ServiceLevel } from '../../sim/index.ts';
+import { formatOutageFault } from '../../sim/index.ts';
+import type { Micros, Outage, ServedOperations, ServiceLevel } from '../../sim/index.ts';
 import type { Evidence } from '../campaign/evidence.ts';
 import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
@@ -25,8 +26,18 @@ export function clientLines(
   const reason = most === undefined ? '' : `, ${count(most.times)} × ${most.reason}`;
   return [
     [`${formatShare(service)}${reason}`, ...formatLatencies(service)],
-    ...(outages === undefined ? [] : [[formatOutages(outages)]]),
+    ...(outages === undefined
+      ? []
+      : [[formatOutages(outages)], ...outageFaultLines(outages.longest).map((line) => [line])]),
   ];
+}
+
+/** The fault before an outage, and how long the outage outlasted it. The line follows one that names the outage. */
+export function outageFaultLines({ fault }: Outage): string[] {
+  if (fault === undefined) return [];
+  const name = formatOutageFault(fault);
+  if (fault.outlastedBy === 0) return [`during a fault: ${name}`];
+  return [`${durationOfMicros(fault.outlastedBy)} of it after the last fault had ended: ${name}`];
 }
 
 /** How each client fared, where there are several. */

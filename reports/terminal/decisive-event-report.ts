@@ -6,10 +6,13 @@ import type { Seed } from '../seed.ts';
 import { headed, wrappedInto } from './columns.ts';
 import type { Paint } from './paint.ts';
 import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
+import { scenarioTitle } from '../text/scenario-title.ts';
 
 /** With which event a failure became likely. */
 export interface DecisiveEvent {
   readonly scenario: string;
+  /** The scenario that ran under that name instead; absent: none. */
+  readonly substitute?: string;
   readonly seed: Seed;
   /** Id of the property that the run violates, and the number of the event after which that was seen. */
   readonly property: string;
@@ -30,7 +33,7 @@ export interface DecisiveEvent {
 
 /** The event with which a failure became likely, for people. */
 export function decisiveEventReport(found: DecisiveEvent, paint: Paint): string[] {
-  const { scenario, seed, property, last, isCertain, events, rise, runs, realMs, page, next } = found;
+  const { seed, property, last, isCertain, events, rise, runs, realMs, page, next } = found;
   const { first, last: latest } = events;
   const isOne = first.n === latest.n;
   const numbers = isOne ? `event ${count(first.n)}` : `events ${count(first.n)} to ${count(latest.n)}`;
@@ -59,7 +62,7 @@ export function decisiveEventReport(found: DecisiveEvent, paint: Paint): string[
   return [
     ...headed(
       `${paint.bold(head)}  ${paint.bold(place)}`,
-      `${property}, ${scenario}, seed ${seedText(seed)}`,
+      `${property}, ${scenarioTitle(found)}, seed ${seedText(seed)}`,
     ),
     ...summaryFacts([...rows, tried, ...links], paint.dim),
   ];

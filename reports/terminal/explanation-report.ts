@@ -7,15 +7,16 @@ import { seedText } from '../seed.ts';
 import { hanging, headed } from './columns.ts';
 import type { Paint } from './paint.ts';
 import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
+import { scenarioTitle } from '../text/scenario-title.ts';
 
 /** Most clients that are named. */
 const MAX_NAMES = 3;
 
 /** Why clients waited, for people. */
 export function explanationReport(explanation: Explanation, paint: Paint): string[] {
-  const { scenario, seed } = explanation;
+  const { seed } = explanation;
   return [
-    ...headed(verdictOf(explanation, paint), `${scenario}, seed ${seedText(seed)}`),
+    ...headed(verdictOf(explanation, paint), `${scenarioTitle(explanation)}, seed ${seedText(seed)}`),
     ...summaryFacts(explanationFacts(explanation), paint.dim),
   ];
 }

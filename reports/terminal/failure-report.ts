@@ -15,6 +15,7 @@ import { capital, count, counted, moment } from '../../sim/format/text/number-fo
 import { speed } from './speed.ts';
 import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
+import { scenarioTitle } from '../text/scenario-title.ts';
 
 /** The report of a run that violated a property: what, where, what led there, and how to see it again. */
 export function failureReport(report: RunReport, context: FailureContext, paint: Paint): string[] {
@@ -59,7 +60,7 @@ function matter(report: RunReport, violation: Violation, paint: Paint): string[]
   const { stalled, waitingFor } = report.result;
   const sentence = report.properties.find(({ id }) => id === violation.property)?.sentence;
   const skipped = formatSkipped(report.plan);
-  const where = `${report.scenario}, seed ${seedText(report.seed)}, ${counted(report.nodes, 'node')}`;
+  const where = `${scenarioTitle(report)}, seed ${seedText(report.seed)}, ${counted(report.nodes, 'node')}`;
   const when = `${moment(violation.atMicros)}, event ${count(violation.event)}`;
   const nodes = [violation.node, ...violation.others].filter((node) => node !== null);
   const { message, expected, seen } = violationTexts(violation);

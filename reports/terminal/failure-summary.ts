@@ -10,6 +10,7 @@ import type { Paint } from './paint.ts';
 import { SUMMARY_WIDTH, summaryFacts } from './summary-facts.ts';
 import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
+import { scenarioTitle } from '../text/scenario-title.ts';
 
 /** Most lines of one text; the report has it whole. */
 const LINES = 3;
@@ -23,14 +24,14 @@ const ALREADY_SHRUNK = 'already; --shrink-for 60s looks for a smaller run';
 
 /** The last lines of a run that violated a property: what should be, what was, the way there, and how to replay it. */
 export function failureSummary(report: RunReport, { chain }: FailureContext, paint: Paint): string[] {
-  const { result, files, rerun, scenario, seed } = report;
+  const { result, files, rerun, seed } = report;
   const { violation, waitingFor } = result;
   if (violation === null) throw new Error('a summary of a failure needs a violation');
   const sentence = report.properties.find(({ id }) => id === violation.property)?.sentence;
   return [
     ...headed(
       `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
-      `${scenario}, seed ${seedText(seed)}`,
+      `${scenarioTitle(report)}, seed ${seedText(seed)}`,
     ),
     ...failedHeadline(violation, report, paint),
     ...violationLines({ violation, sentence, waitingFor, chain }, paint),

@@ -9,6 +9,11 @@ export function printable(text: string): string {
   return text.replace(COMMANDS, (sign) => `\\u{${(sign.codePointAt(0) ?? 0).toString(16)}}`);
 }
 
+/** The content of a text file with these lines. People print such a file on a terminal, so it is escaped in the same way. */
+export function printableFile(lines: readonly string[]): string {
+  return `${printable(lines.join('\n'))}\n`;
+}
+
 /** {@link printable} for a text with colours, which stay. */
 export function printableInColour(text: string): string {
   return text

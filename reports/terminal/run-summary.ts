@@ -11,7 +11,7 @@ import { replayOf, some } from './failure-summary.ts';
 import type { Paint } from './paint.ts';
 import { count, duration } from '../../sim/format/text/number-format.ts';
 import { passedLine } from './run-tables.ts';
-import { SUMMARY_WIDTH, injectedLines, summaryFacts, vacuousLines } from './summary-facts.ts';
+import { SUMMARY_WIDTH, injectedLines, summaryFacts, timeLines, vacuousLines } from './summary-facts.ts';
 
 /** Findings get the room that the other lines leave of these. */
 const MAX_LINES = 20;
@@ -23,9 +23,16 @@ export function runSummary(report: RunReport, paint: Paint): string[] {
   const account = isRoutine === true ? undefined : report.account?.();
   const evidence = evidenceOf(report);
   const vacuous = nothingTested(evidence);
+  const injected = runInjected(report);
   const head = [
     ...folded(passedLine(report, paint)),
-    ...summaryFacts([['injected', injectedLines(runInjected(report))]], paint.dim),
+    ...summaryFacts(
+      [
+        ['time', timeLines(injected)],
+        ['injected', injectedLines(injected)],
+      ],
+      paint.dim,
+    ),
     ...checklistLines(runChecklist(report), paint),
   ];
   const before = summaryFacts(

@@ -17,6 +17,7 @@ import { speed } from './speed.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { faultsCounted } from '../text/fault-count.ts';
 import { formatSkipped } from '../text/skipped.ts';
+import { scenarioTitle } from '../text/scenario-title.ts';
 
 /** The report of a run that violated nothing, as lines of at most about 100 columns. */
 export function runReport(report: RunReport, paint: Paint): string[] {
@@ -25,11 +26,11 @@ export function runReport(report: RunReport, paint: Paint): string[] {
 
 /** The verdict on a run that violated nothing. */
 export function passedLine(report: RunReport, paint: Paint): string {
-  const { scenario, seed, nodes, clientNodes = 0, nodeNoun = 'node', clients, result } = report;
+  const { seed, nodes, clientNodes = 0, nodeNoun = 'node', clients, result } = report;
   const size = [counted(nodes - clientNodes, nodeNoun), counted(clients + clientNodes, 'client')].join(', ');
   const length = `${duration(result.virtualMicros / 1000)} of virtual time`;
   const word = isVacuous(report) ? paint.yellow('VACUOUS') : paint.green('PASSED');
-  return `${paint.bold(word)}  ${scenario}, seed ${seedText(seed)}: ${size}, ${length}`;
+  return `${paint.bold(word)}  ${scenarioTitle(report)}, seed ${seedText(seed)}: ${size}, ${length}`;
 }
 
 /** Whether a run that violated nothing has tested nothing. */
@@ -61,8 +62,8 @@ export function runTables(report: RunReport, paint: Paint): string[] {
 
 /** One line that says how a run ended: all there is with `--quiet`. */
 export function verdictLine(report: RunReport, paint: Paint): string {
-  const { scenario, seed, result } = report;
-  const run = `${scenario}, seed ${seedText(seed)}`;
+  const { seed, result } = report;
+  const run = `${scenarioTitle(report)}, seed ${seedText(seed)}`;
   const word = isVacuous(report) ? paint.yellow('vacuous') : paint.green('passed');
   if (result.violation === null) return `${word}  ${run}  ${paint.dim('hash')} ${result.hash}`;
   return `${paint.red('violated')}  ${run}  ${result.violation.property}: ${violationTexts(result.violation).message}`;

@@ -6,19 +6,20 @@ import { failedHeadline, replayOf, some, violationLines } from './failure-summar
 import type { Paint } from './paint.ts';
 import { effort, nearestPassLines, robustnessLines, shrunkLine } from './shrunk-tables.ts';
 import { summaryFacts } from './summary-facts.ts';
+import { scenarioTitle } from '../text/scenario-title.ts';
 
 /**
  * A failure for readers who see its report only after it was shrunk: the smallest run that fails in the same way, how to replay
  * it, and then where the run before shrinking is.
  */
 export function shrunkFirstSummary(report: RunReport, shrunk: ShrunkReport, paint: Paint): string[] {
-  const { scenario, seed, properties, files, rerun, mutant } = report;
+  const { seed, properties, files, rerun, mutant } = report;
   const { violation, chain } = shrunk;
   const sentence = properties.find(({ id }) => id === violation.property)?.sentence;
   return [
     ...headed(
       `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
-      `${scenario}, seed ${seedText(seed)}, ${shrunkLine(shrunk)}`,
+      `${scenarioTitle(report)}, seed ${seedText(seed)}, ${shrunkLine(shrunk)}`,
     ),
     ...failedHeadline(violation, report, paint),
     ...violationLines({ violation, sentence, waitingFor: null, chain }, paint),

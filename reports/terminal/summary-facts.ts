@@ -1,4 +1,4 @@
-import { formatInjected } from '../checklist/injected.ts';
+import { formatInjected, formatPhases } from '../checklist/injected.ts';
 import type { Injected } from '../checklist/injected.ts';
 import type { Ink } from './paint.ts';
 import { TERMINAL_WIDTH, folded, hanging, wrappedInto } from './columns.ts';
@@ -25,6 +25,12 @@ export function summaryFacts(rows: readonly SummaryFact[], paintName: Ink): stri
 /** The network's latency and the faults by kind. */
 export function injectedLines(injected: Injected): string[] {
   return folded(formatInjected(injected), SUMMARY_WIDTH);
+}
+
+/** How the virtual time of a run divides into its duration and its recovery. */
+export function timeLines(injected: Injected | null): string[] {
+  const phases = injected === null ? null : formatPhases(injected);
+  return phases === null ? [] : folded(phases, SUMMARY_WIDTH);
 }
 
 /** Why nothing was tested. */

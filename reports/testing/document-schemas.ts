@@ -70,7 +70,13 @@ const checklist = z.array(
   }),
 );
 
-const outage = z.strictObject({ fromMs: z.number().min(0), ms: z.number().min(0) });
+const outage = z.strictObject({
+  fromMs: z.number().min(0),
+  ms: z.number().min(0),
+  fault: z
+    .strictObject({ name: z.string().min(1), atMs: z.number().min(0), outlastedByMs: z.number().min(0) })
+    .optional(),
+});
 const served = z.strictObject({
   asked: z.int().min(1),
   served: count,

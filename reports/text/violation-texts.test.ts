@@ -11,8 +11,12 @@ describe('what a property says of its violation', () => {
     });
   });
 
-  it('stays exact where two durations would read alike', () => {
-    const texts = { message: 'Too late.', expected: 'at most 10000000 µs', seen: '10000001 µs' };
-    expect(violationTexts(texts)).toEqual(texts);
+  it.each([
+    [10_000_000, 10_002_000, '10 s', '10.002 s'],
+    [90_000_000, 90_000_001, '1 min 30 s', '1 min 30.000001 s'],
+    [3_000, 3_001, '3 ms', '3.001 ms'],
+  ])('has all digits of %i and %i µs, which would read alike', (limit, took, expected, seen) => {
+    const texts = { message: 'After 1234567 µs.', expected: `${limit} µs`, seen: `${took} µs` };
+    expect(violationTexts(texts)).toEqual({ message: 'After 1.23 s.', expected, seen });
   });
 });

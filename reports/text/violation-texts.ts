@@ -1,4 +1,5 @@
-import type { Violation } from '../../sim/index.ts';
+import { formatDuration } from '../../sim/index.ts';
+import type { Micros, Violation } from '../../sim/index.ts';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { withRunTimes } from '../../sim/format/text/run-times.ts';
 
@@ -8,16 +9,27 @@ type Texts = Pick<Violation, 'message' | 'expected' | 'seen'>;
 const MICROS = /(?<![\d.,])(\d+) µs/g;
 
 /**
- * What a property says of its violation, with durations as everywhere: `3 min 5 s` instead of `185000000 µs`. Where two
- * of them would read alike, they stay exact: their difference may be what is wrong.
+ * What a property says of its violation, with durations as everywhere: `3 min 5 s` instead of `185000000 µs`. Those that
+ * would read alike get all their digits, such as `10 s` and `10.002 s`: their difference may be what is wrong.
  */
 export function violationTexts({ message, expected, seen }: Texts): Texts {
-  const exact = new Set([message, expected, seen].flatMap((text) => text.match(MICROS) ?? []));
-  const worded = new Set([...exact].map(inWords));
-  if (worded.size < exact.size) return { message, expected, seen };
+  const all = [message, expected, seen].flatMap((text) =>
+    Array.from(text.matchAll(MICROS), ([, digits]) => Number(digits)),
+  );
+  const format = (micros: Micros): string => {
+    const rounded = durationOfMicros(micros);
+    const isAmbiguous = all.some((other) => other !== micros && durationOfMicros(other) === rounded);
+    return isAmbiguous ? exactDuration(micros) : rounded;
+  };
+  const inWords = (text: string): string =>
+    withRunTimes(text).replace(MICROS, (_, digits: string) => format(Number(digits)));
   return { message: inWords(message), expected: inWords(expected), seen: inWords(seen) };
 }
 
-function inWords(text: string): string {
-  return withRunTimes(text).replace(MICROS, (_, micros: string) => durationOfMicros(Number(micros)));
+/** A duration without rounding: `1 min 30.000001 s`. */
+function exactDuration(micros: Micros): string {
+  return Array.from(
+    formatDuration(micros).matchAll(/([\d.]+)([a-z]+)/g),
+    ([, amount, unit]) => `${amount} ${unit === 'm' ? 'min' : unit}`,
+  ).join(' ');
 }

@@ -124,6 +124,8 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
   isServed?(this: void, answer: unknown): boolean | null;
   /** Whether the process runs after a note of its own, which may say that it has ended or started again. Undefined: it does not say. */
   runsAfter?(this: void, note: unknown): boolean | undefined;
+  /** The name of the fault that a note records, where a node such as a mock service injects faults itself. */
+  faultIn?(this: void, note: unknown): string | undefined;
   /** What is checked beside that where the plan has requests, such as these. */
   requestProperties?(this: void, requests: readonly unknown[]): readonly PropertyFamily<ProcessTypes>[];
   start(self: NodeIndex, disk: Disk<T>, incarnation: number, now: Micros, out: HostOutbox<T>): T['State'];

@@ -11,6 +11,8 @@ export interface ClientTerms {
   isServed(answer: unknown): boolean | null;
   /** Whether a client's process runs after this note, on a machine that stays up. Undefined, or absent: the note does not say. */
   runsAfter?(this: void, note: unknown): boolean | undefined;
+  /** The name of the fault that a note records, where a node such as a mock service injects faults itself. */
+  faultIn?(this: void, note: unknown): string | undefined;
 }
 
 /** Where nothing is known of a system, every request of the plan is a client's, and every answer serves it. */

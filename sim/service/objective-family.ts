@@ -10,6 +10,7 @@ import { objectiveId, objectiveProperties } from './objectives.ts';
 import type { Objectives } from './objectives.ts';
 import { OutageWatch } from './outage-watch.ts';
 import { ShareWatch } from './share-watch.ts';
+import { FaultPeriods } from './fault-periods.ts';
 
 /** The objectives of a run as properties of it. `requests`: those of the plan; null: clients ask by themselves. */
 export function objectiveFamily(
@@ -30,6 +31,7 @@ export function objectiveFamily(
           else watch.ended?.(wait);
         }
       });
+      const faults = new FaultPeriods(view, terms);
       const add = <B>(
         key: keyof Objectives,
         bound: B | undefined,
@@ -40,12 +42,12 @@ export function objectiveFamily(
           watches.push(of(new ObjectiveReport(id, view, report, waits), bound));
       };
       add('served', served, (own, least) => new ShareWatch(own, least, planned));
-      add('outage', outage, (own, longest) => new OutageWatch(own, longest));
+      add('outage', outage, (own, longest) => new OutageWatch(own, longest, faults.all));
       add('p50', p50, (own, longest) => new LateWatch(own, 50, longest, planned));
       add('p95', p95, (own, longest) => new LateWatch(own, 95, longest, planned));
       add('p99', p99, (own, longest) => new LateWatch(own, 99, longest, planned));
       return {
-        parts: [waits],
+        parts: [waits, faults],
         onWake() {
           for (const watch of watches) watch.onWake?.();
         },

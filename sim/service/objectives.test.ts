@@ -126,7 +126,7 @@ describe('a promise to clients', () => {
       atMicros: 14 * SECOND,
       node: 'ann',
       others: ['bob'],
-      seen: 'no client for 3000000 µs, from 0:11.000000: ann and bob waited',
+      seen: 'no client for 3000000 µs, from 0:11.000000: ann and bob waited, during a fault: crash desk at 0:10',
     });
   });
 

@@ -3,11 +3,15 @@ import type { Micros } from '../clock/micros.ts';
 import { isOpen, outagesIn } from './client-waits.ts';
 import type { ClientWait } from './client-waits.ts';
 import type { ObjectiveReport, ObjectiveWatch } from './objective-report.ts';
+import type { FaultPeriod } from './fault-periods.ts';
+import { faultBefore, formatOutageFault } from './outage-fault.ts';
+import type { OutageFault } from '../system/results/attention.ts';
 
 /** Whether there is ever a time of that length in which nobody is served: reported as soon as it has lasted so long. */
 export class OutageWatch implements ObjectiveWatch {
   private readonly report: ObjectiveReport;
   private readonly longest: Micros;
+  private readonly faults: readonly FaultPeriod[];
   /** The last that was served, and those that have asked since: whether there is an outage now follows from them. */
   private recent: ClientWait[] = [];
   /** No outage that lasts can have begun before. */
@@ -15,7 +19,9 @@ export class OutageWatch implements ObjectiveWatch {
   /** When to look for one; Infinity: nobody waits. */
   private dueAt = Infinity;
 
-  constructor(report: ObjectiveReport, longest: Micros) {
+  /** `faults`: the list of the run's faults, which grows as the run continues. */
+  constructor(report: ObjectiveReport, longest: Micros, faults: readonly FaultPeriod[]) {
+    this.faults = faults;
     this.report = report;
     this.longest = longest;
   }
@@ -64,8 +70,16 @@ export class OutageWatch implements ObjectiveWatch {
       report.miss(unserved, from, {
         message: 'An outage lasted too long.',
         expected: `some client is served within ${longest} µs`,
-        seen: `no client for ${now - from} µs, from ${moment(from)}: ${report.namesOf(unserved)} waited`,
+        seen: `no client for ${now - from} µs, from ${moment(from)}: ${report.namesOf(unserved)} waited${formatFault(faultBefore({ from, until: now }, this.faults))}`,
       });
     } else if (this.recent.some(isOpen)) this.lookAt(from + longest);
   }
+}
+
+function formatFault(fault: OutageFault | undefined): string {
+  if (fault === undefined) return '';
+  const name = formatOutageFault(fault);
+  return fault.outlastedBy === 0
+    ? `, during a fault: ${name}`
+    : `, for ${fault.outlastedBy} µs after the last fault had ended: ${name}`;
 }

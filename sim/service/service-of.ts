@@ -5,6 +5,8 @@ import type { Outage } from '../system/results/attention.ts';
 import type { ServedOperations, ServiceLevel, WorstClients } from '../system/results/service-level.ts';
 import { lengthOf, outagesIn } from './client-waits.ts';
 import type { ClientWait } from './client-waits.ts';
+import type { FaultPeriod } from './fault-periods.ts';
+import { faultBefore } from './outage-fault.ts';
 
 /** From this length on, a time in which clients ask and none is served is called an outage: one answer may take as long. */
 const OUTAGE = SECOND;
@@ -14,6 +16,7 @@ export function serviceOf(
   waits: readonly ClientWait[],
   end: Micros,
   name: (client: NodeIndex) => string,
+  faults: readonly FaultPeriod[] = [],
 ): ServiceLevel | null {
   if (waits.length === 0) return null;
   const clients = new Map<string, ClientWait[]>();
@@ -24,7 +27,7 @@ export function serviceOf(
   }
   const all = servedOf(waits);
   const [reads, writes] = ['read', 'write'].map((kind) => waits.filter(({ what }) => what === kind));
-  const outages = outagesOf(waits, end);
+  const outages = outagesOf(waits, end, faults);
   const longest = longestOf(outages);
   const worst = all.p99 === undefined ? null : worstOf(clients, all.p99);
   const [slowest] = waits.filter(({ isServed }) => isServed).sort((a, b) => lengthOf(b) - lengthOf(a));
@@ -43,11 +46,18 @@ export function serviceOf(
   };
 }
 
-/** In the order in which they began. */
-export function outagesOf(waits: readonly ClientWait[], end: Micros): readonly Outage[] {
+/** The outages of a run in the order in which they began, each with the fault before it. */
+export function outagesOf(
+  waits: readonly ClientWait[],
+  end: Micros,
+  faults: readonly FaultPeriod[],
+): readonly Outage[] {
   return outagesIn(waits, end)
-    .map((span) => ({ from: span.from, length: lengthOf(span) }))
-    .filter(({ length }) => length >= OUTAGE);
+    .filter((span) => lengthOf(span) >= OUTAGE)
+    .map((span) => {
+      const fault = faultBefore(span, faults);
+      return { from: span.from, length: lengthOf(span), ...(fault && { fault }) };
+    });
 }
 
 /** The first of those that are equally long. */

@@ -354,6 +354,7 @@ export function defineSystem(
           ...ANY_CLIENT,
           isServed,
           ...(program?.runsAfter !== undefined && { runsAfter: program.runsAfter }),
+          ...(program?.faultIn !== undefined && { faultIn: program.faultIn }),
         };
   const allProperties = (): readonly PropertyInfo[] => [
     ...familiesOf(standard).flatMap(({ properties }) => properties),

@@ -11,6 +11,8 @@ export interface TraceHeader {
   /** The version of Lockstep that wrote it. */
   readonly lockstep: string;
   readonly scenario: string;
+  /** The scenario that ran under that name instead; absent: none. */
+  readonly substitute?: string;
   readonly seed: number | string;
   readonly plan: FaultPlan;
   /** Other data that the run follows from: opaque here, and passed back on replay. */

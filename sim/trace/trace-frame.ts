@@ -27,6 +27,7 @@ export function readHeader(line: LineReader): TraceHeader {
     schema: TRACE_SCHEMA,
     lockstep: line.text('lockstep'),
     scenario: line.text('scenario'),
+    ...(line.has('substitute') && { substitute: line.text('substitute') }),
     seed,
     plan,
     configuration: line.fields['configuration'],

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { CampaignFrame, Rerun, SlowSeed } from '../../../reports/index.ts';
-import { runDirectory } from '../../../reports/index.ts';
+import { runDirectory, substituteOf } from '../../../reports/index.ts';
 import { CommandError, messageOf } from '../../command-error.ts';
 import type { Host } from '../../host.ts';
 import { MAX_LINES_BYTES, readInputFile } from '../../input/input-file.ts';
@@ -42,7 +42,7 @@ export function identityOf(
     scenario: scenario.digest,
     options: optionsOf({ ...whole, from, to }),
     ...(gate === undefined ? {} : { gate }),
-    frame: { scenario: name, from, to, properties, required },
+    frame: { scenario: name, ...substituteOf(scenario), from, to, properties, required },
   };
 }
 

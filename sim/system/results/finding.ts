@@ -1,4 +1,4 @@
-import type { Micros } from '../../clock/micros.ts';
+import type { Outage } from './attention.ts';
 
 /** An observation about a run that does not affect its verdict. */
 export interface Finding {
@@ -52,5 +52,5 @@ export interface RunCounts {
   /** Operations of clients; absent: all were served. */
   readonly unserved?: { readonly asked: number; readonly unserved: number };
   /** The longest time of a second or more in which clients asked and none was served; absent: there was none. */
-  readonly outage?: { readonly from: Micros; readonly length: Micros };
+  readonly outage?: Outage;
 }

@@ -8,11 +8,14 @@ import type { Finding, RunAccount, RunCounts } from './finding.ts';
 import type { ServiceLevel } from './service-level.ts';
 import type { ReportText } from './report-text.ts';
 import type { SystemWords } from './system-words.ts';
+import type { Micros } from '../../clock/micros.ts';
 
 /** One run of a system: everything that the command needs to make, report, trace and replay it. */
 export interface SystemRun<T extends ProcessTypes> {
   /** What the run is called: the name of its scenario or of its system. */
   readonly scenario: string;
+  /** The scenario that ran under that name instead; absent: none. */
+  readonly substitute?: string;
   readonly seed: number | string;
   readonly plan: FaultPlan;
   /** How many clients reports count. Default: all nodes that are not members. */
@@ -48,6 +51,8 @@ export interface RunFindings {
   readonly isRoutine?: true;
   /** One-way latency of the network without a fault. */
   readonly latency?: MicrosRange;
+  /** The planned time with faults, which scenarios call `duration`. The rest of the run is its recovery. */
+  readonly duration?: Micros;
   /** What a campaign adds up beside findings of the same kind. */
   readonly counts?: RunCounts;
   /** What clients got; absent: they asked for nothing, or the run is one of a campaign. */
